@@ -7,7 +7,6 @@ import type { ClusterSnapshot, Lessons } from '#lab';
 import type { Answer } from '../outcomes.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
-import type { SessionState } from '../session-state.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson } from '../file/read-lesson.ts';
 import { lessonHeads, lessonOf } from '../../content/library.ts';
@@ -16,12 +15,11 @@ import { Review } from '../review/review.ts';
 import { cachedByLanguage } from './by-language.ts';
 import { isOwnLesson, type CourseOptions } from './course-options.ts';
 import { lessonAfter } from './next-lesson.ts';
-import { progressOf, repairedFault } from './progress-of.ts';
 import { Standby, type Attempt, type StartedLesson } from './standby.ts';
 import { Attempts } from '../attempts/attempts.ts';
 import { ProgressStore } from '../progress/store.ts';
 import { LessonAttempts, subjectOf, type Opening } from './lesson-attempts.ts';
-import { latestOf } from '../progress/lessons.ts';
+import { LessonReporter, publicStateOf } from './lesson-reporter.ts';
 
 /** Whether two readings of a lesson set up the same cluster and pose the same tasks. A teacher's file may have changed in between. */
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
@@ -29,12 +27,6 @@ function isSameAttempt(one: Attempt, other: Attempt): boolean {
   const text = JSON.stringify(one.lesson);
   const dependsOnSeed = one.lesson.variant !== undefined || /\bseed\b/.test(JSON.stringify([one.lesson.setup, one.lesson.steps]));
   return (one.seed === other.seed || !dependsOnSeed) && text === JSON.stringify(other.lesson);
-}
-
-/** The field appears only once the task has been opened, so that a script which never opens it sees the state that it always did. */
-function yourTurnOf({ yourTurn, checks }: SessionState): Pick<Awaited<ReturnType<Lessons['state']>>, 'yourTurn'> {
-  if (yourTurn !== 'open' && yourTurn !== 'passed') return {};
-  return { yourTurn: { checks: checks.map(({ id, passed }) => ({ id, passed })), passed: yourTurn === 'passed' } };
 }
 
 /** Says whether the open lesson's cluster may go back to a snapshot. A `reset` does that only if the coach trusts the snapshot. */
@@ -61,6 +53,7 @@ export class Course implements Lessons {
   readonly #listeners = new Set<() => void>();
   readonly #standby: Standby | undefined;
   readonly #openings: LessonAttempts;
+  readonly #reporter: LessonReporter;
   readonly #heads = cachedByLanguage(lessonHeads);
   #language: string;
   #present: OpenLesson | undefined;
@@ -70,12 +63,6 @@ export class Course implements Lessons {
   /** Resolves when the open lesson is left. A cluster that is ended in the middle of a call never answers it. */
   #left: Promise<void> = Promise.resolve();
   #giveWay: (() => void) | undefined;
-  /** The step that was last told of. */
-  #told = -1;
-  #toldRestores = 0;
-  #seenMs = 0;
-  /** How many refused answers and hints of the open lesson have been saved. */
-  #keptHelp = 0;
 
   constructor(options: CourseOptions) {
     this.#options = options;
@@ -99,6 +86,7 @@ export class Course implements Lessons {
       onChange,
     });
     this.review = new Review(progress, realWallMs);
+    this.#reporter = new LessonReporter(options, this);
     this.exam = new Exam({ device, progress, attempts, practice: this.practice, review: this.review, realWallMs, onChange });
     // This may announce a change, so it comes after everything that follows changes.
     progress.refresh();
@@ -212,16 +200,7 @@ export class Course implements Lessons {
   }
 
   async state(): ReturnType<Lessons['state']> {
-    const { lesson, state } = await this.#session();
-    const hasPassed = (id: string, at: number): boolean =>
-      at < state.step || (at === state.step && state.checks.some((check) => check.id === id && check.passed));
-    return {
-      id: lesson.id,
-      step: Math.min(state.step + 1, lesson.steps.length),
-      checks: lesson.steps.flatMap(({ checks }, at) => checks.map(({ id }) => ({ id, passed: hasPassed(id, at) }))),
-      done: state.phase === 'finished',
-      ...yourTurnOf(state),
-    };
+    return publicStateOf(await this.#session());
   }
 
   async guess(answer: Answer): Promise<void> {
@@ -314,7 +293,7 @@ export class Course implements Lessons {
 
   /** Resolves, too, when a later wish has taken its place. */
   async #open(choose: () => Promise<Opening>, cluster: ClusterUse): Promise<void> {
-    const { classroom, realWallMs } = this.#options;
+    const { classroom } = this.#options;
     const wish = ++this.#wishes;
     const opening = await choose();
     const { lesson, seed, from, stored } = opening;
@@ -333,8 +312,7 @@ export class Course implements Lessons {
     this.practice.leave();
     this.#present = { lesson, seed, session, reopenings: 0 };
     const attempt = this.attempts.open(subjectOf(this.attempts.keyOf('lesson', id), opening, { lab, session }));
-    this.#seenMs = realWallMs();
-    this.#told = -1;
+    this.#reporter.begin();
     this.#left = new Promise((resolve) => (this.#giveWay = resolve));
     const begun = Promise.all([classroom.show(lab).finally(onWorkersFree), session.begin(from, stored?.state)]);
     this.#changed();
@@ -347,7 +325,7 @@ export class Course implements Lessons {
   /** Takes the open lesson back to a step that it has been at. Resolves to false if the attempt needs a new cluster. */
   async #reopen(attempt: Attempt, step: number, cluster: ClusterUse): Promise<boolean> {
     const present = this.#present;
-    if (!present || cluster === 'new' || this.#told < 0 || !isSameAttempt(present, attempt)) return false;
+    if (!present || cluster === 'new' || !this.#reporter.hasReported || !isSameAttempt(present, attempt)) return false;
     const { session } = present;
     const isReopened = await Promise.race([session.reopen(step, cluster === 'reset'), this.#left.then(() => true)]).catch(
       (error: unknown) => {
@@ -368,7 +346,7 @@ export class Course implements Lessons {
   }
 
   #leave(): void {
-    this.#keep(true);
+    if (this.#present) this.#reporter.save(this.#present, true);
     if (this.#present) this.attempts.end();
     this.#present?.session.close();
     this.#present = undefined;
@@ -389,46 +367,8 @@ export class Course implements Lessons {
 
   #onSessionChange(session: LessonSession, check: string | undefined): void {
     if (session !== this.#present?.session) return;
-    const { lesson, state } = session;
-    const done = state.phase === 'finished';
-    // The checks of "Your turn" aren't reported as `check`, because a course page may count those.
-    const isTask = state.yourTurn === 'open' || state.yourTurn === 'passed';
-    const guided = isTask ? undefined : check;
-    const reached = state.step + (state.yourTurn === 'passed' ? 1 : 0);
-    const isNews = guided !== undefined || reached !== this.#told || state.restores !== this.#toldRestores;
-    if ((done || state.phase === 'working') && isNews) {
-      [this.#told, this.#toldRestores] = [reached, state.restores];
-      this.#keep();
-      this.#options.classroom.emit({
-        id: lesson.id,
-        step: Math.min(state.step + 1, lesson.steps.length),
-        ...(guided === undefined ? {} : { check: guided }),
-        done,
-        ...(state.yourTurn === 'passed' ? { yourTurn: 'passed' } : {}),
-      });
-    }
-    // A reload must not give the learner another first answer, or forget a hint.
-    if (session.refused.size + session.hintsOpened.size !== this.#keptHelp) this.#keep();
+    this.#reporter.report(this.#present, check);
     this.#changed();
-  }
-
-  /** An unsaved copy, or a tab that only leaves, may be behind another tab, so it doesn't say where the learner is. */
-  #keep(isLeaving = false): void {
-    const present = this.#present;
-    if (!present || this.#told < 0 || !this.attempts.counts) return;
-    const { lesson, session } = present;
-    const [atMs, seenMs] = [this.#options.realWallMs(), this.#seenMs];
-    [this.#seenMs, this.#keptHelp] = [atMs, session.refused.size + session.hintsOpened.size];
-    const mayBeBehind = isLeaving || this.attempts.current?.isCopy;
-    this.progress.update('lessons', lesson.id, (kept) => ({
-      ...progressOf(present, kept, atMs, atMs - seenMs),
-      ...(kept && mayBeBehind && { latest: latestOf(kept) }),
-    }));
-    // The update may have brought the news of a reset.
-    if (!this.attempts.counts) return;
-    const repaired = repairedFault(present);
-    if (repaired) this.progress.merge({ faults: [repaired] });
-    if (isOwnLesson(lesson.id)) this.review.collectOwn(lesson, this.progress.all.lessons.get(lesson.id)!);
   }
 
   #changed(): void {

@@ -1,0 +1,95 @@
+/** Reports how far the learner is in the open lesson: to the progress store, and to scripts as a state and as events. */
+import type { Lessons } from '#lab';
+import type { Attempts } from '../attempts/attempts.ts';
+import { latestOf } from '../progress/lessons.ts';
+import type { ProgressStore } from '../progress/store.ts';
+import type { Review } from '../review/review.ts';
+import type { LessonSession } from '../session.ts';
+import { isOwnLesson, type CourseOptions } from './course-options.ts';
+import { progressOf, repairedFault } from './progress-of.ts';
+import type { Attempt } from './standby.ts';
+
+type Present = Attempt & { readonly session: LessonSession };
+
+const isInYourTurn = ({ state }: LessonSession): boolean => state.yourTurn === 'open' || state.yourTurn === 'passed';
+const helpOf = ({ refused, hintsOpened }: LessonSession): number => refused.size + hintsOpened.size;
+
+/** `yourTurn` appears only once the task has been opened, so that a script which never opens it sees the state that it always did. */
+export function publicStateOf(session: LessonSession): Awaited<ReturnType<Lessons['state']>> {
+  const { lesson, state } = session;
+  const open = state.checks.map(({ id, passed }) => ({ id, passed }));
+  return {
+    id: lesson.id,
+    step: Math.min(state.step + 1, lesson.steps.length),
+    checks: lesson.steps.flatMap(({ checks }, at) =>
+      checks.map(({ id }) => open.find((check) => at === state.step && check.id === id) ?? { id, passed: at < state.step }),
+    ),
+    done: state.phase === 'finished',
+    ...(isInYourTurn(session) && { yourTurn: { checks: open, passed: state.yourTurn === 'passed' } }),
+  };
+}
+
+export class LessonReporter {
+  #reportedStep = -1;
+  #reportedRestores = 0;
+  #savedMs = 0;
+  /** This many refused answers and hints have been saved. */
+  #savedHelp = 0;
+
+  constructor(
+    private readonly options: Pick<CourseOptions, 'classroom' | 'realWallMs'>,
+    private readonly stores: { readonly progress: ProgressStore; readonly attempts: Attempts; readonly review: Review },
+  ) {}
+
+  /** It's false until the lesson's setup is over. */
+  get hasReported(): boolean {
+    return this.#reportedStep >= 0;
+  }
+
+  /** Another lesson has been opened. */
+  begin(): void {
+    [this.#reportedStep, this.#savedMs] = [-1, this.options.realWallMs()];
+  }
+
+  /** `check` has just passed. */
+  report(present: Present, check: string | undefined): void {
+    const { session } = present;
+    const { phase, step, yourTurn, restores } = session.state;
+    // The checks of "Your turn" aren't reported as `check`, because a course page may count those.
+    const guided = isInYourTurn(session) ? undefined : check;
+    const reached = step + (yourTurn === 'passed' ? 1 : 0);
+    const isNews = guided !== undefined || reached !== this.#reportedStep || restores !== this.#reportedRestores;
+    if ((phase === 'finished' || phase === 'working') && isNews) {
+      [this.#reportedStep, this.#reportedRestores] = [reached, restores];
+      this.save(present);
+      this.options.classroom.emit({
+        id: session.lesson.id,
+        step: Math.min(step + 1, session.lesson.steps.length),
+        ...(guided === undefined ? {} : { check: guided }),
+        done: phase === 'finished',
+        ...(yourTurn === 'passed' ? { yourTurn } : {}),
+      });
+    }
+    // A reload must not give the learner another first answer, or forget a hint.
+    if (helpOf(session) !== this.#savedHelp) this.save(present);
+  }
+
+  /** An unsaved copy, or a tab that only leaves, may be behind another tab, so it doesn't say where the learner is. */
+  save(present: Present, isLeaving = false): void {
+    const { progress, attempts, review } = this.stores;
+    if (!this.hasReported || !attempts.counts) return;
+    const { lesson, session } = present;
+    const [atMs, savedMs] = [this.options.realWallMs(), this.#savedMs];
+    [this.#savedMs, this.#savedHelp] = [atMs, helpOf(session)];
+    const mayBeBehind = isLeaving || attempts.current?.isCopy;
+    progress.update('lessons', lesson.id, (kept) => ({
+      ...progressOf(present, kept, atMs, atMs - savedMs),
+      ...(kept && mayBeBehind && { latest: latestOf(kept) }),
+    }));
+    // The update may have brought the news of a reset.
+    if (!attempts.counts) return;
+    const repaired = repairedFault(present);
+    if (repaired) progress.merge({ faults: [repaired] });
+    if (isOwnLesson(lesson.id)) review.collectOwn(lesson, progress.all.lessons.get(lesson.id)!);
+  }
+}
