@@ -13,7 +13,7 @@ import { scriptsInAscii } from './scripts/ascii.mjs';
 import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
-import { HEAP_FLAGS } from './scripts/engine-flags.mjs';
+import { STARTUP_FLAGS } from './scripts/engine-flags.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
 import { stillHeads } from './scripts/still-heads.ts';
@@ -25,7 +25,7 @@ import { workersInOneBuild } from './scripts/workers.mjs';
  * Where `isolate` is false, files share their modules, for no module holds state: reading and compiling them anew takes two
  * thirds of the time of units, and two fifths of that of simulations.
  */
-const inNode = { environment: 'node', isolate: true, execArgv: HEAP_FLAGS } as const;
+const inNode = { environment: 'node', isolate: true, execArgv: STARTUP_FLAGS } as const;
 
 const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].map((folder) => `tests/${folder}/**/*.test.ts`);
 

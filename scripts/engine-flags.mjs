@@ -3,9 +3,9 @@
 import { setFlagsFromString } from 'node:v8';
 
 /** Compilers and clusters make many short-lived objects, so a large heap saves most garbage collections. */
-export const HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512'];
+const HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--initial-old-space-size=512'];
 
-/** Node 20 optimizes too early for builds and linters, which run a lot of code briefly. Later versions don't have that flag. */
+/** Node 20 optimizes too early for builds, linters and tests, which run a lot of code briefly. Later versions don't have that flag. */
 export const STARTUP_FLAGS = [...HEAP_FLAGS, ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [])];
 
 /** Inlining doubles the optimizing compiler's work, and a build ends before that pays off. This applies to worker threads too. */

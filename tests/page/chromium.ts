@@ -15,6 +15,11 @@ export const browserPath = findChromium();
 const isTest = process.env['VITEST'] !== undefined;
 const lightPath = (isTest && findHeadlessShell()) || browserPath;
 
+/** A test's workers live for seconds, so most optimizing and many garbage collections wouldn't pay off. */
+const ENGINE_ARGS = isTest
+  ? ['--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16']
+  : [];
+
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;
 
@@ -58,7 +63,7 @@ export async function createProfile(): Promise<Profile> {
     }: LaunchOptions = {}) {
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: wholeBrowser ? browserPath : lightPath,
-        args: [...chromiumArgs, ...args],
+        args: [...chromiumArgs, ...ENGINE_ARGS, ...args],
         ignoreDefaultArgs: withoutDefaults
           ? ['--disable-background-timer-throttling', '--disable-backgrounding-occluded-windows', '--disable-renderer-backgrounding']
           : [],
