@@ -159,6 +159,17 @@ describe('the element', () => {
     expect(await one('getProgress')).toEqual({ lesson, step: 2, steps: 2, score: 0.5, done: false });
     await one('lessons.next');
     await heard('lessonCompleted').toEqual([{ lesson, score: 1, seconds: expect.any(Number), hintsUsed: 1 }]);
+    for (const step of [1, 2]) await inside(`.lesson-column:has([data-step="${step}"]) [data-does=continue]`).click();
+    await inside('p:has-text("Inside another site, your browser may delete your progress")').waitFor();
+  });
+
+  test('keeps the learner’s work if its host loads the same step again', async () => {
+    await open();
+    await one('load', 'short.md', 1);
+    await one('run', 'echo mine > a.txt');
+    await one('lessons.close');
+    await one('load', 'short.md', 1);
+    expect(await one('run', 'cat a.txt')).toMatchObject({ stdout: 'mine\n' });
   });
 
   test('leaves no call waiting when it leaves the page', async () => {

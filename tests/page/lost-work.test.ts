@@ -72,6 +72,13 @@ test('a lesson returns to the same screen after each reload, and `run` is not re
   await reload();
   await says('.quiz form').toBe(screen);
   expect(screen).toContain('2 of');
+
+  await page.evaluate(() => (location.hash = 'practice'));
+  await part('[data-exam=architecture] button').click();
+  await button('Next question').click();
+  await reload();
+  await says('.exam .home-card b').toMatch(/^Question 2 of/);
+  expect(page.url()).toContain(`lesson=${STORE_LESSON}`);
 });
 
 test('a task keeps its files and drafts through a crash, and "Start over" asks even after a grade', async () => {
@@ -196,10 +203,16 @@ test('only a second tab on the same attempt asks to take over, and the work move
   await other.change('echo three >> a.txt');
   await first.button('Take it back').click();
   await expect.poll(() => first.sh('cat a.txt').catch(String)).toBe('one\ntwo\nthree');
+  await first.page.evaluate(() => lab.practice.open('deployment-with-probe', 2).then(() => lab.files.write('a.txt', 'newer')));
   await first.page.evaluate(() => lab.practice.close());
   await first.button('Files').click();
   await first.type('cat own.txt');
   await first.says('.xterm-rows').toMatch(/\nown/);
+
+  // The other tab's URL still has the first seed, which must not replace the newer attempt.
+  await other.page.reload();
+  await other.working();
+  expect(await other.sh('cat a.txt')).toBe('newer');
 });
 
 test('a phone says that a stored cluster is gone, and shows the replayed step', async () => {

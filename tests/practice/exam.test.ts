@@ -203,6 +203,17 @@ describe('the architecture test', () => {
     expect([...course.review.cards.keys()]).toEqual([`quiz/${second}`]);
   });
 
+  test('a miss brings a question back sooner if Review had scheduled it for later', async () => {
+    const { course, exam } = openTab(createDevice());
+    await exam.start('architecture', QUESTIONS);
+    const key = `quiz/${exam.running!.items[0]!.id}`;
+    await course.review.miss(key);
+    const { dueMs } = await course.review.answer(key, true);
+    exam.answer('wrong');
+    await exam.end();
+    expect(course.review.cards.get(key)!.dueMs).toBeLessThan(dueMs);
+  });
+
   test('an answer after the time is up does not count, and a clock that is set back adds no time', async () => {
     const device = createDevice();
     const { exam, until } = openTab(device);

@@ -97,6 +97,30 @@ test('a restore and a new cluster hand over the files that they discard, even fr
   expect(storage.recovered).toEqual([expect.stringMatching(/^stays.txt: 1\n[^]*\n3000$/)]);
 });
 
+test('a graded task keeps later work while a lesson is open, and so does the lesson when it is left', async () => {
+  const { settle, course, practice, run } = await createDevice().openTab();
+  await settle(practice.resume(TASK, 1));
+  await settle(practice.grade());
+  await run('echo task > a.txt');
+  await settle(course.choose(LESSON));
+  await run('echo lesson > a.txt');
+  await settle(practice.resume(TASK, undefined, 'solved'));
+  expect(await run('cat a.txt')).toBe('task');
+  await settle(course.choose(LESSON));
+  expect(await run('cat a.txt')).toBe('lesson');
+});
+
+test('a file that is saved while the button of a lesson is acting goes to Recovered files at once', async () => {
+  const text = OWN.replace('Read.', 'Read.\n```act\nsays: Wait\ndo: [sleep 10]\n```');
+  const { openTab, storage } = createDevice({ files: { 'own.md': text } });
+  const { settle, course, lab } = await openTab();
+  await settle(course.choose('own.md'));
+  const acting = course.present!.session.act();
+  await settle(lab.files.write('a.txt', 'mine'));
+  expect(storage.recovered).toEqual(['a.txt: mine']);
+  await settle(acting);
+});
+
 test('a lesson that has changed or was dropped is replayed, with its files recovered', async () => {
   const ids = Array.from({ length: ATTEMPTS_MAX + 1 }, (_, at) => `${at}.md`);
   const device = createDevice({ files: Object.fromEntries(ids.map((id) => [id, OWN])) });

@@ -17,10 +17,12 @@ const lessonWith = (steps: number, atMs: number): LessonProgress => ({
 test('revising a finished lesson moves the learner back, but not the result that they hand in', () => {
   const device = new FakeDevice();
   const older = device.progress();
-  device.progress().update('lessons', 'a', () => lessonWith(4, 1));
+  device.progress().update('lessons', 'a', () => ({ ...lessonWith(4, 1), yourTurn: { hints: 0, seconds: 1 } }));
   older.update('lessons', 'a', () => lessonWith(1, 2));
   const { all } = device.progress();
-  expect(JSON.parse(resultsText('', all, [])).lessons).toMatchObject([{ reachedEnd: true, stepsPassed: 4, guessesRight: 4 }]);
+  expect(JSON.parse(resultsText('', all, [])).lessons).toMatchObject([
+    { reachedEnd: true, stepsPassed: 4, guessesRight: 4, yourTurn: { passed: true } },
+  ]);
   expect(latestOf(all.lessons.get('a')!).passed).toHaveLength(1);
 });
 
@@ -72,7 +74,10 @@ const highest = (one: Model, other: Model): Model =>
 
 const resultsOf = ({ all }: ProgressStore): Model =>
   Object.fromEntries([
-    ...[...all.lessons].map(([id, { passed, isDone }]) => [`lessons/${id}`, isDone === (passed.length === 4) ? passed.length : NaN]),
+    ...[...all.lessons].map(([id, { passed, isDone }]) => {
+      const steps = passed.filter(({ isSkipped }) => !isSkipped).length;
+      return [`lessons/${id}`, isDone === (steps === 4) ? steps : NaN];
+    }),
     ...[...all.tasks].map(([id, { best }]) => [`tasks/${id}`, best.points]),
     ...[...all.quizzes].map(([id, { best }]) => [`quizzes/${id}`, best?.right]),
   ]);
