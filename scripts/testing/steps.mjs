@@ -24,6 +24,7 @@ import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE 
  */
 
 const ESLINT = ['node_modules/eslint/bin/eslint.js', '--max-warnings', '0', '--config'];
+export const TYPED_LINT = ['node_modules/oxlint/bin/oxlint', '--type-aware', '--config', 'config/oxlint.json'];
 const LINT = [...ESLINT, 'config/eslint.config.js', '--cache', '--cache-location', 'node_modules/.cache/eslint/', '--no-warn-ignored'];
 const FORMAT = ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '--ignore-unknown'];
 const SVELTE = ['node_modules/svelte-check/bin/svelte-check', '--tsconfig', 'config/tsconfig.ui.json', '--tsgo', '--fail-on-warnings'];
@@ -33,11 +34,11 @@ const MAX_CHANGED_FILES = 200;
 const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
 const QUICK = ['types', 'svelte', 'tidy', 'vectors', 'node'];
 
-/** @returns {string[][]} */
-function checkChangedFiles() {
+/** @type {(...tools: string[][]) => string[][]} */
+function checkChangedFiles(...tools) {
   const changed = changedFiles(root);
   const files = changed === undefined || changed.length > MAX_CHANGED_FILES ? ['.'] : changed;
-  return files.length === 0 ? [] : [FORMAT, LINT].map((tool) => [...tool, '--', ...files]);
+  return files.length === 0 ? [] : tools.map((tool) => [...tool, '--', ...files]);
 }
 
 /** @type {(project: keyof typeof PROJECTS, ...taken: string[]) => Pick<Step, 'project' | 'files'>} */
@@ -54,9 +55,10 @@ const STEPS = [
   // svelte-check would still report a deleted component from its folder.
   { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
   { name: 'lint', suite: 'test', commands: () => [[...LINT, '.']] },
-  { name: 'promises', suite: 'test', commands: () => [[...ESLINT, 'config/eslint.promises.config.js', 'src']] },
-  { name: 'format', suite: 'test', commands: () => [[...FORMAT, '.']] },
-  { name: 'changed', suite: 'quick', commands: checkChangedFiles },
+  { name: 'promises', suite: 'test', commands: () => [[...TYPED_LINT, '--ignore-pattern', 'src/ui', 'src']] },
+  // A file's format depends on no other file, and checking them all takes two minutes.
+  { name: 'format-changed', suite: 'test', commands: () => checkChangedFiles(FORMAT) },
+  { name: 'changed', suite: 'quick', commands: () => checkChangedFiles(FORMAT, LINT) },
   { name: 'end-to-end', suite: 'quick', project: 'simulation', files: END_TO_END },
   { name: 'journey', suite: 'test', project: 'page', files: JOURNEY, partOf: 'page', needs: [CHROMIUM] },
   { name: 'tidy', suite: 'test', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
@@ -65,6 +67,7 @@ const STEPS = [
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
   { name: 'page', suite: 'full', ...restOf('page', ...JOURNEY, ...REAL_TIME), needs: FULL_SUITE_PROGRAMS },
   { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE) },
+  { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
   { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
   { name: 'real-time', suite: 'full', project: 'page', files: REAL_TIME, partOf: 'page', needs: [CHROMIUM], runsAlone: true },
   {

@@ -1,9 +1,12 @@
 /** The lint rules, proven: each closed part of the platform is planted in a core file and refused, and open where it may be used. */
-import { resolve } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { ESLint } from 'eslint';
-import ts from 'typescript';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { root } from './source.ts';
+import { TYPED_LINT } from '../../scripts/testing/steps.mjs';
 
 const eslint = new ESLint({ cwd: root, overrideConfigFile: 'config/eslint.config.js' });
 
@@ -71,24 +74,16 @@ describe('lint refuses', () => {
 });
 
 describe('lint with types refuses', () => {
-  // The parser gets a program of the planted file alone, because the types of all core code take many seconds to load.
-  const path = `${root}/src/kubernetes/apimachinery/index.ts`;
-  function programOf(code: string): ts.Program {
-    const options = { strict: true, lib: ['lib.es2023.d.ts'], types: [] };
-    const host = ts.createCompilerHost(options, true);
-    const { readFile } = host;
-    host.readFile = (name) => (resolve(name) === resolve(path) ? code : readFile(name));
-    return ts.createProgram([path], options, host);
-  }
+  const folder = mkdtempSync(join(tmpdir(), 'tabernetes-lint-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
 
   test.each([
-    ['@typescript-eslint/no-floating-promises', 'export async function f(): Promise<void> {\n  f();\n}'],
-    ['@typescript-eslint/no-misused-promises', 'export const f = (list: Promise<boolean>): number => (list ? 1 : 2);'],
-    ['@typescript-eslint/switch-exhaustiveness-check', "export function f(a: 'x' | 'y'): void {\n  switch (a) {\n    case 'x':\n  }\n}"],
-  ])('%s', async (rule, code) => {
-    const overrideConfig = { languageOptions: { parserOptions: { project: null, programs: [programOf(code)] } } };
-    const typed = new ESLint({ cwd: root, overrideConfigFile: 'config/eslint.promises.config.js', overrideConfig });
-    const [result] = await typed.lintText(code, { filePath: path });
-    expect((result?.messages ?? []).map(({ ruleId }) => ruleId)).toEqual([rule]);
+    ['no-floating-promises', 'export async function f(): Promise<void> {\n  f();\n}'],
+    ['no-misused-promises', 'export const f = (list: Promise<boolean>): number => (list ? 1 : 2);'],
+    ['switch-exhaustiveness-check', "export function f(a: 'x' | 'y'): void {\n  switch (a) {\n    case 'x':\n  }\n}"],
+  ])('%s', (rule, code) => {
+    writeFileSync(join(folder, 'planted.ts'), code);
+    const { status, stdout } = spawnSync(process.execPath, [...TYPED_LINT, folder], { cwd: root, encoding: 'utf8' });
+    expect([status, stdout]).toEqual([1, expect.stringContaining(rule)]);
   });
 });
