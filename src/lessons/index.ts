@@ -25,6 +25,8 @@ export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type Exam
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { commandsIn, markedLines } from './engine/file/commands.ts';
 export { readsGuess, stepAt } from './engine/file/lesson.ts';
+export { shownChoices } from './engine/file/guesses.ts';
+export type { Explanation } from './engine/findings/explanation.ts';
 export { readLesson } from './engine/file/read-lesson.ts';
 export { LessonSession } from './engine/session.ts';
 export type { Lesson } from './engine/file/lesson.ts';
@@ -34,4 +36,4 @@ export type { Advice, Fix } from './engine/coach/advice.ts';
 export type { QuizResult, QuizSitting } from './engine/progress/quizzes.ts';
 export type { Answer } from './engine/outcomes.ts';
 export type { SessionState } from './engine/session-state.ts';
-export type { Block, Command, Guess, Inline, LessonHead, Output, Part, Scene, Step, Template } from './engine/file/lesson.ts';
+export type { Block, Check, Command, Guess, Inline, LessonHead, Output, Part, Scene, Step, Template } from './engine/file/lesson.ts';

@@ -2,7 +2,7 @@
 import { resultsText } from '#lessons';
 import type { LabEvents } from '#lab';
 import { expect, onTestFinished, test } from 'vitest';
-import { type } from './mistakes.ts';
+import { typeCommand } from './mistakes.ts';
 import { visit } from './visit.ts';
 
 const LESSON = `---
@@ -76,7 +76,7 @@ async function open(step?: number, text = LESSON) {
   await learner.settle(learner.lab.lessons.open('own.md', step));
   const session = () => learner.course().present!.session;
   const after = async (ms: number) => (await learner.advance(ms), session().state.advice);
-  const typed = async (line: string) => (await type(learner, line), after(1_500));
+  const typed = async (line: string) => (await typeCommand(learner, line), after(1_500));
   return { ...learner, device, session, after, typed };
 }
 

@@ -18,15 +18,15 @@ const TIMEOUT_MS = 30 * 60_000;
 const sessionOf = ({ course }: Visit): LessonSession => course().present!.session;
 
 /** Types a command as the page does, which tells the coach how it ended. */
-export async function type(learner: Visit, line: string): Promise<string> {
+export async function typeCommand(learner: Visit, line: string): Promise<{ exitCode: number }> {
   const aborter = new AbortController();
   let hasEnded = false;
   const running = learner.lab.run(line, { session: 'learner', signal: aborter.signal }).finally(() => (hasEnded = true));
   for (let ms = 0; !hasEnded && ms < PATIENCE_MS; ms += 200) await learner.advance(200);
   aborter.abort();
   const { exitCode, stdout, stderr } = await learner.settle(running);
-  sessionOf(learner).coach.noteCommand({ line, exitCode, output: stdout + stderr });
-  return stdout;
+  sessionOf(learner).noteCommand({ line, exitCode, output: stdout + stderr });
+  return { exitCode };
 }
 
 const KINDS = 'deployment|deploy|service|pod|node|configmap|secret generic|secret|namespace|lease';
@@ -36,7 +36,7 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
   'a wrong name'(learner, lesson, at) {
     const lines = linesOf(stepAt(lesson, at)!, sessionOf(learner).textOf).filter((line) => !/^[A-Z]+ \/|& *$|\n/.test(line));
     const line = lines.find((each) => NAME.test(each)) ?? 'kubectl get deployment web';
-    return type(
+    return typeCommand(
       learner,
       line.replace(NAME, (name) => name[0]! + name.slice(2)),
     );
@@ -46,7 +46,7 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
     const needed = tokensFrom(lesson, at);
     const objects = (await learner.settle(listing)).stdout.split('\n').filter((each) => needed.has(each.split('/')[1]!));
     const object = objects.find((each) => each !== 'service/kubernetes') ?? 'deployment coredns -n kube-system';
-    return type(learner, `kubectl delete ${object} --wait=false --request-timeout=5s`);
+    return typeCommand(learner, `kubectl delete ${object} --wait=false --request-timeout=5s`);
   },
   async 'the wrong machine off'(learner, lesson, at) {
     const { down } = intentOf(stepAt(lesson, at)!, sessionOf(learner).textOf);

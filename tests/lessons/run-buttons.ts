@@ -31,7 +31,7 @@ async function start({ session, student }: Learner, command: Command, at: number
   return async () => {
     if (expected?.runsUntilStopped) await student.simulation.run(WATCH_MS).then(() => aborter.abort());
     const { exitCode } = await student.settle(running, LIMIT_MS, line);
-    session.coach.noteCommand({ line, exitCode, output });
+    session.noteCommand({ line, exitCode, output });
     // The values in a mark may reach the lesson a moment after the output.
     await student.simulation.run(expected?.mark?.text.some((part) => typeof part !== 'string') ? 1_500 : 0);
     const marked = markedLines(expected, output, textOf);

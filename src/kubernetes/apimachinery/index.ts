@@ -28,5 +28,14 @@ export * from './patch/strategic.ts';
 export * from './patch/apply.ts';
 export { recordUpdate, type FieldWrite } from './managed-fields.ts';
 export * from './jsonpath.ts';
-export { CelError, celOptional, celText, compileCel, type CelProgram, type CelType, type CelTypes } from './cel/index.ts';
+export {
+  CelError,
+  celOptional,
+  celText,
+  compileCel,
+  type CelExpression,
+  type CelProgram,
+  type CelType,
+  type CelTypes,
+} from './cel/index.ts';
 export * from './simulated-images.ts';

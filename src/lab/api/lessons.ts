@@ -1,5 +1,13 @@
 /** The lessons as scripts and course pages see them. Types only. Steps count from 1. */
 
+export interface CheckResult {
+  readonly id: string;
+  readonly passed: boolean;
+  /** After an attempt, these say why the check hasn't passed. They're text for people, in the page's language. */
+  readonly found?: string;
+  readonly expected?: string;
+}
+
 /** A lesson of the path. */
 interface LessonListed {
   readonly id: string;
@@ -15,11 +23,11 @@ interface LessonState {
   /** The open step; the last one when all are done. */
   readonly step: number;
   /** Of all steps. Passed: by the cluster's state, never by typed text. */
-  readonly checks: readonly { readonly id: string; readonly passed: boolean }[];
+  readonly checks: readonly CheckResult[];
   /** The guided steps have passed. "Your turn" isn't needed for that. */
   readonly done: boolean;
   /** It's there once "Your turn" has been opened. */
-  readonly yourTurn?: { readonly checks: readonly { readonly id: string; readonly passed: boolean }[]; readonly passed: boolean };
+  readonly yourTurn?: { readonly checks: readonly CheckResult[]; readonly passed: boolean };
 }
 
 /** A step has opened, a `check` of it has passed, the lesson is done, or "Your turn" has passed. */

@@ -1,4 +1,5 @@
 /** The practice tasks as scripts and course pages see them. Types only. */
+import type { CheckResult } from './lessons.ts';
 
 interface TaskListed {
   readonly id: string;
@@ -12,13 +13,7 @@ export interface TaskGrade {
   readonly points: number;
   readonly of: number;
   /** A guard against damage has `of: 0`, and negative points if it fails. */
-  readonly checks: readonly {
-    readonly id: string;
-    readonly text: string;
-    readonly passed: boolean;
-    readonly points: number;
-    readonly of: number;
-  }[];
+  readonly checks: readonly (CheckResult & { readonly text: string; readonly points: number; readonly of: number })[];
 }
 
 /** `lab.practice`. `grade` and `solve` reject without an open task, and wait for one that is being prepared. */

@@ -1,14 +1,11 @@
 /** One check while its step is open: looks at the cluster until it passes, and remembers that it did. */
 import type { Lab } from '#lab';
-import { errorMessage } from '#stdlib';
 import type { Check } from './file/lesson.ts';
 import { isTrue, textOf, valueOf, type Values } from './values.ts';
+import { NOT_PRINTED, runProbe, type Printed } from './probe.ts';
 
 /** Lab time between two looks of a check that runs a line. */
 const PROBE_EVERY_S = 2;
-
-/** This marks the spans of a probe's kubectl, so that the page doesn't take them for the learner's commands. */
-export const AS_LESSON = 'export OTEL_SERVICE_NAME=tabernetes-lesson';
 
 /** A check as it stands. */
 export interface CheckState {
@@ -28,7 +25,7 @@ export interface CheckMark {
   readonly state: CheckState;
   readonly passedAt: number | undefined;
   readonly trueSince: number | undefined;
-  readonly printed: { readonly out: string; readonly code: number } | undefined;
+  readonly printed: Printed | undefined;
   readonly openAt: number;
 }
 
@@ -74,7 +71,7 @@ export class CheckRun {
     const { check } = this;
     if (this.#state.passed || this.#state.isSpoiled) return;
     this.#probe(values, seconds, onProbed);
-    const known: Values = (name) => (name === 'printed' ? (this.#printed ?? { out: '', code: -1 }) : values(name));
+    const known = this.withPrinted(values);
     if (check.never && isTrue(check.never, known)) return this.#become({ isSpoiled: true });
     const found = valueOf(check.when, known);
     const isNow = 'value' in found && found.value === true;
@@ -83,6 +80,10 @@ export class CheckRun {
     const passed = this.#trueSince !== undefined && (seconds - this.#trueSince) * 1_000 >= check.holdsMs;
     if (passed) this.#passedAt = seconds;
     this.#become({ passed, value: 'value' in found ? shown(found.value) : found.problem });
+  }
+
+  withPrinted(values: Values): Values {
+    return (name) => (name === 'printed' ? (this.#printed ?? NOT_PRINTED) : values(name));
   }
 
   /** The state stays the same object while nothing of it changes. */
@@ -101,13 +102,7 @@ export class CheckRun {
   }
 
   async #print(line: string): Promise<void> {
-    try {
-      const { stdout, exitCode } = await this.#lab.run(`${AS_LESSON}; ${line}`, { session: `check ${this.check.id}` });
-      this.#printed = { out: stdout, code: exitCode };
-    } catch (error) {
-      // The workstation is off: that is an answer, too.
-      this.#printed = { out: errorMessage(error), code: -1 };
-    }
+    this.#printed = await runProbe(this.#lab, this.check.id, line);
     this.#isProbing = false;
   }
 }

@@ -50,6 +50,7 @@ export class SessionSnapshots {
   #own: LessonSnapshot[] = [];
   /** Resolves when the latest of them has been taken. */
   taking: Promise<unknown> = Promise.resolve();
+  isTaking = false;
   #starts: Starts = [];
   #known = new Map<string, { readonly mark: Mark; readonly starts: Starts }>();
   readonly #ends: readonly (() => void)[];
@@ -98,13 +99,14 @@ export class SessionSnapshots {
   /** Resolves to undefined if the lab can't take one, as when a machine is stuck. The lesson continues without it. */
   #take(before: LessonSnapshot['before'], mark: Mark, starts: Starts): Promise<SnapshotInfo | undefined> {
     const taking = Promise.allSettled([this.lab.snapshots.take()]).then(([taken]) => {
+      this.isTaking = this.taking !== taking;
       if (taken.status === 'rejected') return undefined;
       this.#known.set(taken.value.id, { mark, starts });
       this.#own = [...this.#own, { info: taken.value, step: mark.passed.length, before }];
       this.session.onTaken();
       return taken.value;
     });
-    this.taking = taking;
+    [this.taking, this.isTaking] = [taking, true];
     return taking;
   }
 

@@ -5,7 +5,7 @@
 import type { ClusterSpec } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
-import { type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
+import { type Check, type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';
 import { Observer } from './observer.ts';
 import type { Answer } from './outcomes.ts';
 import { lacksValues, passedStepOf, skipped } from './passed-step.ts';
@@ -20,6 +20,8 @@ import { StepRun } from './step-run.ts';
 import type { Values } from './values.ts';
 import { RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './waits.ts';
 import { History } from './history.ts';
+import { explanationOf, type Explanation } from './findings/explanation.ts';
+import type { FinishedCommand } from './coach/advice.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
@@ -35,6 +37,7 @@ export class LessonSession {
   readonly #observer: Observer;
   readonly #waits: Waits;
   readonly #snapshots: SessionSnapshots;
+  readonly #unsubscribe: () => void;
   #settingUp: Promise<void> | undefined;
   #from: Beginning = { step: 0, passed: [] };
   #problem = '';
@@ -60,7 +63,7 @@ export class LessonSession {
       goBack: (mark, info) => void this.#goBack(mark, info.wallMs),
       onTaken: () => options.onChange(),
     });
-    this.coach = new Coach(options, this.values, this.textOf, () => this.#scheduleEvaluation());
+    this.coach = new Coach(options, this.values, this.textOf, this.findingOf, () => this.#scheduleEvaluation());
     this.#player = new Player({
       lab: options.lab,
       values: this.values,
@@ -75,6 +78,10 @@ export class LessonSession {
       onChange: () => options.onChange(),
     });
     this.life = new SessionLife(options.lesson.id, options.lab.time);
+    this.#unsubscribe = options.lab.on('change', () => {
+      // A snapshot first delivers the changes that came before its step.
+      if (this.life.isStepOpen && !this.life.isRestoring && !this.#snapshots.isTaking) this.#run.isAttempted = true;
+    });
   }
 
   /** The value of a name in an expression of the lesson. */
@@ -86,6 +93,22 @@ export class LessonSession {
 
   /** Whether a command has nothing to wait for. */
   readonly isReady = (command: Command): boolean => isReadyIn(this.#passed, command, this.values);
+
+  /** Says why a check of the open step hasn't passed. A lesson with variants doesn't say it, because its variant may be the answer. */
+  readonly findingOf = (id: string): ReturnType<StepRun['findingOf']> =>
+    this.lesson.variant || !this.life.isStepOpen || this.life.isRestoring ? undefined : this.#run.findingOf(id, this.values);
+
+  /** `check` is in the given language. */
+  explain(check: Check, language: string): Explanation | undefined {
+    const finding = this.findingOf(check.id);
+    return finding && explanationOf(finding, check, finding.values, language);
+  }
+
+  /** A command has ended in one of the learner's terminals. */
+  noteCommand(command: FinishedCommand): void {
+    this.#run.isAttempted = true;
+    this.coach.noteCommand(command);
+  }
 
   get state(): SessionState {
     const snapshot = this.life.now;
@@ -436,6 +459,7 @@ export class LessonSession {
   }
 
   #retakeSnapshot(): void {
+    this.#run.isAttempted = false;
     if (this.#step && this.life.isStepOpen) this.#snapshots.retakeBeforeStep(this.#mark());
   }
 
@@ -459,6 +483,7 @@ export class LessonSession {
   close(): void {
     this.life.send('CLOSE');
     this.#observer.close();
+    this.#unsubscribe();
     this.coach.close();
     this.#snapshots.close();
     this.#waits.close();

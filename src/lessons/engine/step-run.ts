@@ -4,12 +4,14 @@ import { CheckRun, type CheckMark, type CheckState } from './check-run.ts';
 import { readsGuess, type Step } from './file/lesson.ts';
 import { whyNoAnswer, type Answer } from './outcomes.ts';
 import type { Values } from './values.ts';
+import { findingOf, type Finding } from './findings/finding.ts';
 
 const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && readsGuess(check.never);
 
 export interface RunMark {
   readonly answer: Answer | undefined;
   readonly tries: number;
+  readonly isAttempted?: boolean;
   readonly checks: readonly CheckMark[];
 }
 
@@ -19,6 +21,8 @@ export class StepRun {
   /** How many answers the checks have judged, counting the present one. */
   tries: number;
   checks: readonly CheckRun[];
+  /** Whether the learner has run a command or changed something. */
+  isAttempted: boolean;
 
   constructor(
     private readonly step: Step | undefined,
@@ -26,11 +30,12 @@ export class StepRun {
     from?: RunMark,
   ) {
     [this.answer, this.tries] = [from?.answer, from?.tries ?? 1];
+    this.isAttempted = from?.isAttempted ?? false;
     this.checks = (step?.checks ?? []).map((check, at) => new CheckRun(check, lab, from?.checks[at]));
   }
 
   mark(): RunMark {
-    return { answer: this.answer, tries: this.tries, checks: this.checks.map((run) => run.mark()) };
+    return { answer: this.answer, tries: this.tries, isAttempted: this.isAttempted, checks: this.checks.map((run) => run.mark()) };
   }
 
   /** Whether a check has marked the present answer as wrong. */
@@ -56,11 +61,26 @@ export class StepRun {
   evaluate(values: Values, seconds: number, onProbed: () => void): CheckState[] {
     const before = this.checks.map((run) => run.state);
     for (const run of this.checks) {
-      const first = this.checks.find(({ check }) => check.id === run.check.after);
-      if (first && !first.state.passed) continue;
-      run.evaluate((name) => (name === 'since' ? (first?.openAt ?? 0) : values(name)), seconds, onProbed);
+      const known = this.#valuesFor(run, values);
+      if (known) run.evaluate(known, seconds, onProbed);
     }
     return this.checks.map((run) => run.state).filter((state, at) => state !== before[at]);
+  }
+
+  /** Returns undefined while the check waits for another one. */
+  #valuesFor(run: CheckRun, values: Values): Values | undefined {
+    const first = this.checks.find(({ check }) => check.id === run.check.after);
+    return first && !first.state.passed ? undefined : (name) => (name === 'since' ? (first?.openAt ?? 0) : values(name));
+  }
+
+  /** Says why a check is open. Before the prediction, only a mistake is safe to name. */
+  findingOf(id: string, values: Values): (Finding & { readonly values: Values }) | undefined {
+    const run = this.checks.find(({ state }) => state.id === id && !state.passed && !state.isSpoiled);
+    const known = run && this.#valuesFor(run, run.withPrinted(values));
+    if (!this.step || !known) return undefined;
+    const finding = findingOf(run.check, known, this.step.checks);
+    const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
+    return finding && mayBeShown && this.isAttempted ? { ...finding, values: known } : undefined;
   }
 
   /** The checks that haven't passed, with their values. */

@@ -10,8 +10,9 @@ import { CelError, Optional, textOf } from './values.ts';
 /** An expression that was read and knows all its names. */
 export interface CelProgram {
   readonly text: string;
-  /** The value for these variables. Throws CelError. */
-  evaluate(variables: Variables): unknown;
+  tree(): Expression;
+  /** Returns its value for these variables, or that of a `part` of its tree. Throws CelError. */
+  evaluate(variables: Variables, part?: Expression): unknown;
   /** Throws CelError if a pattern that is written out in the expression is malformed. */
   checkPatterns(): void;
   /** Returns the name of the result's type, if it's known. Throws CelError for a field that a variable of `types` doesn't have. */
@@ -87,7 +88,8 @@ export function compileCel(text: string, known: readonly string[], regexps: Rege
   checkNames(expression, [...typeNames, ...known], fail, patterns);
   return {
     text,
-    evaluate: (variables) => evaluate(expression, variables, regexps),
+    tree: () => expression,
+    evaluate: (variables, part = expression) => evaluate(part, variables, regexps),
     checkPatterns: () => patterns.forEach((pattern) => checkPattern(pattern, regexps, fail)),
     checkTypes: (types) => inferType(expression, types, fail).name,
   };
@@ -99,4 +101,4 @@ export const celOptional = (value: unknown): unknown => new Optional(value);
 /** A value as `string()` writes it. Throws CelError for lists and maps. */
 export const celText = (value: unknown): string => textOf(value);
 
-export { CelError, type CelType, type CelTypes, type Variables };
+export { CelError, type Expression as CelExpression, type CelType, type CelTypes, type Variables };

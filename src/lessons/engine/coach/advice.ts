@@ -31,6 +31,10 @@ export type FailureReason = 'no-command' | 'usage' | 'not-found' | 'exists' | 'u
 
 export type Advice =
   | Departure
+  /** The check's Found and Expected name the mistake. `name` is the object that the fix deletes, and `pod` is `namespace/name`. */
+  | { readonly kind: 'mismatch'; readonly check: string; readonly name: string; readonly pod?: string; readonly fix: Fix }
+  /** A command has failed because it ran behind `login`, such as `ssh worker-1`. */
+  | { readonly kind: 'elsewhere'; readonly login: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
   | {
       readonly kind: 'failed';
@@ -51,4 +55,6 @@ export interface FinishedCommand {
   readonly line: string;
   readonly exitCode: number;
   readonly output: string;
+  /** This is the command that opened its shell, unless it ran on the workstation. */
+  readonly login?: string | undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * The coach of one session. It speaks when the cluster has left the step's path, when a command fails, or when nothing happens for a while.
+ * The coach of one session. It speaks when the cluster has left the step's path, when a command fails or has a wrong value, or when nothing happens for a while.
  * Its rules are general, so that a teacher's lesson gets it too.
  */
 import type { Lab } from '#lab';
@@ -8,13 +8,18 @@ import { readsGuess, stepAt, type Lesson, type Play, type Step } from '../file/l
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
 import type { Advice, FinishedCommand, Fix } from './advice.ts';
-import { failureOf, givenCommands } from './failures.ts';
+import { failureOf, givenCommands, ONLY_READS } from './failures.ts';
 import { hasBackgroundJob, linesOf, normalized, waysOf, type TextOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
 import { Path, type PathMark } from './path.ts';
+import { ownObjects, type Finding } from '../findings/finding.ts';
+import { mismatchOf } from './mismatch.ts';
+import { createsAgain } from './objects.ts';
 
 /** Real time without a command, a key, a click or a passed check. */
 const IDLE_MS = 30_000;
+/** Explaining a check costs more than evaluating it. */
+const MISMATCH_EVERY_MS = 1_000;
 /** A solution that waits this long is worth fast-forwarding. */
 const LONG_WAIT_MS = 20_000;
 
@@ -39,6 +44,8 @@ export interface CoachMark {
 
 export class Coach {
   advice: Advice | undefined;
+  /** Whether the learner has run a command in this step that its text doesn't give. */
+  hasImprovised = false;
   /** It's set while the learner is still reading the step before, and counts the commands that they run meanwhile. */
   #held: number | undefined;
   readonly #lab: Lab;
@@ -49,6 +56,9 @@ export class Coach {
   readonly #unsubscribe: () => void;
   #known: Omit<CoachMark, 'path'> = { ran: new Set(), isDisturbed: false, beganOffPath: false, improvised: { before: false, ever: false } };
   #failure: Advice | undefined;
+  /** These normalized commands have failed, and nothing has happened since that could help them. */
+  #failed = new Set<string>();
+  #mismatch: { readonly advice: Advice | undefined; readonly atMs: number } | undefined;
   #dismissed: string[] = [];
   #activeMs = 0;
   #resetStep: number | undefined;
@@ -58,8 +68,9 @@ export class Coach {
   /** `wake` makes the session consult the coach soon. Nothing else does while the cluster is paused. */
   constructor(
     { lab, lesson, realNowMs, onChange }: SessionOptions,
-    values: Values,
+    private readonly values: Values,
     private readonly textOf: TextOf,
+    private readonly findingOf: (check: string) => Finding | undefined,
     readonly wake: () => void,
   ) {
     [this.#lab, this.#lesson, this.#onChange] = [lab, lesson, onChange];
@@ -94,6 +105,7 @@ export class Coach {
 
   #forget(): void {
     [this.advice, this.#failure, this.#dismissed] = [undefined, undefined, []];
+    [this.#failed, this.#mismatch, this.hasImprovised] = [new Set(), undefined, false];
     this.noteActivity();
   }
 
@@ -147,7 +159,7 @@ export class Coach {
 
   noteProgress(): void {
     this.#path.noteProgress();
-    this.#failure = undefined;
+    [this.#failure, this.#mismatch, this.#failed] = [undefined, undefined, new Set()];
     this.noteActivity();
   }
 
@@ -157,7 +169,17 @@ export class Coach {
     const [lesson, textOf] = [this.#lesson, this.textOf];
     const { ran, improvised } = this.#known;
     const line = normalized(command.line);
-    const failure = failureOf(command, { lesson, step, textOf, ran, fallback: this.#fallback(step) });
+    if (command.exitCode === 0 && !ONLY_READS.test(line)) this.#failed.clear();
+    const failure = failureOf(command, {
+      lesson,
+      step,
+      textOf,
+      isDone: this.#isDone,
+      wouldFail: this.#wouldFail,
+      fallback: this.#fallback(step),
+    });
+    if (failure) this.#failed.add(line);
+    this.hasImprovised ||= this.#held === undefined && !givenCommands(step, textOf).map(normalized).includes(line);
     const isOwn = ![step, stepAt(lesson, this.#path.mark.step - 1)].some(
       (each) => each && linesOf(each, textOf).map(normalized).includes(line),
     );
@@ -180,6 +202,36 @@ export class Coach {
     this.#onChange();
   }
 
+  #isRedundant(line: string): boolean {
+    return ownObjects(this.values).some((request) => createsAgain(line, request));
+  }
+
+  readonly #isDone = (line: string): boolean => this.#known.ran.has(normalized(line)) || this.#isRedundant(line);
+
+  readonly #wouldFail = (line: string): boolean =>
+    this.#failed.has(normalized(line)) ||
+    this.#isRedundant(line) ||
+    this.#mismatch?.advice !== undefined ||
+    this.#path.departures().length > 0;
+
+  /** While the learner follows the text, what looks like a mistake belongs to the lesson. */
+  #mismatchIn(step: Step): Advice | undefined {
+    const { now, rate } = this.#lab.time;
+    const followsText = !this.hasImprovised && (this.#known.ran.size > 0 || step.act !== undefined);
+    if (followsText) return undefined;
+    if (this.#mismatch && now - this.#mismatch.atMs < MISMATCH_EVERY_MS * Math.max(1, rate)) return this.#mismatch.advice;
+    const created = ownObjects(this.values);
+    const [advice] = step.checks.flatMap(({ id }) => {
+      const finding = this.findingOf(id);
+      if (finding?.isMistake || step === this.#lesson.yourTurn) for (const each of created) this.#path.allowDeletion(each);
+      return finding?.isMistake ? mismatchOf(id, finding, created, this.#path.mark.step) : [];
+    });
+    // What failed because of the mistake can work now.
+    if (this.#mismatch?.advice && !advice) [this.#failure, this.#failed] = [undefined, new Set()];
+    this.#mismatch = { advice, atMs: now };
+    return advice;
+  }
+
   #fallback(step: Step): Fix {
     return step.hints.length > 0 ? { do: 'hint' } : { do: 'reset', step: this.#path.mark.step };
   }
@@ -188,10 +240,10 @@ export class Coach {
     if (this.#lab.time.rate === 0) return { do: 'resume' };
     if (step.guess && answer === undefined) return { do: 'predict' };
     if (checks.length === 0) return undefined;
-    const next = givenCommands(step, this.textOf).find((each) => !this.#known.ran.has(normalized(each)));
+    const next = givenCommands(step, this.textOf).find((each) => !this.#isDone(each));
     const [wait] = (waysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
-    if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
+    if (next !== undefined && !isButtonFirst) return this.#wouldFail(next) ? this.#fallback(step) : { do: 'run', line: next };
     if (step.act && !hasActed) return { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1
       ? { do: 'fast-forward', play: wait }
@@ -223,7 +275,8 @@ export class Coach {
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
       .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
-    const all = this.#held !== undefined ? [] : [...departures, ...spoiled, this.#failure, this.#idle(step, situation)];
+    const all =
+      this.#held !== undefined ? [] : [...departures, ...spoiled, this.#mismatchIn(step), this.#failure, this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

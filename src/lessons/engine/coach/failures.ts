@@ -3,7 +3,7 @@ import { editDistance } from '#stdlib';
 import { commandsIn } from '../file/commands.ts';
 import { allSteps, type Lesson, type Step } from '../file/lesson.ts';
 import type { Advice, FailureReason, FinishedCommand, Fix } from './advice.ts';
-import { commandsOf, normalized, waysOf, type TextOf } from './footprint.ts';
+import { commandsOf, linesOf, normalized, waysOf, type TextOf } from './footprint.ts';
 
 /** The first pattern that matches decides. Its first group is the name that the error is about. */
 const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
@@ -24,6 +24,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 
 /** A step without commands is explored, and only these reasons are mistakes there. The others may be what the learner is looking for. */
 const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'not-found', 'exists', 'invalid'];
+/** No later command depends on one of these. */
+export const ONLY_READS = /^kubectl (?:-n \S+ )?(?:get|describe|logs|top|explain)\b[^>]*$/;
 /** A signal, usually from Ctrl+C, ends a command with a code above this one. */
 const SIGNALED = 128;
 /** The share of a command's characters that may differ in a mistyped copy, and the length up to which commands are compared. */
@@ -54,33 +56,38 @@ export interface FailureContext {
   readonly lesson: Lesson;
   readonly step: Step;
   readonly textOf: TextOf;
-  /** The normalized commands that have run as they should in this step. */
-  readonly ran: ReadonlySet<string>;
+  /** Whether a command has run as it should in this step, or has nothing left to create. */
+  isDone(line: string): boolean;
+  wouldFail(line: string): boolean;
   readonly fallback: Fix;
 }
 
 /** Returns undefined if the command did what it should. */
 export function failureOf(
-  { line, exitCode, output }: FinishedCommand,
-  { lesson, step, textOf, ran, fallback }: FailureContext,
+  { line, exitCode, output, login }: FinishedCommand,
+  { lesson, step, textOf, isDone, wouldFail, fallback }: FailureContext,
 ): Advice | undefined {
   const typed = normalized(line);
   if (exitCode === 0 || exitCode > SIGNALED || isMeantToFail(typed, lesson, textOf)) return undefined;
   const failure = { kind: 'failed', line, exitCode, ...reasonOf(output.slice(-2_000)) } as const;
   const given = givenCommands(step, textOf);
+  const isForWorkstation =
+    !given.some((each) => /^ssh \S+$|\bexec .*-(?:it|ti)\b/.test(each.trim())) &&
+    linesOf(step, textOf).some((each) => normalized(each) === typed);
+  if (login && (isForWorkstation || /localhost:8080/.test(output))) return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
+  const offer = (next: string | undefined, instead?: 'similar' | 'earlier'): Advice =>
+    next === undefined || wouldFail(next)
+      ? { ...failure, fix: fallback }
+      : { ...failure, ...(instead && { instead }), fix: { do: 'run', line: next } };
+  const firstOpen = (lines: readonly string[]): string | undefined => lines.find((each) => !isDone(each));
   if (given.length === 0 && !step.act && !TYPING_MISTAKES.includes(failure.reason)) return undefined;
   const at = given.findIndex((each) => normalized(each) === typed);
-  if (at >= 0) {
-    const skipped = given.slice(0, at).find((each) => !ran.has(normalized(each)));
-    const next = given.slice(at + 1).find((each) => !ran.has(normalized(each)));
-    if (failure.reason === 'exists' && next) return { ...failure, fix: { do: 'run', line: next } };
-    return skipped ? { ...failure, instead: 'earlier', fix: { do: 'run', line: skipped } } : { ...failure, fix: fallback };
-  }
+  if (at >= 0) return failure.reason === 'exists' ? offer(firstOpen(given.slice(at + 1))) : offer(firstOpen(given.slice(0, at)), 'earlier');
   const [closest] = (typed.length > SIMILAR.lengthMax ? [] : given)
     .map((each) => ({ line: each, distance: editDistance(normalized(each).slice(0, SIMILAR.lengthMax), typed) }))
     .filter(({ distance }) => distance <= typed.length * SIMILAR.share)
     .sort((a, b) => a.distance - b.distance);
-  if (closest) return { ...failure, instead: 'similar', fix: { do: 'run', line: closest.line } };
-  const next = given.find((each) => !ran.has(normalized(each)));
-  return { ...failure, fix: next ? { do: 'run', line: next } : fallback };
+  if (!closest) return offer(firstOpen(given));
+  const skipped = firstOpen(given.slice(0, given.indexOf(closest.line)).filter((each) => !ONLY_READS.test(each)));
+  return skipped ? offer(skipped, 'earlier') : offer(closest.line, 'similar');
 }

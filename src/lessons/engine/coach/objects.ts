@@ -2,7 +2,7 @@
 import { editDistance } from '#stdlib';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
-import type { Departure } from './advice.ts';
+import type { Departure, Fix } from './advice.ts';
 import { tokensOf } from './footprint.ts';
 
 /** An object that left the path in `step`. */
@@ -90,10 +90,23 @@ export function straysAfter(strays: readonly StrayObject[], request: SeenRequest
   return stray ? [...left, stray] : left;
 }
 
+/** Whether a command fails with "already exists" after this request. */
+export const createsAgain = (line: string, { resource, name, namespace }: SeenRequest): boolean =>
+  /\bkubectl .*\b(?:create|run|expose)\b/.test(line) &&
+  !/\b(?:apply|delete|dry-run)\b/.test(line) &&
+  ['', / (?:-n|--namespace)[ =](\S+)/.exec(line)?.[1] ?? 'default'].includes(resource === 'namespaces' ? '' : namespace) &&
+  namesCreatedBy(line, resource).includes(name);
+
+/** Deletes the object that a request has created. */
+export function deletionOf({ path, resource, name }: SeenRequest): Fix {
+  const target = path.endsWith(`/${resource}`) ? `${path}/${encodeURIComponent(name)}` : path;
+  // Without these options, a pod would keep its name for 30 seconds, and a Job would leave its pods behind.
+  const body = { gracePeriodSeconds: 0, propagationPolicy: 'Background' };
+  return { do: 'delete', play: { do: 'request', method: 'DELETE', path: [target], body, contentType: 'application/json' } };
+}
+
 export function objectDeparture({ step, request, wanted }: StrayObject, openStep: number): Departure {
   const { resource, name } = request;
   if (wanted === undefined) return { kind: 'deleted', resource, name, fix: { do: 'reset', step } };
-  const path = request.path.endsWith(`/${resource}`) ? `${request.path}/${encodeURIComponent(name)}` : request.path;
-  const play = { do: 'request', method: 'DELETE', path: [path], contentType: 'application/json' } as const;
-  return { kind: 'misnamed', resource, name, wanted, fix: step === openStep ? { do: 'delete', play } : { do: 'reset', step } };
+  return { kind: 'misnamed', resource, name, wanted, fix: step === openStep ? deletionOf(request) : { do: 'reset', step } };
 }

@@ -2,7 +2,7 @@
 import type { Lab, LabEvents, MachineInfo } from '#lab';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { endWallMsOf } from '../history.ts';
-import { requestOf } from '../requests.ts';
+import { requestOf, type SeenRequest } from '../requests.ts';
 import type { Values } from '../values.ts';
 import type { Departure } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
@@ -126,6 +126,11 @@ export class Path {
       created,
       strays: isSetup ? mark.strays : straysAfter(mark.strays, request, { ...mark, step, known: this.#known }),
     };
+  }
+
+  /** The learner may delete this object, because they may have to create it again. */
+  allowDeletion({ resource, name }: SeenRequest): void {
+    this.mark = { ...this.mark, lines: [...new Set(this.mark.lines).add(`delete ${resource} ${name}`)] };
   }
 
   /** The lesson's own action takes a machine down or brings it back. That can make the learner's own choice one too many. */

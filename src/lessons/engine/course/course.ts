@@ -200,7 +200,8 @@ export class Course implements Lessons {
   }
 
   async state(): ReturnType<Lessons['state']> {
-    return publicStateOf(await this.#session());
+    await this.#session();
+    return publicStateOf(this.#demandOpen(), this.#language);
   }
 
   async guess(answer: Answer): Promise<void> {

@@ -8,6 +8,8 @@ import type { LessonSession } from '../session.ts';
 import { isOwnLesson, type CourseOptions } from './course-options.ts';
 import { progressOf, repairedFault } from './progress-of.ts';
 import type { Attempt } from './standby.ts';
+import { stepAt } from '../file/lesson.ts';
+import { asStrings } from '../findings/explanation.ts';
 
 type Present = Attempt & { readonly session: LessonSession };
 
@@ -15,9 +17,13 @@ const isInYourTurn = ({ state }: LessonSession): boolean => state.yourTurn === '
 const helpOf = ({ refused, hintsOpened }: LessonSession): number => refused.size + hintsOpened.size;
 
 /** `yourTurn` appears only once the task has been opened, so that a script which never opens it sees the state that it always did. */
-export function publicStateOf(session: LessonSession): Awaited<ReturnType<Lessons['state']>> {
-  const { lesson, state } = session;
-  const open = state.checks.map(({ id, passed }) => ({ id, passed }));
+export function publicStateOf({ session, lesson }: Present, language: string): Awaited<ReturnType<Lessons['state']>> {
+  const { state } = session;
+  const open = state.checks.map(({ id, passed }, at) => {
+    const check = stepAt(lesson, state.step)?.checks[at];
+    const explanation = check && session.explain(check, language);
+    return { id, passed, ...(explanation && asStrings(explanation)) };
+  });
   return {
     id: lesson.id,
     step: Math.min(state.step + 1, lesson.steps.length),

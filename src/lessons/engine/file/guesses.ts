@@ -3,6 +3,8 @@ import { readLine } from './blocks.ts';
 import { readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import type { Choice, Guess, Template } from './lesson.ts';
+import { lineText } from './plain-text.ts';
+import { rankOf } from './variants.ts';
 
 const line = (field: Field) => readLine(field.text(), field.place);
 const truthOf = (field: Field): Template => readTemplate(field.text(), field.place);
@@ -21,9 +23,27 @@ function demandChoice(truth: Field, choices: readonly Choice[]): Template {
   return template;
 }
 
+/** Numbers have an order, and a choice such as "Both" refers to the ones before it. */
+function hasNaturalOrder(choices: readonly Choice[]): boolean {
+  const texts = choices.map(({ says }) => lineText(says));
+  return (
+    texts.every((text) => /^`?\d/.test(text)) ||
+    texts.some((text) => /^(?:both|neither|beides?|weder)\b|\bof (?:the above|these)\b/i.test(text))
+  );
+}
+
+/** Returns the choices as the learner sees them. The same seed always gives the same order. */
+export function shownChoices(guess: Extract<Guess, { choices: unknown }>, seed: string): readonly Choice[] {
+  if (guess.kind !== 'one' || guess.isOrdered) return guess.choices;
+  const rank = ({ id }: Choice): number => rankOf(`${rankOf(`${id} ${seed}`)} ${id}`);
+  return guess.choices.toSorted((a, b) => rank(a) - rank(b));
+}
+
 /** The block `guess` of a step. */
 export function readGuess(field: Field): Guess {
-  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth');
+  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth', 'ordered');
+  if (fields.ordered && (!fields.choices || fields.rows || fields.order))
+    fields.ordered.fail('only a single choice is shuffled, so only it can be "ordered"');
   const common = { id: fields.id?.text() ?? 'guess', ask: fields.ask ? line(fields.ask) : [] };
   const need = (name: keyof typeof fields): Field => field.need(fields, name);
   if (fields.rows) {
@@ -54,5 +74,11 @@ export function readGuess(field: Field): Guess {
   }
   if (!fields.choices) return { ...common, kind: 'text', truth: truthOf(need('truth')) };
   const choices = readChoices(fields.choices);
-  return { ...common, kind: 'one', choices, truth: demandChoice(need('truth'), choices) };
+  return {
+    ...common,
+    kind: 'one',
+    choices,
+    ...((fields.ordered?.flag() ?? hasNaturalOrder(choices)) && { isOrdered: true }),
+    truth: demandChoice(need('truth'), choices),
+  };
 }

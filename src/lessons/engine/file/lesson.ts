@@ -91,7 +91,7 @@ export type Guess = {
   readonly id: string;
   readonly ask: readonly Inline[];
 } & (
-  | { readonly kind: 'one'; readonly choices: readonly Choice[]; readonly truth: Template }
+  | { readonly kind: 'one'; readonly choices: readonly Choice[]; readonly isOrdered?: true; readonly truth: Template }
   | { readonly kind: 'rows'; readonly choices: readonly Choice[]; readonly rows: readonly (Choice & { readonly truth: Template })[] }
   | { readonly kind: 'order'; readonly choices: readonly Choice[]; readonly truth: readonly string[] }
   | { readonly kind: 'number'; readonly unit: string; readonly within: number; readonly truth: Template }
@@ -111,6 +111,11 @@ export interface Check {
   readonly holdsMs: number;
   /** A line that only looks; what it prints is `printed` in the expressions. */
   readonly probe?: Template;
+  /** These replace the derived Found and Expected. */
+  readonly found?: Template;
+  readonly expected?: Template;
+  /** While this is false, it's explained in place of `when`. It doesn't decide whether the check passes. */
+  readonly explain?: CelProgram;
 }
 
 /** A step's prediction as a question that stands on its own, for Review. */

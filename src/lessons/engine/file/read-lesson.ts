@@ -1,7 +1,7 @@
 /** Reads a lesson's file: Markdown with fields. Everything is checked here, so that a lesson that opens can be played. */
 import { readLine } from './blocks.ts';
 import { readCluster } from './cluster.ts';
-import { readExpression, readTemplate } from './expressions.ts';
+import { readExpression } from './expressions.ts';
 import type { Fenced } from './fences.ts';
 import type { Field } from './fields.ts';
 import { FRAME, readFrame, readScene } from './frame.ts';
@@ -13,6 +13,7 @@ import { readReviewQuestion } from './review-question.ts';
 import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
 import { readVariant } from './variants.ts';
 import { warningsOf } from './warnings.ts';
+import { CHECK_FIELDS, readCommonCheck } from './checks.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const HEAD = [
@@ -50,18 +51,14 @@ function headOf(head: Field): LessonHead {
 }
 
 function readCheck(id: string, field: Field, known: readonly string[]): Check {
-  const fields = field.fields('says', 'when', 'never', 'after', 'holds', 'probe');
-  const when = field.need(fields, 'when');
+  const fields = field.fields(...CHECK_FIELDS, 'never', 'after', 'holds');
   const after = fields.after?.text();
   if (after !== undefined && !known.includes(after)) fields.after!.fail(`there is no check "${after}" before this one`);
   return {
-    id,
-    says: readLine(field.need(fields, 'says').text(), field.place),
-    when: readExpression(when.text(), when.place),
+    ...readCommonCheck(id, field, fields),
     holdsMs: fields.holds ? readDuration(fields.holds) : 0,
     ...(fields.never ? { never: readExpression(fields.never.text(), fields.never.place) } : {}),
     ...(after === undefined ? {} : { after }),
-    ...(fields.probe ? { probe: readTemplate(fields.probe.text(), fields.probe.place) } : {}),
   };
 }
 

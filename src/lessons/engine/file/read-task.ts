@@ -2,7 +2,7 @@
 import { readLine } from './blocks.ts';
 import { readCluster } from './cluster.ts';
 import { DOMAINS } from './curriculum.ts';
-import { namesIn, readExpression, readTemplate } from './expressions.ts';
+import { namesIn } from './expressions.ts';
 import type { Fenced } from './fences.ts';
 import type { Field } from './fields.ts';
 import { readCompetencies } from './frame.ts';
@@ -13,6 +13,7 @@ import { readId } from './read-lesson.ts';
 import { readHead, readSections, type Section } from './sections.ts';
 import { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './task.ts';
 import { readTranslatedVariant, readVariant } from './variants.ts';
+import { CHECK_FIELDS, readCommonCheck, translateCheck } from './checks.ts';
 
 const HEAD = ['id', 'kind', 'title', 'minutes', 'domain', 'competencies', 'lesson', 'cluster', 'setup', 'expendable', 'resources'] as const;
 
@@ -43,18 +44,15 @@ function headOf(head: Field): TaskHead {
 
 function readCheck([id, field]: readonly [string, Field]): TaskCheck {
   if (id === COLLATERAL) field.fail(`every task has a check "${id}" already`);
-  const { points, penalty, probe, missed, mark, ...needed } = field.fields('says', 'when', 'probe', 'points', 'penalty', 'missed', 'mark');
+  const { points, penalty, missed, mark, ...needed } = field.fields(...CHECK_FIELDS, 'points', 'penalty', 'missed', 'mark');
   if (points && penalty) penalty.fail('a check has either points or a penalty');
   const when = field.need(needed, 'when');
   const history = HISTORIES.find((name) => namesIn(when.text()).has(name));
   if (history) when.fail(`a task is graded by the cluster's state, so its checks can't use "${history}"`);
   return {
-    id,
-    says: line(field.need(needed, 'says')),
-    when: readExpression(when.text(), when.place),
+    ...readCommonCheck(id, field, needed),
     points: points?.number(1) ?? (penalty ? 0 : 1),
     penalty: penalty?.number(1) ?? 0,
-    ...(probe ? { probe: readTemplate(probe.text(), probe.place) } : {}),
     ...(missed ? { missed: line(missed) } : {}),
     ...(mark ? { mark: mark.text() } : {}),
   };
@@ -112,12 +110,6 @@ export const readTaskHead = (text: string, file: string): TaskHead =>
 export function translateTaskHead<Head extends TaskHead>(task: Head, text: string, file: string): Head {
   const head = readHead(text, file);
   return { ...task, title: head.need(head.fields('title'), 'title').text() };
-}
-
-function translateCheck(check: TaskCheck, field: Field): TaskCheck {
-  if (!check.missed) return { ...check, says: line(field) };
-  const fields = field.fields('says', 'missed');
-  return { ...check, says: line(field.need(fields, 'says')), missed: line(field.need(fields, 'missed')) };
 }
 
 /** Throws LessonError for a translation that doesn't fit its task. */

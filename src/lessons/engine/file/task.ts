@@ -1,7 +1,8 @@
 /** A practice task as data. Its file is a lesson with `kind: task` and one step. */
 import type { ClusterSpec } from '#lab';
 import type { Domain } from './curriculum.ts';
-import type { Block, Check, Hint, Inline, LessonHead, Play, Variant } from './lesson.ts';
+import type { Block, Hint, Inline, LessonHead, Play, Variant } from './lesson.ts';
+import type { CommonCheck } from './checks.ts';
 
 /** What the list of tasks shows. */
 export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes'> {
@@ -12,7 +13,7 @@ export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes'> {
 }
 
 /** A goal, which earns `points`, or a guard, which is true from the start and costs `penalty` when it's false. */
-export interface TaskCheck extends Pick<Check, 'id' | 'says' | 'when' | 'probe'> {
+export interface TaskCheck extends CommonCheck {
   readonly points: number;
   readonly penalty: number;
   /** An explanation for a learner who has failed it. */

@@ -3,6 +3,7 @@ import type { TaskGrade } from '#lab';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import { COLLATERAL, type Task } from '../file/task.ts';
 import type { Damage } from './damage.ts';
+import type { Explanation } from '../findings/explanation.ts';
 
 export interface Grade extends TaskGrade {
   readonly damage: readonly Damage[];
@@ -13,8 +14,14 @@ const DAMAGE_SHARE = 1 / 3;
 
 export const pointsOf = ({ checks }: Pick<Task, 'checks'>): number => checks.reduce((sum, { points }) => sum + points, 0);
 
-/** `passed` has the IDs of the checks that are true. */
-export function gradeOf(task: Task, passed: ReadonlySet<string>, damage: readonly Damage[], fill?: Fill): Grade {
+/** `passed` has the IDs of the checks that are true, and `explanations` says why the others aren't. */
+export function gradeOf(
+  task: Task,
+  passed: ReadonlySet<string>,
+  damage: readonly Damage[],
+  fill?: Fill,
+  explanations?: ReadonlyMap<string, Explanation | undefined>,
+): Grade {
   const of = pointsOf(task);
   const graded = (id: string, text: string, isTrue: boolean, points: number, penalty: number): Grade['checks'][number] => ({
     id,
@@ -22,6 +29,7 @@ export function gradeOf(task: Task, passed: ReadonlySet<string>, damage: readonl
     passed: isTrue,
     points: isTrue ? points : 0 - penalty,
     of: points,
+    ...explanations?.get(id),
   });
   const checks = [
     ...task.checks.map(({ id, says, points, penalty }) => graded(id, lineText(says, fill), passed.has(id), points, penalty)),

@@ -243,7 +243,7 @@ export class Practice implements Tasks {
 
   grade(): Promise<Grade> {
     return this.#during('grading', async ({ session }) => {
-      const grade = await session.grade();
+      const grade = await session.grade(this.#present?.session === session ? this.#present.task : session.task, this.host.language());
       this.#save(session, grade);
       this.#update(session, { grade, hasNewGrade: true });
       return grade;
@@ -256,7 +256,7 @@ export class Practice implements Tasks {
     const session = new TaskSession(lab, task, seed, state.baseline);
     try {
       await session.setUp();
-      return await session.grade();
+      return await session.grade(task, this.host.language());
     } finally {
       session.close();
       lab.close({ isReplaced: true });

@@ -1,8 +1,6 @@
 /** A task on its cluster: sets it up, plays actions, and grades the cluster's state on request. Nothing is checked in between. */
 import { CelError } from '#apimachinery';
 import type { Lab } from '#lab';
-import { errorMessage } from '#stdlib';
-import { AS_LESSON } from '../check-run.ts';
 import { namesIn } from '../file/expressions.ts';
 import type { Play, Template } from '../file/lesson.ts';
 import type { Task, TaskCheck } from '../file/task.ts';
@@ -15,6 +13,9 @@ import { LISTED_WITHIN_MS, RESUMED_WITHIN_MS, Waits } from '../waits.ts';
 import { discoverKinds, listKinds, readState, watchKinds, type ClusterState } from './cluster-state.ts';
 import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './damage.ts';
 import { gradeOf, type Grade } from './grade.ts';
+import { NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
+import { explainCheck } from './explain-check.ts';
+import type { Explanation } from '../findings/explanation.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
 export interface Baseline {
@@ -147,16 +148,16 @@ export class TaskSession {
     }
   }
 
-  /** Grades the cluster as it is. If a check fails, the cluster gets some time to settle, and the last look counts. */
-  grade(): Promise<Grade> {
+  /** Grades the cluster as it is. If a check fails, the cluster gets some time to settle, and the last look counts. `task` is in `language`. */
+  grade(task = this.task, language = 'en'): Promise<Grade> {
     return this.#hurried(async () => {
-      const first = await this.#look();
+      const first = await this.#look(task, language);
       if (first.points === first.of) return first;
       await this.#letPass(SETTLE_MS);
-      const second = await this.#look();
+      const second = await this.#look(task, language);
       if (second.damage.every(({ what }) => what === 'deleted')) return second;
       await this.#letPass(RECOVER_MS);
-      return this.#look();
+      return this.#look(task, language);
     });
   }
 
@@ -164,19 +165,23 @@ export class TaskSession {
     return this.#playAll([{ do: 'wait', ms }], 'solution', () => undefined);
   }
 
-  async #look(): Promise<Grade> {
-    const { task } = this;
+  async #look(task: Task, language: string): Promise<Grade> {
     const { inventory } = this.#demandBaseline();
-    const [state, listed] = await this.#read(this.#pluralsIn(task.checks), kindsIn(inventory));
+    const [state, listed] = await this.#read([...new Set(['pods', ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
     const values = this.#valuesIn(state);
     const passed = new Set<string>();
+    const explanations = new Map<string, Explanation | undefined>();
     // Probes take turns, because one may use a file or a port that another uses too.
     for (const check of task.checks) {
       const printed = await this.#probe(check, values);
-      if (isTrue(check.when, (name) => (name === 'printed' ? printed : values(name)))) passed.add(check.id);
+      const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
+      if (isTrue(check.when, known)) passed.add(check.id);
+      // While the API server is down, every object would seem to be missing.
+      else if (state.objects['pods'] || this.#pluralsIn(check).length === 0)
+        explanations.set(check.id, explainCheck(check, task, known, language));
     }
     this.#demandOpen();
-    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf);
+    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf, explanations);
   }
 
   #valuesIn(state: ClusterState): Values {
@@ -193,17 +198,9 @@ export class TaskSession {
     return this.#inTime((signal) => Promise.all([readState(this.lab, plurals, signal), listKinds(this.lab, signal, kinds)]));
   }
 
-  async #probe({ id, probe }: TaskCheck, values: Values): Promise<{ out: string; code: number }> {
+  async #probe({ id, probe }: TaskCheck, values: Values): Promise<Printed> {
     const line = probe && textOf(probe, values);
-    if (line === undefined) return { out: '', code: -1 };
-    const script = `${AS_LESSON}; ${IN_DEFAULT_NAMESPACE}; ${line}`;
-    try {
-      const { stdout, exitCode } = await this.#inTime((signal) => this.lab.run(script, { session: `check ${id}`, signal }));
-      return { out: stdout, code: exitCode };
-    } catch (error) {
-      // The workstation is off, or the probe hangs. Its check fails then.
-      return { out: errorMessage(error), code: -1 };
-    }
+    return line === undefined ? NOT_PRINTED : this.#inTime((signal) => runProbe(this.lab, id, `${IN_DEFAULT_NAMESPACE}; ${line}`, signal));
   }
 
   async #inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {

@@ -32,16 +32,29 @@ export const coach: Catalogue['coach'] = {
     text: (object) => `Diese Lektion braucht \`${object}\` noch. Beim Zurücksetzen wird das Objekt wiederhergestellt.`,
   },
   misnamed: {
-    title: (name, wanted) => `Der Name ist ${name}, nicht ${wanted}`,
+    title: (name, wanted) => `Du hast ${name} eingegeben. Die Lektion braucht ${wanted}.`,
     text: (object, wanted) => `Du hast \`${object}\` erstellt, aber diese Lektion erwartet den Namen \`${wanted}\`.`,
     again: 'Lösche das Objekt und erstelle es dann mit dem richtigen Namen.',
+  },
+  mismatch: {
+    title: 'Dieser Schritt braucht etwas anderes',
+    pod: 'Das kubelet kann dieses Image nicht laden',
+    delete: 'Korrigiere das Objekt, oder lösche es und erstelle es neu.',
+    reset: 'Korrigiere den Wert, oder setze den Schritt zurück.',
+  },
+  elsewhere: {
+    title: 'Du bist nicht auf der Workstation',
+    text: (login) => `Du bist noch mit \`${login}\` angemeldet. Melde dich ab, und führe deinen Befehl dann noch einmal aus.`,
   },
   spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
   failed: {
     title: 'Der Befehl ist fehlgeschlagen',
     reasons: {
       'no-command': (name) => `Die Shell kennt keinen Befehl \`${name}\`. Prüfe die Schreibweise und auf welcher Maschine du bist.`,
-      usage: (name) => (name ? `Das Programm kennt \`${name}\` nicht.` : 'Dem Befehl fehlt ein Argument oder ein Flag.'),
+      usage: (name) =>
+        name
+          ? `Es gibt keinen Unterbefehl, kein Flag und keinen Ressourcentyp namens \`${name}\`. Prüfe die Schreibweise.`
+          : 'Dem Befehl fehlt ein Argument oder ein Flag.',
       'not-found': (name) => `\`${name}\` existiert nicht. Entweder ist der Name falsch geschrieben, oder es wurde noch nicht erstellt.`,
       exists: (name) => `\`${name}\` existiert schon. Du musst es nicht noch einmal erstellen.`,
       unreachable: () => 'Der Server hat nicht geantwortet. Vielleicht ist er ausgefallen oder startet noch.',

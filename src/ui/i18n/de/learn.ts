@@ -41,7 +41,7 @@ export const learn: Catalogue['learn'] = {
     forward: (time) => `Zeitraffer: bisher ${time} Cluster-Zeit`,
     notDone: (reason) => `Das hat nicht geklappt: ${reason}`,
     hint: 'Hinweis:',
-    checks: { label: 'Prüfungen', passed: 'Erfüllt:', open: 'Offen:', spoiled: 'Fehlgeschlagen:' },
+    checks: { label: 'Prüfungen', passed: 'Erfüllt:', open: 'Offen:', spoiled: 'Fehlgeschlagen:', found: 'Gefunden', expected: 'Erwartet' },
     spoiled:
       'Gerade ist etwas passiert, das dieser Schritt ausschließt. Setze ihn zurück, oder mach die Änderung rückgängig und prüfe erneut.',
     refused: 'Nicht ganz. Sieh dir den Cluster noch einmal an und versuche eine andere Antwort.',

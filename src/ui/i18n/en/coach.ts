@@ -32,16 +32,29 @@ export const english = {
     text: (object: string) => `This lesson still needs \`${object}\`. A reset brings it back.`,
   },
   misnamed: {
-    title: (name: string, wanted: string) => `The name is ${name}, not ${wanted}`,
+    title: (name: string, wanted: string) => `You typed ${name}. The lesson needs ${wanted}.`,
     text: (object: string, wanted: string) => `You created \`${object}\`, but this lesson looks for the name \`${wanted}\`.`,
     again: 'Delete it, and then create it with the right name.',
+  },
+  mismatch: {
+    title: 'That isn’t what this step needs',
+    pod: 'The kubelet can’t pull that image',
+    delete: 'Correct the object, or delete it and create it again.',
+    reset: 'Correct the value, or reset this step.',
+  },
+  elsewhere: {
+    title: 'You aren’t on the workstation',
+    text: (login: string) => `You’re still logged in with \`${login}\`. Log out, and then run your command again.`,
   },
   spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
   failed: {
     title: 'That command failed',
     reasons: {
       'no-command': (name: string) => `The shell has no command named \`${name}\`. Check the spelling, and which machine you’re on.`,
-      usage: (name: string) => (name ? `The program doesn’t recognize \`${name}\`.` : 'The command is missing an argument or a flag.'),
+      usage: (name: string) =>
+        name
+          ? `There’s no subcommand, flag or resource type named \`${name}\`. Check the spelling.`
+          : 'The command is missing an argument or a flag.',
       'not-found': (name: string) => `\`${name}\` doesn’t exist. Either the name is misspelled, or it hasn’t been created yet.`,
       exists: (name: string) => `\`${name}\` already exists, so you don’t need to create it again.`,
       unreachable: () => 'The server didn’t respond. It may be down, or still starting.',

@@ -41,7 +41,7 @@ export const english = {
     forward: (time: string) => `Fast-forwarding: ${time} of cluster time so far`,
     notDone: (reason: string) => `That didn’t work: ${reason}`,
     hint: 'Hint:',
-    checks: { label: 'Checks', passed: 'Passed:', open: 'To do:', spoiled: 'Failed:' },
+    checks: { label: 'Checks', passed: 'Passed:', open: 'To do:', spoiled: 'Failed:', found: 'Found', expected: 'Expected' },
     spoiled: 'Something happened that this step doesn’t allow. Reset the step, or undo the change and check again.',
     refused: 'Not quite. Look at the cluster again, and then try another answer.',
     again: 'Check again',

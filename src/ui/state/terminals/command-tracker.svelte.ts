@@ -41,6 +41,8 @@ export class ShellCommand {
   hasLoggedIn = $state(false);
   /** It has taken over the screen, as an editor or a pager does. */
   isFullScreen = $state(false);
+  /** This is the line that opened its shell, unless it ran on the workstation. */
+  login: string | undefined;
   readonly line: string;
 
   constructor(line: string) {
@@ -161,6 +163,7 @@ export class CommandTracker {
 
   #start(command: ShellCommand): ShellCommand {
     this.#expected = undefined;
+    command.login = this.#outer?.line;
     this.current = command;
     this.status = 'running';
     this.#listener.onStart(command);

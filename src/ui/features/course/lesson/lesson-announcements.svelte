@@ -6,8 +6,13 @@
   import Line from '../steps/line.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import { tick } from 'svelte';
+  import { reveal } from '../steps/step-focus.ts';
+  import FoundExpected from '../steps/found-expected.svelte';
+  import { messageOf } from '../steps/coach-message.ts';
+  import { coachTexts } from '../../../i18n/en/coach.ts';
 
-  const { router } = getViews();
+  const { router, layout } = getViews();
   const view = getLesson();
   const { at, step } = $derived(view);
   const texts = $derived(learnTexts());
@@ -15,9 +20,15 @@
   const passed = $derived(view.isPassed && step ? texts.step.passed(step.title) : '');
   const task = $derived(view.isAtEnd ? step?.text.find((block) => block.kind === 'paragraph') : undefined);
 
+  const { advice } = $derived(view.now);
+  const explanation = $derived(
+    layout.isPhone && layout.isTerminalShown ? step?.checks.map((check) => view.explain(check)).find(Boolean) : undefined,
+  );
+
   function goBack(): void {
     router.closeReplay();
     router.showLesson();
+    void tick().then(() => reveal(document.querySelector('[data-coach]')));
   }
 </script>
 
@@ -29,7 +40,9 @@
   <Button variant={view.isPassed && view.mayLead && 'primary'} onclick={goBack}><Icon name="ChevronLeft" /> {texts.lesson.back}</Button>
   <p>
     {#if passed}<Icon name="Check" /> {passed}
+    {:else if advice && advice.kind !== 'idle'}<b data-coach-line><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
     {:else if task}<Line parts={task.parts} {at} isPlain />
     {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
   </p>
+  {#if explanation}<FoundExpected {...explanation} />{/if}
 </div>

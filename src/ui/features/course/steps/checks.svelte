@@ -8,6 +8,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
+  import FoundExpected from './found-expected.svelte';
 
   const MARKS = { passed: 'Check', open: 'Circle', spoiled: 'X' } as const;
 
@@ -20,6 +21,8 @@
   );
   /** A check that failed because of a wrong answer needs only another answer. */
   const isByAnswer = $derived(step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || readsGuess(never)));
+  /** The coach's card explains this check. */
+  const coached = $derived(view.now.advice?.kind === 'mismatch' && view.now.advice.check);
   const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
   const again = (): Promise<void> => view.attempt(() => view.session.again());
 </script>
@@ -27,9 +30,14 @@
 <ul class="plain-list" aria-label={texts.checks.label} data-checks>
   {#each step.checks as check, index (check.id)}
     {@const standing = standingOf(index)}
+    {@const explanation = coached === check.id ? undefined : view.explain(check)}
     <li class={standing}>
       <span class="mark" aria-hidden="true"><Icon name={MARKS[standing]} /></span>
-      <span><span class="visually-hidden">{texts.checks[standing]}</span> <Line parts={check.says} at={view.at} /></span>
+      <div>
+        <span class="visually-hidden">{texts.checks[standing]}</span>
+        <Line parts={check.says} at={view.at} />
+        {#if explanation}<FoundExpected {...explanation} />{/if}
+      </div>
     </li>
   {/each}
 </ul>
@@ -57,5 +65,9 @@
   }
   .spoiled {
     color: var(--bad);
+  }
+  div {
+    flex: 1;
+    min-width: 0;
   }
 </style>

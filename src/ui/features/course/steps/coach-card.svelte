@@ -12,6 +12,8 @@
   import Line from './line.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import FoundExpected from './found-expected.svelte';
+  import { explainPod } from '../../../model/failures/pod.ts';
 
   /** How often the coach wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
@@ -25,6 +27,8 @@
   const advice = $derived(parameters.readonly ? undefined : view.now.advice);
   const message = $derived(advice && messageOf(advice, texts));
   const check = $derived(step?.checks.find(({ id }) => id === message?.check));
+  const explanation = $derived(check && advice?.kind === 'mismatch' ? view.explain(check) : undefined);
+  const pod = $derived(advice?.kind === 'mismatch' ? lab.pods.items.get(advice.pod ?? '') : undefined);
   let card = $state<HTMLElement>();
   let hintFor = $state.raw<unknown>();
   let isBusy = $state(false);
@@ -60,6 +64,9 @@
       </header>
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check}<p><b><Line parts={check.says} {at} /></b></p>{/if}
+      {#if explanation}<FoundExpected {...explanation} />{/if}
+      {#each pod ? explainPod(pod, []) : [] as text (text)}<p><Marked {text} /></p>{/each}
+      {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
       {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}
       <div class="fixes flex-wrap">

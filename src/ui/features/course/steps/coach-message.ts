@@ -39,6 +39,10 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       const seen = text(`${advice.resource}/${plain(advice.name)}`, advice.wanted);
       return { title: title(advice.name, advice.wanted), sentences: fix.do === 'delete' ? [seen, again] : [seen] };
     }
+    case 'mismatch':
+      return { title: advice.pod ? texts.mismatch.pod : texts.mismatch.title, sentences: [], check: advice.check };
+    case 'elsewhere':
+      return { title: texts.elsewhere.title, sentences: [texts.elsewhere.text(plain(advice.login))] };
     case 'spoiled':
       return { title: texts.spoiled.title, sentences: [texts.spoiled.text], check: advice.check };
     case 'failed': {

@@ -164,8 +164,8 @@ export class CommandRuns {
     if (key !== undefined) this.#keep(key, command);
   }
 
-  #report({ line, exitCode, output, passesOnExitCode }: ShellCommand): void {
-    if (exitCode !== undefined) this.#session.coach.noteCommand({ line, exitCode: passesOnExitCode ? 0 : exitCode, output });
+  #report({ line, exitCode, output, passesOnExitCode, login }: ShellCommand): void {
+    if (exitCode !== undefined) this.#session.noteCommand({ line, login, exitCode: passesOnExitCode ? 0 : exitCode, output });
   }
 
   /** The cluster has gone back to a snapshot, so later outputs are no longer true. */

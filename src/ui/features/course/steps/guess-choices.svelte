@@ -1,9 +1,10 @@
 <!-- A guess among choices: one of them, one for each row, or all in an order. It is given once it is whole. -->
 <script lang="ts">
-  import type { Answer, Guess } from '#lessons';
+  import { shownChoices, type Answer, type Guess } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Line from './line.svelte';
   import ChoiceCards from '../../../components/choice-cards.svelte';
+  import { getViews } from '../../../state/context.ts';
 
   interface Props {
     guess: Extract<Guess, { choices: unknown }>;
@@ -13,6 +14,7 @@
     give: (answer: Answer | undefined) => void;
   }
   const { guess, at, answer, give }: Props = $props();
+  const { learning } = getViews();
   const id = $props.id();
   let draft = $state.raw<readonly string[]>([]);
   const chosen = $derived(answer === undefined ? draft : [answer].flat().map(String));
@@ -29,7 +31,7 @@
 
 {#snippet choices(row: number)}
   <ChoiceCards
-    choices={guess.choices}
+    choices={shownChoices(guess, `${learning.lesson?.seed} ${at}`)}
     chosen={guess.kind === 'order' ? chosen : chosen[row]}
     isInline={guess.kind === 'rows'}
     onChoose={(choice) => choose(choice, row)}

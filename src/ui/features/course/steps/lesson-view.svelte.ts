@@ -7,6 +7,8 @@ import {
   commandsIn,
   stepAt,
   type Block,
+  type Check,
+  type Explanation,
   type Lesson,
   type LessonSession,
   type OpenLesson,
@@ -20,6 +22,7 @@ import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
 import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { mayDiscard } from '../../../state/course/leave-task.ts';
+import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
 
 /** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
 type Task = string;
@@ -178,6 +181,13 @@ export class LessonView {
     return this.isPrepared ? this.session.textOf(template, step) : undefined;
   }
 
+  /** Says why a check is open. A learner who follows the text hasn't made an attempt until they have done all that it says. */
+  explain(check: Check): Explanation | undefined {
+    void this.#views.lab.nowMs;
+    const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.hasImprovised || this.now.advice?.kind === 'mismatch');
+    return isDue ? this.session.explain(check, activeLanguage()) : undefined;
+  }
+
   /** Shows an ellipsis for a value that isn't known yet. */
   text(template: Template, step: number): string {
     return template.map((part) => this.wholeText([part], step) ?? '…').join('');
@@ -240,7 +250,7 @@ export class LessonView {
     if (key !== undefined) return this.run(key);
     await this.#uncover();
     const status = terminals.front?.tracker?.status;
-    if (status === 'ready' || status === 'typed') terminals.front?.run(line);
+    if (status === 'ready' || status === 'typed' || (status === 'login' && line === 'exit')) terminals.front?.run(line);
     else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.queue([line]);
     terminals.makeRoom();
   }

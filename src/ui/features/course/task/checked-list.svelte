@@ -6,6 +6,7 @@
   import Line from '../steps/line.svelte';
   import { fillTaskValues } from './task-values.ts';
   import Icon from '../../../components/icon.svelte';
+  import FoundExpected from '../steps/found-expected.svelte';
 
   const { task, grade }: { task: Task; grade: Grade } = $props();
   const texts = $derived(practiceTexts().grade);
@@ -14,7 +15,7 @@
 
 <h3>{texts.checked}</h3>
 <ul class="plain-list" data-checks>
-  {#each grade.checks as { id, text, passed, points, of } (id)}
+  {#each grade.checks as { id, text, passed, points, of, found, expected } (id)}
     {@const check = task.checks.find((each) => each.id === id)}
     <li class:failed={!passed} data-check={id}>
       <span class="mark" aria-hidden="true"><Icon name={passed ? 'Check' : 'X'} /></span>
@@ -23,6 +24,7 @@
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
       </span>
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
+      {#if found && expected}<div><FoundExpected {found} {expected} /></div>{/if}
       {#if !passed && check?.missed}<p><Line parts={check.missed} at={0} /></p>{/if}
       {#if id === COLLATERAL}
         {#each grade.damage as { what, name }, at (at)}<p class="breakable"><Marked text={texts.damage[what](name)} /></p>{/each}
@@ -54,7 +56,8 @@
   .failed > .mark {
     color: var(--bad);
   }
-  p {
+  p,
+  div {
     grid-column: 2 / -1;
     margin-top: var(--s0h);
   }

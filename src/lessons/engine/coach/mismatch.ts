@@ -1,0 +1,22 @@
+/** Turns a check's finding into advice, if the learner has made a mistake that waiting won't repair. */
+import { objectOf, type Finding } from '../findings/finding.ts';
+import type { SeenRequest } from '../requests.ts';
+import type { Advice } from './advice.ts';
+import { deletionOf } from './objects.ts';
+
+/** `created` has the learner's objects of this step. Only one of those can be deleted, and anything else needs a reset. */
+export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly SeenRequest[], step: number): Advice {
+  const object = objectOf(miss.item)?.metadata;
+  const owners = miss.source === 'endpointslices' ? /^services$/ : /^(?:deployments|statefulsets|daemonsets|jobs|cronjobs)$/;
+  const owns = ({ name, namespace, resource }: SeenRequest): boolean =>
+    object?.ownerReferences !== undefined && namespace === object.namespace && object.name.startsWith(`${name}-`) && owners.test(resource);
+  const culprit = otherKind ?? created.find(({ uid }) => uid === object?.uid) ?? created.find(owns);
+  const pod = stuck?.pod.metadata;
+  return {
+    kind: 'mismatch',
+    check,
+    name: culprit?.name ?? '',
+    ...(pod && { pod: `${pod.namespace}/${pod.name}` }),
+    fix: culprit ? deletionOf(culprit) : { do: 'reset', step },
+  };
+}

@@ -1,0 +1,36 @@
+/** Reads and translates the fields that the checks of lessons and tasks have in common. */
+import { readLine } from './blocks.ts';
+import { readExpression, readTemplate } from './expressions.ts';
+import type { Field } from './fields.ts';
+import type { Check, Inline } from './lesson.ts';
+
+export const CHECK_FIELDS = ['says', 'when', 'probe', 'found', 'expected', 'explain'] as const;
+export type CommonCheck = Pick<Check, 'id' | (typeof CHECK_FIELDS)[number]>;
+type Fields = Partial<Record<(typeof CHECK_FIELDS)[number], Field>>;
+
+const line = (field: Field): Inline[] => readLine(field.text(), field.place);
+
+const templatesOf = ({ probe, found, expected }: Fields): Pick<Check, 'probe' | 'found' | 'expected'> =>
+  Object.fromEntries(
+    Object.entries({ probe, found, expected }).flatMap(([name, field]) => (field ? [[name, readTemplate(field.text(), field.place)]] : [])),
+  );
+
+export function readCommonCheck(id: string, field: Field, fields: Fields): CommonCheck {
+  const [when, { explain }] = [field.need(fields, 'when'), fields];
+  return {
+    id,
+    says: line(field.need(fields, 'says')),
+    when: readExpression(when.text(), when.place),
+    ...templatesOf(fields),
+    ...(explain && { explain: readExpression(explain.text(), explain.place) }),
+  };
+}
+
+/** If `says` is a check's only text, the translation has just that text. */
+export function translateCheck<T extends CommonCheck & { readonly missed?: readonly Inline[] }>(check: T, field: Field): T {
+  const names = (['says', 'missed', 'found', 'expected'] as const).filter((name) => check[name]);
+  if (names.length === 1) return { ...check, says: line(field) };
+  const fields = field.fields(...names);
+  for (const name of names) field.need(fields, name);
+  return { ...check, says: line(fields.says!), ...(fields.missed && { missed: line(fields.missed) }), ...templatesOf(fields) };
+}

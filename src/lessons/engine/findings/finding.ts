@@ -1,0 +1,153 @@
+/** Chooses the one thing to say about an open check, with what it knows about Kubernetes and about the learner's work. */
+import type { CelProgram } from '#apimachinery';
+import { editDistance } from '#stdlib';
+import { readsGuess, type Check } from '../file/lesson.ts';
+import { COMPONENT_USERS } from '../inspections.ts';
+import type { SeenRequest } from '../requests.ts';
+import type { Values } from '../values.ts';
+import { MissFinder, type Miss } from './misses.ts';
+import { Scope } from './scope.ts';
+
+export type Explained = Pick<Check, 'when' | 'probe' | 'explain' | 'found' | 'expected'>;
+
+export interface ApiObject {
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace?: string;
+    readonly uid: string;
+    readonly ownerReferences?: unknown;
+    readonly deletionTimestamp?: string;
+  };
+  readonly spec?: unknown;
+}
+
+type ContainerStatuses = readonly {
+  readonly image: string;
+  readonly state: { readonly waiting?: { readonly reason: string; readonly message?: string } };
+}[];
+
+interface Pod extends ApiObject {
+  readonly status: {
+    readonly conditions?: readonly { readonly reason?: string; readonly message?: string }[];
+    readonly containerStatuses?: ContainerStatuses;
+    readonly initContainerStatuses?: ContainerStatuses;
+  };
+}
+
+export interface Finding {
+  readonly miss: Miss;
+  /** The learner has created this in place of the object that is missing. */
+  readonly otherKind?: SeenRequest | undefined;
+  /** The check waits for this pod, which can't start. `detail` is its image, or Kubernetes' message. */
+  readonly stuck?: { readonly pod: ApiObject; readonly reason: string; readonly detail: string } | undefined;
+  /** The learner has chosen a wrong image, port, kind or namespace, so waiting won't help. */
+  readonly isMistake: boolean;
+}
+
+/** These describe the lesson's own machinery, which means nothing to a learner. */
+const INTERNAL_SOURCES = ['spans', 'ticked', 'seconds', 'since', 'seed', 'before', 'looks', 'gone'];
+const INTERNAL_FIELDS = /^(?:seconds|traceId|served|led\.)/;
+const READINESS = /^status\..*(?:phase|ready|available|succeeded|updated)/i;
+const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];
+
+export const objectOf = (item: unknown): ApiObject | undefined =>
+  (item as ApiObject | undefined)?.metadata ? (item as ApiObject) : undefined;
+
+/** Returns the requests with which the learner has created or deleted objects in this step. */
+const ownWrites = (values: Values): SeenRequest[] =>
+  (values('requests') as SeenRequest[]).filter(
+    ({ user, code, verb, name, resource }) =>
+      !COMPONENT_USERS.test(user) && name !== '' && !resource.includes('/') && (code === 201 || (verb === 'delete' && code < 300)),
+  );
+
+/** Returns the requests that created the learner's objects, as far as those still exist. */
+export const ownObjects = (values: Values): SeenRequest[] =>
+  [...new Map(ownWrites(values).map((each) => [[each.resource, each.namespace, each.name].join(), each])).values()].filter(
+    ({ verb }) => verb !== 'delete',
+  );
+
+const earlierOf = ({ metadata }: ApiObject, plural: string, values: Values): ApiObject | undefined =>
+  (values('before') as Record<string, ApiObject[] | undefined> | undefined)?.[plural]?.find((each) => each.metadata.uid === metadata.uid);
+
+function mayBeMeant(keys: readonly Miss[], values: Values, siblings: readonly Explained[]): boolean {
+  const { source, item } = keys[0]!;
+  const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
+  if (source === 'requests') return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb');
+  const object = objectOf(item);
+  if (!object) return ['etcdctl', 'fetches'].includes(source) && !lacks('method');
+  if (earlierOf(object, source, values)) return false;
+  const wrongName = keys.find(({ field }) => field.endsWith('name'));
+  if (!wrongName) return !object.metadata.ownerReferences;
+  const [name, wanted] = [String(wrongName.found), String(wrongName.expected)];
+  if (siblings.some(({ when }) => when.text.includes(`"${name}"`))) return false;
+  return editDistance(name, wanted) <= wanted.length / 2 || ownObjects(values).some(({ uid }) => uid === object.metadata.uid);
+}
+
+function troubleOf(pod: Pod): Finding['stuck'] {
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status;
+  for (const { image, state } of [...initContainerStatuses, ...containerStatuses]) {
+    const { reason = '', message = '' } = state.waiting ?? {};
+    if (/Image|Error|BackOff/.test(reason)) return { pod, reason, detail: /Image|CrashLoop/.test(reason) ? image : message };
+  }
+  const unschedulable = conditions.find(({ reason }) => reason === 'Unschedulable');
+  return unschedulable && { pod, reason: 'Pending', detail: unschedulable.message?.split(' preemption:')[0] ?? '' };
+}
+
+/** Only new pods count, because an older one's trouble may be what the learner has to find. */
+function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values): Finding['stuck'] {
+  const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
+  const owner = objectOf(item)?.metadata;
+  if (!owner || !WORKLOADS.includes(source) || !READINESS.test(field) || wantsFailure) return undefined;
+  const isOwned = ({ metadata: { name, namespace, deletionTimestamp } }: Pod): boolean =>
+    !deletionTimestamp && namespace === owner.namespace && (source === 'pods' ? name === owner.name : name.startsWith(`${owner.name}-`));
+  return (values('pods') as Pod[])
+    .filter((pod) => isOwned(pod) && !earlierOf(pod, 'pods', values))
+    .map(troubleOf)
+    .find(Boolean);
+}
+
+function otherKindOf({ source, keys = [] }: Miss, values: Values, siblings: readonly Explained[]): SeenRequest | undefined {
+  const wanted = keys.find(({ field, relation }) => field === 'metadata.name' && relation === '==')?.expected;
+  // A Service often shares its Deployment's name, so only kinds that can stand in for each other count.
+  const family = [
+    WORKLOADS.concat('cronjobs'),
+    ['configmaps', 'secrets'],
+    ['roles', 'clusterroles'],
+    ['rolebindings', 'clusterrolebindings'],
+  ].find((each) => each.includes(source));
+  const isAskedFor = (resource: string): boolean => resource !== 'pods' && siblings.some(({ when }) => when.text.includes(`${resource}.`));
+  return ownObjects(values).find(
+    ({ name, resource }) => name === wanted && resource !== source && family?.includes(resource) && !isAskedFor(resource),
+  );
+}
+
+function isOwnChoice({ source, item, field, found }: Miss, values: Values): boolean {
+  const object = objectOf(item);
+  if (!object || found === undefined || !/(?:image|port|namespace)$/i.test(field)) return false;
+  const earlier = earlierOf(object, source, values);
+  return (
+    !earlier ||
+    (earlier.spec !== undefined && !JSON.stringify(earlier.spec).includes(`"${field.split('.').at(-1)}":${JSON.stringify(found)}`))
+  );
+}
+
+/** `values` includes the probe's result. Returns undefined if the check is true, or if nothing useful can be said. */
+export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
+  if (readsGuess(check.when)) return undefined;
+  const finder = new MissFinder((keys) => mayBeMeant(keys, values, siblings));
+  const missesOf = (program: CelProgram | undefined): Miss[] =>
+    program ? finder.missesOf(program.tree(), new Scope(program, values)) : [];
+  const own = missesOf(check.when);
+  if (own.length === 0) return undefined;
+  const all = [...missesOf(check.explain), ...own].filter(
+    ({ source, field }) => !INTERNAL_SOURCES.includes(source) && !INTERNAL_FIELDS.test(field),
+  );
+  // A wrong spec explains a wrong status, and either explains what a probe prints.
+  const first = all.find(({ source }) => source !== 'printed') ?? all[0];
+  const cause =
+    first?.field.startsWith('status.') && all.find(({ item, field }) => item === first.item && /^spec\.(?!nodeName)/.test(field));
+  const miss = cause || first || (check.found && check.expected && own[0]);
+  if (!miss) return undefined;
+  const [otherKind, stuck] = [otherKindOf(miss, values, siblings), stuckPod(miss, values)];
+  return { miss, otherKind, stuck, isMistake: otherKind !== undefined || /Image/.test(stuck?.reason ?? '') || isOwnChoice(miss, values) };
+}

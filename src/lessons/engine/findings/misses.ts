@@ -1,0 +1,152 @@
+/** Finds the comparisons that keep an expression from being true. Where it searches a list, they are those of the nearest item. */
+import type { CelExpression } from '#apimachinery';
+import { editDistance } from '#stdlib';
+import { isWhole, type Place, type Scope } from './scope.ts';
+
+export type Relation = '==' | '<' | '<=' | '>' | '>=' | 'in' | 'contains' | 'startsWith' | 'endsWith' | 'matches' | 'has' | 'exists';
+
+export interface Miss extends Place {
+  readonly relation: Relation;
+  /** The relation holds, but it shouldn't. */
+  readonly isNegated: boolean;
+  readonly found?: unknown;
+  readonly expected?: unknown;
+  /** It compares the size of a list. */
+  readonly isCount?: boolean;
+  /** These comparisons identify the item that doesn't exist. */
+  readonly keys?: readonly Miss[];
+}
+
+/** Says whether the learner may have meant an item although these keys are wrong. */
+export type MayBeMeant = (keys: readonly Miss[]) => boolean;
+
+/** This is a macro such as `list.exists(name, test)`. */
+interface Search {
+  readonly list: CelExpression;
+  readonly name: string;
+  readonly test: CelExpression;
+}
+
+/** These fields say which item is meant, and the others say what it should be like. */
+const KEYS =
+  /^(?:metadata\.(?:name|namespace|uid|labels\..*service-name)|spec\.scaleTargetRef\.name|name|type|key|resource|verb|user|method|command|machine)$/;
+const KEY_COST = 100;
+/** Only the newest items of a long history are compared. */
+const ITEMS_MAX = 600;
+const MIRRORED: Readonly<Record<string, Relation>> = { '==': '==', '<': '>', '<=': '>=', '>': '<', '>=': '<=', in: 'contains' };
+const TEXT_TESTS = ['contains', 'startsWith', 'endsWith', 'matches'];
+
+function searchIn(node: CelExpression | undefined, ...macros: string[]): Search | undefined {
+  if (node?.type !== 'call' || !node.of || !macros.includes(node.name)) return undefined;
+  const [variable, test, more] = node.parameters;
+  return variable?.type === 'name' && test && !more ? { list: node.of, name: variable.name, test } : undefined;
+}
+
+/** Returns the filter that a value comes from, as in `pods.filter(…)[0].spec`. */
+const filterBehind = (node: CelExpression | undefined): Search | undefined =>
+  searchIn(node, 'filter') ?? (node && 'of' in node ? filterBehind(node.of) : undefined);
+
+/** It's from 0 for equal values to 1 for a missing one. */
+function distanceOf({ found, expected }: Miss): number {
+  if (found === undefined) return 1;
+  if (typeof found !== 'string' || typeof expected !== 'string') return 0.5;
+  const [one, other] = [found.slice(0, 60), expected.slice(0, 60)];
+  return (0.9 * editDistance(one, other)) / Math.max(one.length, other.length, 1);
+}
+
+const costOf = (misses: readonly Miss[]): number => misses.reduce((sum, miss) => sum + 1 + distanceOf(miss), 0);
+const cheapest = <T>(all: readonly T[], cost: (each: T) => number): T | undefined =>
+  all.map((each) => [each, cost(each)] as const).sort((a, b) => a[1] - b[1])[0]?.[0];
+
+function isKeyOf(item: Place | undefined, miss: Miss): boolean {
+  if (!item || miss.item !== item.item || miss.source !== item.source || !miss.field.startsWith(item.field)) return false;
+  return KEYS.test(miss.field.slice(item.field.length).replace(/^\./, ''));
+}
+
+export class MissFinder {
+  constructor(private readonly mayBeMeant: MayBeMeant) {}
+
+  /** Returns nothing if the node has the wanted value. */
+  missesOf(node: CelExpression, scope: Scope, wanted = true): Miss[] {
+    if (scope.value(node) === wanted) return [];
+    if (node.type === 'operator') return this.#inOperator(node.operator, node.operands, scope, wanted);
+    if (node.type !== 'call') return this.#compare(node, '==', wanted, scope, true);
+    const search = searchIn(node, 'all', 'exists', 'exists_one', 'existsOne');
+    if (search) return (node.name === 'all') === wanted ? this.#offender(search, scope, wanted) : this.#nearest(search, scope, wanted);
+    const [first] = node.parameters;
+    if (node.name === 'has' && first) return this.#compare(first, 'has', undefined, scope, wanted);
+    if (!node.of || !first || !TEXT_TESTS.includes(node.name)) return this.#compare(node.of ?? node, 'matches', undefined, scope, wanted);
+    return this.#compare(node.of, node.name as Relation, scope.value(first), scope, wanted);
+  }
+
+  #inOperator(operator: string, operands: readonly CelExpression[], scope: Scope, wanted: boolean): Miss[] {
+    const [left, right, third] = operands as [CelExpression, CelExpression, CelExpression];
+    if (operator === '!') return this.missesOf(left, scope, !wanted);
+    if (operator === '!=') return this.#inOperator('==', operands, scope, !wanted);
+    if (operator === '?:') return this.missesOf(scope.value(left) === true ? right : third, scope, wanted);
+    if (operator === '&&' || operator === '||') {
+      const sides = operands.map((each) => this.missesOf(each, scope, wanted)).filter(({ length }) => length > 0);
+      if ((operator === '&&') === wanted) return sides.flat();
+      // In `!(a && b)` and `!a || b`, the first side only selects, so the last one is the requirement.
+      return (wanted ? cheapest(sides, (misses) => costOf(misses) + (misses[0]!.isNegated ? KEY_COST : 0)) : sides.at(-1)) ?? [];
+    }
+    if (!MIRRORED[operator]) return [];
+    if (left.type === 'call' && left.name === 'compareTo' && left.of)
+      return this.#inOperator(operator, [left.of, ...left.parameters], scope, wanted);
+    const isMirrored = (scope.place(left)?.source ?? 'before') === 'before';
+    const [actual, other] = isMirrored ? [right, left] : [left, right];
+    return this.#compare(actual, isMirrored ? MIRRORED[operator] : (operator as Relation), scope.value(other), scope, wanted);
+  }
+
+  #compare(node: CelExpression, relation: Relation, expected: unknown, scope: Scope, wanted: boolean): Miss[] {
+    const [place, found] = [scope.place(node), scope.value(node)];
+    if (!place) return [];
+    const isCount = node.type === 'call' && node.name === 'size';
+    const filter = filterBehind(node);
+    const lacksItems = isCount ? wanted && (relation === '>' || Number(found) < Number(expected)) : found === undefined && !place.item;
+    const nearest = filter && lacksItems ? this.#nearest(filter, scope, true) : [];
+    // If some items match, their number says more than an item that isn't there.
+    const isTelling = nearest[0] && (!found || (nearest[0].relation !== 'exists' && !KEYS.test(nearest[0].field)));
+    return isTelling ? nearest : [{ ...place, relation, isNegated: !wanted, found, expected, isCount }];
+  }
+
+  #itemScopes({ list, name }: Search, scope: Scope): Scope[] {
+    const range = scope.value(list) ?? [];
+    const items: readonly unknown[] = Array.isArray(range) ? range : Object.keys(range);
+    return items.slice(-ITEMS_MAX).map((item, at) => scope.with(name, list, item, at));
+  }
+
+  #judge({ name, test }: Search, scope: Scope, wanted: boolean): { place: Place | undefined; keys: Miss[]; others: Miss[] } {
+    const place = scope.place({ type: 'name', name, at: 0 });
+    const misses = this.missesOf(test, scope, wanted);
+    return { place, keys: misses.filter((miss) => isKeyOf(place, miss)), others: misses.filter((miss) => !isKeyOf(place, miss)) };
+  }
+
+  /** Every item should give the wanted value, and this explains the first that doesn't. */
+  #offender(search: Search, scope: Scope, wanted: boolean): Miss[] {
+    const offender = this.#itemScopes(search, scope).find((each) => each.value(search.test) !== wanted);
+    if (!offender) return this.#compare(search.list, 'has', undefined, scope, true);
+    const { place, keys, others } = this.#judge(search, offender, wanted);
+    return !wanted && others.length === 0 && place?.field === ''
+      ? [{ ...place, relation: 'exists', isNegated: true }]
+      : [...others, ...keys];
+  }
+
+  /** One item should give the wanted value. Of equally near ones, the newest is explained. */
+  #nearest(search: Search, scope: Scope, wanted: boolean): Miss[] {
+    const list = scope.place(search.list);
+    const isTop = list !== undefined && isWhole(list);
+    const scopes = this.#itemScopes(search, scope);
+    const filter = filterBehind(search.list);
+    if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
+    const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
+    const meant = judged.filter(({ keys }) => keys.length === 0 || (isTop && this.mayBeMeant(keys)));
+    const best = cheapest(meant.reverse(), ({ keys, others }) => KEY_COST * costOf(keys) + costOf(others));
+    if (best) return [...best.keys, ...best.others];
+    const { keys, others } = this.#judge(search, scope.with(search.name, search.list, {}, 0), wanted);
+    if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys: keys.length > 0 ? keys : others.slice(0, 1) }];
+    const [first, ...rest] = [...keys, ...others];
+    const present = judged.map((each) => each.keys[0]!.found);
+    return first ? [{ ...first, field: first.field.replace('..', '.'), found: present.length > 0 ? present : undefined }, ...rest] : [];
+  }
+}

@@ -1,0 +1,72 @@
+/** Evaluates the parts of an expression, and knows which field of which object each part reads. */
+import { CelError, type CelExpression, type CelProgram } from '#apimachinery';
+import type { Values } from '../values.ts';
+
+/** Says where a value comes from. */
+export interface Place {
+  /** This is the name that the expression starts from, such as `pods` or `printed`. */
+  readonly source: string;
+  /** This is the object or entry, if the source is a list. */
+  readonly item?: unknown;
+  readonly field: string;
+}
+
+export const isWhole = ({ item, field }: Place): boolean => item === undefined && field === '';
+const inside = (place: Place | undefined, name: string): Place | undefined =>
+  place && { ...place, field: place.field ? `${place.field}.${name}` : name };
+
+export class Scope {
+  constructor(
+    private readonly program: CelProgram,
+    private readonly values: Values,
+    private readonly places: ReadonlyMap<string, Place | undefined> = new Map(),
+  ) {}
+
+  /** Returns undefined for a part that has no value, such as a field that isn't set. */
+  value(node: CelExpression): unknown {
+    try {
+      // A quantity is shown as it's written.
+      return this.program.evaluate(this.values, node.type === 'call' && node.name === 'quantity' ? node.parameters[0] : node);
+    } catch (error) {
+      if (error instanceof CelError) return undefined;
+      throw error;
+    }
+  }
+
+  /** Returns the scope in which `name` stands for an item of `list`. */
+  with(name: string, list: CelExpression, item: unknown, index: number): Scope {
+    const values: Values = (asked) => (asked === name ? item : this.values(asked));
+    return new Scope(this.program, values, new Map(this.places).set(name, this.#itemPlace(list, item, index)));
+  }
+
+  #itemPlace(list: CelExpression, item: unknown, index: number): Place | undefined {
+    if (list.type === 'list') return this.place(list.items[index]);
+    const place = this.place(list);
+    if (!place || isWhole(place)) return place && { ...place, item };
+    return place.field.endsWith('conditions') ? inside(place, (item as { type?: string } | undefined)?.type ?? '') : place;
+  }
+
+  /** Returns undefined for a constant. */
+  place(node: CelExpression | undefined): Place | undefined {
+    switch (node?.type) {
+      case 'name':
+        return this.places.has(node.name) ? this.places.get(node.name) : { source: node.name, field: '' };
+      case 'field':
+        return inside(this.place(node.of), node.name);
+      case 'index': {
+        const [key, place] = [this.value(node.key), this.place(node.of)];
+        return typeof key === 'string' && place && !isWhole(place)
+          ? inside(place, key)
+          : this.#itemPlace(node.of, this.value(node), Number(key));
+      }
+      case 'call':
+        return this.place(node.of ?? node.parameters[0]);
+      case 'operator':
+        return node.operands.map((each) => this.place(each)).find(Boolean);
+      case 'list':
+        return this.place(node.items[0]);
+      default:
+        return undefined;
+    }
+  }
+}

@@ -1,0 +1,23 @@
+/** Explains a task's failed check without giving away an answer that the learner has to find. */
+import { blocksText, lineText } from '../file/plain-text.ts';
+import type { Task, TaskCheck } from '../file/task.ts';
+import { asStrings, explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
+import { findingOf, objectOf, type Finding } from '../findings/finding.ts';
+import type { Values } from '../values.ts';
+
+/** A symptom is the status of an object that the task names. A guard was true at the start, so it can't be about the fault. */
+function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
+  const name = objectOf(miss.item)?.metadata.name;
+  return (
+    check.penalty > 0 || (miss.field.startsWith('status.') && `${blocksText(task.text)} ${lineText(check.says)}`.includes(`\`${name}\``))
+  );
+}
+
+export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): Explanation | undefined {
+  const finding = findingOf(check, values, task.checks);
+  const hasFault = task.domain === 'troubleshooting';
+  if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return undefined;
+  // What a probe expects is often the answer that the task asks for in a file.
+  const miss = finding.miss.source === 'printed' ? { ...finding.miss, expected: undefined } : finding.miss;
+  return asStrings(explanationOf({ ...finding, miss, stuck: hasFault ? undefined : finding.stuck }, check, values, language));
+}

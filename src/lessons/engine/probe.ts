@@ -1,0 +1,24 @@
+/** Runs the read-only command of a check. */
+import type { Lab } from '#lab';
+import { errorMessage } from '#stdlib';
+
+/** This marks the spans of a probe's kubectl, so that the page doesn't take them for the learner's commands. */
+const AS_LESSON = 'export OTEL_SERVICE_NAME=tabernetes-lesson';
+
+export interface Printed {
+  readonly out: string;
+  readonly err?: string;
+  readonly code: number;
+}
+
+export const NOT_PRINTED: Printed = { out: '', err: '', code: -1 };
+
+export async function runProbe(lab: Lab, id: string, line: string, signal?: AbortSignal): Promise<Printed> {
+  try {
+    const { stdout, stderr, exitCode } = await lab.run(`${AS_LESSON}; ${line}`, { session: `check ${id}`, ...(signal && { signal }) });
+    return { out: stdout, err: stderr, code: exitCode };
+  } catch (error) {
+    // The workstation is off, so the check fails.
+    return { ...NOT_PRINTED, out: errorMessage(error) };
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * Mutates the commands of every "Your turn". If a command succeeds and a check stays open, the lesson should name the wrong value or
+ * what is missing. `SEED` chooses other slips, and `SLIPS` says how many each lesson gets.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { lessonHeads, lessonOf, type Lesson } from '#lessons';
+import { expect, onTestFinished, test } from 'vitest';
+import { typeCommand } from './mistakes.ts';
+import { mutationsOf, type Mutation } from './mutations.ts';
+import { visit, type Visit } from './visit.ts';
+
+const { SEED = 'suite', SLIPS = process.env['EVERY_LESSON'] ? 'Infinity' : '1' } = process.env;
+const SETTLE_MS = 15_000;
+const results: { isNamed: boolean; report: string }[] = [];
+
+const sessionOf = ({ course }: Visit) => course().present!.session;
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]{2,}|\d+/g) ?? [];
+const includes = (text: string, part: string): boolean => part !== '' && wordsOf(part).every((word) => wordsOf(text).includes(word));
+
+/** An author's Expected is the same after every slip, so only a derived one can name what is missing. */
+function judge(learner: Visit, { kind, right, wrong }: Mutation) {
+  const session = sessionOf(learner);
+  const { advice } = session.state;
+  const shown = session.lesson.yourTurn!.checks.flatMap((check) => {
+    const { found, expected, where = '' } = session.explain(check, 'en') ?? {};
+    return found
+      ? { found: `${found} ${where}`, missing: check.expected && expected === session.textOf(check.expected) ? '' : `${expected} ${where}` }
+      : [];
+  });
+  if (advice?.kind === 'misnamed' || advice?.kind === 'failed') shown.push({ found: advice.name, missing: advice.name });
+  const parts =
+    kind === 'flag'
+      ? right
+          .trim()
+          .replace(/^-n /, 'namespace=')
+          .split(/[= ](.*)/s)
+          .filter((part) => wordsOf(part).length > 0)
+      : [right];
+  return { shown, isNamed: shown.some(({ found, missing }) => includes(found, wrong) || parts.some((part) => includes(missing, part))) };
+}
+
+/** Plays the solution until a command fails. Returns whether the mutated one has succeeded. */
+async function play(learner: Visit, lines: readonly string[], { at, line }: Mutation): Promise<boolean> {
+  const session = sessionOf(learner);
+  for (const [index, action] of session.lesson.yourTurn!.solutions[0]!.entries()) {
+    const hasFailed =
+      action.do === 'run'
+        ? (await typeCommand(learner, index === at ? line : lines[index]!)).exitCode !== 0 && !action.mayFail
+        : (await learner.settle(Promise.allSettled([session.play([action])])))[0].status === 'rejected';
+    if (hasFailed) return index > at;
+  }
+  return true;
+}
+
+/** The next slip begins with a reset, which tries that fix. */
+async function tryFix(learner: Visit): Promise<void> {
+  const session = sessionOf(learner);
+  const { advice } = session.state;
+  if (advice?.fix.do === 'run') expect(await typeCommand(learner, advice.fix.line)).toMatchObject({ exitCode: 0 });
+  if (!advice || !('play' in advice.fix)) return;
+  await learner.settle(session.play([advice.fix.play]));
+  await learner.advance(3_000);
+  expect(['mismatch', 'deleted', advice.kind], JSON.stringify(advice)).not.toContain(session.state.advice?.kind);
+}
+
+async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
+  const learner = await visit({ nowMs: 0 }, undefined, false);
+  const { lab, settle, advance } = learner;
+  onTestFinished(() => lab.close());
+  await settle(lab.lessons.open(id, steps.length));
+  await settle(sessionOf(learner).solve());
+  await settle(lab.lessons.yourTurn());
+  const lines = yourTurn!.solutions[0]!.map((action) => (action.do === 'run' ? (sessionOf(learner).textOf(action.line) ?? '') : ''));
+  const isOpen = () => sessionOf(learner).state.yourTurn === 'open';
+  for (const mutation of mutationsOf(lines, SEED).slice(0, Number(SLIPS))) {
+    await advance(3_000);
+    expect(
+      (await lab.lessons.state()).yourTurn!.checks.filter(({ found }) => found),
+      'before an attempt',
+    ).toEqual([]);
+    const hasSucceeded = await play(learner, lines, mutation);
+    for (let ms = 0; hasSucceeded && isOpen() && ms < SETTLE_MS; ms += 1_000) await advance(1_000);
+    if (hasSucceeded && isOpen()) {
+      const { isNamed, shown } = judge(learner, mutation);
+      const { kind, right, wrong } = mutation;
+      results.push({ isNamed, report: `${isNamed ? 'ok  ' : 'MISS'} ${id}, ${kind}: ${right} → ${wrong} ${JSON.stringify(shown)}` });
+    }
+    await tryFix(learner);
+    await settle(lab.lessons.resetStep());
+    expect(sessionOf(learner).state.advice).toBeUndefined();
+  }
+}
+
+for (const { id } of await lessonHeads()) {
+  const lesson = (await lessonOf(id))!;
+  const lines = lesson.yourTurn?.solutions[0]!.map((action) => (action.do === 'run' ? action.line.join('') : '')) ?? [];
+  if (mutationsOf(lines, SEED).length > 0) test(`in ${id}, the coach's fixes work after a slip`, () => slipIn(lesson));
+}
+
+test('at least 90 % of the slips are named', () => {
+  const report = results.map((each) => each.report).join('\n');
+  mkdirSync('test-results', { recursive: true });
+  writeFileSync('test-results/slips.txt', `${report}\n`);
+  expect(results.filter(({ isNamed }) => isNamed).length / results.length, report).toBeGreaterThanOrEqual(0.9);
+});
