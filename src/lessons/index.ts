@@ -23,6 +23,7 @@ export { resultsText } from './engine/course/results.ts';
 export { tryExpression } from './engine/course/try-expression.ts';
 export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type ExamKind, type ExamRecord } from './engine/exam/exam-record.ts';
 export { lessonHeads, lessonOf } from './content/library.ts';
+export { searchableCourse, type Searchable } from './content/searchable.ts';
 export { commandsIn, markedLines } from './engine/file/commands.ts';
 export { readsGuess, stepAt } from './engine/file/lesson.ts';
 export { shownChoices } from './engine/file/guesses.ts';

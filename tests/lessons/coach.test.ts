@@ -93,6 +93,45 @@ test('a wrong name that a lax check accepts is traced back to its step', async (
   expect(session().state.passed[0]!.isSkipped).toBeUndefined();
 });
 
+test.each([
+  ['image', 'kubectl create deployment hello --image=ngnix:1.27', /Image\w+: ngnix:1.27 \(pod\/hello-/],
+  ['kind', 'kubectl run hello --image=nginx:1.27', /^pod\/hello$/],
+  ['namespace', 'kubectl create deployment hello --image=nginx:1.27 -n kube-public', /^kube-public /],
+])('it names a wrong %s, and each fix that it offers works', async (_what, line, found) => {
+  const strict = 'd.metadata.name == "hello" && d.metadata.namespace == "default" && d.status.readyReplicas == 1';
+  const { lab, device, settle, session, typed, after } = await open(1, LESSON.replace('d.metadata.namespace == "default"', strict));
+  expect((await lab.lessons.state()).checks[0]).toEqual({ id: 'made', passed: false });
+  await typed(line);
+  const { fix } = (await after(8_000))!;
+  expect((await lab.lessons.state()).checks[0]!.found).toMatch(found);
+  await settle(session().play('play' in fix ? [fix.play] : []));
+  expect(await after(3_000)).toBeUndefined();
+  device.nowMs = 30_000;
+  const right = 'kubectl create deployment hello --image=nginx:1.27';
+  expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { do: 'run', line: right } });
+  await typed(right);
+  expect([await after(10_000), session().state.step]).toEqual([undefined, 1]);
+});
+
+test('it offers no command that would fail, and says when the learner is on another machine', async () => {
+  const { device, session, typed, after } = await open(1, LESSON.replace('d.metadata.namespace == "default"', 'd.spec.replicas == 9'));
+  const line = 'kubectl create deployment hello --image=nginx:1.27';
+  await typed(`${line} --replicas=2`);
+  device.nowMs = 30_000;
+  expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { do: 'reset' } });
+  expect(await typed(line.replace('create', 'craete'))).toMatchObject({ kind: 'failed', fix: { do: 'reset' } });
+  session().noteCommand({ line, exitCode: 1, output: 'refused', login: 'ssh worker-1' });
+  expect(await after(1_500)).toEqual({ kind: 'elsewhere', login: 'ssh worker-1', fix: { do: 'run', line: 'exit' } });
+});
+
+test('a check explains itself only after the prediction', async () => {
+  const { lab, settle } = await open(2);
+  await settle(lab.run('kubectl scale deployment hello --replicas=4'));
+  expect((await lab.lessons.state()).checks[1]).toEqual({ id: 'scaled', passed: false });
+  await settle(lab.lessons.guess('a'));
+  expect((await lab.lessons.state()).checks[1]).toMatchObject({ found: '4 (deployment/hello, spec.replicas)', expected: '2' });
+});
+
 test('it explains failed commands, offers the right one, and waits for 30 seconds of silence', async () => {
   const { device, session, typed, after, lab, settle } = await open(2);
   expect(await typed('kubectl get configmap setings')).toMatchObject({

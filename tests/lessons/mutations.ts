@@ -17,11 +17,17 @@ const typo: Slip = (word, random) => {
   return word.slice(0, at) + (random % 3 === 0 && word.length > 3 ? word.slice(at + 1) : word.slice(at - 1));
 };
 const otherNumber: Slip = (text, random) => String(Number(text) + (Number(text) > 1 && random % 3 === 0 ? -1 : 1 + (random % 2)));
+/** What `sed` searches for is no value that the learner gives to anything. */
+const IN_SEARCH_PATTERN = /\bs\/[^/\n]*$/;
 const KINDS = 'run|deployment|service|pod|configmap|generic|namespace|cronjob|job|rolebinding|website|hpa|put|set-credentials';
 
 const SLIPS: readonly (readonly [string, RegExp, Slip])[] = [
   ['image', /\b(?:nginx|redis|busybox|agnhost)(?=:\d)/g, typo],
-  ['tag', /(?<=(?:nginx:|redis:|busybox:|agnhost:|newTag: ")(?:\d+\.)?)\d+(?![\d.])/g, otherNumber],
+  [
+    'tag',
+    /(?<=nginx:|redis:|busybox:|agnhost:|newTag: ")[\d.]+/g,
+    (tag, random) => tag.replace(/\d+$/, (minor) => otherNumber(minor, random)),
+  ],
   ['port', /(?<=port"?[=:] ?|[a-z\d]:)\d{2,5}\b/gi, otherNumber],
   ['number', /(?<!port"?[=:] ?)(?<==|": ?|: |schedule='(?:\d+ )?)\d+(?![\d.])/gi, otherNumber],
   ['label', /(?<=(?:\blabel .* |-l |\bselector .* )\w+=|\bapp: )[a-z]+/g, typo],
@@ -36,11 +42,13 @@ const SLIPS: readonly (readonly [string, RegExp, Slip])[] = [
 export function mutationsOf(lines: readonly string[], seed: string): Mutation[] {
   const all = lines.flatMap((line, at) =>
     SLIPS.flatMap(([kind, pattern, slip]) =>
-      [...line.matchAll(pattern)].map(({ 0: right, index }) => {
-        const random = rankOf(`${rankOf(`${seed} ${index} ${kind}`)} ${line}`) >>> 4;
-        const wrong = slip(right, random);
-        return { kind, at, line: line.slice(0, index) + wrong + line.slice(index + right.length), right, wrong, random };
-      }),
+      [...line.matchAll(pattern)]
+        .filter(({ index }) => !IN_SEARCH_PATTERN.test(line.slice(0, index)))
+        .map(({ 0: right, index }) => {
+          const random = rankOf(`${rankOf(`${seed} ${index} ${kind}`)} ${line}`) >>> 4;
+          const wrong = slip(right, random);
+          return { kind, at, line: line.slice(0, index) + wrong + line.slice(index + right.length), right, wrong, random };
+        }),
     ),
   );
   return all.sort((a, b) => a.random - b.random);

@@ -14,7 +14,7 @@ const SETTLE_MS = 15_000;
 const results: { isNamed: boolean; report: string }[] = [];
 
 const sessionOf = ({ course }: Visit) => course().present!.session;
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]{2,}|\d+/g) ?? [];
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]{2,}|\d+(?:\.\d+)*/g) ?? [];
 const includes = (text: string, part: string): boolean => part !== '' && wordsOf(part).every((word) => wordsOf(text).includes(word));
 
 /** An author's Expected is the same after every slip, so only a derived one can name what is missing. */
@@ -24,19 +24,28 @@ function judge(learner: Visit, { kind, right, wrong }: Mutation) {
   const shown = session.lesson.yourTurn!.checks.flatMap((check) => {
     const { found, expected, where = '' } = session.explain(check, 'en') ?? {};
     return found
-      ? { found: `${found} ${where}`, missing: check.expected && expected === session.textOf(check.expected) ? '' : `${expected} ${where}` }
+      ? {
+          found: `${found} ${where}`,
+          missing: check.expected && expected === session.textOf(check.expected) ? '' : `${expected} ${where.split(', ')[1] ?? ''}`,
+        }
       : [];
   });
-  if (advice?.kind === 'misnamed' || advice?.kind === 'failed') shown.push({ found: advice.name, missing: advice.name });
+  if (advice?.kind === 'misnamed') shown.push({ found: advice.namespace ?? advice.name, missing: '' });
+  if (advice?.kind === 'failed') shown.push({ found: advice.name, missing: advice.name });
   const parts =
     kind === 'flag'
       ? right
           .trim()
-          .replace(/^-n /, 'namespace=')
-          .split(/[= ](.*)/s)
+          .split(/[= /]/)
           .filter((part) => wordsOf(part).length > 0)
       : [right];
-  return { shown, isNamed: shown.some(({ found, missing }) => includes(found, wrong) || parts.some((part) => includes(missing, part))) };
+  return {
+    shown,
+    isNamed: shown.some(
+      ({ found, missing }) =>
+        includes(found, wrong || (/--[\w-]+/.exec(right)?.[0] ?? '')) || parts.some((part) => includes(missing, part)),
+    ),
+  };
 }
 
 /** Plays the solution until a command fails. Returns whether the mutated one has succeeded. */
@@ -101,5 +110,5 @@ test('at least 90 % of the slips are named', () => {
   const report = results.map((each) => each.report).join('\n');
   mkdirSync('test-results', { recursive: true });
   writeFileSync('test-results/slips.txt', `${report}\n`);
-  expect(results.filter(({ isNamed }) => isNamed).length / results.length, report).toBeGreaterThanOrEqual(0.9);
+  expect(results.filter(({ isNamed }) => isNamed).length / results.length, 'see test-results/slips.txt').toBeGreaterThanOrEqual(0.9);
 });

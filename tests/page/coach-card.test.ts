@@ -28,7 +28,7 @@ describe('the coach’s card', () => {
     await open.page.emulateMedia({ colorScheme });
     await open.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
     await lesson.type(`kubectl create configmap ${typo}`);
-    await card.getByText(`The name is ${typo}, not first`).waitFor();
+    await card.getByText(`You typed ${typo}. The lesson needs first.`).waitFor();
     expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
     expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual([`Delete ${typo}`]);
     expect(await seriousViolations(open.page)).toEqual([]);
@@ -42,6 +42,22 @@ describe('the coach’s card', () => {
     await lesson.predict('works');
     await lesson.run(lesson.commands.last());
     await lesson.passed();
+    expect(open.errors).toEqual([]);
+  });
+
+  test('names a mistyped image on a phone, and after its fix the right command works', async () => {
+    await open.open('?lesson=who-is-who&step=2');
+    await lesson.atStep(2);
+    await lesson.predict('worker');
+    await lesson.type('kubectl create deployment hello --image=ngnix:1.27');
+    const card = lesson.part('[data-coach=mismatch]');
+    await card.locator('[data-found]', { hasText: 'ngnix:1.27' }).waitFor();
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await open.page.setViewportSize({ width: 360, height: 740 });
+    await card.getByRole('button', { name: 'Delete hello' }).click();
+    await lesson.part('[data-coach]').waitFor({ state: 'detached' });
+    await lesson.run(lesson.commands.first());
+    await expect.poll(() => open.page.evaluate(async () => (await lab.lessons.state()).step)).toBe(3);
     expect(open.errors).toEqual([]);
   });
 });

@@ -85,6 +85,13 @@ describe('learning without a lesson', () => {
     expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
   });
 
+  test('a search finds lessons and tasks', async () => {
+    await go('learn');
+    await open.page.getByRole('searchbox').fill('rollback');
+    await open.page.keyboard.press('Enter');
+    await says('.handbook .results').toMatch(/Deployments and rollbacks\s+· Lesson[^]*· Practice task/);
+  });
+
   test('a search leads to a section, and Back returns to its results and then to the home', async () => {
     await go('learn');
     await open.page.getByRole('searchbox').fill('quo');

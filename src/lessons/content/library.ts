@@ -22,6 +22,10 @@ export async function lessonHeads(language = 'en'): Promise<readonly LessonHead[
   });
 }
 
+export async function lessonFileText(id: string, language: string): Promise<string> {
+  return (await translations[language]?.())?.get(id) ?? (await englishTexts()).get(id) ?? '';
+}
+
 /** A whole lesson, as it is for a seed; undefined where there is none of that name. */
 export async function lessonOf(id: string, language = 'en', seed = 0): Promise<Lesson | undefined> {
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);

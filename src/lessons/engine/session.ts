@@ -22,6 +22,7 @@ import { RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './w
 import { History } from './history.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
+import { hasBackgroundJob } from './coach/footprint.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
@@ -78,7 +79,8 @@ export class LessonSession {
       onChange: () => options.onChange(),
     });
     this.life = new SessionLife(options.lesson.id, options.lab.time);
-    this.#unsubscribe = options.lab.on('change', () => {
+    this.#unsubscribe = options.lab.on('change', ({ machine }) => {
+      if (this.#run.isAttempted || (machine && hasBackgroundJob(this.lesson, this.#passed.length))) return;
       // A snapshot first delivers the changes that came before its step.
       if (this.life.isStepOpen && !this.life.isRestoring && !this.#snapshots.isTaking) this.#run.isAttempted = true;
     });

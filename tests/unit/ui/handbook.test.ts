@@ -1,6 +1,6 @@
 /** The handbook's contents, links and search, and which words of a lesson get a glossary card. */
 import { describe, expect, test } from 'vitest';
-import { FAULT_COUNT, lessonOf, readLesson } from '#lessons';
+import { FAULT_COUNT, lessonOf, readLesson, searchableCourse } from '#lessons';
 import { PATH } from '../../../src/lessons/content/path.ts';
 import { docsUrl } from '../../../src/ui/features/inspect/glossary/glossary.ts';
 import { activePages, stringsOf, type Pages } from '../../../src/ui/features/course/handbook/pages.ts';
@@ -100,8 +100,20 @@ describe('the handbook', () => {
   });
 });
 
-describe('the search', () => {
-  const search = { en: createSearch(pages, glossary, frame), de: createSearch(germanPages, germanGlossary, germanFrame) };
+describe('the search', async () => {
+  const search = {
+    en: await createSearch(pages, glossary, frame, await searchableCourse('en')),
+    de: await createSearch(germanPages, germanGlossary, germanFrame, await searchableCourse('de')),
+  };
+
+  test.for(['rollback', 'jsonpath', 'affinity', 'init container'])('finds a lesson or task about "%s"', (query) => {
+    expect(search.en(query).filter(({ course }) => course)).not.toEqual([]);
+  });
+
+  test('shows the question of a lesson, and none of its answers', () => {
+    const found = search.de('rollback').find(({ topic }) => topic === 'lesson:deployments-and-rollbacks');
+    expect(found).toMatchObject({ page: 'Lektion', excerpt: expect.stringMatching(/\?$/) });
+  });
 
   test.for([
     ['en', 'quorum', 'glossary/quorum'],

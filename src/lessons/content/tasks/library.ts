@@ -12,7 +12,7 @@ const languages: Readonly<Record<string, () => Promise<Files>>> = {
 };
 
 /** The text and the file name of each task, by its ID. */
-async function textsOf(language: string): Promise<ReadonlyMap<string, readonly [string, string]>> {
+export async function textsOf(language: string): Promise<ReadonlyMap<string, readonly [string, string]>> {
   const files = Object.entries((await languages[language]?.()) ?? {});
   return new Map(files.map(([path, text]) => [/([^/.]+)[^/]*$/.exec(path)![1]!, [text, `tasks/${path.slice(2)}`]]));
 }

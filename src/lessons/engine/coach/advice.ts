@@ -24,7 +24,8 @@ export type Departure = { readonly fix: Fix } & (
   | { readonly kind: 'component'; readonly machine: string; readonly component: string; readonly state: 'frozen' | 'stopped' }
   | { readonly kind: 'fault'; readonly of: 'link' | 'disk' | 'clock' | 'certificates'; readonly machine: string }
   | { readonly kind: 'deleted'; readonly resource: string; readonly name: string }
-  | { readonly kind: 'misnamed'; readonly resource: string; readonly name: string; readonly wanted: string }
+  /** With `namespace`, the name is right, but the lesson doesn't use that namespace. */
+  | { readonly kind: 'misnamed'; readonly resource: string; readonly name: string; readonly wanted: string; readonly namespace?: string }
 );
 
 export type FailureReason = 'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'forbidden' | 'invalid' | 'silent' | 'other';

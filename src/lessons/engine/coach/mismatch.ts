@@ -6,7 +6,7 @@ import { deletionOf } from './objects.ts';
 
 /** `created` has the learner's objects of this step. Only one of those can be deleted, and anything else needs a reset. */
 export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly SeenRequest[], step: number): Advice {
-  const object = objectOf(miss.item)?.metadata;
+  const object = (objectOf(miss.item) ?? stuck?.pod)?.metadata;
   const owners = miss.source === 'endpointslices' ? /^services$/ : /^(?:deployments|statefulsets|daemonsets|jobs|cronjobs)$/;
   const owns = ({ name, namespace, resource }: SeenRequest): boolean =>
     object?.ownerReferences !== undefined && namespace === object.namespace && object.name.startsWith(`${name}-`) && owners.test(resource);

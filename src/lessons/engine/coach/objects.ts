@@ -70,6 +70,8 @@ function strayOf(request: SeenRequest, { step, lines, naming, known, needed, cre
     const isNeeded = needed.has(name) || resource === 'nodes' || (namespace === 'kube-system' && resource !== 'pods');
     return isNeeded && !lines.some((line) => deletes(line, request)) ? { step, request } : undefined;
   }
+  const isForeign = !['', 'default'].includes(namespace) && !known.has(namespace);
+  if (isForeign && naming.some((line) => namesCreatedBy(line, resource).includes(name))) return { step, request, wanted: name };
   // The shell completes a name such as `write-$RANDOM`.
   if (known.has(name) || [...known].some((word) => word.endsWith('-') && name.startsWith(word))) return undefined;
   const [wanted] = naming
@@ -83,10 +85,12 @@ function strayOf(request: SeenRequest, { step, lines, naming, known, needed, cre
 export function straysAfter(strays: readonly StrayObject[], request: SeenRequest, expected: Expected): readonly StrayObject[] {
   const isRepaired = ({ request: old, wanted }: StrayObject): boolean =>
     old.resource === request.resource &&
-    old.namespace === request.namespace &&
+    // A namespace has no namespace when it's created, and its own name when it's deleted.
+    (old.namespace === request.namespace || old.resource === 'namespaces' || (wanted === old.name && request.verb === 'create')) &&
     request.name === (request.verb === 'create' ? (wanted ?? old.name) : wanted && old.name);
   const left = strays.filter((stray) => !isRepaired(stray));
-  const stray = COMPONENT_USERS.test(request.user) ? undefined : strayOf(request, expected);
+  const isCleanup = request.verb === 'delete' && left.length < strays.length;
+  const stray = isCleanup || COMPONENT_USERS.test(request.user) ? undefined : strayOf(request, expected);
   return stray ? [...left, stray] : left;
 }
 
@@ -108,5 +112,12 @@ export function deletionOf({ path, resource, name }: SeenRequest): Fix {
 export function objectDeparture({ step, request, wanted }: StrayObject, openStep: number): Departure {
   const { resource, name } = request;
   if (wanted === undefined) return { kind: 'deleted', resource, name, fix: { do: 'reset', step } };
-  return { kind: 'misnamed', resource, name, wanted, fix: step === openStep ? deletionOf(request) : { do: 'reset', step } };
+  return {
+    kind: 'misnamed',
+    resource,
+    name,
+    wanted,
+    ...(name === wanted && { namespace: request.namespace }),
+    fix: step === openStep ? deletionOf(request) : { do: 'reset', step },
+  };
 }

@@ -14,6 +14,8 @@ export interface Explanation {
   readonly where?: string;
 }
 
+/** Every node has these, and they would push the learner's own labels out of sight. */
+const STANDARD_LABEL = /^(?:beta\.|topology\.)?kubernetes\.io\//;
 const LENGTH_MAX = 240;
 
 const filled = (pattern: string, value: string): string => pattern.split('%').join(value);
@@ -26,6 +28,7 @@ function fullText(value: unknown, words: Words): string {
   if (object) return object.metadata.name;
   if (Object.getPrototypeOf(value) === Object.prototype)
     return Object.entries(value)
+      .filter(([key]) => !STANDARD_LABEL.test(key))
       .map(([key, each]) => `${key}: ${fullText(each, words)}`)
       .join(', ');
   try {
@@ -43,6 +46,7 @@ function shown(value: unknown, words: Words): string {
 }
 
 function expectedText({ relation, isNegated, expected, field }: Miss, words: Words): string {
+  if (isNegated && expected === '') return words.relations.has[0]!;
   if (expected === undefined && relation !== 'has') return words.relations.matches[0]!;
   const value =
     relation === 'in' && Array.isArray(expected) ? expected.map((each) => shown(each, words)).join(words.or) : shown(expected, words);
@@ -53,7 +57,8 @@ function expectedText({ relation, isNegated, expected, field }: Miss, words: Wor
 
 function itemText({ source, item }: Pick<Miss, 'source' | 'item'>, words: Words): string {
   const object = objectOf(item)?.metadata;
-  if (object) return `${kindOf(source)}/${object.name}`;
+  if (object)
+    return `${kindOf(source)}/${object.name}${(object.namespace ?? 'default') === 'default' ? '' : filled(words.inNamespace, object.namespace!)}`;
   if (source.startsWith('machine') && item) return (item as { name: string }).name;
   return (words.sources as Readonly<Record<string, string>>)[source] ?? (item ? kindOf(source) : source);
 }
@@ -77,7 +82,11 @@ function printedText({ out, err = '', code }: Printed, words: Words): string {
 function derived({ miss, otherKind, stuck }: Finding, values: Values, words: Words): Explanation {
   const { source, field, relation, isNegated } = miss;
   if (stuck)
-    return { found: shown(`${stuck.reason}: ${stuck.detail}`, words), expected: words.running, where: `pod/${stuck.pod.metadata.name}` };
+    return {
+      found: shown(`${stuck.reason}: ${stuck.detail}`, words),
+      expected: words.running,
+      where: itemText({ source: 'pods', item: stuck.pod }, words),
+    };
   if (source === 'printed')
     return {
       found: printedText(values('printed') as Printed, words),
@@ -94,7 +103,7 @@ function derived({ miss, otherKind, stuck }: Finding, values: Values, words: Wor
   }
   if (field === 'metadata.uid')
     return { found: isNegated ? words.original : words.replaced, expected: isNegated ? words.replaced : words.original, where: item };
-  const name = field.replace(/^parts\./, '').replace('.facts.', '.');
+  const name = (words.fields as Readonly<Record<string, string>>)[field] ?? field.replace(/^parts\./, '').replace('.facts.', '.');
   const where = miss.isCount ? [name && item, filled(words.count, name || source)] : [item, name];
   // Kubernetes leaves a count of zero out of a status.
   const found = miss.found ?? (field.startsWith('status.') && typeof miss.expected === 'number' ? 0 : undefined);
@@ -102,8 +111,8 @@ function derived({ miss, otherKind, stuck }: Finding, values: Values, words: Wor
 }
 
 /** An author's texts describe the probe if the check has one, and else the whole check. */
-export const isAuthored = ({ probe, expected, found }: Explained, { miss }: Finding): boolean =>
-  (expected ?? found) !== undefined && (probe ? miss.source === 'printed' : true);
+export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck }: Finding): boolean =>
+  (expected ?? found) !== undefined && (probe ? miss.source === 'printed' && !stuck : true);
 
 /** `check` is in the given language. */
 export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {

@@ -36,6 +36,8 @@ interface Pod extends ApiObject {
 
 export interface Finding {
   readonly miss: Miss;
+  /** It's there if the probe's result is wrong, whichever miss comes first. */
+  readonly probeMiss?: Miss | undefined;
   /** The learner has created this in place of the object that is missing. */
   readonly otherKind?: SeenRequest | undefined;
   /** The check waits for this pod, which can't start. `detail` is its image, or Kubernetes' message. */
@@ -96,10 +98,18 @@ function troubleOf(pod: Pod): Finding['stuck'] {
 /** Only new pods count, because an older one's trouble may be what the learner has to find. */
 function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values): Finding['stuck'] {
   const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
-  const owner = objectOf(item)?.metadata;
-  if (!owner || !WORKLOADS.includes(source) || !READINESS.test(field) || wantsFailure) return undefined;
+  const awaited = WORKLOADS.includes(source) && READINESS.test(field) && !wantsFailure && objectOf(item)?.metadata;
+  const owners = awaited
+    ? [{ ...awaited, resource: source }]
+    : source === 'printed'
+      ? ownObjects(values).filter(({ resource }) => WORKLOADS.includes(resource))
+      : [];
+  if (owners.length === 0) return undefined;
   const isOwned = ({ metadata: { name, namespace, deletionTimestamp } }: Pod): boolean =>
-    !deletionTimestamp && namespace === owner.namespace && (source === 'pods' ? name === owner.name : name.startsWith(`${owner.name}-`));
+    !deletionTimestamp &&
+    owners.some(
+      (owner) => namespace === owner.namespace && (owner.resource === 'pods' ? name === owner.name : name.startsWith(`${owner.name}-`)),
+    );
   return (values('pods') as Pod[])
     .filter((pod) => isOwned(pod) && !earlierOf(pod, 'pods', values))
     .map(troubleOf)
@@ -149,5 +159,11 @@ export function findingOf(check: Explained, values: Values, siblings: readonly E
   const miss = cause || first || (check.found && check.expected && own[0]);
   if (!miss) return undefined;
   const [otherKind, stuck] = [otherKindOf(miss, values, siblings), stuckPod(miss, values)];
-  return { miss, otherKind, stuck, isMistake: otherKind !== undefined || /Image/.test(stuck?.reason ?? '') || isOwnChoice(miss, values) };
+  return {
+    miss,
+    probeMiss: own.find(({ source }) => source === 'printed'),
+    otherKind,
+    stuck,
+    isMistake: otherKind !== undefined || /Image/.test(stuck?.reason ?? '') || isOwnChoice(miss, values),
+  };
 }

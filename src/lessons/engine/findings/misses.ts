@@ -30,6 +30,7 @@ interface Search {
 /** These fields say which item is meant, and the others say what it should be like. */
 const KEYS =
   /^(?:metadata\.(?:name|namespace|uid|labels\..*service-name)|spec\.scaleTargetRef\.name|name|type|key|resource|verb|user|method|command|machine)$/;
+const LABELS = /(?:labels|nodeSelector|spec\.selector)\./i;
 const KEY_COST = 100;
 /** Only the newest items of a long history are compared. */
 const ITEMS_MAX = 600;
@@ -76,6 +77,7 @@ export class MissFinder {
     const [first] = node.parameters;
     if (node.name === 'has' && first) return this.#compare(first, 'has', undefined, scope, wanted);
     if (!node.of || !first || !TEXT_TESTS.includes(node.name)) return this.#compare(node.of ?? node, 'matches', undefined, scope, wanted);
+    if (scope.place(first)?.source === 'printed') return this.#compare(first, 'matches', undefined, scope, wanted);
     return this.#compare(node.of, node.name as Relation, scope.value(first), scope, wanted);
   }
 
@@ -88,12 +90,14 @@ export class MissFinder {
       const sides = operands.map((each) => this.missesOf(each, scope, wanted)).filter(({ length }) => length > 0);
       if ((operator === '&&') === wanted) return sides.flat();
       // In `!(a && b)` and `!a || b`, the first side only selects, so the last one is the requirement.
-      return (wanted ? cheapest(sides, (misses) => costOf(misses) + (misses[0]!.isNegated ? KEY_COST : 0)) : sides.at(-1)) ?? [];
+      return (wanted ? cheapest(sides, (misses) => distanceOf(misses[0]!) + (misses[0]!.isNegated ? KEY_COST : 0)) : sides.at(-1)) ?? [];
     }
     if (!MIRRORED[operator]) return [];
     if (left.type === 'call' && left.name === 'compareTo' && left.of)
       return this.#inOperator(operator, [left.of, ...left.parameters], scope, wanted);
-    const isMirrored = (scope.place(left)?.source ?? 'before') === 'before';
+    const isMirrored =
+      (scope.place(left)?.source ?? 'before') === 'before' ||
+      (scope.place(right)?.source === 'printed' && scope.place(left)?.source !== 'printed');
     const [actual, other] = isMirrored ? [right, left] : [left, right];
     return this.#compare(actual, isMirrored ? MIRRORED[operator] : (operator as Relation), scope.value(other), scope, wanted);
   }
@@ -101,6 +105,17 @@ export class MissFinder {
   #compare(node: CelExpression, relation: Relation, expected: unknown, scope: Scope, wanted: boolean): Miss[] {
     const [place, found] = [scope.place(node), scope.value(node)];
     if (!place) return [];
+    // A misspelled key shows only among the keys that are there.
+    if (
+      found === undefined &&
+      relation === '==' &&
+      (node.type === 'field' || node.type === 'index') &&
+      LABELS.test(place.field) &&
+      !KEYS.test(place.field)
+    ) {
+      const key = node.type === 'field' ? node.name : String(scope.value(node.key));
+      return this.#compare(node.of, 'contains', { [key]: expected }, scope, wanted);
+    }
     const isCount = node.type === 'call' && node.name === 'size';
     const filter = filterBehind(node);
     const lacksItems = isCount ? wanted && (relation === '>' || Number(found) < Number(expected)) : found === undefined && !place.item;

@@ -14,10 +14,13 @@ function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
 }
 
 export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): Explanation | undefined {
-  const finding = findingOf(check, values, task.checks);
+  const first = findingOf(check, values, task.checks);
+  // What a probe expects is often the answer that the task asks for in a file, and the objects beside it may hold that answer too.
+  const finding =
+    first?.probeMiss && !(check.explain && first.miss !== first.probeMiss)
+      ? { miss: { ...first.probeMiss, expected: undefined }, isMistake: false }
+      : first;
   const hasFault = task.domain === 'troubleshooting';
   if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return undefined;
-  // What a probe expects is often the answer that the task asks for in a file.
-  const miss = finding.miss.source === 'printed' ? { ...finding.miss, expected: undefined } : finding.miss;
-  return asStrings(explanationOf({ ...finding, miss, stuck: hasFault ? undefined : finding.stuck }, check, values, language));
+  return asStrings(explanationOf({ ...finding, stuck: hasFault ? undefined : finding.stuck }, check, values, language));
 }

@@ -36,6 +36,10 @@ export const coach: Catalogue['coach'] = {
     text: (object, wanted) => `Du hast \`${object}\` erstellt, aber diese Lektion erwartet den Namen \`${wanted}\`.`,
     again: 'Lösche das Objekt und erstelle es dann mit dem richtigen Namen.',
   },
+  misplaced: {
+    title: (name, namespace) => `Du hast ${name} im Namespace ${namespace} erstellt`,
+    text: 'Diese Lektion verwendet den Namespace nicht. Ihre Befehle finden das Objekt dort also nicht.',
+  },
   mismatch: {
     title: 'Dieser Schritt braucht etwas anderes',
     pod: 'Das kubelet kann dieses Image nicht laden',

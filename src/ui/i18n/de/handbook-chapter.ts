@@ -255,7 +255,7 @@ export const german: Translated<typeof english> = {
             ['Pod zu Service', 'Eine Regel auf dem Node des Clients ersetzt die ClusterIP durch die IP-Adresse eines bereiten Pods.'],
             [
               'Von außen zum Service',
-              'Der Traffic kommt über einen Service vom Typ `NodePort` oder `LoadBalancer` oder über einen Ingress herein.',
+              'Der Traffic kommt über einen Service vom Typ `NodePort` oder `LoadBalancer` herein, oder über einen Ingress oder die Gateway API.',
             ],
           ],
         },
@@ -267,7 +267,7 @@ export const german: Translated<typeof english> = {
             'Das Kubelet erneuert die Lease seines Nodes nicht mehr. Normalerweise tut es das alle 10 Sekunden.',
             'Nach 50 Sekunden (vor Kubernetes 1.32 nach 40) markiert der Node-Controller den Node als unerreichbar. `kubectl` zeigt `NotReady`.',
             'Pods tolerieren das standardmäßig fünf Minuten lang. Dann werden sie geräumt (**Eviction**).',
-            'Ihre Controller erstellen Ersatz auf anderen Nodes. Ein Pod zieht nie um, und ein Pod ohne Controller wird nicht ersetzt.',
+            'ReplicaSets und Jobs erstellen Ersatz auf anderen Nodes, aber ein StatefulSet wartet, bis sein alter Pod verschwunden ist. Ein Pod zieht nie um, und ein Pod ohne Controller wird nicht ersetzt.',
           ],
         },
       ],

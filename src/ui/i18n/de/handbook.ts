@@ -14,6 +14,8 @@ export const german: typeof english = {
   next: 'Weiter:',
   results: (count, query) => `${count === 0 ? 'Keine' : count} Treffer für „${query}“`,
   fillers: 'das der die ein eine einen ich im in ist kann macht sind und von wann warum was wer wie wo zu',
+  searching: 'Die Suche läuft …',
+  kinds: { lesson: 'Lektion', task: 'Übungsaufgabe' },
   noResults: 'Prüfe die Schreibweise oder versuche ein kürzeres Wort.',
   unknown: 'Diese Seite gibt es im Handbuch nicht. Du siehst stattdessen die erste.',
   made: 'Dieses Handbuch hat ein Sprachmodell geschrieben. Es beschreibt Kubernetes 1.33.',

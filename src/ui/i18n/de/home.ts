@@ -66,9 +66,9 @@ export const home: Catalogue['home'] = {
   handbook: {
     title: 'Handbuch',
     lead: 'Schlag Begriffe, Komponenten und Befehle nach.',
-    links: { cluster: 'Kapitel', glossary: 'Glossar', kubectl: 'kubectl', map: 'Die Karte lesen' },
+    links: { cluster: 'Architektur im Überblick', glossary: 'Glossar', kubectl: 'kubectl', map: 'Die Karte lesen' },
     docs: (project) => `${project}-Doku`,
-    search: 'Im Handbuch suchen',
+    search: 'Im Kurs suchen',
     example: 'Suchen, zum Beispiel „Quorum“',
   },
   quiz: {

@@ -126,7 +126,7 @@ export const learn: Catalogue['learn'] = {
     summary: 'Fazit',
     predictions: (right, count) => `Deine Vermutungen: ${right} von ${count} richtig`,
     remember: (count) => (count === 3 ? 'Drei Dinge zum Merken' : 'Zum Merken'),
-    terms: 'So heißt das in der Prüfung',
+    terms: 'Die offiziellen Begriffe',
     domain: 'CKA-Themengebiet:',
     domains: {
       architecture: 'Cluster Architecture, Installation & Configuration',

@@ -11,7 +11,7 @@ export const time: Catalogue['time'] = {
   step: (length) => `Schritt ${length}`,
   seconds: (ms) => `${String(ms / 1_000).replace('.', ',')} s`,
   speed: 'Tempo',
-  fastest: (rate) => `volles Tempo: ${rate}`,
+  fastest: (rate) => `startet mit ${rate}`,
   really: (rate) => `tatsächlich: ${rate}`,
   waitsFor: (machines) => `wartet auf ${machines}`,
   until: 'Bis',

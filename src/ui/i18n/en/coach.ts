@@ -36,6 +36,10 @@ export const english = {
     text: (object: string, wanted: string) => `You created \`${object}\`, but this lesson looks for the name \`${wanted}\`.`,
     again: 'Delete it, and then create it with the right name.',
   },
+  misplaced: {
+    title: (name: string, namespace: string) => `You created ${name} in the namespace ${namespace}`,
+    text: 'This lesson doesn’t use that namespace, so its commands won’t find the object there.',
+  },
   mismatch: {
     title: 'That isn’t what this step needs',
     pod: 'The kubelet can’t pull that image',

@@ -14,6 +14,8 @@ export const english = {
   results: (count: number, query: string) => `${count === 0 ? 'No' : count} ${count === 1 ? 'result' : 'results'} for “${query}”`,
   /** The search leaves these words out of a question. */
   fillers: 'a an and are can do does for how i in is it of the to what when where which who why',
+  searching: 'Searching…',
+  kinds: { lesson: 'Lesson', task: 'Practice task' },
   noResults: 'Check the spelling, or try a shorter word.',
   unknown: 'That page doesn’t exist, so you’re seeing the handbook’s first page.',
   made: 'This handbook was written by a language model. It describes Kubernetes 1.33.',

@@ -65,9 +65,9 @@ export const english = {
   handbook: {
     title: 'Handbook',
     lead: 'Look up a term, a component, or a command.',
-    links: { cluster: 'Chapter', glossary: 'Glossary', kubectl: 'kubectl', map: 'Reading the map' },
+    links: { cluster: 'Architecture overview', glossary: 'Glossary', kubectl: 'kubectl', map: 'Reading the map' },
     docs: (project: string) => `${project} docs`,
-    search: 'Search the handbook',
+    search: 'Search the course',
     example: 'Search, for example “quorum”',
   },
   quiz: {

@@ -125,7 +125,7 @@ export const english = {
     summary: 'Summary',
     predictions: (right: number, count: number) => `Your predictions: ${right} of ${count} correct`,
     remember: (count: number): string => (count === 3 ? 'Three things to remember' : 'What to remember'),
-    terms: 'What the exam calls it',
+    terms: 'The official terms',
     domain: 'CKA domain:',
     domains: {
       architecture: 'Cluster Architecture, Installation & Configuration',

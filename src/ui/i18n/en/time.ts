@@ -11,7 +11,7 @@ export const english = {
   step: (length: string) => `Step ${length}`,
   seconds: (ms: number) => `${ms / 1_000} s`,
   speed: 'Speed',
-  fastest: (rate: string) => `full speed: ${rate}`,
+  fastest: (rate: string) => `starting at ${rate}`,
   really: (rate: string) => `actual speed: ${rate}`,
   waitsFor: (machines: string) => `waiting for ${machines}`,
   until: 'Until',

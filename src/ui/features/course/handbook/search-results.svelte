@@ -1,26 +1,54 @@
-<!-- What a search of the handbook found. -->
+<!-- Shows what a search has found in the handbook, the lessons and the tasks. -->
 <script lang="ts">
   import Marked from '../../../i18n/marked.svelte';
   import { activeGlossary } from '../../inspect/glossary/glossary.ts';
   import { activePages, handbookTexts } from './pages.ts';
   import { createSearch } from './search.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import Button from '../../../components/button.svelte';
+  import { openLesson } from '../../../state/course/open-lesson.ts';
+  import { openTask } from '../../../state/course/open-task.ts';
+  import NotLoaded from '../../../components/not-loaded.svelte';
 
   const { query }: { query: string } = $props();
   const texts = $derived(handbookTexts());
-  const search = $derived(createSearch(activePages(), activeGlossary(), texts));
-  const results = $derived(search(query));
+  const views = getViews();
+
+  async function load(): ReturnType<typeof createSearch> {
+    const [pages, glossary, words, language] = [activePages(), activeGlossary(), texts, activeLanguage()];
+    const course = views.router.reaches('learn') ? await (await import('#lessons')).searchableCourse(language) : [];
+    return createSearch(pages, glossary, words, course);
+  }
+
+  const loading = $derived(load());
 </script>
 
-<div role="status"><h2 tabindex="-1">{texts.results(results.length, query.trim())}</h2></div>
-{#if results.length === 0}<p>{texts.noResults}</p>{/if}
-<ol class="results">
-  {#each results as { topic, page, title, excerpt } (topic)}
-    <li>
-      <a class="link" href="#handbook/{topic}">{title}</a> <span class="soft">· {page}</span>
-      <p><Marked text={excerpt} /></p>
-    </li>
-  {/each}
-</ol>
+<div role="status">
+  <h2 tabindex="-1">
+    {#await loading}{texts.searching}{:then search}{texts.results(search(query).length, query.trim())}{:catch}{texts.results(
+        0,
+        query.trim(),
+      )}{/await}
+  </h2>
+</div>
+{#await loading then search}
+  {@const results = search(query)}
+  {#if results.length === 0}<p>{texts.noResults}</p>{/if}
+  <ol class="results">
+    {#each results as { topic, page, title, excerpt, course } (topic)}
+      <li>
+        <b
+          >{#if course}<Button variant="link" onclick={() => (course.kind === 'lesson' ? openLesson : openTask)(views, course.id)}
+              ><Marked text={title} /></Button
+            >{:else}<a class="link" href="#handbook/{topic}">{title}</a>{/if}</b
+        >
+        <span class="soft">· {page}</span>
+        {#if excerpt}<p><Marked text={excerpt} /></p>{/if}
+      </li>
+    {/each}
+  </ol>
+{:catch error}<NotLoaded {error} />{/await}
 
 <style>
   ol {
@@ -30,9 +58,6 @@
   li {
     padding: var(--s2h) 0;
     border-top: 1px solid var(--line-soft);
-  }
-  a {
-    font-weight: 600;
   }
   span {
     font-size: var(--text);

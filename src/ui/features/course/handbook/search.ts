@@ -1,10 +1,13 @@
-/** Searches the handbook's sections and the glossary. It finds the start of a word, and forgives a typo if nothing else matches. */
+/** Searches the handbook's sections, the glossary, lessons and tasks. It finds the start of a word, and forgives a typo. */
 import MiniSearch from 'minisearch';
 import { headingOf, type Glossary } from '../../inspect/glossary/glossary.ts';
 import { stringsOf, type Pages } from './pages.ts';
 import { termTopic } from '../../../state/router/topics.ts';
+import type { Searchable } from '#lessons';
 
 const RESULTS_MAX = 20;
+/** A definition answers a question sooner than a lesson does, so this many come first. */
+const HANDBOOK_FIRST = 3;
 const QUERY_LENGTH_MAX = 100;
 
 interface Entry {
@@ -15,11 +18,13 @@ interface Entry {
   /** The words that it's mainly about. */
   readonly names: string;
   readonly texts: readonly string[];
+  readonly course?: Searchable;
 }
 
 interface SearchTexts {
   readonly glossary: string;
   readonly fillers: string;
+  readonly kinds: Readonly<Record<Searchable['kind'], string>>;
 }
 
 export interface Found {
@@ -28,6 +33,7 @@ export interface Found {
   readonly title: string;
   /** The paragraph or list item that matches best. */
   readonly excerpt: string;
+  readonly course: Searchable | undefined;
 }
 
 /** Ignores case, accents and umlauts. */
@@ -46,22 +52,37 @@ function entriesOf(pages: Pages, glossary: Glossary, glossaryTitle: string): Ent
   return [...terms, ...sections];
 }
 
-function excerptOf({ texts }: Entry, words: readonly string[]): string {
+function excerptOf({ texts, course }: Entry, words: readonly string[]): string {
+  if (course) return course.question;
   const counts = texts.map((text) => words.filter((word) => normalized(text).includes(word)).length);
   return texts[counts.indexOf(Math.max(...counts))] ?? '';
 }
 
-/** Builds the index, and returns the function that searches it. */
-export function createSearch(pages: Pages, glossary: Glossary, texts: SearchTexts): (query: string) => Found[] {
-  const entries = new Map(entriesOf(pages, glossary, texts.glossary).map((entry) => [entry.id, entry]));
+/** Builds the index in small pieces, so that typing stays smooth, and returns the function that searches it. */
+export async function createSearch(
+  pages: Pages,
+  glossary: Glossary,
+  texts: SearchTexts,
+  searchable: readonly Searchable[],
+): Promise<(query: string) => Found[]> {
+  const more = searchable.map((course): Entry => {
+    const { kind, id, title, question, text } = course;
+    return { id: `${kind}:${id}`, page: texts.kinds[kind], title, names: title, texts: [question, text], course };
+  });
+  const entries = new Map([...entriesOf(pages, glossary, texts.glossary), ...more].map((entry) => [entry.id, entry]));
   const fillers = texts.fillers.split(' ');
   const index = new MiniSearch<Entry>({
     fields: ['names', 'page', 'texts'],
     tokenize: (text) => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [],
     processTerm: normalized,
-    searchOptions: { boost: { names: 4 }, prefix: true, combineWith: 'AND' },
+    searchOptions: {
+      boost: { names: 4 },
+      prefix: true,
+      combineWith: 'AND',
+    },
   });
-  index.addAll([...entries.values()]);
+  await index.addAllAsync([...entries.values()]);
+  const isInHandbook = ({ id }: { id: string }): boolean => !entries.get(id)?.course;
   return (query) => {
     const words = query.slice(0, QUERY_LENGTH_MAX).split(' ');
     const text =
@@ -70,12 +91,17 @@ export function createSearch(pages: Pages, glossary: Glossary, texts: SearchText
         .join(' ')
         .trim() || words.join(' ');
     let results = index.search(text);
-    if (results.length === 0) results = index.search(text, { fuzzy: (word) => (word.length > 3 ? 0.3 : false) });
+    if (results.length === 0)
+      results = index.search(text, {
+        fuzzy: (word) => (word.length > 3 ? 0.3 : false),
+        filter: (result) => isInHandbook(result) || Object.values(result.match).flat().includes('names'),
+      });
     // No entry has all the words, so any of them will do.
     if (results.length === 0) results = index.search(text, { combineWith: 'OR', prefix: false });
-    return results.slice(0, RESULTS_MAX).map(({ id, terms }) => {
+    const sorted = new Set([...results.filter(isInHandbook).slice(0, HANDBOOK_FIRST), ...results]);
+    return [...sorted].slice(0, RESULTS_MAX).map(({ id, terms }) => {
       const entry = entries.get(id as string)!;
-      return { topic: entry.id, page: entry.page, title: entry.title, excerpt: excerptOf(entry, terms) };
+      return { topic: entry.id, page: entry.page, title: entry.title, excerpt: excerptOf(entry, terms), course: entry.course };
     });
   };
 }

@@ -35,6 +35,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'deleted':
       return { title: texts.deleted.title(advice.name), sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)] };
     case 'misnamed': {
+      if (advice.namespace) return { title: texts.misplaced.title(advice.name, advice.namespace), sentences: [texts.misplaced.text] };
       const { title, text, again } = texts.misnamed;
       const seen = text(`${advice.resource}/${plain(advice.name)}`, advice.wanted);
       return { title: title(advice.name, advice.wanted), sentences: fix.do === 'delete' ? [seen, again] : [seen] };

@@ -1,6 +1,6 @@
 <!-- A question on paper: boxes to tick or to number, or a line. The key fills them in, and names choices by their ids, as results do. -->
 <script lang="ts">
-  import type { Guess, Template } from '#lessons';
+  import { shownChoices, type Guess, type Template } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import Line from '../steps/line.svelte';

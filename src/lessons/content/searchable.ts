@@ -1,0 +1,41 @@
+/** Returns the words of the lessons and tasks for a search. Parsing them all would take seconds, so it only cuts the files' text. */
+import { lessonFileText, lessonHeads } from './library.ts';
+import { taskHeads, textsOf } from './tasks/library.ts';
+
+export interface Searchable {
+  readonly kind: 'lesson' | 'task';
+  readonly id: string;
+  readonly title: string;
+  readonly question: string;
+  /** This holds answers, so it isn't for display. */
+  readonly text: string;
+}
+
+/** With `hasFault`, even a match in a hint or an explanation would say too much. */
+function proseOf(file: string, hasFault: boolean): string {
+  const body = file
+    .replace(/^---$[^]*?^---$/m, '')
+    .replace(/^(`{3,})(\w*)$([^]*?)^\1$/gm, (_, _fence, name: string, code: string) => (['sh', 'yaml'].includes(name) ? code : ''));
+  return (hasFault ? body.split(/^### /m)[0]! : body).replace(/\{\{.*?\}\}|\[\[.*?\]\]|\]\(.*?\)/g, ' ');
+}
+
+export async function searchableCourse(language: string): Promise<Searchable[]> {
+  const [lessons, tasks, taskTexts] = await Promise.all([lessonHeads(language), taskHeads(language), textsOf(language)]);
+  const files = await Promise.all(lessons.map(({ id }) => lessonFileText(id, language)));
+  return [
+    ...lessons.map(({ id, title, question }, at): Searchable => ({
+      kind: 'lesson',
+      id,
+      title,
+      question,
+      text: proseOf(files[at]!, false),
+    })),
+    ...tasks.map(({ id, title, domain }): Searchable => ({
+      kind: 'task',
+      id,
+      title,
+      question: '',
+      text: proseOf(taskTexts.get(id)?.[0] ?? '', domain === 'troubleshooting'),
+    })),
+  ];
+}

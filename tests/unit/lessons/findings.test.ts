@@ -1,0 +1,102 @@
+/** Found and Expected are derived from expressions whose authors have done nothing for them. */
+import { lessonHeads, lessonOf, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
+import { expect, test } from 'vitest';
+import { allSteps } from '../../../src/lessons/engine/file/lesson.ts';
+import { explainCheck } from '../../../src/lessons/engine/practice/explain-check.ts';
+
+const pod = (name: string, namespace = 'default') => ({
+  metadata: { name, namespace, uid: name, labels: { tear: 'front' } },
+  spec: { nodeName: 'worker-1', containers: [{ name: 'app', image: 'redis', env: [{ name: 'A' }, { name: 'B' }], memory: '1Gi' }] },
+  status: {
+    phase: 'Pending',
+    conditions: [
+      { type: 'Ready', status: 'False' },
+      { type: 'Initialized', status: 'True' },
+    ],
+  },
+});
+const old = pod('dns', 'kube-system');
+const VALUES: Record<string, unknown> = {
+  pods: [old, pod('web'), pod('cache')],
+  before: { pods: [old] },
+  requests: [],
+  printed: { out: 'one\n', code: 0 },
+};
+
+function explain(check: object, domain = 'storage', language = 'en') {
+  const head = `---\nkind: task\nid: own\ntitle: Own\nminutes: 1\ndomain: ${domain}\n---\n## Task\nRepair \`web\`.\n`;
+  const task = readTask(
+    `${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Do it', ...check })}\n~~~\n\n~~~solution\n- ls\n~~~\n`,
+    'own.md',
+  );
+  return explainCheck(task.checks[0]!, task, (name) => VALUES[name], language);
+}
+const ofWeb = (test: string): string => `pods.exists(p, p.metadata.name == "web" && ${test})`;
+
+test.each([
+  [ofWeb('p.spec.containers[0].image == "redis:7"'), 'redis (pod/web, spec.containers.image)', 'redis:7'],
+  [ofWeb('"Running" == p.status.phase'), 'Pending (pod/web, status.phase)', 'Running'],
+  [ofWeb('p.spec.nodeName in ["a", "b"]'), 'worker-1 (pod/web, spec.nodeName)', 'a or b'],
+  [ofWeb('p.spec.nodeName != "worker-1"'), 'worker-1 (pod/web, spec.nodeName)', 'anything but worker-1'],
+  [ofWeb('has(p.spec.affinity)'), 'not set (pod/web, spec.affinity)', 'any value'],
+  [ofWeb('p.spec.?priority.orValue(0) > 5'), '0 (pod/web, spec.priority)', 'more than 5'],
+  [ofWeb('p.metadata.labels.tier == "front"'), 'tear: front (pod/web, metadata.labels)', 'includes tier: front'],
+  [ofWeb('p.spec.containers[0].env.exists(e, e.name == "C")'), 'A, B (pod/web, spec.containers.env.name)', 'C'],
+  [ofWeb('p.spec.containers.all(c, quantity(c.memory) == quantity("2Gi"))'), '1Gi (pod/web, spec.containers.memory)', '2Gi'],
+  [
+    ofWeb('p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")'),
+    'False (pod/web, status.conditions.Ready.status)',
+    'True',
+  ],
+  [ofWeb('p.metadata.namespace == "shop"'), 'default (pod/web, metadata.namespace)', 'shop'],
+  ['pods.exists(p, p.metadata.name == "caches")', 'cache (pod/cache, metadata.name)', 'caches'],
+  ['pods.filter(p, p.metadata.name == "dns2")[0].status.phase == "Running"', 'no pod/dns2', 'pod/dns2'],
+  ['!pods.exists(p, p.metadata.name == "web")', 'pod/web', 'no pod/web'],
+  ['pods.size() >= 5', '3 (number of pods)', 'at least 5'],
+])('%s', (when, found, expected) => {
+  expect(explain({ when })).toEqual({ found, expected });
+});
+
+test('German has its own words', () => {
+  expect(explain({ when: ofWeb('p.spec.priority >= 1') }, 'storage', 'de')).toEqual({
+    found: 'nicht gesetzt (pod/web, spec.priority)',
+    expected: 'mindestens 1',
+  });
+});
+
+test("an author's texts and expression replace the derived ones", () => {
+  const check = { probe: 'cat file', when: 'printed.out == "two"', found: 'the word {{ printed.out }}', expected: 'the next number' };
+  expect(explain(check)).toEqual({ found: 'the word one', expected: 'the next number' });
+  expect(explain({ ...check, explain: ofWeb('p.spec.nodeName == "worker-2"') })).toMatchObject({ expected: 'worker-2' });
+});
+
+test('a task gives away neither an answer nor a fault', () => {
+  expect(explain({ probe: 'cat file', when: ofWeb('p.spec.nodeName == printed.out') })).toEqual({
+    found: 'one',
+    expected: 'a different value',
+  });
+  expect(explain({ probe: 'cat file', when: 'printed.out == "two"' })).toEqual({ found: 'one', expected: 'a different value' });
+  expect(explain({ when: ofWeb('p.spec.nodeName == "worker-2"') }, 'troubleshooting')).toBeUndefined();
+  expect(explain({ when: 'pods.all(p, p.status.phase == "Running")' }, 'troubleshooting')).toBeUndefined();
+  expect(explain({ when: ofWeb('p.status.phase == "Running"') }, 'troubleshooting')).toMatchObject({ expected: 'Running' });
+});
+
+const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
+const steps = lessons.filter(({ variant }) => !variant).flatMap(allSteps);
+
+test('every built-in probe says what it expects', async () => {
+  const tasks = await Promise.all((await taskHeads()).map(async ({ id }) => (await taskOf(id))!));
+  const silent = [...steps, ...tasks].filter(({ checks }) => checks.some(({ probe, expected }) => probe && !expected));
+  expect(silent.map(({ title }) => title)).toEqual([]);
+});
+
+test('the last choice of a prediction is right about as often as chance has it', () => {
+  const guesses = steps.flatMap(({ guess }) => (guess?.kind === 'one' && typeof guess.truth[0] === 'string' ? guess : []));
+  const excess = guesses.flatMap((guess) =>
+    Array.from(
+      { length: 20 },
+      (_, seed) => Number(shownChoices(guess, `${seed}`).at(-1)!.id === guess.truth[0]) - 1 / guess.choices.length,
+    ),
+  );
+  expect(Math.abs(excess.reduce((sum, each) => sum + each) / excess.length)).toBeLessThan(0.04);
+});
