@@ -15,7 +15,7 @@ export interface Prose {
 /** The fenced blocks whose YAML holds text for the learner. */
 const TEXT_BLOCKS = /^(guess|checks|act|output|variants)$/;
 /** The YAML keys whose values are ids, commands, conditions or expected output. */
-const CODE_KEYS = /^(id|about|covers|cluster|setup|when|after|truth|order|do|until|ready|mark|pattern|shows|(look|seen)-.*)$/;
+const CODE_KEYS = /^(id|about|covers|cluster|setup|when|explain|probe|after|truth|order|do|until|ready|mark|pattern|shows|(look|seen)-.*)$/;
 const HEAD = /^---\n([\s\S]*?)\n---$/m;
 const FENCE = /^ *(`{3,})(\w*).*\n([\s\S]*?)^ *\1$/gm;
 /** Stands for a value that is filled in later, so that the words around it stay in one sentence. */

@@ -29,7 +29,7 @@ export const german: Readonly<Record<keyof typeof english, Definition>> = {
   'controller-manager': [['Controller-Manager', 'kube-controller-manager'], 'Die Komponente der Control Plane, die die eingebauten Controller in einem Prozess ausführt (`kube-controller-manager`).'],
   'cordon': [['Cordon'], 'Sperrt einen Node für neue Pods. Seine Pods laufen weiter, aber der Scheduler weist ihm keine neuen zu.'],
   'coredns': [['CoreDNS', 'Cluster-DNS'], 'Der übliche DNS-Server eines Clusters. Er löst Service-Namen in IP-Adressen auf und läuft als Add-on.'],
-  'crash-loop': [['CrashLoopBackOff', 'Back-off'], 'Der Status eines Containers, der sich immer wieder beendet. Das Kubelet wartet vor jedem Neustart länger, bis zu fünf Minuten.'],
+  'crash-loop': [['CrashLoopBackOff'], 'Der Status eines Containers, der sich immer wieder beendet. Das Kubelet wartet vor jedem Neustart länger, bis zu fünf Minuten.'],
   'crd': [['CustomResourceDefinition', 'CRD', 'Custom Resource'], 'Ein API-Objekt, das die API um eine neue Art von Objekten erweitert. Diese Objekte heißen Custom Resources.'],
   'cri': [['CRI', 'Container Runtime Interface'], 'Das Container Runtime Interface: die gRPC-API, über die das Kubelet die Container-Runtime steuert.'],
   'cronjob': [['CronJob'], 'Ein API-Objekt, das nach einem Zeitplan wiederholt Jobs erstellt.'],

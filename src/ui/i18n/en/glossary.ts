@@ -31,7 +31,7 @@ export const english = {
   'controller-manager': [['controller manager', 'kube-controller-manager'], 'The control plane component that runs the built-in controllers in one process (`kube-controller-manager`).'],
   'cordon': [['cordon', 'cordoned'], 'To mark a node as unschedulable. Its pods keep running, but the scheduler adds no new ones.'],
   'coredns': [['CoreDNS', 'cluster DNS'], 'The standard cluster DNS server. It resolves Service names to IP addresses, and runs as an add-on.'],
-  'crash-loop': [['CrashLoopBackOff', 'back-off'], 'The status of a container that keeps exiting. The kubelet waits longer before each restart, up to five minutes.'],
+  'crash-loop': [['CrashLoopBackOff'], 'The status of a container that keeps exiting. The kubelet waits longer before each restart, up to five minutes.'],
   'crd': [['CustomResourceDefinition', 'CRD', 'custom resource'], 'An API object that adds a new kind to the API. The objects of that kind are custom resources.'],
   'cri': [['CRI', 'Container Runtime Interface'], 'The Container Runtime Interface: the gRPC API through which the kubelet controls the container runtime.'],
   'cronjob': [['CronJob'], 'An API object that creates Jobs on a repeating schedule.'],
