@@ -23,6 +23,7 @@ import { History } from './history.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
+import { ONLY_READS } from './coach/failures.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
@@ -108,7 +109,7 @@ export class LessonSession {
 
   /** A command has ended in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
-    this.#run.isAttempted = true;
+    this.#run.isAttempted ||= !ONLY_READS.test(command.line.trim());
     this.coach.noteCommand(command);
   }
 

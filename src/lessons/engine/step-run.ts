@@ -21,7 +21,7 @@ export class StepRun {
   /** How many answers the checks have judged, counting the present one. */
   tries: number;
   checks: readonly CheckRun[];
-  /** Whether the learner has run a command or changed something. */
+  /** Whether the learner has done more than look around. */
   isAttempted: boolean;
 
   constructor(
@@ -77,10 +77,10 @@ export class StepRun {
   findingOf(id: string, values: Values): (Finding & { readonly values: Values }) | undefined {
     const run = this.checks.find(({ state }) => state.id === id && !state.passed && !state.isSpoiled);
     const known = run && this.#valuesFor(run, run.withPrinted(values));
-    if (!this.step || !known) return undefined;
+    if (!this.step || !known || !this.isAttempted) return undefined;
     const finding = findingOf(run.check, known, this.step.checks);
     const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
-    return finding && mayBeShown && this.isAttempted ? { ...finding, values: known } : undefined;
+    return finding && mayBeShown ? { ...finding, values: known } : undefined;
   }
 
   /** The checks that haven't passed, with their values. */

@@ -13,7 +13,7 @@ import { hasBackgroundJob, linesOf, normalized, waysOf, type TextOf } from './fo
 import { TAKES_DOWN } from './machines.ts';
 import { Path, type PathMark } from './path.ts';
 import { ownObjects, type Finding } from '../findings/finding.ts';
-import { mismatchOf } from './mismatch.ts';
+import { isLessonsImage, mismatchOf } from './mismatch.ts';
 import { createsAgain } from './objects.ts';
 
 /** Real time without a command, a key, a click or a passed check. */
@@ -179,6 +179,7 @@ export class Coach {
       fallback: this.#fallback(step),
     });
     if (failure) this.#failed.add(line);
+    this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
     this.hasImprovised ||= this.#held === undefined && !givenCommands(step, textOf).map(normalized).includes(line);
     const isOwn = ![step, stepAt(lesson, this.#path.mark.step - 1)].some(
       (each) => each && linesOf(each, textOf).map(normalized).includes(line),
@@ -224,7 +225,9 @@ export class Coach {
     const [advice] = step.checks.flatMap(({ id }) => {
       const finding = this.findingOf(id);
       if (finding?.isMistake || step === this.#lesson.yourTurn) for (const each of created) this.#path.allowDeletion(each);
-      return finding?.isMistake ? mismatchOf(id, finding, created, this.#path.mark.step) : [];
+      return finding?.isMistake && !isLessonsImage(finding, linesOf(step, this.textOf))
+        ? mismatchOf(id, finding, created, this.#path.mark.step)
+        : [];
     });
     // What failed because of the mistake can work now.
     if (this.#mismatch?.advice && !advice) [this.#failure, this.#failed] = [undefined, new Set()];

@@ -24,8 +24,9 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 
 /** A step without commands is explored, and only these reasons are mistakes there. The others may be what the learner is looking for. */
 const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'not-found', 'exists', 'invalid'];
-/** No later command depends on one of these. */
-export const ONLY_READS = /^kubectl (?:-n \S+ )?(?:get|describe|logs|top|explain)\b[^>]*$/;
+/** These commands only look around, so they're no attempt, and no later command depends on them. */
+export const ONLY_READS =
+  /^(?:k(?:ubectl)? (?:-n \S+ )?(?:get|describe|logs|top|explain|events|api-resources|rollout history)|cat|ls|pwd|clear|man)\b(?!.*\bkubectl\b)[^>]*$/;
 /** A signal, usually from Ctrl+C, ends a command with a code above this one. */
 const SIGNALED = 128;
 /** The share of a command's characters that may differ in a mistyped copy, and the length up to which commands are compared. */
@@ -74,7 +75,8 @@ export function failureOf(
   const isForWorkstation =
     !given.some((each) => /^ssh \S+$|\bexec .*-(?:it|ti)\b/.test(each.trim())) &&
     linesOf(step, textOf).some((each) => normalized(each) === typed);
-  if (login && (isForWorkstation || /localhost:8080/.test(output))) return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
+  if (login && (isForWorkstation || output.includes('connection to the server localhost:8080')))
+    return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
   const offer = (next: string | undefined, instead?: 'similar' | 'earlier'): Advice =>
     next === undefined || wouldFail(next)
       ? { ...failure, fix: fallback }

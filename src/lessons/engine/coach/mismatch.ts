@@ -4,6 +4,12 @@ import type { SeenRequest } from '../requests.ts';
 import type { Advice } from './advice.ts';
 import { deletionOf } from './objects.ts';
 
+/** A step may ask for a broken image, or its setup may have left one in the rollout history. */
+export function isLessonsImage({ miss, stuck }: Finding, lines: readonly string[]): boolean {
+  const image = stuck?.detail ?? (miss.field.endsWith('image') ? miss.found : undefined);
+  return lines.some((line) => line.split(/[\s='"]/).some((word) => word === image && word.includes(':')));
+}
+
 /** `created` has the learner's objects of this step. Only one of those can be deleted, and anything else needs a reset. */
 export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly SeenRequest[], step: number): Advice {
   const object = (objectOf(miss.item) ?? stuck?.pod)?.metadata;

@@ -7,6 +7,7 @@ import type { SeenRequest } from '../requests.ts';
 import type { Values } from '../values.ts';
 import { MissFinder, type Miss } from './misses.ts';
 import { Scope } from './scope.ts';
+import type { Printed } from '../probe.ts';
 
 export type Explained = Pick<Check, 'when' | 'probe' | 'explain' | 'found' | 'expected'>;
 
@@ -23,7 +24,7 @@ export interface ApiObject {
 
 type ContainerStatuses = readonly {
   readonly image: string;
-  readonly state: { readonly waiting?: { readonly reason: string; readonly message?: string } };
+  readonly state?: { readonly waiting?: { readonly reason: string; readonly message?: string } };
 }[];
 
 interface Pod extends ApiObject {
@@ -53,7 +54,7 @@ const READINESS = /^status\..*(?:phase|ready|available|succeeded|updated)/i;
 const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];
 
 export const objectOf = (item: unknown): ApiObject | undefined =>
-  (item as ApiObject | undefined)?.metadata ? (item as ApiObject) : undefined;
+  (item as ApiObject | undefined)?.metadata?.name ? (item as ApiObject) : undefined;
 
 /** Returns the requests with which the learner has created or deleted objects in this step. */
 const ownWrites = (values: Values): SeenRequest[] =>
@@ -71,7 +72,7 @@ export const ownObjects = (values: Values): SeenRequest[] =>
 const earlierOf = ({ metadata }: ApiObject, plural: string, values: Values): ApiObject | undefined =>
   (values('before') as Record<string, ApiObject[] | undefined> | undefined)?.[plural]?.find((each) => each.metadata.uid === metadata.uid);
 
-function mayBeMeant(keys: readonly Miss[], values: Values, siblings: readonly Explained[]): boolean {
+function mayBeMeant(keys: readonly Miss[], values: Values, created: readonly SeenRequest[], siblings: readonly Explained[]): boolean {
   const { source, item } = keys[0]!;
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
   if (source === 'requests') return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb');
@@ -82,13 +83,13 @@ function mayBeMeant(keys: readonly Miss[], values: Values, siblings: readonly Ex
   if (!wrongName) return !object.metadata.ownerReferences;
   const [name, wanted] = [String(wrongName.found), String(wrongName.expected)];
   if (siblings.some(({ when }) => when.text.includes(`"${name}"`))) return false;
-  return editDistance(name, wanted) <= wanted.length / 2 || ownObjects(values).some(({ uid }) => uid === object.metadata.uid);
+  return editDistance(name, wanted) <= wanted.length / 2 || created.some(({ uid }) => uid === object.metadata.uid);
 }
 
 function troubleOf(pod: Pod): Finding['stuck'] {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status;
   for (const { image, state } of [...initContainerStatuses, ...containerStatuses]) {
-    const { reason = '', message = '' } = state.waiting ?? {};
+    const { reason = '', message = '' } = state?.waiting ?? {};
     if (/Image|Error|BackOff/.test(reason)) return { pod, reason, detail: /Image|CrashLoop/.test(reason) ? image : message };
   }
   const unschedulable = conditions.find(({ reason }) => reason === 'Unschedulable');
@@ -133,7 +134,8 @@ function otherKindOf({ source, keys = [] }: Miss, values: Values, siblings: read
 
 function isOwnChoice({ source, item, field, found }: Miss, values: Values): boolean {
   const object = objectOf(item);
-  if (!object || found === undefined || !/(?:image|port|namespace)$/i.test(field)) return false;
+  if (!object || found === undefined || source === 'replicasets' || !/\.(?:image|port|targetPort|containerPort|namespace)$/.test(field))
+    return false;
   const earlier = earlierOf(object, source, values);
   return (
     !earlier ||
@@ -144,19 +146,27 @@ function isOwnChoice({ source, item, field, found }: Miss, values: Values): bool
 /** `values` includes the probe's result. Returns undefined if the check is true, or if nothing useful can be said. */
 export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
   if (readsGuess(check.when)) return undefined;
-  const finder = new MissFinder((keys) => mayBeMeant(keys, values, siblings));
+  const created = ownObjects(values);
+  const finder = new MissFinder((keys) => mayBeMeant(keys, values, created, siblings));
   const missesOf = (program: CelProgram | undefined): Miss[] =>
     program ? finder.missesOf(program.tree(), new Scope(program, values)) : [];
   const own = missesOf(check.when);
   if (own.length === 0) return undefined;
+  const hasPrinted = (values('printed') as Printed).code >= 0;
+  const isGuard = ({ relation, field }: Miss, next: Miss | undefined): boolean =>
+    relation === 'has' && next?.field.startsWith(field) === true;
   const all = [...missesOf(check.explain), ...own].filter(
-    ({ source, field }) => !INTERNAL_SOURCES.includes(source) && !INTERNAL_FIELDS.test(field),
+    (miss, at, misses) =>
+      !INTERNAL_SOURCES.includes(miss.source) &&
+      !INTERNAL_FIELDS.test(miss.field) &&
+      !isGuard(miss, misses[at + 1]) &&
+      (hasPrinted || miss.source !== 'printed'),
   );
   // A wrong spec explains a wrong status, and either explains what a probe prints.
   const first = all.find(({ source }) => source !== 'printed') ?? all[0];
   const cause =
     first?.field.startsWith('status.') && all.find(({ item, field }) => item === first.item && /^spec\.(?!nodeName)/.test(field));
-  const miss = cause || first || (check.found && check.expected && own[0]);
+  const miss = cause || first || (!check.probe && check.found && check.expected && own[0]);
   if (!miss) return undefined;
   const [otherKind, stuck] = [otherKindOf(miss, values, siblings), stuckPod(miss, values)];
   return {

@@ -13,7 +13,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     componentIs: (component, machine, state) => `${component} auf ${machine} ist ${state}`,
     componentDown: (component, machine) => `${component} auf ${machine} läuft nicht`,
     notReady: (nodes) => (nodes.length === 1 ? `${nodes[0]} ist NotReady` : `${nodes.length} Nodes sind NotReady`),
-    podFailing: (pod, status) => `Der Pod ${pod} schlägt fehl: ${status}`,
+    podFailing: (pod, status) => `Der Pod „${pod}“ schlägt fehl: ${status}`,
     unscheduled: (pods) => `${counted(pods, 'Pod wartet', 'Pods warten')} auf einen Node`,
     somePodsReady: (ready, all) => (all === 1 ? 'Dein Pod ist nicht bereit' : `Deine Pods: ${ready} von ${all} bereit`),
     podReady: (pod, node) => `Dein Pod ${pod} läuft auf ${node}`,

@@ -42,7 +42,7 @@ export const coach: Catalogue['coach'] = {
   },
   mismatch: {
     title: 'Dieser Schritt braucht etwas anderes',
-    pod: 'Das kubelet kann dieses Image nicht laden',
+    pod: 'Das Kubelet kann dieses Image nicht laden',
     delete: 'Korrigiere das Objekt, oder lösche es und erstelle es neu.',
     reset: 'Korrigiere den Wert, oder setze den Schritt zurück.',
   },

@@ -13,7 +13,7 @@ export const english = {
     componentIs: (component: string, machine: string, state: string) => `${component} on ${machine} is ${state}`,
     componentDown: (component: string, machine: string) => `${component} on ${machine} isn't running`,
     notReady: (nodes: readonly string[]) => (nodes.length === 1 ? `${nodes[0]} is NotReady` : `${nodes.length} nodes are NotReady`),
-    podFailing: (pod: string, status: string) => `The pod ${pod} is failing: ${status}`,
+    podFailing: (pod: string, status: string) => `The pod “${pod}” is failing: ${status}`,
     unscheduled: (pods: number) => `${counted(pods, 'pod is', 'pods are')} waiting for a node`,
     somePodsReady: (ready: number, all: number) => (all === 1 ? "Your pod isn't ready" : `Your pods: ${ready} of ${all} ready`),
     podReady: (pod: string, node: string) => `Your pod ${pod} is running on ${node}`,

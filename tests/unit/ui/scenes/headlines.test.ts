@@ -47,7 +47,7 @@ test.each([
   [headline([plane, machine('w-1', 'worker', { name: 'kube-proxy', state: 'frozen' })]), 'kube-proxy on w-1 is frozen'],
   [headline([plane, machine('w-1', 'worker', { name: 'kubelet', state: 'stopped' })]), "kubelet on w-1 isn't running"],
   [headline([plane], { nodes: [node('cp'), node('w-1', 'Unknown')] }), 'w-1 is NotReady'],
-  [headline([plane], { pods: [pod('a', 'w-1'), pod('b', 'w-1', 'Failed')] }), 'The pod b is failing: Failed'],
+  [headline([plane], { pods: [pod('a', 'w-1'), pod('b', 'w-1', 'Failed')] }), 'The pod “b” is failing: Failed'],
   [headline([plane], { pods: [pod('a', undefined, 'Pending')] }), '1 pod is waiting for a node'],
   [headline([plane], { pods: [pod('a', 'w-1'), pod('b', 'w-1', 'Pending')] }), 'Your pods: 1 of 2 ready'],
   [headline([plane], { pods: [pod('a', 'w-1'), pod('done', 'w-1', 'Succeeded')] }), 'Your pod a is running on w-1'],

@@ -63,7 +63,7 @@
         >
       </header>
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
-      {#if check}<p><b><Line parts={check.says} {at} /></b></p>{/if}
+      {#if check && !explanation}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if explanation}<FoundExpected {...explanation} />{/if}
       {#each pod ? explainPod(pod, []) : [] as text (text)}<p><Marked {text} /></p>{/each}
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}

@@ -250,7 +250,8 @@ export class LessonView {
     if (key !== undefined) return this.run(key);
     await this.#uncover();
     const status = terminals.front?.tracker?.status;
-    if (status === 'ready' || status === 'typed' || (status === 'login' && line === 'exit')) terminals.front?.run(line);
+    if (line === 'exit' && status !== 'login') return;
+    if (status === 'ready' || status === 'typed' || line === 'exit') terminals.front?.run(line);
     else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.queue([line]);
     terminals.makeRoom();
   }

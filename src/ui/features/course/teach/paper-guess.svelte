@@ -17,7 +17,7 @@
 {#snippet answer(truth: Template)}
   {#if 'choices' in guess}
     <div class:across={guess.kind === 'rows'}>
-      {#each shownChoices(guess, '') as { id, says: label } (id)}
+      {#each shownChoices(guess, guess.choices.map(({ id }) => id).join()) as { id, says: label } (id)}
         <p class="choice">
           <b class="box">{isKey ? markOf(id, truth) : ''}</b>
           <span

@@ -2,6 +2,7 @@
 const ENGLISH = {
   nothing: 'nothing',
   notSet: 'not set',
+  noneYet: 'none so far',
   exitCode: 'no output, exit code %',
   count: 'number of %',
   or: ' or ',
@@ -35,11 +36,12 @@ const ENGLISH = {
   },
 };
 
-export type Words = typeof ENGLISH;
+export type Phrases = typeof ENGLISH;
 
-const GERMAN: Words = {
+const GERMAN: Phrases = {
   nothing: 'nichts',
   notSet: 'nicht gesetzt',
+  noneYet: 'bisher nichts',
   exitCode: 'keine Ausgabe, Exit-Code %',
   count: 'Anzahl: %',
   or: ' oder ',
@@ -72,4 +74,4 @@ const GERMAN: Words = {
   },
 };
 
-export const wordsIn = (language: string): Words => (language === 'de' ? GERMAN : ENGLISH);
+export const phrasesIn = (language: string): Phrases => (language === 'de' ? GERMAN : ENGLISH);
