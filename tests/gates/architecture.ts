@@ -26,7 +26,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   client: ['apimachinery', 'api', 'host', 'lifecycle'],
   apiserver: [...clientModules, 'contracts', 'etcd/client'],
   controllers: clientModules,
-  scheduler: clientModules,
+  scheduler: [...clientModules, 'contracts'],
   kubelet: [...clientModules, 'contracts', 'lifecycle'],
   'kube-proxy': ['api', 'client', 'host'],
   cni: clientModules,

@@ -38,7 +38,8 @@ test('Back leaves a lesson, Forward reopens it, and a reload stays on the view o
 test('a scene and the terminal of a phone have URLs', async () => {
   await tab.page.setViewportSize({ width: 360, height: 740 });
   await click('Map');
-  await tab.page.getByRole('radio', { name: 'Service' }).click();
+  await tab.page.locator('[data-does=more-scenes]').click();
+  await tab.page.getByRole('menuitem', { name: 'Service' }).click();
   await click('Terminal');
   await isAt('#map?scene=service&front=terminal', 'Terminal');
   await tab.page.goBack();

@@ -42,7 +42,7 @@ import type { Descriptions } from './openapi/schemas.ts';
 import { renderError } from './render.ts';
 import { requestInfoOf, type RequestInfo } from './request-info.ts';
 import { createObjectStore } from './store/object-store.ts';
-import { objectAttributes, stagedAtOnce, type Trace } from './trace.ts';
+import { objectAttributes, stagedAtOnce, type Trace, createTrace } from './trace.ts';
 import { createWatchCaches } from './watch-cache/caches.ts';
 
 /** Where Events are stored, of either group: what expires (--event-ttl). */
@@ -168,7 +168,7 @@ async function runChain(
   spanDetails.user = caller;
   const leave = inFlight.enter(info, caller.groups.includes('system:masters'));
   try {
-    const user = stagedAtOnce(trace, 'authorization', () => authorize(core, info, request.headers, caller));
+    const user = stagedAtOnce(trace, 'authorization', () => authorize(core, info, request.headers, caller, trace));
     const exchange: Exchange = {
       info,
       headers: request.headers,
@@ -209,7 +209,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     const traceparent = header(request.headers, 'traceparent');
     const span = core.span?.(`${info.verb} ${info.resource || info.path}`, spanAttributes(request, info), traceparent);
     const spanDetails: SpanDetails =
-      traceparent && span ? { trace: (stage, attributes = {}) => core.span!(stage, attributes, span.traceparent) } : {};
+      traceparent && span ? { trace: createTrace((stage) => core.span!(stage, {}, span.traceparent), info.query.has('dryRun')) } : {};
     const audited = core.audit?.(request);
     const receivedMs = core.clock.wallMs();
     let answer: HttpAnswer;
@@ -217,6 +217,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       answer = await runChain(core, inFlight, audited?.request ?? request, info, warnings, receivedMs, spanDetails);
     } catch (error) {
       answer = renderError(error, mediaOfError(request.headers, info.query));
+      if (spanDetails.trace) spanDetails.trace.decision.message = errorMessage(error).slice(0, 1_000);
       if (answer.status === 500) core.log('error', `${request.method} ${request.path}: ${errorMessage(error)}`);
     }
     const impersonated = span && header(request.headers, 'impersonate-user');
@@ -225,6 +226,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       'enduser.id': spanDetails.user?.name ?? '',
       ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
       ...(spanDetails.written ? objectAttributes(spanDetails.written) : {}),
+      ...(spanDetails.trace ? { 'apiserver.decision': JSON.stringify(spanDetails.trace.decision) } : {}),
       ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
     });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);

@@ -1,9 +1,24 @@
 /** A followed request: the stages of the chain as spans below the request's own. Requests that nobody follows have no trace, and cost nothing. */
 import type { KubeObject } from '#apimachinery';
-import type { Attributes, Span } from '#host';
+import type { Span } from '#host';
+import type { decisions } from '#contracts';
 
 /** Begins a stage of a followed request. */
-export type Trace = (stage: string, attributes?: Attributes) => Span;
+export interface Trace {
+  (stage: string): Span;
+  readonly decision: decisions.Access;
+}
+
+export function createTrace(begin: (stage: string) => Span, isDryRun: boolean): Trace {
+  const decision: decisions.Access = { stages: [], changes: {}, isDryRun };
+  function trace(stage: string): Span {
+    // An update may be tried again after a refusal.
+    decision.refusedAt = undefined;
+    if (!decision.stages.includes(stage)) decision.stages.push(stage);
+    return begin(stage);
+  }
+  return Object.assign(trace, { decision });
+}
 
 /** Does a stage's work as a span; without a trace it only does it. */
 export async function staged<T>(trace: Trace | undefined, stage: string, work: () => Promise<T> | T): Promise<T> {
@@ -11,6 +26,9 @@ export async function staged<T>(trace: Trace | undefined, stage: string, work: (
   const span = trace(stage);
   try {
     return await work();
+  } catch (error) {
+    trace.decision.refusedAt = stage;
+    throw error;
   } finally {
     span.end();
   }
@@ -22,6 +40,9 @@ export function stagedAtOnce<T>(trace: Trace | undefined, stage: string, work: (
   const span = trace(stage);
   try {
     return work();
+  } catch (error) {
+    trace.decision.refusedAt = stage;
+    throw error;
   } finally {
     span.end();
   }

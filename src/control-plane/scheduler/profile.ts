@@ -32,6 +32,7 @@ export interface FilterOutcome {
 /** The plugins of a scheduler name at work. */
 export interface Profile {
   readonly schedulerName: string;
+  readonly filters: readonly string[];
   compare(a: QueuedPod, b: QueuedPod): number;
   preEnqueue(pod: Pod): PluginStatus | undefined;
   interestsOf(plugin: string): readonly EventInterest[];
@@ -163,6 +164,7 @@ export function createProfile(schedulerName: string, registry: readonly PluginRe
   };
   return {
     schedulerName,
+    filters: enabled.filter((plugin) => plugin.filter).map(({ name }) => name),
     compare: (a, b) => sorters[0]!.compare!(a, b),
     preEnqueue: (pod) => firstOf((plugin) => plugin.preEnqueue?.(pod)),
     interestsOf: (name) => enabled.find((plugin) => plugin.name === name)?.interests ?? [],

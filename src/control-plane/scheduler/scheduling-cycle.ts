@@ -13,6 +13,8 @@ import type { CycleState, PluginStatus, QueuedPod } from './framework.ts';
 import type { Nominator } from './nominator.ts';
 import type { NodeScore, Profile } from './profile.ts';
 import type { SchedulingQueue } from './queue.ts';
+import type { decisions } from '#contracts';
+import { podRequests, type NodeInfo } from './node-info.ts';
 
 /** What a cycle works with. */
 export interface SchedulerState {
@@ -69,11 +71,21 @@ function decide(profile: Profile, state: CycleState, pod: Pod, nodes: ReturnType
   return { nodeName: selectHost(scores, random), scores, rejected: outcome.rejected };
 }
 
-const explain = (decision: Decision): string =>
-  JSON.stringify({
-    ...(decision.nodeName === undefined ? {} : { node: decision.nodeName, scores: decision.scores }),
-    rejected: Object.fromEntries([...decision.rejected].map(([node, { plugin, reasons }]) => [node, { plugin, reasons }])),
+function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: readonly NodeInfo[]): decisions.Scheduling {
+  const requests = Object.entries(podRequests(pod));
+  const rejected = nodes.flatMap(({ name, requested, allocatable }) => {
+    const { plugin = '', reasons } = decision.rejected.get(name) ?? {};
+    const shortages = requests
+      .filter(([resource]) => reasons?.includes(`Insufficient ${resource}`))
+      .map(([resource, wanted]) => ({ resource, wanted, requested: requested[resource] ?? 0, allocatable: allocatable[resource] ?? 0 }));
+    return reasons ? [[name, { plugin, reasons, ...(shortages.length > 0 && { shortages }) }] as const] : [];
   });
+  const outcome =
+    decision.nodeName === undefined
+      ? !decision.preFilterMessage && { filters }
+      : { node: decision.nodeName, scores: decision.scores, filters };
+  return { ...outcome, rejected: Object.fromEntries(rejected) };
+}
 
 /** Writes the PodScheduled condition and the nominated node; what is already there is not written again. */
 async function patchCondition(
@@ -188,7 +200,7 @@ export async function scheduleOne(scheduler: SchedulerState, queued: QueuedPod):
       decision.nodeName ? 'scheduled' : 'unschedulable',
       profile.schedulerName,
     );
-    span.end({ 'scheduler.decision': explain(decision) });
+    span.end({ 'scheduler.decision': JSON.stringify(recordOf(decision, profile, pod, cache.nodes())) });
     if (decision.nodeName === undefined) return await unschedulablePod(scheduler, state, current, decision);
     const node = cache.nodes().find(({ name }) => name === decision.nodeName)!.node;
     const assumed: Pod = { ...pod, spec: { ...pod.spec!, nodeName: decision.nodeName } };

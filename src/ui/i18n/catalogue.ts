@@ -28,6 +28,7 @@ import type { english as logs } from './en/logs.ts';
 import type { english as map } from './en/map.ts';
 import type { english as monitoring } from './en/monitoring.ts';
 import type { english as clusterScene } from './en/cluster-scene.ts';
+import type { english as controlPlaneScenes } from './en/control-plane-scenes.ts';
 import type { english as nodeScene } from './en/node-scene.ts';
 import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
@@ -83,6 +84,7 @@ export interface Catalogue {
   readonly map: typeof map;
   readonly monitoring: typeof monitoring;
   readonly clusterScene: typeof clusterScene;
+  readonly controlPlaneScenes: typeof controlPlaneScenes;
   readonly nodeScene: typeof nodeScene;
   readonly offline: typeof offline;
   readonly panel: typeof panel;

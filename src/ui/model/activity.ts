@@ -1,5 +1,5 @@
 /** A span of a component as news: what it did to what, and for whom. Pure. */
-import type { LabEvents } from '#lab';
+import type { decisions, LabEvents } from '#lab';
 import { workTexts } from '../i18n/en/work.ts';
 
 type Span = LabEvents['span'];
@@ -11,19 +11,12 @@ export interface Activity {
   readonly who: string;
 }
 
-/** A verdict of the scheduler on a pod: the node it chose, the points of all that fitted, what spoke against the others. */
-export interface Verdict {
-  readonly node?: string;
-  readonly scores?: readonly { readonly name: string; readonly total: number }[];
-  readonly rejected: Readonly<Record<string, { readonly plugin: string; readonly reasons: readonly string[] }>>;
-}
-
 const joined = (...parts: readonly unknown[]): string => parts.filter((part) => part !== undefined && part !== '').join('/');
 
 /** The decision that a span of the scheduler tells of; undefined where it did not get that far. */
-export function verdictOf(span: Span | undefined): Verdict | undefined {
+export function verdictOf(span: Span | undefined): decisions.Scheduling | undefined {
   const told = span?.attributes['scheduler.decision'];
-  return typeof told === 'string' ? (JSON.parse(told) as Verdict) : undefined;
+  return typeof told === 'string' ? (JSON.parse(told) as decisions.Scheduling) : undefined;
 }
 
 /** What was written, as a key of etcd ends: `leases/kube-node-lease/worker-1`. */

@@ -159,3 +159,10 @@ export function bootWaits(machines: readonly MachineInfo[], topology: ClusterSpe
   const unready = nodes.filter((node) => !conditionHolds(node.status?.conditions, 'Ready')).map((node) => texts.node(node.metadata.name));
   return unready.length > 0 ? unready : [texts.rest];
 }
+
+/** Whether a scheduler or controller manager is running and holds its Lease. */
+export const isActive = (machines: Iterable<MachineInfo>, name: string): boolean =>
+  [...machines].some((machine) => {
+    const component = componentOf(machine, name);
+    return machine.state === 'running' && component?.leader === true && stateStyle(component.state).tone === 'serving';
+  });

@@ -15,3 +15,11 @@ export function mustHideFault(learning: Pick<Learning, 'lesson' | 'watch'>): boo
   const open = learning.watch(learning.lesson);
   return open?.lesson.id === DIAGNOSIS_LESSON && open.session.state.step < open.lesson.steps.length - 1;
 }
+
+/** Whether the step on screen has a prediction that the learner hasn't made yet. Until then, scenes leave out their explanations. */
+export function awaitsPrediction(learning: Pick<Learning, 'lesson' | 'watch' | 'isOnPassedStep'>): boolean {
+  const open = learning.watch(learning.lesson);
+  if (!open || learning.isOnPassedStep) return false;
+  const { step, answer } = open.session.state;
+  return open.lesson.steps[step]?.guess !== undefined && answer === undefined;
+}

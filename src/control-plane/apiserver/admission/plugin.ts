@@ -1,7 +1,8 @@
 /** What an admission plugin is, and the chain that runs them: first every one that may change the object, later every one that may only refuse. */
-import { forbidden, type StatusError } from '#apimachinery';
+import { forbidden, type StatusError, deepCopy, deepEqual } from '#apimachinery';
 import type { Core } from '../core.ts';
 import type { AdmissionAttributes, AdmissionChain } from './chain.ts';
+import { changesBetween } from './changes.ts';
 
 export type { AdmissionAttributes } from './chain.ts';
 
@@ -35,10 +36,21 @@ export function createAdmissionChain(plugins: readonly AdmissionPlugin[]): Admis
     mutating: mutating.map(({ name }) => name),
     validating: validating.map(({ name }) => name),
     async admit(attributes, core) {
-      for (const plugin of mutating) await plugin.admit?.(attributes, core);
+      const decision = core.trace?.decision;
+      let before = decision && deepCopy(attributes.object);
+      for (const plugin of mutating) {
+        if (decision) decision.plugin = plugin.name;
+        await plugin.admit?.(attributes, core);
+        if (!decision || deepEqual(before, attributes.object)) continue;
+        decision.changes[plugin.name] = changesBetween(before, attributes.object);
+        before = deepCopy(attributes.object);
+      }
     },
     async validate(attributes, core) {
-      for (const plugin of validating) await plugin.validate?.(attributes, core);
+      for (const plugin of validating) {
+        if (core.trace) core.trace.decision.plugin = plugin.name;
+        await plugin.validate?.(attributes, core);
+      }
     },
   };
 }

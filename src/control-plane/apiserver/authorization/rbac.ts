@@ -20,12 +20,15 @@ export interface BoundRule {
   readonly rule: PolicyRule;
   /** 'ClusterRoleBinding "x" of ClusterRole "y" to Group "z"'. */
   readonly origin: string;
+  readonly binding: Binding;
 }
 
 /** The rules of users. */
 export interface RbacRules {
   /** Rules that hold for a user in a namespace ('' for cluster-wide ones only); stops when `visit` answers true. */
   visit(user: User, namespace: string, visit: (bound: BoundRule) => boolean): void;
+  /** Returns a user's rules from every namespace. */
+  allOf(user: User): BoundRule[];
   authorize(attributes: Attributes): Decision;
 }
 
@@ -40,6 +43,8 @@ function subjectKey(subject: Subject, namespace: string): string {
   if (subject.kind === 'Group') return `Group/${subject.name}`;
   return `User/system:serviceaccount:${subject.namespace ?? namespace}:${subject.name}`;
 }
+
+const keysOf = ({ name, groups }: User): string[] => [`User/${name}`, ...groups.map((group) => `Group/${group}`)];
 
 function subjectText(subject: Subject): string {
   return subject.kind === 'ServiceAccount'
@@ -98,12 +103,12 @@ export function createRbac(caches: WatchCaches): RbacRules {
       const namespace = metadata.namespace ?? '';
       const name = namespace ? `${metadata.name}/${namespace}` : metadata.name;
       const origin = `${kind} "${name}" of ${roleRef.kind} "${roleRef.name}" to ${subject}`;
-      for (const rule of rulesOf(roleRef, namespace)) if (visit({ rule, origin })) return true;
+      for (const rule of rulesOf(roleRef, namespace)) if (visit({ rule, origin, binding })) return true;
     }
     return false;
   };
   const visit: RbacRules['visit'] = (user, namespace, take) => {
-    const keys = [`User/${user.name}`, ...user.groups.map((group) => `Group/${group}`)];
+    const keys = keysOf(user);
     const everywhere = clusterBindings();
     for (const key of keys) if (visitBindings(everywhere.get(key), take)) return;
     if (!namespace) return;
@@ -112,6 +117,16 @@ export function createRbac(caches: WatchCaches): RbacRules {
   };
   return {
     visit,
+    allOf(user) {
+      const [keys, all] = [keysOf(user), [] as BoundRule[]];
+      const take = (bound: BoundRule): boolean => {
+        all.push(bound);
+        return false;
+      };
+      visit(user, '', take);
+      for (const [key, entries] of bindings()) if (keys.includes(key.slice(key.indexOf('|') + 1))) visitBindings(entries, take);
+      return all;
+    },
     authorize(attributes) {
       let reason = '';
       visit(attributes.user, attributes.isResource ? attributes.namespace : '', ({ rule, origin }) => {

@@ -1,6 +1,7 @@
 /** RBAC rules (rbac/v1 PolicyRule) against a request. */
 import type { PolicyRule } from '#api';
 import type { Attributes } from './attributes.ts';
+import type { decisions } from '#contracts';
 
 function has(list: readonly string[] | undefined, value: string): boolean {
   return list !== undefined && (list.includes(value) || list.includes('*'));
@@ -24,4 +25,18 @@ export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
   if (!has(rule.apiGroups, attributes.group)) return false;
   if (!resourceMatches(rule.resources, attributes.resource, attributes.subresource)) return false;
   return !rule.resourceNames?.length || rule.resourceNames.includes(attributes.name);
+}
+
+/** Returns the parts in which a rule doesn't match. `ruleAllows` is the quick form, which stops at the first. */
+export function missesOf(
+  rule: PolicyRule,
+  { verb, isResource, path, group, resource, subresource, name }: Attributes,
+): decisions.RulePart[] {
+  const matches = {
+    verb: has(rule.verbs, verb),
+    resource: isResource ? resourceMatches(rule.resources, resource, subresource) : pathMatches(rule.nonResourceURLs, path),
+    group: !isResource || has(rule.apiGroups, group),
+    name: !isResource || !rule.resourceNames?.length || rule.resourceNames.includes(name),
+  };
+  return (['verb', 'resource', 'group', 'name'] as const).filter((part) => !matches[part]);
 }

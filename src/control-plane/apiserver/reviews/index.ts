@@ -12,6 +12,7 @@ import { serveBinding } from '../subresources/binding.ts';
 import { rulesReview } from './rules-review.ts';
 import { checkAccessReview, type AccessSpec } from './access-review.ts';
 import { placeInNamespace } from '../registry/create.ts';
+import { recordOf } from '../authorization/record.ts';
 
 interface Review {
   kind: string;
@@ -50,7 +51,9 @@ function accessReview(core: Core, exchange: Exchange, kind: Kind, review: Review
     ...(spec.uid ? { uid: spec.uid } : {}),
     ...(spec.extra ? { extra: spec.extra } : {}),
   };
-  const { allowed, reason } = core.authorizer.authorize(questionOf(spec, isSelf ? exchange.user : other));
+  const question = questionOf(spec, isSelf ? exchange.user : other);
+  const { allowed, reason } = core.authorizer.authorize(question);
+  if (exchange.trace) exchange.trace.decision.review = recordOf(question, { allowed, reason }, core.rules);
   review.status = { allowed, ...(reason ? { reason } : {}) };
   return review;
 }

@@ -132,7 +132,7 @@ export interface Hint {
   readonly text: readonly Block[];
 }
 
-export const SCENES = ['cluster', 'node', 'service', 'dashboard', 'etcd'] as const;
+export const SCENES = ['cluster', 'node', 'service', 'access', 'scheduling', 'workloads', 'dashboard', 'etcd'] as const;
 export const REPLAYS = ['election', 'request'] as const;
 
 /** What the page shows beside a step. */
@@ -142,6 +142,7 @@ export interface Scene {
   /** A pod's name, or the start of one. */
   readonly pod?: Template;
   readonly service?: Template;
+  readonly workload?: Template;
   /** The latest recorded one opens when the step passes. */
   readonly replay?: (typeof REPLAYS)[number];
 }

@@ -296,7 +296,9 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const { queue, timers, stack, durable, space, recorder, table, wallMs } = parts;
   followParameters(durable.files, stack.podLinks, facts);
   const { kernel, spawnAs } = startKernel(parts, facts);
-  recorder.inspectors.set('kernel', () => ({ serviceRules: stack.serviceRules('kube-proxy') }));
+  recorder.inspectors.set('kernel', (ports) =>
+    Array.isArray(ports) ? ports.map(stack.portState) : { serviceRules: stack.serviceRules('kube-proxy') },
+  );
   const identity = () => ({ bootId: facts.bootId, hostname: facts.hostname, nextPid: table.nextPid });
   const snapshots = new MachineSnapshots({ ...parts, files: durable.files, usage: kernel.usage, disk: tracker, identity });
   const setHeld = (isHeld: boolean): void => {

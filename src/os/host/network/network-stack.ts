@@ -32,6 +32,7 @@ import type { RunQueue } from '../machine/run-queue.ts';
 import type { TimerHeap } from '../machine/timers.ts';
 import { ReservedPorts } from './network-stack/reserved-ports.ts';
 import { restoreNetwork, saveNetwork, type SavedNetwork } from './network-stack/saved-network.ts';
+import { portState, type PortQuestion } from './network-stack/port-states.ts';
 
 export type { SavedNetwork };
 
@@ -71,6 +72,7 @@ export interface NetworkStack {
   setServiceRules(owner: string, rules: readonly ServiceRule[]): void;
   serviceRules(owner?: string): readonly ServiceRule[];
   setTrafficPolicies(policies: TrafficPolicies | undefined): void;
+  portState(question: PortQuestion): ReturnType<typeof portState>;
   readonly podLinks: PodLinks;
   readonly connectionCount: number;
   /** This machine's ends of established connections. */
@@ -189,6 +191,7 @@ export function createNetworkStack(options: StackOptions): NetworkStack {
     },
     serviceRules: (owner) => rules.list(owner),
     setTrafficPolicies: (policies) => traffic.set(policies),
+    portState: (question) => portState(parts, question),
     podLinks,
     connections: () => connections.list(),
     get connectionCount() {

@@ -9,7 +9,9 @@ function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Rout
   if (stage === 'dashboard') return [dashboard.plural, dashboard.name].filter(Boolean).join('/');
   if (stage !== 'map') return stage === 'etcd' ? etcdKey : topicTitle;
   if (replay) return frameTexts().replays[replay.of];
-  return scene.show === 'cluster' ? undefined : `${mapTexts().scenes[scene.show]} ${scene[scene.show] ?? ''}`.trim();
+  return scene.show === 'cluster'
+    ? undefined
+    : `${mapTexts().scenes[scene.show]} ${(scene.show === 'node' || scene.show === 'service' ? scene[scene.show] : '') ?? ''}`.trim();
 }
 
 export function tabTitle({ router, learning, panels }: Views): string {

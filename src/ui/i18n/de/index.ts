@@ -29,6 +29,7 @@ import { logs } from './logs.ts';
 import { map } from './map.ts';
 import { monitoring } from './monitoring.ts';
 import { clusterScene } from './cluster-scene.ts';
+import { controlPlaneScenes } from './control-plane-scenes.ts';
 import { nodeScene } from './node-scene.ts';
 import { offline } from './offline.ts';
 import { panel } from './panel.ts';
@@ -83,6 +84,7 @@ export const de: Catalogue = {
   map,
   monitoring,
   clusterScene,
+  controlPlaneScenes,
   nodeScene,
   offline,
   panel,

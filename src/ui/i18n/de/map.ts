@@ -3,7 +3,16 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const map: Catalogue['map'] = {
   title: 'Karte des Clusters',
-  scenes: { label: 'Ansicht', service: 'Service', node: 'Node', cluster: 'Cluster' },
+  scenes: {
+    label: 'Ansicht',
+    more: 'Mehr',
+    access: 'Zugriff',
+    scheduling: 'Scheduling',
+    workloads: 'Workloads',
+    service: 'Service',
+    node: 'Node',
+    cluster: 'Cluster',
+  },
   hidden: 'Die Karte bleibt ausgeblendet, bis du den Fehler benannt hast.',
   panelHidden: 'Dieser Bereich bleibt ausgeblendet, bis du den Fehler benannt hast. Nutze das Terminal.',
   noMachines: {

@@ -3,7 +3,16 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   title: 'Cluster map',
-  scenes: { label: 'Scene', service: 'Service', node: 'Node', cluster: 'Cluster' },
+  scenes: {
+    label: 'Scene',
+    more: 'More',
+    access: 'Access',
+    scheduling: 'Scheduling',
+    workloads: 'Workloads',
+    service: 'Service',
+    node: 'Node',
+    cluster: 'Cluster',
+  },
   hidden: 'The map is hidden until you name the fault.',
   panelHidden: 'This panel is hidden until you name the fault. Use the terminal.',
   noMachines: {

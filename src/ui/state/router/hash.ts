@@ -1,9 +1,9 @@
 /** Converts between a route and the URL's fragment, such as `#map/machine/worker-1/kubelet` or `#map?scene=node&node=worker-1`. */
-import { FIRST_ROUTE, STAGES, type Front, type Route, type Selection } from './route.ts';
+import { FIRST_ROUTE, STAGES, type Front, type Route, type Selection, SCENE_NAMES } from './route.ts';
 
 /** Any other question mark belongs to a search or to the Browser panel's address. */
 const OPTIONS = /\?(?=(?:scene|replay|panel|front)=)/;
-const SUBJECTS = ['node', 'pod', 'service'] as const;
+const SUBJECTS = ['node', 'pod', 'service', 'workload'] as const;
 
 const join = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join('/');
 /** Objects that have no namespace, and all namespaces, have a word that no namespace can have. */
@@ -53,7 +53,14 @@ export function hashOf(route: Route, front?: Front): string {
   const [page, panel] = [pageParts(route), panelParts(route)];
   const hasPage = page.length > 0 || stage === 'handbook';
   const options = Object.entries({
-    ...(stage === 'map' && scene.show !== 'cluster' && { scene: scene.show, node: scene.node, pod: scene.pod, service: scene.service }),
+    ...(stage === 'map' &&
+      scene.show !== 'cluster' && {
+        scene: scene.show,
+        node: scene.node,
+        pod: scene.pod,
+        service: scene.service,
+        workload: scene.workload,
+      }),
     ...(stage === 'map' && { replay: replay?.of, trace: replay?.traceId }),
     panel: hasPage ? panel.join('/') : undefined,
     front,
@@ -77,7 +84,7 @@ function panelFrom(parts: readonly string[], panels: readonly { readonly name: s
 }
 
 function sceneFrom(options: URLSearchParams): Partial<Route> {
-  const show = (['node', 'service'] as const).find((name) => name === options.get('scene')) ?? 'cluster';
+  const show = SCENE_NAMES.find((name) => name === options.get('scene')) ?? 'cluster';
   const of = (['election', 'request'] as const).find((name) => name === options.get('replay'));
   const subjects = [...options].filter(([name]) => SUBJECTS.some((subject) => subject === name));
   const traceId = options.get('trace');

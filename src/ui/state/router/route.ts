@@ -20,13 +20,17 @@ export interface DashboardRoute {
 export const STAGES = ['learn', 'practice', 'task', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
 export type Stage = (typeof STAGES)[number];
 
+export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service'] as const;
+
 /** What the map's stage draws. A scene chooses for itself whatever isn't named here. */
 export interface Scene {
-  readonly show: 'cluster' | 'node' | 'service';
+  readonly show: (typeof SCENE_NAMES)[number];
   readonly node?: string;
   /** A pod's name, or the start of one. */
   readonly pod?: string;
   readonly service?: string;
+  /** It's `namespace/Kind/name`, or the end of that. */
+  readonly workload?: string;
 }
 
 /** The recording that a replay shows: the latest election or request, or the command with this trace ID. */

@@ -36,9 +36,11 @@ export interface TrafficRules {
   policies(): TrafficPolicies | undefined;
 }
 
-const covers = ({ block, ports }: AllowedTraffic, remote: Address, port: number, protocol: string): boolean =>
-  (!block || (cidrContains(block.cidr, remote) && !block.except.some((cidr) => cidrContains(cidr, remote)))) &&
-  (!ports || ports.some((range) => range.protocol === protocol && port >= range.from && port <= range.to));
+export const coversPort = ({ ports }: AllowedTraffic, port: number, protocol: string): boolean =>
+  !ports || ports.some((range) => range.protocol === protocol && port >= range.from && port <= range.to);
+
+const coversPeer = ({ block }: AllowedTraffic, remote: Address): boolean =>
+  !block || (cidrContains(block.cidr, remote) && !block.except.some((cidr) => cidrContains(cidr, remote)));
 
 /** No policies yet. */
 export function createTrafficRules(machineAddress: Address, timers: TimerHeap, recordSpan: RecordSpan, links: PodLinkFilter): TrafficRules {
@@ -52,7 +54,7 @@ export function createTrafficRules(machineAddress: Address, timers: TimerHeap, r
     const pod = policies.pods.get(local);
     // A pod that was made a moment ago is let through when it is known.
     if (!pod) return false;
-    return pod[direction]?.allowed.some((allowed) => covers(allowed, remote, port, protocol)) ?? true;
+    return pod[direction]?.allowed.some((allowed) => coversPeer(allowed, remote) && coversPort(allowed, port, protocol)) ?? true;
   };
   const mutedUntil = new Map<string, number>();
   const recordRefusal: TrafficRules['recordRefusal'] = (direction, local, remote, port, traceparent) => {

@@ -22,6 +22,8 @@
   import TalksTo from './talks-to.svelte';
   import DetailsLayout from '../../../components/details-layout.svelte';
   import { faultVerbs, type Verb } from '../faults/verb.ts';
+  import SceneButton from '../scenes/scene-button.svelte';
+  import { COMPONENT_SCENES } from '../scenes/lazy-scenes.ts';
 
   /** These facts appear elsewhere in the panel, or are of no use to a reader. */
   const HIDDEN_FACTS = ['leader', 'raft', 'isFsyncOff', 'memberId'];
@@ -70,6 +72,7 @@
     {words.component.on}
     <button type="button" onclick={() => router.select({ kind: 'machine', machine: machine.name })}>{machine.name}</button>
   {/snippet}
+  {#if COMPONENT_SCENES[name]}<SceneButton show={COMPONENT_SCENES[name]} />{/if}
   <TalksTo {machine} {name} />
   <RecentActivity machine={machine.name} {name} />
   <BreakIt {verbs} sentence={withoutComponent(name, machine.name, { machines: lab.machines, faults: lab.faults })} />

@@ -13,7 +13,7 @@
   import { componentLabel, stateStyle } from '../../../model/state-styles.ts';
   import { withoutMachine } from '../../../model/without.ts';
   import LessonAbout from './lesson-about.svelte';
-  import NodeSceneButton from '../scenes/node-scene-button.svelte';
+  import SceneButton from '../scenes/scene-button.svelte';
   import BreakIt from '../faults/break-it.svelte';
   import Facts from '../../../components/facts.svelte';
   import LinksOf from './links-of.svelte';
@@ -52,7 +52,7 @@
 
 <DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>
   {#if machine.state === 'stuck'}<p class="restart"><RestartButton machine={machine.name} /></p>{/if}
-  {#if machineRows([machine]).length > 0}<NodeSceneButton node={machine.name} />{/if}
+  {#if machineRows([machine]).length > 0}<SceneButton show="node" node={machine.name} />{/if}
   <BreakIt
     verbs={faultVerbs('machine', seen)}
     sentence={isOn ? withoutMachine(machine, { machines: lab.machines, faults: lab.faults }) : kept}

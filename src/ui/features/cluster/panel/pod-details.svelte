@@ -17,7 +17,7 @@
   import { withoutPod } from '../../../model/without.ts';
   import { requestApi } from '../../../state/lab/api.ts';
   import LessonAbout from './lesson-about.svelte';
-  import NodeSceneButton from '../scenes/node-scene-button.svelte';
+  import SceneButton from '../scenes/scene-button.svelte';
   import BreakIt from '../faults/break-it.svelte';
   import Facts from '../../../components/facts.svelte';
   import LogTail from './log-tail.svelte';
@@ -82,7 +82,7 @@
 <DetailsLayout {name} sentence={podSentence(pod)} {why}>
   <SimulatedNote {pod} />
   <PodWhy {pod} />
-  {#if pod.spec.nodeName}<NodeSceneButton node={pod.spec.nodeName} pod="{namespace}/{name}" />{/if}
+  {#if pod.spec.nodeName}<SceneButton show="node" node={pod.spec.nodeName} pod="{namespace}/{name}" />{/if}
   <BreakIt
     sentence={withoutPod(pod)}
     verbs={[

@@ -1,4 +1,4 @@
-/** The scenes other than the Cluster scene, in the switcher's order. Each is loaded when it's first shown. */
+/** These are the scenes other than the Cluster scene. Each is loaded when it's first shown. */
 import type { Component } from 'svelte';
 import type { Scene } from '../../../state/router/route.ts';
 
@@ -7,6 +7,16 @@ type SceneLoader = () => Promise<{ default: Component<{ isSmall?: boolean }> }>;
 
 /** The loaders, by scene name. */
 export const LAZY_SCENES: Partial<Record<Scene['show'], SceneLoader>> = {
+  access: () => import('./access/access-scene.svelte'),
+  scheduling: () => import('./scheduling/scheduling-scene.svelte'),
+  workloads: () => import('./workloads/workloads-scene.svelte'),
   service: () => import('./service/service-scene.svelte'),
   node: () => import('./node/node-scene.svelte'),
+};
+
+/** Each of these components opens its scene from the map. */
+export const COMPONENT_SCENES: Readonly<Record<string, Scene['show']>> = {
+  'kube-apiserver': 'access',
+  'kube-scheduler': 'scheduling',
+  'kube-controller-manager': 'workloads',
 };

@@ -5,16 +5,23 @@
   import Lazy from '../../../components/lazy.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import Map from '../map/map.svelte';
-  import type { Scene } from '../../../state/router/route.ts';
+  import { SCENE_NAMES, type Scene } from '../../../state/router/route.ts';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
   import type { Snippet } from 'svelte';
   import ToggleGroup from '../../../components/toggle-group.svelte';
+  import Menu from '../../../components/menu.svelte';
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
 
   const { isSmall = false, hasHead = !isSmall, action }: { isSmall?: boolean; hasHead?: boolean; action?: Snippet | undefined } = $props();
   const { lab, router, learning } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
-  const names = [...Object.keys(LAZY_SCENES), 'cluster'] as Scene['show'][];
+  /** The last scene stays in the switch, so that one click returns to it from the cluster. */
+  let recent: Scene['show'][] = [];
+  const names: Scene['show'][] = $derived([...(recent = router.scene.show === 'cluster' ? recent : [router.scene.show]), 'cluster']);
+  const choose = (show: Scene['show']): void => router.showScene({ ...router.scene, show });
+  const items = $derived(SCENE_NAMES.slice(1).map((show) => ({ title: mapTexts().scenes[show], onChoose: () => choose(show) })));
   const load = $derived(LAZY_SCENES[router.scene.show]);
   const isHidden = $derived(mustHideFault(learning));
 </script>
@@ -24,13 +31,20 @@
   {#if hasHead && !isHidden}
     <div class="switcher flex-row">
       {@render action?.()}
-      <ToggleGroup
-        label={mapTexts().scenes.label}
-        items={names}
-        labelOf={(show) => mapTexts().scenes[show]}
-        chosen={router.scene.show}
-        onChoose={(show) => router.showScene({ ...router.scene, show })}
-      />
+      <div class="flex-row">
+        <ToggleGroup
+          label={mapTexts().scenes.label}
+          items={names}
+          labelOf={(show) => mapTexts().scenes[show]}
+          chosen={router.scene.show}
+          onChoose={choose}
+        />
+        <Menu label={mapTexts().scenes.label} {items}>
+          {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" {...props}
+              >{mapTexts().scenes.more} <Icon name="ChevronDown" /></Button
+            >{/snippet}
+        </Menu>
+      </div>
     </div>
   {/if}
   {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary
@@ -61,6 +75,13 @@
     gap: var(--s3);
     margin: var(--s1) var(--s3) 0 0;
     min-height: 28px;
+  }
+  .switcher > div {
+    gap: var(--s0h);
+  }
+  .switcher > div > :global(.control) {
+    min-height: 28px;
+    padding: 0 var(--s1);
   }
   @container page (max-width: 599.98px) {
     .has-action {

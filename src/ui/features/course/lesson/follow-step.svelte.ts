@@ -12,7 +12,7 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
   const scene = view.step?.scene;
   const show = scene?.show ?? 'cluster';
   const stage = show === 'dashboard' || show === 'etcd' ? show : 'map';
-  const named = (['node', 'pod', 'service'] as const).flatMap((field) =>
+  const named = (['node', 'pod', 'service', 'workload'] as const).flatMap((field) =>
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
   );
   untrack(() => {

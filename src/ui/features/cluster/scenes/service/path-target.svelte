@@ -20,6 +20,7 @@
   type="button"
   class="box target"
   class:ready={status === 'ready' || status === 'noRule' || status === 'notLocal'}
+  class:fault={status === 'closed' || status === 'blocked'}
   class:absent={status === 'deleted'}
   style:grid-row={row}
   tabindex="-1"

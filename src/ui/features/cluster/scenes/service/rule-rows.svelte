@@ -5,7 +5,7 @@
   import { stateStyle } from '../../../../model/state-styles.ts';
   import { nameOf } from '../../../../model/traffic/directory.ts';
   import PathTarget from './path-target.svelte';
-  import { mostTelling, type ServiceFacts, type ServicePaths } from './service-paths.ts';
+  import { isBroken, mostTelling, type ServiceFacts, type ServicePaths } from './service-paths.ts';
 
   interface Props {
     facts: ServiceFacts;
@@ -43,7 +43,7 @@
         <code>{path.address}{isWide ? `:${path.rule.port}` : ''}</code>
         {#if path.rule.isStale}<b class="status">{texts.rules.stale}</b>{/if}
       </p>
-      <i class="arrow" class:broken={path.rule.isStale} style:grid-row={at + 2}></i>
+      <i class="arrow" class:broken={isBroken(path)} style:grid-row={at + 2}></i>
     {/if}
     <PathTarget {path} row={at + 2} node={machine.name} {isWide} />
   {:else}

@@ -1,7 +1,7 @@
 /** Says in one sentence what's true of a Service on one node. */
 import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
-import type { ServiceFacts, ServicePaths } from './service-paths.ts';
+import { isBroken, type ServiceFacts, type ServicePaths } from './service-paths.ts';
 
 /** Returns the headline. */
 export function serviceHeadline(
@@ -17,6 +17,10 @@ export function serviceHeadline(
   const toDeleted = paths.filter((path) => path.rule?.isStale && path.status === 'deleted').length;
   if (staleCount > 0) return toDeleted === staleCount ? texts.toDeleted(staleCount) : texts.stale(staleCount, node);
   if (missingCount > 0) return texts.missing(missingCount, node);
+  const { status, portState, rule: target } = paths.find(isBroken) ?? paths.find((path) => path.status === 'restricted') ?? {};
+  if (status === 'closed') return texts.closed(target!.port, portState!.listening.join(', '));
+  if (status === 'blocked' || status === 'restricted')
+    return texts[status](portState!.policies!.names.map(nameOf).join(', '), target!.port);
   const routed = paths.filter((path) => path.rule).length;
   if (routed > 0) return texts.routes(node, name, routed);
   return paths.some(({ status }) => status === 'notLocal') ? texts.noLocal(name, node) : texts.noEndpoints(name);

@@ -2,6 +2,7 @@
 import { conditionHolds, keyOf, type PodObject } from '../../../../model/objects.ts';
 import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
 import type { EndpointSlice, Entry, KernelRule, Service } from './service-objects.ts';
+import type { decisions } from '#lab';
 
 /** What the comparison is made from. */
 export interface ServiceFacts {
@@ -14,6 +15,8 @@ export interface ServiceFacts {
   readonly node: string;
   /** All of kube-proxy's rules on that node. It's undefined if they can't be read. */
   readonly rules: readonly KernelRule[] | undefined;
+  /** These are the kernels' answers, by `address:port`. */
+  readonly ports?: ReadonlyMap<string, decisions.PortState | undefined>;
   /** Names the pod that last had an IP address. */
   readonly formerPodAt: (address: string) => string | undefined;
 }
@@ -34,8 +37,9 @@ export interface Path {
   readonly address: string;
   readonly name: string | undefined;
   readonly pod: PodObject | undefined;
-  readonly status: 'ready' | 'noRule' | 'notLocal' | 'notReady' | 'terminating' | 'deleted';
+  readonly status: 'ready' | 'closed' | 'blocked' | 'restricted' | 'noRule' | 'notLocal' | 'notReady' | 'terminating' | 'deleted';
   readonly rule: { readonly port: number; readonly isStale: boolean } | undefined;
+  readonly portState?: decisions.PortState | undefined;
 }
 
 /** The result. Paths with a rule come first. */
@@ -99,6 +103,13 @@ function statusOf(pod: PodObject | undefined, endpoint: Endpoint | undefined, la
     : 'noRule';
 }
 
+function portStatusOf({ listening, policies }: decisions.PortState, port: number): Path['status'] {
+  if (policies?.allows === 'none') return 'blocked';
+  return listening.includes(port) ? (policies ? 'restricted' : 'ready') : 'closed';
+}
+
+export const isBroken = ({ status, rule }: Path): boolean => status === 'closed' || status === 'blocked' || rule?.isStale === true;
+
 /** Lists every place that the rules, the EndpointSlices or the selector know of. */
 export function servicePaths(facts: ServiceFacts): ServicePaths {
   const { entry, key } = facts;
@@ -114,7 +125,15 @@ export function servicePaths(facts: ServiceFacts): ServicePaths {
     const isStale = !isCurrent || !endpoint || endpoint.rule === 'unwanted' || endpoint.port !== port;
     const status = statusOf(pod, endpoint, port === undefined && entry !== undefined && facts.rules !== undefined, facts);
     const name = pod?.metadata.name ?? endpoint?.podName ?? (endpoint ? undefined : facts.formerPodAt(address));
-    return { address, name, pod, status, rule: port === undefined ? undefined : { port, isStale } };
+    const portState = status === 'ready' ? facts.ports?.get(`${address}:${port}`) : undefined;
+    return {
+      address,
+      name,
+      pod,
+      portState,
+      status: portState ? portStatusOf(portState, port!) : status,
+      rule: port === undefined ? undefined : { port, isStale },
+    };
   };
   const ruled = (rule?.backends ?? []).toSorted(byAddress).map(({ address, port }) => pathTo(address, port));
   const listed = endpoints.filter(({ address }) => !ruled.some((path) => path.address === address)).map(({ address }) => pathTo(address));

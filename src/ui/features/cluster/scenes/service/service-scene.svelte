@@ -15,13 +15,15 @@
   import { ServiceFeed } from './service-feed.svelte.ts';
   import { serviceHeadline } from './service-headline.ts';
   import { chooseService, entriesOf, entryId } from './service-objects.ts';
-  import { servicePaths, type ServiceFacts } from './service-paths.ts';
+  import { servicePaths, type ServiceFacts, type ServicePaths } from './service-paths.ts';
+  import { followPorts } from './port-states.svelte.ts';
+  import { awaitsPrediction } from '../../../../state/neutral.ts';
 
   /** Below this width, the drawing is stacked. */
   const WIDE_PX = 700;
 
   const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, router } = getViews();
+  const { lab, router, learning } = getViews();
   const texts = $derived(serviceSceneTexts());
   const px = $state({ width: 0, height: 0 });
   let chosenEntry = $state<string>();
@@ -39,6 +41,7 @@
   const key = $derived(chooseService(feed.services.all, router.scene.service));
   const service = $derived(feed.services.items.get(key));
   const entries = $derived(service ? entriesOf(service) : []);
+  const ports = followPorts(lab, () => found);
   const facts: ServiceFacts = $derived({
     key,
     service,
@@ -47,9 +50,10 @@
     pods: lab.pods.all,
     node: machine?.name ?? '',
     rules: feed.rules,
+    ...(!awaitsPrediction(learning) && { ports }),
     formerPodAt: (address: string) => feed.formerPodAt(address),
   });
-  const found = $derived(servicePaths(facts));
+  const found: ServicePaths = $derived(servicePaths(facts));
   const isLoaded = $derived(feed.services.state !== 'waiting' && feed.slices.state !== 'waiting');
   const neutral = $derived(isLoaded ? texts.headlines.neutral(nameOf(key), facts.node) : texts.label);
 </script>

@@ -1,0 +1,17 @@
+/** Lists what a mutating plugin has changed, for the Access scene. */
+import { deepEqual, formatJson } from '#apimachinery';
+
+const VALUE_LENGTH_MAX = 120;
+const isNested = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+/** Each change is `field: value`, and a removed field has the value `null`. */
+export function changesBetween(before: unknown, after: unknown, path = ''): string[] {
+  if (deepEqual(before, after)) return [];
+  const old = before ?? (Array.isArray(after) ? [] : undefined);
+  if (isNested(old) && isNested(after))
+    return Object.keys({ ...old, ...after }).flatMap((key) =>
+      changesBetween(old[key], after[key], Array.isArray(after) ? `${path}[${key}]` : `${path}.${key}`),
+    );
+  const value = formatJson(after ?? null);
+  return [`${path.slice(1)}: ${value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}…` : value}`];
+}

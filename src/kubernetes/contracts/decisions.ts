@@ -1,0 +1,65 @@
+/** Components record these decisions for the lab's scenes. The API server and the scheduler put them into a span, as JSON. */
+
+/** One RBAC rule has to match a request in all of these. */
+export type RulePart = 'verb' | 'resource' | 'group' | 'name' | 'namespace';
+
+export interface ConsideredRule {
+  readonly binding: string;
+  readonly role: string;
+  /** Every cluster has this binding. */
+  readonly isDefault: boolean;
+  /** An empty `namespace` means the whole cluster, and an empty `name` any name. */
+  readonly grants: Readonly<Record<RulePart, readonly string[]>>;
+  readonly misses: readonly RulePart[];
+}
+
+export interface Authorization {
+  readonly user: string;
+  readonly asked: Readonly<Record<RulePart, string>>;
+  readonly isAllowed: boolean;
+  /** The rule with the fewest misses comes first. It's empty if RBAC hasn't decided. */
+  readonly rules: readonly ConsideredRule[];
+}
+
+/** This is the attribute `apiserver.decision` of a request with a `traceparent`. The server fills it in as the request proceeds. */
+export interface Access {
+  authorization?: Authorization;
+  /** The request was a question, as from `kubectl auth can-i`, and this is its answer. */
+  review?: Authorization;
+  /** These are the stages that the request has entered. */
+  readonly stages: string[];
+  refusedAt?: string | undefined;
+  /** This is the admission plugin that ran last. */
+  plugin?: string | undefined;
+  /** Each mutating plugin has its changes here, as `field: value`. */
+  readonly changes: Record<string, readonly string[]>;
+  readonly isDryRun: boolean;
+  message?: string;
+}
+
+/** CPU is in thousandths, and memory in bytes. */
+export interface Shortage {
+  readonly resource: string;
+  readonly wanted: number;
+  readonly requested: number;
+  readonly allocatable: number;
+}
+
+/** This is the attribute `scheduler.decision`. */
+export interface Scheduling {
+  readonly node?: string;
+  /** These plugins ran in this order, unless a pre-filter had decided already. */
+  readonly filters?: readonly string[];
+  readonly scores?: readonly { readonly name: string; readonly total: number; readonly byPlugin: Readonly<Record<string, number>> }[];
+  readonly rejected: Readonly<
+    Record<string, { readonly plugin: string; readonly reasons: readonly string[]; readonly shortages?: readonly Shortage[] }>
+  >;
+}
+
+/** A kernel says this about one port of a pod. */
+export interface PortState {
+  /** These ports accept connections from other pods. */
+  readonly listening: readonly number[];
+  /** These NetworkPolicies let only some clients reach the port, or none. */
+  readonly policies?: { readonly names: readonly string[]; readonly allows: 'some' | 'none' };
+}

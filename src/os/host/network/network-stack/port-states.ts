@@ -1,0 +1,23 @@
+/** Says what a connection to a port would meet on this machine, without making one. The Service scene draws it. */
+import type { decisions } from '#contracts';
+import type { Endpoint } from '../packets.ts';
+import { LOOPBACK } from './namespaces.ts';
+import type { StackParts } from './parts.ts';
+import { socketsOf } from './sockets.ts';
+import { coversPort } from './traffic-policies.ts';
+
+export type PortQuestion = Endpoint & { readonly protocol: string };
+
+/** Returns undefined if the address isn't on this machine. */
+export function portState({ namespaces, traffic }: StackParts, { address, port, protocol }: PortQuestion): decisions.PortState | undefined {
+  const name = namespaces.list().find(({ addresses }) => addresses.includes(address))?.name;
+  const space = name === undefined ? undefined : namespaces.find(name);
+  if (!space) return undefined;
+  const listening = socketsOf(space, [])
+    .filter((socket) => socket.protocol === protocol.toLowerCase() && socket.local.address !== LOOPBACK)
+    .map(({ local }) => local.port);
+  const ingress = traffic.policies()?.pods.get(address)?.ingress;
+  const allowed = ingress?.allowed.filter((each) => coversPort(each, port, protocol)) ?? [];
+  const isOpen = !ingress || allowed.some(({ block }) => !block);
+  return { listening, ...(!isOpen && { policies: { names: ingress.names, allows: allowed.length > 0 ? 'some' : 'none' } }) };
+}

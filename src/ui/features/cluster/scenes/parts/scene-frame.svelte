@@ -1,0 +1,41 @@
+<!-- Frames one of the control plane's scenes with its headline and the choice of its subject. -->
+<script lang="ts">
+  import './scene-frame.css';
+  import type { Snippet } from 'svelte';
+  import { getViews } from '../../../../state/context.ts';
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import { timeTexts } from '../../../../i18n/en/time.ts';
+  import SceneHeadline from '../../map/scene-headline.svelte';
+  import Notice from '../../../../components/notice.svelte';
+
+  interface Props {
+    texts: { readonly label: string; readonly choose: string };
+    headline: string | undefined;
+    isSmall: boolean;
+    /** These are the labels of the subjects, by their keys. */
+    options: readonly (readonly [string, string])[];
+    /** Without one, the scene follows the latest subject. */
+    chosen: string | undefined;
+    onChoose: (key: string) => void;
+    children: Snippet;
+  }
+
+  const { texts, headline, isSmall, options, chosen = '', onChoose, children }: Props = $props();
+  const { lab } = getViews();
+</script>
+
+<SceneHeadline now={(!lab.isPast && headline) || texts.label} neutral={texts.label} />
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+<section class="scene-frame breakable" aria-label={texts.label} tabindex={isSmall ? undefined : 0} data-pane>
+  {#if lab.isPast}<p class="soft">{timeTexts().notRecorded}</p>
+  {:else}
+    {#if lab.pods.state === 'broken'}<Notice>{controlPlaneSceneTexts().outdated}</Notice>{/if}
+    {#if !isSmall && options.length > 0}
+      <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
+        <option value="">{controlPlaneSceneTexts().latest}</option>
+        {#each options as [key, label] (key)}<option value={key}>{label}</option>{/each}
+      </select>
+    {/if}
+    {@render children()}
+  {/if}
+</section>

@@ -1,0 +1,89 @@
+<!-- Shows every node against the scheduler's filters, up to the first one that it failed. -->
+<script lang="ts">
+  import { filterTableOf } from './decision-rows.ts';
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import Outcome from '../parts/outcome.svelte';
+  import type { decisions } from '#lab';
+
+  const { pod, decision }: { pod: string; decision: decisions.Scheduling } = $props();
+  const texts = $derived(controlPlaneSceneTexts().scheduling);
+  const { columns, rows } = $derived(filterTableOf(decision));
+  const fitting = $derived(decision.scores?.length ?? 0);
+</script>
+
+{#snippet bar({ resource, requested, wanted, allocatable }: decisions.Shortage)}
+  {@const amount = (value: number) =>
+    resource === 'cpu' ? `${value}m` : /memory|storage/.test(resource) ? `${Math.round(value / 2 ** 20)}Mi` : `${value}`}
+  {@const share = (value: number) => `${(100 * value) / Math.max(requested + wanted, allocatable)}%`}
+  <div class="bar"><i class="used" style:width={share(requested)}></i><i class="excess" style:left={share(allocatable)}></i></div>
+  <p>{texts.shortage(amount(requested), amount(wanted), amount(allocatable))}</p>
+{/snippet}
+
+<div class="surface" data-filters>
+  <div class="part spread">
+    <h3>{texts.filtersFor} <code>{pod}</code></h3>
+    <Outcome isGood={fitting > 0} text={texts.fitting(fitting, fitting + Object.keys(decision.rejected).length)} />
+  </div>
+  <table>
+    <thead
+      ><tr
+        ><th class="node">{texts.node}</th>{#each columns as plugin, at (plugin)}<th title={plugin}
+            >{at + 1}. {texts.plugins[plugin] ?? plugin}</th
+          >{/each}</tr
+      ></thead
+    >
+    <tbody>
+      {#each rows as { nodes: [first, ...others], rejection } (first)}
+        {@const failedAt = rejection ? columns.indexOf(rejection.plugin) : Infinity}
+        {@const isPreFiltered = rejection?.reasons[0]?.includes('satisfy plugin')}
+        <tr>
+          <th scope="row"
+            >{first}{#if others.length > 0}<details>
+                <summary>{controlPlaneSceneTexts().more(others.length)}</summary>{others.join(', ')}
+              </details>{/if}</th
+          >
+          {#each columns as plugin, at (plugin)}
+            <td class:faulty={at === failedAt} data-label={texts.plugins[plugin] ?? plugin}>
+              {#if rejection && at === failedAt}
+                <Outcome
+                  isGood={false}
+                  text={rejection.reasons.join(', ').replace(/node\(s\) (had |were )?|node-role\.kubernetes\.io\//g, '')}
+                />
+                {#each rejection.shortages ?? [] as shortage (shortage.resource)}{@render bar(shortage)}{/each}
+              {:else if at > failedAt || isPreFiltered}<span class="soft">{texts.notChecked}</span>
+              {:else}<Outcome isGood text={texts.passed} />{/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p class="part soft">{texts.firstFailure}</p>
+</div>
+
+<style>
+  .node {
+    width: 130px;
+  }
+  details {
+    font-weight: 400;
+  }
+  .bar {
+    position: relative;
+    height: 10px;
+    margin: var(--s0h) 0;
+    border: 1px dashed var(--warn);
+    background: var(--panel);
+  }
+  i {
+    position: absolute;
+    inset: 0;
+  }
+  .used {
+    background: var(--line-control);
+  }
+  .excess {
+    border-left: 2px solid var(--ink);
+    background: repeating-linear-gradient(135deg, var(--warn) 0 1px, transparent 1px 4px);
+  }
+</style>

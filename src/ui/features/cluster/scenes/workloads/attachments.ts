@@ -1,0 +1,57 @@
+/** Lists the ConfigMaps, Secrets and claims that pods use. It's pure. */
+
+type Named = { readonly name?: string };
+interface Source {
+  readonly configMap?: Named;
+  readonly secret?: Named & { readonly secretName?: string };
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+}
+
+interface Container {
+  readonly name: string;
+  readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[];
+  readonly envFrom?: readonly { readonly configMapRef?: Named; readonly secretRef?: Named }[];
+  readonly env?: readonly { readonly valueFrom?: { readonly configMapKeyRef?: Named; readonly secretKeyRef?: Named } }[];
+}
+
+interface Spec {
+  readonly containers: readonly Container[];
+  readonly initContainers?: readonly Container[];
+  readonly volumes?: readonly (Source & { readonly name: string; readonly projected?: { readonly sources?: readonly Source[] } })[];
+}
+
+export interface Attachment {
+  readonly kind: string;
+  readonly name: string;
+  /** It's missing if the object provides environment variables. */
+  readonly path: string | undefined;
+}
+
+function namedIn(
+  { configMap, secret, persistentVolumeClaim }: { [Kind in keyof Source]?: Source[Kind] | undefined },
+  path?: string,
+): Attachment[] {
+  const names = {
+    ConfigMap: configMap?.name,
+    Secret: secret?.secretName ?? secret?.name,
+    PersistentVolumeClaim: persistentVolumeClaim?.claimName,
+  };
+  return Object.entries(names).flatMap(([kind, name]) => (name ? { kind, name, path } : []));
+}
+
+function usedBy({ volumeMounts = [], envFrom = [], env = [] }: Container, { volumes }: Spec): Attachment[] {
+  return [
+    ...volumeMounts.flatMap(({ name, mountPath }) => {
+      // Every pod has the volume with its token, so that one says nothing about the workload.
+      const volume = volumes?.find((each) => each.name === name && !name.startsWith('kube-api-access-'));
+      return (volume?.projected?.sources ?? [volume ?? {}]).flatMap((source) => namedIn(source, mountPath));
+    }),
+    ...envFrom.flatMap(({ configMapRef, secretRef }) => namedIn({ configMap: configMapRef, secret: secretRef })),
+    ...env.flatMap(({ valueFrom }) => namedIn({ configMap: valueFrom?.configMapKeyRef, secret: valueFrom?.secretKeyRef })),
+  ];
+}
+
+export function attachmentsOf(pods: readonly { readonly spec: Spec }[]): Attachment[] {
+  const all = pods.flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers].flatMap((each) => usedBy(each, spec)));
+  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+}
