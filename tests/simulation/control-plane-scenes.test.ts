@@ -65,6 +65,11 @@ test.each([
   expect(authorization!.isAllowed).toBe(exitCode === 0);
 });
 
+test('a refusal names the admission plugin, or validation', async () => {
+  expect((await access('create configmap two -n nowhere')).stages[2]).toMatchObject({ name: undefined, detail: 'NamespaceLifecycle' });
+  expect((await access('create configmap Two')).stages[2]).toMatchObject({ name: 'Validation' });
+});
+
 test("admission's changes and the scheduler's choice are those of the stored pod", async () => {
   const { decision } = await access('run small --image=nginx:1.27');
   const { spec } = (await student.read('/api/v1/namespaces/default/pods/small'))!;

@@ -209,7 +209,9 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     const traceparent = header(request.headers, 'traceparent');
     const span = core.span?.(`${info.verb} ${info.resource || info.path}`, spanAttributes(request, info), traceparent);
     const spanDetails: SpanDetails =
-      traceparent && span ? { trace: createTrace((stage) => core.span!(stage, {}, span.traceparent), info.query.has('dryRun')) } : {};
+      traceparent && span
+        ? { trace: createTrace((stage, attributes) => core.span!(stage, attributes, span.traceparent), info.query.has('dryRun')) }
+        : {};
     const audited = core.audit?.(request);
     const receivedMs = core.clock.wallMs();
     let answer: HttpAnswer;

@@ -1,21 +1,21 @@
 /** A followed request: the stages of the chain as spans below the request's own. Requests that nobody follows have no trace, and cost nothing. */
 import type { KubeObject } from '#apimachinery';
-import type { Span } from '#host';
+import type { Attributes, Span } from '#host';
 import type { decisions } from '#contracts';
 
 /** Begins a stage of a followed request. */
 export interface Trace {
-  (stage: string): Span;
+  (stage: string, attributes?: Attributes): Span;
   readonly decision: decisions.Access;
 }
 
-export function createTrace(begin: (stage: string) => Span, isDryRun: boolean): Trace {
+export function createTrace(begin: (stage: string, attributes: Attributes) => Span, isDryRun: boolean): Trace {
   const decision: decisions.Access = { stages: [], changes: {}, isDryRun };
-  function trace(stage: string): Span {
+  function trace(stage: string, attributes: Attributes = {}): Span {
     // An update may be tried again after a refusal.
     decision.refusedAt = undefined;
     if (!decision.stages.includes(stage)) decision.stages.push(stage);
-    return begin(stage);
+    return begin(stage, attributes);
   }
   return Object.assign(trace, { decision });
 }

@@ -93,7 +93,7 @@ export const german: Translated<typeof english> = {
       ],
       node: [
         'Die Node-Szene',
-        'Die Node-Szene zeigt das Innere eines Nodes. Du öffnest sie mit dem Umschalter über der Szene. Folge ihr vom Kubelet über das CRI zur Container-Runtime und dann zu Sandbox, Containern, Probes und Volumes jedes Pods. Wähle einen Container aus, um im Zustandsdiagramm seine Phase zu sehen.',
+        'Die Node-Szene zeigt das Innere eines Nodes. Du öffnest sie im Menü „Mehr“ über der Szene. Folge ihr vom Kubelet über das CRI zur Container-Runtime und dann zu Sandbox, Containern, Probes und Volumes jedes Pods. Wähle einen Container aus, um im Zustandsdiagramm seine Phase zu sehen.',
       ],
       service: [
         'Die Service-Szene',

@@ -89,7 +89,7 @@ export const english = {
       ],
       node: [
         'The Node scene',
-        'The Node scene looks inside one node. Open it with the switcher above the scene. Follow it from the kubelet through the CRI to the container runtime, and then to each pod’s sandbox, containers, probes, and volumes. Select a container to see its state chart, which shows the stage that it’s in.',
+        'The Node scene looks inside one node. Open it from the More menu above the scene. Follow it from the kubelet through the CRI to the container runtime, and then to each pod’s sandbox, containers, probes, and volumes. Select a container to see its state chart, which shows the stage that it’s in.',
       ],
       service: [
         'The Service scene',

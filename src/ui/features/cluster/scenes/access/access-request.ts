@@ -6,6 +6,8 @@ import type { decisions } from '#lab';
 
 export interface Stage {
   readonly state: 'good' | 'faulty' | 'absent';
+  /** A step that has no box of its own has refused the request, and takes this one's place. */
+  readonly name?: string | undefined;
   readonly result: string;
   readonly detail?: string | undefined;
 }
@@ -46,7 +48,7 @@ function passedStages(span: Span, { stages, changes, review, authorization, isDr
   const actsAs = text(span, 'k8s.impersonated_user').split(':').at(-1);
   const calls = stages.filter((stage) => stage.startsWith('etcd '));
   const hasWritten = !isDryRun && calls.some((call) => !/get|list|count/.test(call));
-  const isAdmitted = !review && stages.includes('mutating admission');
+  const isAdmitted = !review && stages.some((stage) => stage.endsWith('admission'));
   return [
     { state: 'good', result: text(span, 'enduser.id'), detail: actsAs && texts.impersonating(actsAs) },
     { state: 'good', result: texts.allowed, detail: (review ?? authorization)?.rules[0]?.role ?? texts.withoutRbac },
@@ -64,9 +66,11 @@ export function accessRequestOf(span: Span): AccessRequest {
   const decision = JSON.parse(text(span, 'apiserver.decision')) as decisions.Access;
   const { refusedAt, plugin, review } = decision;
   const stop = stopOf(span, decision);
-  const refuser = refusedAt?.endsWith('admission') ? plugin : texts.validation;
-  const detail = stop === 2 ? refuser : refusedAt === 'authorization' ? texts.noRule : undefined;
-  const refusal: Stage = { state: 'faulty', result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
+  const isByPlugin = refusedAt?.endsWith('admission');
+  const isByEtcd = stop === 3 && codeOf(span) >= 404 && decision.stages.at(-1)?.startsWith('etcd ');
+  const name = review || isByEtcd || isByPlugin ? undefined : !refusedAt ? texts.handling : stop === 2 ? texts.validation : undefined;
+  const detail = isByPlugin ? plugin : refusedAt === 'authorization' ? texts.noRule : undefined;
+  const refusal: Stage = { state: 'faulty', name, result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
   const stages = passedStages(span, decision).map((stage, at): Stage =>
     at < stop ? stage : at === stop ? refusal : { state: 'absent', result: texts.notReached },
   );

@@ -44,7 +44,8 @@
   const headline = $derived.by(() => {
     if (!request) return root && texts.unanswered;
     if (request.decision.review) return texts.review(request.decision.review.isAllowed);
-    const stage = texts.stages[request.stages.findIndex(({ state }) => state === 'faulty')];
+    const at = request.stages.findIndex(({ state }) => state === 'faulty');
+    const stage = request.stages[at]?.name ?? texts.stages[at];
     return stage ? texts.stopped(stage) : texts.passed;
   });
 </script>
@@ -73,9 +74,9 @@
         >
       </p>
       <ol class="plain-list">
-        {#each request.stages as { state, result, detail }, at (at)}
+        {#each request.stages as { state, name, result, detail }, at (at)}
           <li class="tile {state}">
-            <h3>{at + 1}. {texts.stages[at]}</h3>
+            <h3>{at + 1}. {name ?? texts.stages[at]}</h3>
             {#if state === 'absent'}{result}{:else}<Outcome isGood={state === 'good'} text={result} />{/if}
             {#if detail}<span>{detail}</span>{/if}
           </li>

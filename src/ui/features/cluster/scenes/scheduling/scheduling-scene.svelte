@@ -33,11 +33,15 @@
   );
   const chosen = $derived.by(() => {
     const name = router.scene.pod;
-    return name ? (lab.pods.items.get(name) ?? pods.find(({ metadata }) => metadata.name.startsWith(name))) : undefined;
+    return name
+      ? (lab.pods.items.get(name) ?? lab.pods.items.get(`default/${name}`) ?? pods.find(({ metadata }) => metadata.name.startsWith(name)))
+      : undefined;
   });
   const pod = $derived(chosen ?? pods[0]);
   const span = $derived(spanOf(pod));
-  const decision = $derived(verdictOf(span));
+  const recorded = $derived(verdictOf(span));
+  /** Someone else may have bound the pod since. */
+  const decision = $derived(pod?.spec.nodeName && pod.spec.nodeName !== recorded?.node ? undefined : recorded);
   const options = $derived(
     [...(chosen ? [chosen] : []), ...pods.filter((each) => each !== chosen).slice(0, OPTIONS_MAX)].map(
       (each) => [keyOf(each), keyOf(each)] as const,

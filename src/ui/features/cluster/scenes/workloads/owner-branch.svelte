@@ -1,6 +1,6 @@
 <!-- Draws an owner above what it owns. Each arrow names the controller that acts, and quotes the last event that it recorded. -->
 <script lang="ts">
-  import OwnerBranch from './owner-branch.svelte';
+  import type { Snippet } from 'svelte';
   import { countsOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
@@ -10,7 +10,12 @@
   /** The latest two children are always drawn, and older ones only while they have pods. */
   const CHILDREN = { min: 2, max: 4 };
 
-  const { owner, events, isRunning }: { owner: Owner; events: readonly EventObject[]; isRunning: boolean } = $props();
+  const {
+    owner,
+    events,
+    isRunning,
+    branch,
+  }: { branch: Snippet<[Owner]>; owner: Owner; events: readonly EventObject[]; isRunning: boolean } = $props();
   const { router } = getViews();
   const texts = $derived(controlPlaneSceneTexts().workloads);
   const { metadata, spec = {} } = $derived(owner.object);
@@ -30,8 +35,8 @@
 </script>
 
 {#snippet arrow(about: string)}
-  {@const event = own.findLast(({ message }) => message?.includes(about))}
-  <p class="acts" class:stopped={!isRunning}>
+  {@const event = own.findLast(({ type, message }) => type === 'Warning' || message?.includes(about))}
+  <p class="controller" class:stopped={!isRunning}>
     <b>{texts.controller(owner.kind)}</b>
     {#if !isRunning}<Outcome isGood={false} text={texts.notRunning} />
     {:else if event?.type === 'Warning'}<Outcome isGood={false} text={event.message ?? ''} />
@@ -56,7 +61,7 @@
   <div class="flex-wrap children">
     {#each children as child (child.key)}
       <div style:flex-grow={podGroups(child.pods).length * 3 + 1}>
-        {@render arrow(child.object.metadata.name)}<OwnerBranch owner={child} {events} {isRunning} />
+        {@render arrow(child.object.metadata.name)}{@render branch(child)}
       </div>
     {/each}
   </div>
@@ -119,13 +124,13 @@
     flex: 1 1 130px;
     max-width: 260px;
   }
-  .acts {
+  .controller {
     position: relative;
     margin-left: var(--s4);
     padding: var(--s1h) 0 var(--s1h) var(--s2h);
     border-left: 2px solid var(--line-control);
   }
-  .acts::after {
+  .controller::after {
     content: '';
     position: absolute;
     bottom: -5px;

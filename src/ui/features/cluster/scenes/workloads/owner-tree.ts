@@ -1,5 +1,5 @@
 /** Arranges workloads and pods by their owner references, and compares each one's desired state with its current state. It's pure. */
-import { podTone, podStatusLabel, type PodObject, type KubeObject } from '../../../../model/objects.ts';
+import { podTone, podStatusLabel, type PodObject, type KubeObject, type Condition } from '../../../../model/objects.ts';
 
 export const WORKLOAD_PATHS = {
   Deployment: '/apis/apps/v1/deployments',
@@ -27,7 +27,7 @@ export interface Workload extends KubeObject {
     readonly suspend?: boolean;
     readonly template?: Pick<PodObject, 'spec'>;
   };
-  readonly status?: Readonly<
+  readonly status?: { readonly conditions?: readonly Condition[] } & Readonly<
     Partial<
       Record<
         'observedGeneration' | 'desiredNumberScheduled' | 'updatedNumberScheduled' | 'updatedReplicas' | 'succeeded' | 'failed',

@@ -3,14 +3,14 @@
   import AttachedObjects from './attached-objects.svelte';
   import { attachmentsOf } from './attachments.ts';
   import OwnerBranch from './owner-branch.svelte';
-  import { hasGap, podsOf, rootsOf, WORKLOAD_PATHS, type Workload } from './owner-tree.ts';
+  import { hasGap, podsOf, rootsOf, WORKLOAD_PATHS, type Owner, type Workload } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { awaitsPrediction } from '../../../../state/neutral.ts';
   import { isActive } from '../../../../model/cluster-summary.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
-  import { podTone, podStatusLabel, type EventObject } from '../../../../model/objects.ts';
+  import { podTone, podStatusLabel, type EventObject, conditionHolds } from '../../../../model/objects.ts';
   import SceneFrame from '../parts/scene-frame.svelte';
   import Notice from '../../../../components/notice.svelte';
 
@@ -47,10 +47,13 @@
     if (owner.kind === 'Pod') return texts.unowned;
     const name = `${owner.kind} ${owner.object.metadata.name}`;
     if (!hasGap(owner)) return owner.kind === 'CronJob' ? name : texts.settled(name);
+    if (conditionHolds(owner.object.status?.conditions, 'Failed')) return texts.failed(name);
     const failing = pods.find((pod) => podTone(pod) === 'bad');
     return failing ? texts.failing(name, podStatusLabel(failing)) : texts.gap(name);
   });
 </script>
+
+{#snippet branch(each: Owner)}<OwnerBranch owner={each} {events} {isRunning} {branch} />{/snippet}
 
 <SceneFrame
   {texts}
@@ -62,7 +65,7 @@
 >
   {#if owner}
     {#if !isRunning && !awaitsPrediction(learning)}<Notice>{texts.inactive}</Notice>{/if}
-    <div><OwnerBranch {owner} {events} {isRunning} /></div>
+    <div>{@render branch(owner)}</div>
     {#if attachments.length > 0}<AttachedObjects {attachments} namespace={owner.object.metadata.namespace ?? ''} />{/if}
   {:else}<p class="soft">{isLoaded ? texts.none : texts.loading}</p>{/if}
 </SceneFrame>
