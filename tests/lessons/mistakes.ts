@@ -1,6 +1,6 @@
 /**
  * Makes ordinary mistakes in a lesson's steps. After each, the coach must speak or the step must still pass, and "Reset this step"
- * must restore the step. The solution must pass after a step's last reset, and in the long run after each.
+ * must restore the step, so that the solution passes.
  */
 import { stepAt, type Lesson, type LessonSession } from '#lessons';
 import { expect, it } from 'vitest';
@@ -56,8 +56,9 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
   },
 };
 
-/** The solution is played after each round. Every reset of a step restores the same snapshot, so the full suite needs only one. */
-const ROUNDS = process.env['EVERY_LESSON'] ? Object.keys(MISTAKES).map((mistake) => [mistake]) : [Object.keys(MISTAKES)];
+/** The steps take turns with the kinds of mistake. The long run makes every kind in every step. */
+const mistakesIn = ({ number }: Lesson, step: number): string[] =>
+  Object.keys(MISTAKES).filter((_, at, all) => process.env['EVERY_LESSON'] || at === (number + step) % all.length);
 
 const hasPassed = ({ state }: LessonSession, at: number): boolean => state.step > at || state.yourTurn === 'passed';
 
@@ -99,10 +100,10 @@ async function play(lesson: Lesson): Promise<void> {
     await settle(lab.lessons.open(lesson.id));
     for (let at = 0; at < allSteps(lesson).length; at++) {
       if (at === lesson.steps.length) await settle(lab.lessons.yourTurn());
-      for (const mistakes of ROUNDS) {
+      for (const mistake of mistakesIn(lesson, at)) {
         if (hasPassed(sessionOf(learner), at)) await settle(lab.lessons.resetStep(at + 1));
-        for (const mistake of mistakes) await recover(learner, lesson, at, mistake);
-        const where = `the solution of step ${at + 1} after resetting ${mistakes.join(', ')}`;
+        await recover(learner, lesson, at, mistake);
+        const where = `the solution of step ${at + 1} after resetting ${mistake}`;
         await solve(learner, where);
         expect(hasPassed(sessionOf(learner), at), where).toBe(true);
       }
@@ -113,5 +114,5 @@ async function play(lesson: Lesson): Promise<void> {
 }
 
 export function testMistakes(lesson: Lesson): void {
-  it('recovers from each mistake in each step', () => play(lesson), TIMEOUT_MS);
+  it('recovers from a mistake in each step', () => play(lesson), TIMEOUT_MS);
 }

@@ -1,10 +1,12 @@
-/** Every lesson can be passed by a learner who reloads the page. The long run reloads before each step, and the full suite before two. */
+/** A learner who reloads the page can pass a lesson. The full suite reloads twice in every third lesson, and the long run everywhere. */
 import { expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
 import { FakeDevice } from './fake-device.ts';
 import { visit } from './visit.ts';
 
-test.each((await lessonHeads()).map(({ id }) => id))('%s continues on its stored cluster', async (id) => {
+const lessons = (await lessonHeads()).filter((_, at) => process.env['EVERY_LESSON'] || at % 3 === 0);
+
+test.each(lessons.map(({ id }) => id))('%s continues on its stored cluster', async (id) => {
   const device = { storage: new FakeDevice(), keepsAttempts: true };
   let tab = await visit(device, undefined, false);
   await tab.settle(tab.lab.lessons.open(id));

@@ -1,6 +1,6 @@
 /**
- * Mutates the commands of every "Your turn". If a command succeeds and a check stays open, the lesson should name the wrong value or
- * what is missing. `SEED` chooses other slips, and `SLIPS` says how many each lesson gets.
+ * Mutates the commands of "Your turn". If a command succeeds and a check stays open, the lesson should name the wrong value or
+ * what is missing. The full suite makes two slips in each Basics lesson, and `EVERY_LESSON=1` makes all. `SEED` chooses others.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
@@ -9,7 +9,7 @@ import { typeCommand } from './mistakes.ts';
 import { mutationsOf, type Mutation } from './mutations.ts';
 import { visit, type Visit } from './visit.ts';
 
-const { SEED = 'suite', SLIPS = process.env['EVERY_LESSON'] ? 'Infinity' : '1' } = process.env;
+const { SEED = 'suite', EVERY_LESSON } = process.env;
 const SETTLE_MS = 15_000;
 const results: { isNamed: boolean; report: string }[] = [];
 
@@ -81,7 +81,7 @@ async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
   await settle(lab.lessons.yourTurn());
   const lines = yourTurn!.solutions[0]!.map((action) => (action.do === 'run' ? (sessionOf(learner).textOf(action.line) ?? '') : ''));
   const isOpen = () => sessionOf(learner).state.yourTurn === 'open';
-  for (const mutation of mutationsOf(lines, SEED).slice(0, Number(SLIPS))) {
+  for (const mutation of mutationsOf(lines, SEED).slice(0, EVERY_LESSON ? Infinity : 2)) {
     await advance(3_000);
     expect(
       (await lab.lessons.state()).yourTurn!.checks.filter(({ found }) => found),
@@ -100,7 +100,7 @@ async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
   }
 }
 
-for (const { id } of await lessonHeads()) {
+for (const { id } of (await lessonHeads()).filter(({ part }) => EVERY_LESSON || part === 'basics')) {
   const lesson = (await lessonOf(id))!;
   const lines = lesson.yourTurn?.solutions[0]!.map((action) => (action.do === 'run' ? action.line.join('') : '')) ?? [];
   if (mutationsOf(lines, SEED).length > 0) test(`in ${id}, the coach's fixes work after a slip`, () => slipIn(lesson));
