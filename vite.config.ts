@@ -102,6 +102,7 @@ export default defineConfig({
     projects: [
       {
         extends: true,
+        plugins: [compiledSources()],
         test: {
           ...inNode,
           isolate: false,
