@@ -26,7 +26,7 @@ const decisionOn = (pod: string) =>
 async function workload(key: string) {
   const lists = [];
   for (const [kind, path] of Object.entries(WORKLOAD_PATHS)) lists.push([kind, await student.list(path)] as const);
-  return rootsOf(lists, (await student.list('/api/v1/pods')) as PodObject[]).find((root) => root.key === key)!;
+  return rootsOf(lists, (await student.list('/api/v1/pods')) as readonly PodObject[]).find((root) => root.key === key)!;
 }
 
 beforeAll(async () => {
@@ -113,6 +113,6 @@ test('60 nodes and 500 pods take only a few rows', async () => {
       .sort(),
   ).toEqual([1, 59]);
   expect(scoreTableOf(large).rows.map(({ name }) => name)).toEqual([40, 0, 1, 2, 3, 4].map((at) => `node-${at}`));
-  const pods = (await student.list('/api/v1/namespaces/default/pods')) as PodObject[];
+  const pods = (await student.list('/api/v1/namespaces/default/pods')) as readonly PodObject[];
   expect(podGroups(Array.from({ length: 500 }, (_, at) => pods[at % 2]!)).map(({ length }) => length)).toEqual([250, 250]);
 });

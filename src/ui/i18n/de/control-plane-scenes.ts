@@ -122,6 +122,7 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
     missing: (count) => (count === 1 ? '1 fehlt' : `${count} fehlen`),
     attached: 'Die Pods verwenden diese Objekte',
     environment: 'Umgebungsvariablen',
+    volume: 'PersistentVolume',
     noClaim: 'Existiert nicht',
   },
 };

@@ -121,6 +121,7 @@ export const english = {
     missing: (count: number) => `${count} missing`,
     attached: 'The pods use these objects',
     environment: 'environment variables',
+    volume: 'PersistentVolume',
     noClaim: 'Doesn’t exist',
   },
 };

@@ -71,8 +71,9 @@
   .switcher {
     grid-area: switcher;
     align-self: start;
+    flex-wrap: wrap;
     justify-content: space-between;
-    gap: var(--s3);
+    gap: var(--s1) var(--s3);
     margin: var(--s1) var(--s3) 0 0;
     min-height: 28px;
   }

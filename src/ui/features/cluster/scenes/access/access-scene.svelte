@@ -121,7 +121,7 @@
   }
   ol {
     display: grid;
-    grid-template-columns: repeat(4, minmax(0, 1fr));
+    grid-template-columns: repeat(4, auto);
     gap: 16px;
     margin: 0 var(--s2h) var(--s2h);
   }

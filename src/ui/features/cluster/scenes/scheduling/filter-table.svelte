@@ -45,10 +45,7 @@
           {#each columns as plugin, at (plugin)}
             <td class:faulty={at === failedAt} data-label={texts.plugins[plugin] ?? plugin}>
               {#if rejection && at === failedAt}
-                <Outcome
-                  isGood={false}
-                  text={rejection.reasons.join(', ').replace(/node\(s\) (had |were )?|node-role\.kubernetes\.io\//g, '')}
-                />
+                <Outcome isGood={false} text={rejection.reasons.join(', ').replace(/node\(s\) (had |were )?/, '')} />
                 {#each rejection.shortages ?? [] as shortage (shortage.resource)}{@render bar(shortage)}{/each}
               {:else if at > failedAt || isPreFiltered}<span class="soft">{texts.notChecked}</span>
               {:else}<Outcome isGood text={texts.passed} />{/if}

@@ -29,7 +29,7 @@
         {@const claim = claims.items.get(`${namespace}/${name}`)}
         <Outcome isGood={claim?.status.phase === 'Bound'} text={claim?.status.phase ?? texts.noClaim} />
         {#if claim?.spec.volumeName}<span
-            ><Icon name="ArrowRight" /> PersistentVolume <code>{claim.spec.volumeName}</code> {claim.status.capacity?.storage}</span
+            ><Icon name="ArrowRight" /> {texts.volume} <code>{claim.spec.volumeName}</code> {claim.status.capacity?.storage}</span
           >{/if}
       {/if}
     </li>

@@ -4,7 +4,7 @@
   import { countsOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { keyOf, podTone, podStatusLabel, type EventObject } from '../../../../model/objects.ts';
+  import { keyOf, podTone, podStatusLabel, type EventObject, type PodObject, type PodTone } from '../../../../model/objects.ts';
   import Outcome from '../parts/outcome.svelte';
 
   /** The latest two children are always drawn, and older ones only while they have pods. */
@@ -24,6 +24,7 @@
     owner.children.filter(({ pods }, at, all) => pods.length > 0 || at >= all.length - CHILDREN.min).slice(-CHILDREN.max),
   );
   const missing = $derived(counts.current === undefined ? 0 : counts.desired! - counts.current);
+  const toneOf = (pod: PodObject): PodTone => (pod.metadata.deletionTimestamp ? 'waiting' : podTone(pod));
   const own = $derived(events.filter(({ involvedObject }) => involvedObject?.uid === metadata.uid));
   const facts = $derived.by(() => {
     const revision = owner.kind === 'ReplicaSet' && revisionOf(owner);
@@ -74,7 +75,7 @@
     {#each podGroups(owner.pods) as group (keyOf(group[0]!))}
       {@const pod = group[0]!}
       {@const status = podStatusLabel(pod)}
-      {@const tone = status === 'Terminating' ? 'waiting' : podTone(pod)}
+      {@const tone = toneOf(pod)}
       <button
         type="button"
         class="tile"
@@ -114,7 +115,7 @@
     gap: 0 var(--s3);
   }
   .children > div {
-    flex-basis: 230px;
+    flex-basis: 270px;
     min-width: 0;
   }
   .pods {
@@ -140,5 +141,11 @@
   }
   .stopped {
     border-left: 2px dashed var(--warn);
+  }
+  .controller b {
+    display: block;
+  }
+  .owner[data-owner='ReplicaSet'] .counts {
+    flex-basis: 100%;
   }
 </style>
