@@ -23,13 +23,13 @@ const VALUES: Record<string, unknown> = {
   printed: { out: 'one\n', code: 0 },
 };
 
-function explain(check: object, domain = 'storage', language = 'en') {
+function explain(check: object, domain = 'storage', language = 'en', values = VALUES) {
   const head = `---\nkind: task\nid: own\ntitle: Own\nminutes: 1\ndomain: ${domain}\n---\n## Task\nRepair \`web\`.\n`;
   const task = readTask(
     `${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Do it', ...check })}\n~~~\n\n~~~solution\n- ls\n~~~\n`,
     'own.md',
   );
-  return explainCheck(task.checks[0]!, task, (name) => VALUES[name], language);
+  return explainCheck(task.checks[0]!, task, (name) => values[name], language);
 }
 const ofWeb = (test: string): string => `pods.exists(p, p.metadata.name == "web" && ${test})`;
 
@@ -55,6 +55,17 @@ test.each([
   ['pods.size() >= 5', '3 (number of pods)', 'at least 5'],
 ])('%s', (when, found, expected) => {
   expect(explain({ when })).toEqual({ found, expected });
+});
+
+test('a search inside a search costs a few passes over a long list, and not one for each item', () => {
+  let reads = 0;
+  const pods = Array.from(
+    { length: 500 },
+    (_, at) => new Proxy(pod(`p${at}`), { get: (target, key) => (reads++, Reflect.get(target, key)) }),
+  );
+  const when = 'pods.exists(p, p.metadata.name == "p7" && pods.exists(q, q.spec.nodeName != p.spec.nodeName))';
+  expect(explain({ when }, 'storage', 'en', { ...VALUES, pods })).toMatchObject({ expected: 'anything but worker-1' });
+  expect(reads).toBeLessThan(100 * pods.length);
 });
 
 test('German has its own words', () => {

@@ -5,7 +5,7 @@ import { readsGuess, type Check } from '../file/lesson.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Values } from '../values.ts';
-import { MissFinder, type Miss } from './misses.ts';
+import { INTERNAL_SOURCES, MissFinder, type Miss } from './misses.ts';
 import { Scope } from './scope.ts';
 import type { Printed } from '../probe.ts';
 
@@ -47,8 +47,6 @@ export interface Finding {
   readonly isMistake: boolean;
 }
 
-/** These describe the lesson's own machinery, which means nothing to a learner. */
-const INTERNAL_SOURCES = ['spans', 'ticked', 'seconds', 'since', 'seed', 'before', 'looks', 'gone'];
 const INTERNAL_FIELDS = /^(?:seconds|traceId|served|led\.)/;
 const READINESS = /^status\..*(?:phase|ready|available|succeeded|updated)/i;
 const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];

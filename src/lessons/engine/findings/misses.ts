@@ -32,8 +32,11 @@ const KEYS =
   /^(?:metadata\.(?:name|namespace|uid|labels\..*service-name)|spec\.scaleTargetRef\.name|name|type|key|resource|verb|user|method|command|machine)$/;
 const LABELS = /(?:labels|nodeSelector|spec\.selector)\./i;
 const KEY_COST = 100;
-/** Only the newest items of a long history are compared. */
+/** Only the newest items of a long list are ranked, and only the best of those are compared in full. */
 const ITEMS_MAX = 600;
+const COMPARED_MAX = 12;
+/** These describe the lesson's own machinery, which means nothing to a learner. */
+export const INTERNAL_SOURCES = ['spans', 'ticked', 'seconds', 'since', 'seed', 'before', 'looks', 'gone'];
 const MIRRORED: Readonly<Record<string, Relation>> = { '==': '==', '<': '>', '<=': '>=', '>': '<', '>=': '<=', in: 'contains' };
 const TEXT_TESTS = ['contains', 'startsWith', 'endsWith', 'matches'];
 
@@ -64,11 +67,29 @@ function isKeyOf(item: Place | undefined, miss: Miss): boolean {
   return KEYS.test(miss.field.slice(item.field.length).replace(/^\./, ''));
 }
 
+const conditionsOf = (node: CelExpression): CelExpression[] =>
+  node.type === 'operator' && node.operator === '&&' ? node.operands.flatMap(conditionsOf) : [node];
+
+/** Returns the items that pass the most conditions before the first that fails. Of equal ones, it keeps the newest. */
+function mostPromising(scopes: readonly Scope[], test: CelExpression): Scope[] {
+  const conditions = conditionsOf(test);
+  const ranked = scopes.map((scope) => ({ scope, rank: conditions.findIndex((each) => scope.value(each) !== true) }));
+  const best = new Set(
+    ranked
+      .reverse()
+      .sort((a, b) => b.rank - a.rank)
+      .slice(0, COMPARED_MAX)
+      .map(({ scope }) => scope),
+  );
+  return scopes.filter((scope) => best.has(scope));
+}
+
 export class MissFinder {
   constructor(private readonly mayBeMeant: MayBeMeant) {}
 
   /** Returns nothing if the node has the wanted value. */
   missesOf(node: CelExpression, scope: Scope, wanted = true): Miss[] {
+    if (wanted && node.type === 'operator' && node.operator === '&&') return node.operands.flatMap((each) => this.missesOf(each, scope));
     if (scope.value(node) === wanted) return [];
     if (node.type === 'operator') return this.#inOperator(node.operator, node.operands, scope, wanted);
     if (node.type !== 'call') return this.#compare(node, '==', wanted, scope, true);
@@ -151,7 +172,8 @@ export class MissFinder {
   #nearest(search: Search, scope: Scope, wanted: boolean): Miss[] {
     const list = scope.place(search.list);
     const isTop = list !== undefined && isWhole(list);
-    const scopes = this.#itemScopes(search, scope);
+    if (list && INTERNAL_SOURCES.includes(list.source)) return [{ ...list, relation: 'exists', isNegated: false }];
+    const scopes = mostPromising(this.#itemScopes(search, scope), search.test);
     const filter = filterBehind(search.list);
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
     const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
