@@ -18,8 +18,10 @@
   const { lab, router, learning } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
   /** The last scene stays in the switch, so that one click returns to it from the cluster. */
-  let recent: Scene['show'][] = [];
-  const names: Scene['show'][] = $derived([...(recent = router.scene.show === 'cluster' ? recent : [router.scene.show]), 'cluster']);
+  let recent = $state.raw<Scene['show'][]>([]);
+  $effect.pre(() => {
+    if (router.scene.show !== 'cluster') recent = [router.scene.show];
+  });
   const choose = (show: Scene['show']): void => router.showScene({ ...router.scene, show });
   const items = $derived(SCENE_NAMES.slice(1).map((show) => ({ title: mapTexts().scenes[show], onChoose: () => choose(show) })));
   const load = $derived(LAZY_SCENES[router.scene.show]);
@@ -34,7 +36,7 @@
       <div class="flex-row">
         <ToggleGroup
           label={mapTexts().scenes.label}
-          items={names}
+          items={[...recent, 'cluster' as const]}
           labelOf={(show) => mapTexts().scenes[show]}
           chosen={router.scene.show}
           onChoose={choose}
