@@ -125,6 +125,8 @@ export function podStatusLabel(pod: PodObject): string {
 export const conditionsIn = (list: unknown): readonly Condition[] =>
   Array.isArray(list) ? list.filter((each) => typeof each?.type === 'string') : [];
 
+export const hasEnded = ({ status }: PodObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+
 /** Whether a condition holds. */
 export function conditionHolds(conditions: readonly Condition[] | undefined, type: string): boolean {
   return conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;

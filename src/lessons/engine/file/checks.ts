@@ -27,10 +27,15 @@ export function readCommonCheck(id: string, field: Field, fields: Fields): Commo
 }
 
 /** If `says` is a check's only text, the translation has just that text. */
-export function translateCheck<T extends CommonCheck & { readonly missed?: readonly Inline[] }>(check: T, field: Field): T {
+function translateCheck<T extends CommonCheck & { readonly missed?: readonly Inline[] }>(check: T, field: Field): T {
   const names = (['says', 'missed', 'found', 'expected'] as const).filter((name) => check[name]);
   if (names.length === 1) return { ...check, says: line(field) };
   const fields = field.fields(...names);
   for (const name of names) field.need(fields, name);
   return { ...check, says: line(fields.says!), ...(fields.missed && { missed: line(fields.missed) }), ...templatesOf(fields) };
+}
+
+export function translateChecks<T extends CommonCheck>(checks: readonly T[], field: Field): T[] {
+  const fields = field.fields(...checks.map(({ id }) => id));
+  return checks.map((check) => translateCheck(check, field.need(fields, check.id)));
 }

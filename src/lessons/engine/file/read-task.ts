@@ -13,7 +13,7 @@ import { readId } from './read-lesson.ts';
 import { readHead, readSections, type Section } from './sections.ts';
 import { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './task.ts';
 import { readTranslatedVariant, readVariant } from './variants.ts';
-import { CHECK_FIELDS, readCommonCheck, translateCheck } from './checks.ts';
+import { CHECK_FIELDS, readCommonCheck, translateChecks } from './checks.ts';
 
 const HEAD = ['id', 'kind', 'title', 'minutes', 'domain', 'competencies', 'lesson', 'cluster', 'setup', 'expendable', 'resources'] as const;
 
@@ -119,11 +119,10 @@ export const translateTask = (task: Task, text: string, file: string): Task =>
     const { section, checks } = onlySection(steps, ['checks']);
     if (section.hints.length !== task.hints.length || section.why.length > 0 !== task.why.length > 0)
       head.fail("the translation doesn't have the same hints and Why as the task");
-    const fields = checks.fields(...task.checks.map(({ id }) => id));
     return {
       ...translateTaskHead(task, plain, file),
       text: [...introduction, ...section.text],
-      checks: task.checks.map((check) => translateCheck(check, checks.need(fields, check.id))),
+      checks: translateChecks(task.checks, checks),
       hints: section.hints,
       why: section.why,
     };

@@ -5,7 +5,6 @@ import { FRAME_TEXTS, readFrameTexts } from './frame.ts';
 import {
   allSteps,
   type Block,
-  type Check,
   type Choice,
   type Guess,
   type Inline,
@@ -17,7 +16,7 @@ import {
 import { readReviewQuestion } from './review-question.ts';
 import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
 import { readTranslatedVariant } from './variants.ts';
-import { translateCheck } from './checks.ts';
+import { translateChecks } from './checks.ts';
 
 const HEAD = ['title', 'question', ...FRAME_TEXTS] as const;
 
@@ -27,11 +26,6 @@ const says = (field: Field): Inline[] => readLine(field.text(), field.place);
 function reworded<T extends { readonly id: string }>(all: readonly T[], field: Field): (T & { readonly says: readonly Inline[] })[] {
   const fields = field.fields(...all.map(({ id }) => id));
   return all.map((each) => ({ ...each, says: says(field.need(fields, each.id)) }));
-}
-
-function checksIn(checks: readonly Check[], field: Field): Check[] {
-  const fields = field.fields(...checks.map(({ id }) => id));
-  return checks.map((check) => translateCheck(check, field.need(fields, check.id)));
 }
 
 function guessIn(guess: Guess, field: Field): Guess {
@@ -101,7 +95,7 @@ function stepIn<S extends Step>(step: S, { title, place, text, hints, why, fence
     ...(step.guess && guess ? { guess: guessIn(step.guess, guess) } : {}),
     ...(review ? { review: readReviewQuestion(review) } : {}),
     ...(step.act && act ? { act: { ...step.act, says: says(act.need(act.fields('says'), 'says')) } } : {}),
-    ...(checks ? { checks: checksIn(step.checks, checks) } : {}),
+    ...(checks ? { checks: translateChecks(step.checks, checks) } : {}),
   };
 }
 

@@ -95,13 +95,13 @@ function troubleOf(pod: Pod): Finding['stuck'] {
 }
 
 /** Only new pods count, because an older one's trouble may be what the learner has to find. */
-function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values): Finding['stuck'] {
+function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values, created: readonly SeenRequest[]): Finding['stuck'] {
   const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
   const awaited = WORKLOADS.includes(source) && READINESS.test(field) && !wantsFailure && objectOf(item)?.metadata;
   const owners = awaited
     ? [{ ...awaited, resource: source }]
     : source === 'printed'
-      ? ownObjects(values).filter(({ resource }) => WORKLOADS.includes(resource))
+      ? created.filter(({ resource }) => WORKLOADS.includes(resource))
       : [];
   if (owners.length === 0) return undefined;
   const isOwned = ({ metadata: { name, namespace, deletionTimestamp } }: Pod): boolean =>
@@ -115,7 +115,11 @@ function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Va
     .find(Boolean);
 }
 
-function otherKindOf({ source, keys = [] }: Miss, values: Values, siblings: readonly Explained[]): SeenRequest | undefined {
+function otherKindOf(
+  { source, keys = [] }: Miss,
+  created: readonly SeenRequest[],
+  siblings: readonly Explained[],
+): SeenRequest | undefined {
   const wanted = keys.find(({ field, relation }) => field === 'metadata.name' && relation === '==')?.expected;
   // A Service often shares its Deployment's name, so only kinds that can stand in for each other count.
   const family = [
@@ -125,7 +129,7 @@ function otherKindOf({ source, keys = [] }: Miss, values: Values, siblings: read
     ['rolebindings', 'clusterrolebindings'],
   ].find((each) => each.includes(source));
   const isAskedFor = (resource: string): boolean => resource !== 'pods' && siblings.some(({ when }) => when.text.includes(`${resource}.`));
-  return ownObjects(values).find(
+  return created.find(
     ({ name, resource }) => name === wanted && resource !== source && family?.includes(resource) && !isAskedFor(resource),
   );
 }
@@ -166,7 +170,7 @@ export function findingOf(check: Explained, values: Values, siblings: readonly E
     first?.field.startsWith('status.') && all.find(({ item, field }) => item === first.item && /^spec\.(?!nodeName)/.test(field));
   const miss = cause || first || (!check.probe && check.found && check.expected && own[0]);
   if (!miss) return undefined;
-  const [otherKind, stuck] = [otherKindOf(miss, values, siblings), stuckPod(miss, values)];
+  const [otherKind, stuck] = [otherKindOf(miss, created, siblings), stuckPod(miss, values, created)];
   return {
     miss,
     probeMiss: own.find(({ source }) => source === 'printed'),

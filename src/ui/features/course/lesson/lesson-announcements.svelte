@@ -40,7 +40,7 @@
   <Button variant={view.isPassed && view.mayLead && 'primary'} onclick={goBack}><Icon name="ChevronLeft" /> {texts.lesson.back}</Button>
   <p>
     {#if passed}<Icon name="Check" /> {passed}
-    {:else if advice && advice.kind !== 'idle'}<b data-coach-line><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
+    {:else if advice && advice.kind !== 'idle'}<b><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
     {:else if task}<Line parts={task.parts} {at} isPlain />
     {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
   </p>

@@ -1,5 +1,5 @@
 /** Compares a node's real rules for one Service with its EndpointSlices and pods. It's pure. */
-import { conditionHolds, keyOf, type PodObject } from '../../../../model/objects.ts';
+import { conditionHolds, keyOf, type PodObject, hasEnded } from '../../../../model/objects.ts';
 import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
 import type { EndpointSlice, Entry, KernelRule, Service } from './service-objects.ts';
 import type { decisions } from '#lab';
@@ -53,7 +53,6 @@ export interface ServicePaths {
 
 const numberOf = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 const byAddress = (a: { address: string }, b: { address: string }): number => numberOf(a.address) - numberOf(b.address);
-const hasEnded = ({ status }: PodObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
 /** It matches by name, not by address, so that it also finds what's left of a Service that was deleted or recreated. */
 function ruleFor({ key, service, entry, rules = [] }: ServiceFacts): KernelRule | undefined {

@@ -1,5 +1,5 @@
 /** Arranges workloads and pods by their owner references, and compares each one's desired state with its current state. It's pure. */
-import { podTone, podStatusLabel, type PodObject, type KubeObject, type Condition } from '../../../../model/objects.ts';
+import { podTone, podStatusLabel, type PodObject, type KubeObject, type Condition, hasEnded } from '../../../../model/objects.ts';
 
 export const WORKLOAD_PATHS = {
   Deployment: '/apis/apps/v1/deployments',
@@ -86,7 +86,7 @@ export function rootsOf(lists: readonly (readonly [kind: string, objects: readon
 /** `current`, `active` and `ready` count the pods themselves, because a status is only as fresh as its controller. */
 export function countsOf(owner: Owner): Counts {
   const { spec = {}, status = {} } = owner.object;
-  const live = podsOf(owner).filter((pod) => !pod.metadata.deletionTimestamp && !['Succeeded', 'Failed'].includes(pod.status?.phase ?? ''));
+  const live = podsOf(owner).filter((pod) => !pod.metadata.deletionTimestamp && !hasEnded(pod));
   if (owner.kind === 'CronJob' || owner.kind === 'Pod') return { active: live.length };
   if (owner.kind === 'Job')
     return { desired: spec.completions ?? 1, active: live.length, succeeded: status.succeeded ?? 0, failed: status.failed ?? 0 };
