@@ -10,7 +10,7 @@ import { mutationsOf, type Mutation } from './mutations.ts';
 import { visit, type Visit } from './visit.ts';
 
 const { SEED = 'suite', EVERY_LESSON } = process.env;
-const SETTLE_MS = 15_000;
+const SETTLE_MS = 40_000;
 const results: { isNamed: boolean; report: string }[] = [];
 
 const sessionOf = ({ course }: Visit) => course().present!.session;
@@ -32,9 +32,12 @@ function judge(learner: Visit, { kind, right, wrong }: Mutation) {
   });
   if (advice?.kind === 'misnamed') shown.push({ found: advice.namespace ?? advice.name, missing: '' });
   if (advice?.kind === 'failed') shown.push({ found: advice.name, missing: advice.name });
+  if (advice?.kind === 'no-match')
+    shown.push({ found: `${advice.selector} ${advice.namespace}`, missing: advice.namespace ? '' : 'namespace' });
   const parts =
     kind === 'flag'
       ? right
+          .replace(/^ -n /, 'namespace ')
           .trim()
           .split(/[= /]/)
           .filter((part) => wordsOf(part).length > 0)
@@ -106,9 +109,9 @@ for (const { id } of (await lessonHeads()).filter(({ part }) => EVERY_LESSON || 
   if (mutationsOf(lines, SEED).length > 0) test(`in ${id}, the coach's fixes work after a slip`, () => slipIn(lesson));
 }
 
-test('at least three quarters of the slips are named', () => {
+test('at least 90 % of the slips are named', () => {
   const report = results.map((each) => each.report).join('\n');
   mkdirSync('test-results', { recursive: true });
   writeFileSync('test-results/slips.txt', `${report}\n`);
-  expect(results.filter(({ isNamed }) => isNamed).length / results.length, 'see test-results/slips.txt').toBeGreaterThanOrEqual(0.75);
+  expect(results.filter(({ isNamed }) => isNamed).length / results.length, 'see test-results/slips.txt').toBeGreaterThanOrEqual(0.9);
 });

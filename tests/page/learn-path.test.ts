@@ -57,8 +57,8 @@ describe('the path, played in the page', () => {
       await standing().not.toMatch(/"isActing":true|forwardSinceMs/);
     }
     expect(await open.page.locator('.lesson-pane [role=alert]').allInnerTexts()).toEqual([]);
-    if (checks.length === 0) await shown.button('continue').click();
-    else await pace(RATE);
+    if (checks.length > 0) await pace(RATE);
+    else if (!guess || 'choices' in guess) await shown.button('continue').click();
     await standing().toContain(`"step":${at + 1},`);
     if (checks.length > 0 || guess || why.length > 0) await shown.button('continue').click();
     await pace(1);

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { clippedEvidence } from './evidence.ts';
 
 describe('the lesson view', () => {
   let open: LabPage;
@@ -50,16 +51,11 @@ describe('the lesson view', () => {
     await waits('guess').waitFor();
     await lesson.predict('works');
     const mark = command(0).locator('mark');
-    await textOf(mark).toMatch(/^0{150} hello in \/tmp ↑ the proof$/);
+    await textOf(mark).toMatch(/^0{150} hello in \/tmp$/);
     await textOf(command(0).getByRole('status')).toMatch(/^the proof: 0+ hello in \/tmp$/);
     await textOf(part('.xterm-rows')).toContain('hello in /tmp');
-    expect((await mark.locator('samp').boundingBox())!.height).toBe(20);
-    await expect.poll(() => isInView(mark.locator('em'))).toBe(true);
-    expect(
-      await command(0)
-        .locator('[data-output]')
-        .evaluate((box) => box.scrollWidth - box.clientWidth - box.scrollLeft),
-    ).toBeLessThan(20);
+    await textOf(command(0).locator('[data-marked]')).toBe('Marked: the proof');
+    await expect.poll(() => clippedEvidence(command(0))).toEqual([]);
     expect(await lesson.part('fieldset').count()).toBe(0);
   });
 
@@ -195,7 +191,7 @@ describe('the lesson view', () => {
     await open.sh('kubectl create configmap gate');
     await textOf(lesson.part('[data-output]')).toMatch(/^configmap\/gate configmap\/first configmap\/gate/);
     await open.sh('sleep 1; kubectl create configmap second');
-    await textOf(command(1).locator('mark')).toBe('configmap/second the new one');
+    await textOf(command(1).locator('mark')).toBe('configmap/second');
     await textOf(run(1)).toBe('Stop');
     await run(1).click();
     await hasFocus(lesson.button('continue'));
@@ -205,7 +201,7 @@ describe('the lesson view', () => {
     expect(await open.sh('kubectl get configmaps -o name')).toBe('configmap/first\nconfigmap/kube-root-ca.crt\n');
   });
 
-  test('opens Your turn only on arrival, lets it be skipped, and ends with the summary in the scene’s place', async () => {
+  test('opens Your turn only on arrival, lets it be skipped, and keeps the scene beside the summary', async () => {
     await open.sh('kubectl create configmap second');
     await lesson.passed();
     expect((await state()).done).toBe(true);
@@ -215,8 +211,7 @@ describe('the lesson view', () => {
     expect(await open.sh('kubectl get configmaps')).toContain('prepared');
     await lesson.button('skip').click();
     await textOf(part('.lesson-summary')).toMatch(/Three things to remember.*First point.*ConfigMap.*Workloads.*ConfigMaps/);
-    expect(await part('.stage').count()).toBe(0);
-    await textOf(lesson.part('.scene-stage.small')).toContain('worker-1');
+    await textOf(part('.stage')).toContain('worker-1');
     await lesson.part('[data-solution] summary').click();
     await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');
     await lesson.type('kubectl create configmap own');

@@ -3,7 +3,7 @@
  *
  *   node scripts/run.mjs tests/page/play-lesson.ts ID [ID …] [--size 360x740] [--dark] [--embed] [--lang de] [--out FOLDER]
  *
- * It prints what a learner would trip over: a command that fails, a missing proof line, or a step that its buttons don't pass.
+ * It prints what a learner would trip over: a command that fails, a missing or clipped proof line, or a step that its buttons don't pass.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import type { Locator } from 'playwright';
 import { commandsIn, lessonOf, type Step } from '#lessons';
 import { openLab, PATIENCE_MS, until } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { clippedEvidence } from './evidence.ts';
 
 const PASSES_WITHIN_MS = 45_000;
 const WATCH_MS = 30_000;
@@ -80,6 +81,10 @@ async function follow(step: Step, place: string): Promise<void> {
       if (block.output?.runsUntilStopped) await watch(command, async () => block === beforeButton && press());
       else await lesson.run(command);
       const text = await command.innerText();
+      if (block.output?.mark)
+        await until('the evidence is in view', async () => (await clippedEvidence(command)).length === 0, 6 * SCROLL_MS).catch(() =>
+          report(place, `the evidence is clipped:\n${text}`),
+        );
       if ((await command.locator('.failed').count()) > 0) report(place, `a command failed:\n${text}`);
       if (block.output?.mark && (await command.locator('mark').count()) === 0) report(place, `no line is marked:\n${text}`);
     }
@@ -90,7 +95,8 @@ async function follow(step: Step, place: string): Promise<void> {
   await runAll(step.before.guess, step.before.act);
   if (step.act && !beforeButton?.output?.runsUntilStopped) await press();
   await runAll(step.before.act);
-  if (step.checks.length === 0 && (step.guess || step.why.length > 0)) await lesson.button('continue').click();
+  if (step.checks.length === 0 && !(await hasPassed(SCROLL_MS)) && (step.guess || step.why.length > 0))
+    await lesson.button('continue').click();
 }
 
 /** Uses the teacher's tools, which an embedded lab doesn't have. */

@@ -1,4 +1,5 @@
 /** Knows how much room the page has, and which of its regions cover the view. */
+import { MediaQuery } from 'svelte/reactivity';
 
 const PHONE_PX = 600;
 const SIDE_PANEL_PX = 1100;
@@ -9,9 +10,12 @@ type Region = 'terminal' | 'lesson' | 'editor' | 'search';
 
 export class Layout {
   #widthPx = $state(0);
+  readonly #short = new MediaQuery('max-height: 599.98px');
   readonly #shown: Record<Region, boolean> = $state({ terminal: false, lesson: false, editor: false, search: false });
 
   readonly isPhone = $derived(this.#widthPx < PHONE_PX);
+  /** In a low frame, whatever isn't essential starts collapsed. */
+  readonly isShort = $derived(this.#short.current);
   readonly hasRoomForPanel = $derived(this.#widthPx >= SIDE_PANEL_PX);
   /** A lesson has no room beside the view, and shows a small scene in its own column. */
   readonly isOneColumn: boolean;

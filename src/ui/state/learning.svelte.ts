@@ -1,10 +1,19 @@
 /** Holds the course, and the lesson or task that is open. */
 import type { Course, OpenLesson, OpenTask } from '#lessons';
+import type { Snippet } from 'svelte';
+
+/** The rest of the page adapts to the lesson's step on screen. */
+interface ShownStep {
+  readonly isPassed: boolean;
+  readonly hasTimeBar: boolean;
+  /** It draws the Output scene, once one of the step's commands has run. */
+  readonly output: Snippet | undefined;
+}
 
 export class Learning {
   #course = $state.raw<Course>();
   #open = $state.raw<{ readonly lesson?: OpenLesson | undefined; readonly task?: OpenTask | undefined }>({});
-  #isOnPassedStep = $state(false);
+  #step = $state.raw<ShownStep>();
   #isAuthoring = $state(false);
 
   /** The course loads when `lab.lessons` is first used. */
@@ -18,7 +27,9 @@ export class Learning {
   readonly attempt = $derived(this.watch(this.#course)?.attempts.current);
   readonly isExam = $derived(this.task?.isExam === true);
   /** The learner is reading a step that has passed, so the next step's question isn't on screen yet. */
-  readonly isOnPassedStep = $derived(this.#isOnPassedStep);
+  readonly isOnPassedStep = $derived(this.#step?.isPassed === true);
+  readonly hidesTimeBar = $derived(this.lesson !== undefined && this.#step?.hasTimeBar === false);
+  readonly output = $derived(this.lesson && this.#step?.output);
   /** The author's tools stay open when the lesson's file is read again. */
   readonly isAuthoring = $derived(this.#isAuthoring);
 
@@ -33,8 +44,8 @@ export class Learning {
     this.#open = { lesson: course.present, task: course.practice.present };
   }
 
-  setOnPassedStep(isPassed: boolean): void {
-    this.#isOnPassedStep = isPassed;
+  showStep(step: ShownStep): void {
+    this.#step = step;
   }
 
   setAuthoring(isAuthoring: boolean): void {

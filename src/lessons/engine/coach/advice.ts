@@ -28,7 +28,8 @@ export type Departure = { readonly fix: Fix } & (
   | { readonly kind: 'misnamed'; readonly resource: string; readonly name: string; readonly wanted: string; readonly namespace?: string }
 );
 
-export type FailureReason = 'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'forbidden' | 'invalid' | 'silent' | 'other';
+export type FailureReason =
+  'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'closed-port' | 'forbidden' | 'invalid' | 'silent' | 'other';
 
 export type Advice =
   | Departure
@@ -36,6 +37,8 @@ export type Advice =
   | { readonly kind: 'mismatch'; readonly check: string; readonly name: string; readonly pod?: string; readonly fix: Fix }
   /** A command has failed because it ran behind `login`, such as `ssh worker-1`. */
   | { readonly kind: 'elsewhere'; readonly login: string; readonly fix: Fix }
+  /** A command such as `kubectl delete` has succeeded, but its selector matched no object. Without `-n`, `namespace` is empty. */
+  | { readonly kind: 'no-match'; readonly verb: string; readonly selector: string; readonly namespace: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
   | {
       readonly kind: 'failed';

@@ -189,8 +189,10 @@ export class Coach {
       ran: failure ? ran : new Set(ran).add(line),
       improvised: { ...improvised, ever: improvised.ever || isOwn },
     };
-    if (this.#held === undefined) this.#failure = failure;
-    else this.#held++;
+    // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
+    const stays = !failure && this.#failure?.kind === 'no-match' && !line.includes(this.#failure.verb);
+    if (this.#held !== undefined) this.#held++;
+    else if (!stays) this.#failure = failure;
     this.#dismissed = this.#dismissed.filter((each) => each !== JSON.stringify(failure));
     this.noteActivity();
     this.wake();

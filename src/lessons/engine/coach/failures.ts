@@ -14,6 +14,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ],
   ['not-found', /"([^"\n]*)" not found|([^\s:]+): No such file or directory|the path "([^"]*)" does not exist/],
   ['exists', /"([^"\n]*)" already exists/],
+  ['closed-port', /Failed to connect to (?:localhost|127\.0\.0\.1) port (\d+)/],
   [
     'unreachable',
     /connection refused|was refused|Unable to connect|no route to host|timed out|deadline exceeded|ServiceUnavailable|Could not resolve/i,
@@ -23,7 +24,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 ];
 
 /** A step without commands is explored, and only these reasons are mistakes there. The others may be what the learner is looking for. */
-const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'not-found', 'exists', 'invalid'];
+const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'not-found', 'exists', 'invalid', 'closed-port'];
 /** These commands only look around, so they're no attempt, and no later command depends on them. */
 export const ONLY_READS =
   /^(?:k(?:ubectl)? (?:-n \S+ )?(?:get|describe|logs|top|explain|events|api-resources|rollout history)|cat|ls|pwd|clear|man)\b(?!.*\bkubectl\b)[^>]*$/;
@@ -63,13 +64,22 @@ export interface FailureContext {
   readonly fallback: Fix;
 }
 
+/** kubectl exits with 0 when a selector matches nothing, so it's easy to miss that nothing has changed. */
+function noMatchOf(line: string, output: string, fix: Fix): Advice | undefined {
+  const valueOf = (flag: string): string | undefined => new RegExp(` (?:${flag})[ =]?('[^']*'|"[^"]*"|\\S+)`).exec(line)?.[1];
+  const [verb, selector] = [/^k(?:ubectl)? (?:[^;&|]* )?(delete|label|annotate) [^;&|]*$/.exec(line)?.[1], valueOf('-l|--selector')];
+  if (!verb || !selector || !/^No resources found/.test(output) || / (?:-A|--all-namespaces)\b/.test(line)) return undefined;
+  return { kind: 'no-match', verb, selector, namespace: valueOf('-n|--namespace') ?? '', fix };
+}
+
 /** Returns undefined if the command did what it should. */
 export function failureOf(
   { line, exitCode, output, login }: FinishedCommand,
   { lesson, step, textOf, isDone, wouldFail, fallback }: FailureContext,
 ): Advice | undefined {
   const typed = normalized(line);
-  if (exitCode === 0 || exitCode > SIGNALED || isMeantToFail(typed, lesson, textOf)) return undefined;
+  if (exitCode === 0) return linesOf(step, textOf).map(normalized).includes(typed) ? undefined : noMatchOf(typed, output, fallback);
+  if (exitCode > SIGNALED || isMeantToFail(typed, lesson, textOf)) return undefined;
   const failure = { kind: 'failed', line, exitCode, ...reasonOf(output.slice(-2_000)) } as const;
   const given = givenCommands(step, textOf);
   const isForWorkstation =

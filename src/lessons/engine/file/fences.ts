@@ -4,7 +4,7 @@ import { LessonError, type Place } from './lesson-error.ts';
 const FENCED = ['guess', 'act', 'checks', 'solution', 'trick'] as const;
 /** A file may also use one of these names for a sample, so they count only if the block starts with one of their fields. */
 const FIRST_FIELDS = {
-  scene: /^\s*(?:show|node|pod|service|workload|replay):/,
+  scene: /^\s*(?:show|node|pod|service|workload|file|replay):/,
   output: /^\s*(?:mark|pattern|says|fails|runs-until-stopped|ready|waiting):/,
   review: /^\s*ask:/,
   task: /^\s*setup:/,

@@ -36,7 +36,7 @@ export const readFrame = (fields: Fields): Omit<Frame, 'introduction'> => ({
 
 /** A step's scene that doesn't say what to show adds to the lesson's. */
 export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }): Scene {
-  const { show, replay, ...names } = field.fields('show', 'node', 'pod', 'service', 'workload', 'replay');
+  const { show, replay, ...names } = field.fields('show', 'node', 'pod', 'service', 'workload', 'file', 'replay');
   const shown = show?.oneOf(SCENES) ?? lessonScene.show;
   return {
     ...(shown === lessonScene.show ? lessonScene : { show: shown }),

@@ -132,7 +132,7 @@ export interface Hint {
   readonly text: readonly Block[];
 }
 
-export const SCENES = ['cluster', 'node', 'service', 'access', 'scheduling', 'workloads', 'dashboard', 'etcd'] as const;
+export const SCENES = ['cluster', 'node', 'service', 'access', 'scheduling', 'workloads', 'output', 'dashboard', 'etcd'] as const;
 export const REPLAYS = ['election', 'request'] as const;
 
 /** What the page shows beside a step. */
@@ -143,6 +143,8 @@ export interface Scene {
   readonly pod?: Template;
   readonly service?: Template;
   readonly workload?: Template;
+  /** This file of the workstation opens in the editor, in front of the scene. */
+  readonly file?: Template;
   /** The latest recorded one opens when the step passes. */
   readonly replay?: (typeof REPLAYS)[number];
 }

@@ -6,6 +6,7 @@ import { valueOf, type Values } from '../values.ts';
 import { objectOf, type Explained, type Finding } from './finding.ts';
 import type { Miss } from './misses.ts';
 import { phrasesIn, type Phrases } from './phrases.ts';
+import type { SeenRequest } from '../requests.ts';
 
 export interface Explanation {
   readonly found: string;
@@ -59,6 +60,10 @@ function itemText({ source, item }: Pick<Miss, 'source' | 'item'>, phrases: Phra
   const object = objectOf(item)?.metadata;
   if (object)
     return `${kindOf(source)}/${object.name}${(object.namespace ?? 'default') === 'default' ? '' : filled(phrases.inNamespace, object.namespace!)}`;
+  if (source === 'requests' && item) {
+    const { verb, resource, name } = item as SeenRequest;
+    return `${phrases.sources.requests}: ${verb} ${resource} ${name}`.trim();
+  }
   if (source.startsWith('machine') && item) return (item as { name: string }).name;
   return (phrases.sources as Readonly<Record<string, string>>)[source] ?? (item ? kindOf(source) : source);
 }
@@ -79,7 +84,7 @@ function printedText({ out, err = '', code }: Printed, phrases: Phrases): string
   return shown(out.trim() || err.trim() || (code > 0 ? filled(phrases.exitCode, `${code}`) : ''), phrases);
 }
 
-function derived({ miss, otherKind, stuck }: Finding, values: Values, phrases: Phrases): Explanation {
+function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Values, phrases: Phrases): Explanation {
   const { source, field, relation, isNegated } = miss;
   if (stuck)
     return {
@@ -112,7 +117,11 @@ function derived({ miss, otherKind, stuck }: Finding, values: Values, phrases: P
   const where = miss.isCount ? [name && item, filled(phrases.count, name || source)] : [item, name];
   // Kubernetes leaves a count of zero out of a status.
   const found = miss.found ?? (field.startsWith('status.') && typeof miss.expected === 'number' ? 0 : undefined);
-  return { found: shown(found, phrases), expected: expectedText(miss, phrases), where: where.filter(Boolean).join(', ') };
+  return {
+    found: shown(found, phrases),
+    expected: expectedText(miss, phrases),
+    where: where.filter(Boolean).join(', ') + (otherNamespace ? filled(phrases.changedElsewhere, otherNamespace) : ''),
+  };
 }
 
 /** An author's texts describe the probe if the check has one, and else the whole check. */

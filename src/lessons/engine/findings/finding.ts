@@ -41,6 +41,8 @@ export interface Finding {
   readonly probeMiss?: Miss | undefined;
   /** The learner has created this in place of the object that is missing. */
   readonly otherKind?: SeenRequest | undefined;
+  /** The learner has changed objects of the check's kind only in this namespace, which isn't the object's. */
+  readonly otherNamespace?: string | undefined;
   /** The check waits for this pod, which can't start. `detail` is its image, or Kubernetes' message. */
   readonly stuck?: { readonly pod: ApiObject; readonly reason: string; readonly detail: string } | undefined;
   /** The learner has chosen a wrong image, port, kind or namespace, so waiting won't help. */
@@ -134,6 +136,17 @@ function otherKindOf(
   );
 }
 
+function otherNamespaceOf({ source, item }: Miss, values: Values): string | undefined {
+  const wanted = objectOf(item)?.metadata.namespace;
+  const changed = (values('requests') as SeenRequest[])
+    .filter(
+      ({ user, verb, code, resource }) =>
+        resource === source && code < 300 && ['create', 'update', 'patch'].includes(verb) && !COMPONENT_USERS.test(user),
+    )
+    .map(({ namespace }) => namespace);
+  return wanted && !changed.includes(wanted) ? changed.at(-1) : undefined;
+}
+
 function isOwnChoice({ source, item, field, found }: Miss, values: Values): boolean {
   const object = objectOf(item);
   if (!object || found === undefined || source === 'replicasets' || !/\.(?:image|port|targetPort|containerPort|namespace)$/.test(field))
@@ -175,6 +188,7 @@ export function findingOf(check: Explained, values: Values, siblings: readonly E
     miss,
     probeMiss: own.find(({ source }) => source === 'printed'),
     otherKind,
+    otherNamespace: otherNamespaceOf(miss, values),
     stuck,
     isMistake: otherKind !== undefined || /Image/.test(stuck?.reason ?? '') || isOwnChoice(miss, values),
   };

@@ -11,7 +11,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
   import Panel from '../shell/panel.svelte';
-  import { BAR_PX } from '../../state/terminals/terminals.svelte.ts';
+  import { BAR_PX, SIX_ROWS_PX } from '../../state/terminals/terminals.svelte.ts';
   import TerminalPanel from '../shell/terminal-panel.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
@@ -20,8 +20,9 @@
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import TaskBar from './task-bar.svelte';
   import WorkStrip from '../shell/work-strip.svelte';
+  import { untrack } from 'svelte';
 
-  const loadLesson = () => import('./compact-lesson.svelte');
+  const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
   const { lab, router, layout, learning, comparing, terminals, parameters, startup } = getViews();
@@ -57,6 +58,9 @@
   terminals.resize(BAR_PX, Infinity);
   if (panels[0] === 'terminal') terminals.show();
 
+  $effect(() => {
+    if (isSideBySide && untrack(() => terminals.isHidden)) terminals.resize(SIX_ROWS_PX, Infinity);
+  });
   // With no view behind it, a panel cannot be closed.
   $effect(() => {
     if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
@@ -65,7 +69,9 @@
     const lessonPx = hasLesson ? WANTED_PX.lesson : 0;
     const middlePx = isLessonInFront ? workPx + lessonPx : Math.max(workPx, lessonPx);
     const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? (terminals.heightPx ?? 0) : 0;
-    if (px.top > 0) reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : middlePx + px.foot + terminalPx));
+    const belowPx = px.foot + terminalPx;
+    const mainPx = isSideBySide ? Math.max(lessonPx, workPx + belowPx) : middlePx + belowPx;
+    if (px.top > 0) reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : mainPx));
   });
 </script>
 

@@ -50,6 +50,13 @@ export const coach: Catalogue['coach'] = {
     title: 'Du bist nicht auf der Workstation',
     text: (login) => `Du bist noch mit \`${login}\` angemeldet. Melde dich ab, und führe deinen Befehl dann noch einmal aus.`,
   },
+  noMatch: {
+    title: 'Der Befehl hat nichts geändert',
+    text: (selector, namespace) =>
+      namespace
+        ? `Im Namespace \`${namespace}\` passt kein Objekt zu \`${selector}\`.`
+        : `Kein Objekt passt zu \`${selector}\`. Ohne \`-n\` sucht kubectl nur in deinem aktuellen Namespace.`,
+  },
   spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
   failed: {
     title: 'Der Befehl ist fehlgeschlagen',
@@ -61,6 +68,8 @@ export const coach: Catalogue['coach'] = {
           : 'Dem Befehl fehlt ein Argument oder ein Flag.',
       'not-found': (name) => `\`${name}\` existiert nicht. Entweder ist der Name falsch geschrieben, oder es wurde noch nicht erstellt.`,
       exists: (name) => `\`${name}\` existiert schon. Du musst es nicht noch einmal erstellen.`,
+      'closed-port': (port) =>
+        `Am lokalen Port ${port} lauscht nichts. Prüfe, ob der Server oder Proxy noch läuft und welchen Port er nutzt.`,
       unreachable: () => 'Der Server hat nicht geantwortet. Vielleicht ist er ausgefallen oder startet noch.',
       forbidden: () => 'Der API-Server hat die Anfrage abgelehnt. Die Fehlermeldung nennt den Grund.',
       invalid: () => 'Das Objekt ist ungültig. Die Fehlermeldung nennt das Feld.',

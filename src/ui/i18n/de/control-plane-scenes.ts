@@ -5,6 +5,7 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
   outdated: 'Der API-Server antwortet nicht. Du siehst den letzten bekannten Zustand.',
   latest: 'Immer das Neueste',
   more: (count) => `und ${count} weitere`,
+  missing: (name) => `${name} existiert gerade nicht. Sobald das Objekt erstellt ist, erscheint es hier.`,
   yes: 'Ja:',
   no: 'Nein:',
   access: {
@@ -123,6 +124,7 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
     attached: 'Die Pods verwenden diese Objekte',
     environment: 'Umgebungsvariablen',
     volume: 'PersistentVolume',
-    noClaim: 'Existiert nicht',
+    kept: 'Bleibt ohne Pod erhalten',
+    absent: 'Existiert nicht',
   },
 };

@@ -6,6 +6,7 @@ export const map: Catalogue['map'] = {
   scenes: {
     label: 'Ansicht',
     more: 'Mehr',
+    output: 'Ausgabe',
     access: 'Zugriff',
     scheduling: 'Scheduling',
     workloads: 'Workloads',

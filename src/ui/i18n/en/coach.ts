@@ -50,6 +50,13 @@ export const english = {
     title: 'You aren’t on the workstation',
     text: (login: string) => `You’re still logged in with \`${login}\`. Log out, and then run your command again.`,
   },
+  noMatch: {
+    title: 'That command changed nothing',
+    text: (selector: string, namespace: string) =>
+      namespace
+        ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.`
+        : `No object matches \`${selector}\`. Without \`-n\`, kubectl looks only in your current namespace.`,
+  },
   spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
   failed: {
     title: 'That command failed',
@@ -61,6 +68,8 @@ export const english = {
           : 'The command is missing an argument or a flag.',
       'not-found': (name: string) => `\`${name}\` doesn’t exist. Either the name is misspelled, or it hasn’t been created yet.`,
       exists: (name: string) => `\`${name}\` already exists, so you don’t need to create it again.`,
+      'closed-port': (port: string) =>
+        `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
       unreachable: () => 'The server didn’t respond. It may be down, or still starting.',
       forbidden: () => 'The API server refused the request. The error message says why.',
       invalid: () => 'The object isn’t valid. The error message names the field.',

@@ -5,6 +5,7 @@ export const english = {
   outdated: 'The API server isn’t responding, so this is the last known state.',
   latest: 'Follow the latest',
   more: (count: number) => `and ${count} more`,
+  missing: (name: string) => `${name} doesn’t exist at the moment. It appears here once it’s created.`,
   yes: 'Yes:',
   no: 'No:',
   access: {
@@ -122,7 +123,8 @@ export const english = {
     attached: 'The pods use these objects',
     environment: 'environment variables',
     volume: 'PersistentVolume',
-    noClaim: 'Doesn’t exist',
+    kept: 'Kept without a pod',
+    absent: 'Doesn’t exist',
   },
 };
 

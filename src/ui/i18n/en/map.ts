@@ -6,6 +6,7 @@ export const english = {
   scenes: {
     label: 'Scene',
     more: 'More',
+    output: 'Output',
     access: 'Access',
     scheduling: 'Scheduling',
     workloads: 'Workloads',

@@ -69,7 +69,7 @@ export class Router {
   /** The navigation marks this view. */
   get current(): Stage {
     const { isEditorInFront, isLessonShown } = this.#layout;
-    if (isEditorInFront) return 'files';
+    if (isEditorInFront && !isLessonShown) return 'files';
     if ((isLessonShown && this.#learning.task) || this.stage === 'task') return 'practice';
     return (isLessonShown && this.#learning.lesson) || this.stage === 'handbook' ? 'learn' : this.stage;
   }

@@ -27,6 +27,7 @@ const MOST = 0.8;
 const STEP_PX = 48;
 /** Some lines, where it is opened for one. */
 const SHOWN_PX = 200;
+export const SIX_ROWS_PX = 154;
 const BELOW_EDITOR_PX = 140;
 /** A lesson points at parts of the map, which need their room. */
 const GROWN_IN_LESSON = 0.28;
@@ -124,9 +125,9 @@ export class Terminals {
   }
 
   /** Makes room for a full-screen program. The returned function gives the room back, unless the height has been changed since. */
-  fitProgram(pagePx: number): () => void {
+  fitProgram(pagePx: number, fillsPage = false): () => void {
     const beforePx = this.heightPx;
-    const neededPx = Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * FOR_PROGRAM));
+    const neededPx = fillsPage ? mostPx(pagePx) : Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * FOR_PROGRAM));
     const fittedPx = (this.heightPx = Math.max(beforePx ?? 0, neededPx));
     return () => {
       if (this.heightPx === fittedPx) this.heightPx = beforePx;

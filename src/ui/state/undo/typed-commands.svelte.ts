@@ -5,6 +5,7 @@
 import { undoTexts } from '../../i18n/en/undo.ts';
 import type { LazyUndo } from './lazy-undo.svelte.ts';
 import type { Action } from './history.svelte.ts';
+import { STARTS_JOB } from '../terminals/command-tracker.svelte.ts';
 
 const LABEL_LENGTH_MAX = 120;
 /** A line break in a paste doesn't run anything. */
@@ -12,8 +13,6 @@ const LABEL_LENGTH_MAX = 120;
 const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
 /** A watch in one terminal must not be blamed for what a command in another one changes. */
 const ONLY_READS = /^(?:watch )?kubectl (?:get|describe|logs|top|events) [^;&|>`$]*$/;
-/** A background job can change something long after the prompt is back. */
-const STARTS_JOB = /(?<![&>|])&(?![&>])/;
 
 /** What was run after one snapshot. */
 class Commands {

@@ -28,10 +28,10 @@ function findElection({ afterMs = 0 }: ReplayChoice, { lab, trace }: Sources): F
   return { recording: () => electionRecording(election, context), isSettled: isElectionSettled(election, nowMs) };
 }
 
-function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources): Found | undefined {
+function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources, mustChange: boolean): Found | undefined {
   const spans = [...trace.spans];
   const commands = replayableCommands(spans, lab.traffic?.fetches.roots ?? []);
-  const root = traceId === undefined ? commandToReplay(commands, spans) : commands.find((each) => each.traceId === traceId);
+  const root = traceId === undefined ? commandToReplay(commands, spans, mustChange) : commands.find((each) => each.traceId === traceId);
   if (!root) return undefined;
   // curl may have asked an API server directly.
   const balancer = root.name === 'kubectl' ? machineOfRole(lab.machines.values(), 'load-balancer')?.name : undefined;
@@ -39,6 +39,6 @@ function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources): Found 
   return { recording: () => requestRecording(follow()), isSettled: isRequestSettled(follow(), root, lab.clock.exactMs) };
 }
 
-/** Returns undefined if nothing like it was recorded. */
-export const findRecording = (choice: ReplayChoice, sources: Sources): Found | undefined =>
-  choice.of === 'election' ? findElection(choice, sources) : findRequest(choice, sources);
+/** Returns undefined if nothing like it was recorded. With `mustChange`, a command that only reads doesn't count. */
+export const findRecording = (choice: ReplayChoice, sources: Sources, mustChange = false): Found | undefined =>
+  choice.of === 'election' ? findElection(choice, sources) : findRequest(choice, sources, mustChange);

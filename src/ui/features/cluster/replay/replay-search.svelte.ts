@@ -44,7 +44,7 @@ export class ReplaySearch {
     this.#choice = choice;
     this.#views = views;
     this.#expectedUntilMs = choice.afterMs === undefined ? 0 : choice.afterMs + ELECTION_WAIT_MS;
-    if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views)) void this.runExample();
+    if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views, true)) void this.runExample();
   }
 
   /** An example would disturb a lesson's cluster. */
@@ -82,7 +82,7 @@ export class ReplaySearch {
   #look(): void {
     if (this.status !== 'waiting') return;
     const { clock } = this.#views.lab;
-    this.found = findRecording(this.#choice, this.#views);
+    this.found = findRecording(this.#choice, this.#views, this.#expectedUntilMs > 0);
     const isOver = this.found ? this.found.isSettled || clock.status.rate === 0 : clock.exactMs >= this.#expectedUntilMs;
     if (isOver) this.stopWaiting();
   }

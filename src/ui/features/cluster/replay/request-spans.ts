@@ -26,9 +26,9 @@ export function replayableCommands(spans: readonly Span[], fetches: readonly Spa
 }
 
 /** Returns the newest command that changed something, or else the newest that reached an API server. */
-export function commandToReplay(commands: readonly Span[], spans: readonly Span[]): Span | undefined {
+export function commandToReplay(commands: readonly Span[], spans: readonly Span[], mustChange = false): Span | undefined {
   const changing = commands.find((root) => !/--dry-run(?!=none)|dryRun=/.test(commandOf(root)) && requestsOf(root, spans).some(isStored));
-  return changing ?? commands.find((root) => requestsOf(root, spans).length > 0);
+  return changing || mustChange ? changing : commands.find((root) => requestsOf(root, spans).length > 0);
 }
 
 function leadsToPod({ span }: Hop): boolean {

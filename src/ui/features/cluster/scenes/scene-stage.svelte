@@ -17,13 +17,19 @@
   const { isSmall = false, hasHead = !isSmall, action }: { isSmall?: boolean; hasHead?: boolean; action?: Snippet | undefined } = $props();
   const { lab, router, learning } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
+  const exists = (show: Scene['show']): boolean => show !== 'output' || learning.output !== undefined;
+  const shown = $derived(exists(router.scene.show) ? router.scene.show : 'cluster');
   /** The last scene stays in the switch, so that one click returns to it from the cluster. */
   let recent = $state.raw<Scene['show'][]>([]);
   $effect.pre(() => {
-    if (router.scene.show !== 'cluster') recent = [router.scene.show];
+    if (shown !== 'cluster') recent = [shown];
   });
   const choose = (show: Scene['show']): void => router.showScene({ ...router.scene, show });
-  const items = $derived(SCENE_NAMES.slice(1).map((show) => ({ title: mapTexts().scenes[show], onChoose: () => choose(show) })));
+  const items = $derived(
+    SCENE_NAMES.slice(1)
+      .filter(exists)
+      .map((show) => ({ title: mapTexts().scenes[show], onChoose: () => choose(show) })),
+  );
   const load = $derived(LAZY_SCENES[router.scene.show]);
   const isHidden = $derived(mustHideFault(learning));
 </script>
@@ -36,9 +42,9 @@
       <div class="flex-row">
         <ToggleGroup
           label={mapTexts().scenes.label}
-          items={[...recent, 'cluster' as const]}
+          items={[...recent.filter(exists), 'cluster' as const]}
           labelOf={(show) => mapTexts().scenes[show]}
-          chosen={router.scene.show}
+          chosen={shown}
           onChoose={choose}
         />
         <Menu label={mapTexts().scenes.label} {items}>
@@ -49,9 +55,10 @@
       </div>
     </div>
   {/if}
-  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy {load} props={{ isSmall }} />{:else}<ErrorBoundary
-      ><Map {isSmall} /></ErrorBoundary
-    >{/if}
+  {#if shown === 'output'}{@render learning.output?.()}{:else if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy
+      {load}
+      props={{ isSmall }}
+    />{:else}<ErrorBoundary><Map {isSmall} /></ErrorBoundary>{/if}
 </div>
 
 <style>

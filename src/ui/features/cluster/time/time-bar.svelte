@@ -58,7 +58,16 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Space and Escape only add to the buttons) -->
-<section class="time" aria-label={texts.title} title={pausedAt} tabindex="-1" data-pane bind:this={bar} onkeydown={takeKey}>
+<section
+  class="time"
+  class:unused={learning.hidesTimeBar && !(parameters.embed && parameters.panels.includes('timeline'))}
+  aria-label={texts.title}
+  title={pausedAt}
+  tabindex="-1"
+  data-pane
+  bind:this={bar}
+  onkeydown={takeKey}
+>
   <div class="controls">
     {#if recording.shown}<div><Lazy load={loadPastVerbs} /></div>{/if}
     <div class:absent={recording.shown}>
@@ -91,6 +100,9 @@
     background: var(--panel);
     white-space: nowrap;
     outline-offset: -2px;
+  }
+  .unused {
+    display: none;
   }
   .time :global(.control) {
     min-height: 26px;

@@ -1,11 +1,12 @@
 /** Keeps the page and the engine in line with the step on screen: its scene, its replay, the coach and "Your turn". */
-import { untrack } from 'svelte';
+import { untrack, type Snippet } from 'svelte';
 import { on } from 'svelte/events';
 import type { Views } from '../../../state/context.ts';
 import type { LessonView } from '../steps/lesson-view.svelte.ts';
+import { isOwnLesson } from '#lessons';
 
-/** In an embedded lab, the terminal is below the lesson, so it makes room for the summary. */
-const SUMMARY_TERMINAL_PX = 88;
+/** A wait with a condition usually ends long before its limit. */
+const LONG_WAIT_MS = 60_000;
 
 /** Shows the step's scene. Returns false if one of its values isn't known yet. */
 function showScene({ router, layout, parameters }: Views, view: LessonView, keepsView: boolean): boolean {
@@ -57,12 +58,32 @@ function followReplay({ router, layout }: Views, view: LessonView): void {
   });
 }
 
+/** Returns whether the step needs the time bar. Once the bar has appeared, it stays until the next step. */
+function followTime({ lab, router, parameters, layout }: Views, view: LessonView): () => boolean {
+  let usedAt = $state(-1);
+  $effect(() => {
+    const isPaused = lab.clock.status.rate === 0 && !untrack(() => router.replay) && !lab.isRestoring;
+    if (untrack(() => view.isPrepared) && (isPaused || lab.isPast)) usedAt = untrack(() => view.at);
+  });
+  const takesTime = (): boolean =>
+    [...(view.step?.solutions[0] ?? []), ...(view.step?.act?.plays ?? [])].some(
+      (play) => play.do === 'fault' || (play.do === 'wait' && (play.until ? play.ms > LONG_WAIT_MS : play.ms >= LONG_WAIT_MS / 2)),
+    );
+  // A teacher's text may ask the learner to pause or undo.
+  const isTeachers = isOwnLesson(view.lesson.id);
+  return () =>
+    isTeachers ||
+    view.isTimeBarWanted ||
+    usedAt === view.at ||
+    lab.clock.chosenRate !== 1 ||
+    (!parameters.embed && !layout.isShort && takesTime());
+}
+
 /** Its effects last as long as the component that calls it. */
-export function followStep(views: Views, view: LessonView): void {
+export function followStep(views: Views, view: LessonView, output: Snippet): void {
   const { router, layout, learning, parameters, terminals } = views;
   const isPrepared = $derived(view.isPrepared);
   const isOpen = $derived(view.isOpen);
-  const hasSummary = $derived(view.hasSummary);
   const isTaskClosed = $derived(view.isPrepared && view.isAtEnd && view.now.yourTurn === 'closed' && !view.failure);
   /** After a step has shown its scene, the choice is the learner's. */
   let sceneAt = $state(-1);
@@ -84,15 +105,18 @@ export function followStep(views: Views, view: LessonView): void {
     if (isTaskClosed && !parameters.readonly) untrack(() => void view.attempt(() => view.session.beginYourTurn()));
   });
   $effect(() => {
-    if (isOpen && view.at === view.session.lesson.steps.length) untrack(() => terminals.makeRoom());
+    if (isOpen && view.at === view.session.lesson.steps.length)
+      untrack(() => (layout.isShort && !layout.isOneColumn) || terminals.makeRoom());
   });
+  untrack(() => parameters.embed || terminals.shrink());
+  const hasTimeBar = followTime(views, view);
+  const hasOutput = $derived(view.commands.some(({ key }) => view.runs.runOf(key)));
+  $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar(), output: hasOutput ? output : undefined }));
+  const fileAt = $derived(view.step?.scene?.file && (view.isOpen || view.isPassed) && !layout.isOneColumn ? view.at : -1);
   $effect(() => {
-    if (hasSummary) layout.show({ lesson: true });
-    untrack(() => {
-      if (!parameters.embed) terminals.shrink();
-      else if (hasSummary) terminals.resize(Math.min(terminals.heightPx ?? Infinity, SUMMARY_TERMINAL_PX), Infinity);
-    });
+    if (fileAt < 0) return;
+    untrack(() => void view.showFile());
+    return () => layout.show({ editor: false });
   });
-  $effect(() => learning.setOnPassedStep(view.isPassed));
   followReplay(views, view);
 }

@@ -20,6 +20,9 @@
   const passed = $derived(view.isPassed && step ? texts.step.passed(step.title) : '');
   const task = $derived(view.isAtEnd ? step?.text.find((block) => block.kind === 'paragraph') : undefined);
 
+  const openCheck = $derived(
+    view.isOpen && !view.needsGuess ? step?.checks.find((_, index) => !view.now.checks[index]?.passed) : undefined,
+  );
   const { advice } = $derived(view.now);
   const explanation = $derived(
     layout.isPhone && layout.isTerminalShown ? step?.checks.map((check) => view.explain(check)).find(Boolean) : undefined,
@@ -41,6 +44,7 @@
   <p>
     {#if passed}<Icon name="Check" /> {passed}
     {:else if advice && advice.kind !== 'idle'}<b><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
+    {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
     {:else if task}<Line parts={task.parts} {at} isPlain />
     {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
   </p>

@@ -25,9 +25,10 @@
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
   import StorageWarning from '../learn/storage-warning.svelte';
+  import OutputScene from './output-scene.svelte';
+  import NextLesson from './next-lesson.svelte';
 
-  /** With `hasRecap`, the summary is in this column because there's no stage beside it. */
-  const { path, hasRecap }: { path: PathView; hasRecap: boolean } = $props();
+  const { path }: { path: PathView } = $props();
   const views = getViews();
   const { router, layout, learning, parameters, storage } = views;
   const view = getLesson();
@@ -35,7 +36,7 @@
   const texts = $derived(learnTexts());
   let isMenuOpen = $state(learning.isAuthoring);
   let body = $state<HTMLElement>();
-  followStep(views, view);
+  followStep(views, view, output);
 
   const point = ({ target }: Event): void => void (view.pointed = mapTargetAt(target));
 
@@ -62,8 +63,9 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if layout.isOneColumn || (view.hasSummary && !hasRecap)}<SmallScene />{/if}
+  {#if layout.isOneColumn}<SmallScene />{/if}
 {/snippet}
+{#snippet output()}<OutputScene {view} />{/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
 <section
@@ -90,13 +92,17 @@
     {/if}
     {#key at}
       <div data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
-        {#if at === 0}<LessonIntro {lesson} />{/if}
+        {#if at === 0 && layout.isShort && lesson.introduction.length + lesson.objectives.length > 0}
+          <details class="lesson-more lesson-about"><summary>{texts.lesson.introduction}</summary><LessonIntro {lesson} /></details>
+        {:else if at === 0}<LessonIntro {lesson} />{/if}
         <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
         {#if view.hasSummary}<StorageWarning />{/if}
         {#if view.hasSummary}
           <PredictionList />
-          {#if hasRecap}<div class="lesson-summary" tabindex="-1"><LessonRecap {lesson} /></div>{/if}
+          <div class="lesson-summary" tabindex="-1">
+            <LessonRecap {lesson} />{#if !parameters.embed}<NextLesson {path} />{/if}
+          </div>
         {/if}
       </div>
     {/key}
@@ -108,5 +114,5 @@
       {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
     </Notice>
   {/if}
-  <LessonFoot {path} hasNextLesson={hasRecap} />
+  <LessonFoot {path} />
 </section>

@@ -8,19 +8,19 @@
   import { reveal } from '../steps/step-focus.ts';
   import Button from '../../../components/button.svelte';
 
-  const { path, hasNextLesson }: { path: PathView; hasNextLesson: boolean } = $props();
+  const { path }: { path: PathView } = $props();
   const { parameters } = getViews();
   const view = getLesson();
   const { at, now, step, tasksLeft } = $derived(view);
   const texts = $derived(learnTexts().foot);
   /** A step without checks ends when the learner says so. */
   const isManual = $derived(!view.isPassed && step?.checks.length === 0);
-  const reveals = $derived(isManual && (step?.guess !== undefined || step?.why.length !== 0));
+  const reveals = $derived((view.isPassed && !view.hasResult) || (isManual && (step?.guess !== undefined || step?.why.length !== 0)));
   const isReady = $derived(view.isOpen && !parameters.readonly && !view.needsGuess && !now.isActing && (!step?.act || now.hasActed));
   const isUnlocked = $derived(view.isPassed || (isManual && isReady));
   const left = $derived.by(() => {
     if (!view.isPrepared || view.hasSummary || parameters.readonly) return '';
-    if (tasksLeft[0] === 'guess') return texts.predict;
+    if (tasksLeft[0] === 'guess') return view.isPrediction ? texts.predict : texts.answer;
     const commands = tasksLeft.filter((task) => task !== 'act' && task !== 'guess').length;
     const checks = view.isOpen ? now.checks.filter(({ passed }) => !passed).length : 0;
     return commands > 0 ? texts.commandsLeft(commands) : checks > 0 ? texts.checksLeft(checks) : '';
@@ -31,7 +31,8 @@
     const [from, stays] = [at, reveals];
     if (!isUnlocked || detail > 1) return;
     if (isManual) await view.attempt(() => view.session.next());
-    if (!stays) view.show(from + 1);
+    if (stays) view.revealResult();
+    else view.show(from + 1);
   }
 
   function skip({ detail, currentTarget }: MouseEvent & { currentTarget: HTMLElement }): void {
@@ -49,16 +50,16 @@
 
 <div class="foot lesson-foot flex-row">
   <Button data-does="back" disabled={at === 0 || !view.isPrepared} onclick={() => view.show(at - 1)}>{texts.back}</Button>
-  {#if step && !parameters.readonly && !(view.hasSummary && hasNextLesson)}
+  {#if step && !parameters.readonly && !view.hasSummary}
     <Button variant="quiet" data-does="reset" aria-disabled={!view.isPrepared} onclick={() => view.isPrepared && view.resetStep()}
       >{texts.reset}</Button
     >
-  {:else if view.hasSummary && hasNextLesson && view.lesson.remember.length > 0}
+  {:else if view.hasSummary && view.lesson.remember.length > 0}
     <Button variant="quiet" class="summary" data-does="summary" onclick={showSummary}>{learnTexts().end.summary}</Button>
   {/if}
   <span class="left fine-print" data-left>{left}</span>
   {#if view.hasSummary}
-    {#if hasNextLesson}<NextLesson {path} isBrief />{/if}
+    <NextLesson {path} isBrief />
   {:else if view.isAtEnd}
     <Button data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.skip}</Button>
   {:else}
@@ -93,7 +94,7 @@
     line-height: 1.2;
     text-align: right;
   }
-  @container foot (max-width: 379.98px) {
+  @container foot (max-width: 359.98px) {
     .left {
       width: 0;
       padding: 0;

@@ -19,11 +19,14 @@
   const place = $derived(core ? texts.place(core.place, core.count) : path.deeper.some((head) => head.id === id) ? texts.deeper : '');
 </script>
 
-<div class="head" class:phone={isPhone}>
+<div class="head" class:phone={isPhone} class:short={layout.isShort && !layout.isPhone}>
   <div class="row flex-row">
     {#if !parameters.embed}
-      <Button variant="link" data-does="all" aria-label={isPhone ? frameTexts().views.learn : undefined} onclick={() => router.go('learn')}
-        ><Icon name="ChevronLeft" /> {isPhone ? '' : frameTexts().views.learn}</Button
+      <Button
+        variant="link"
+        data-does="all"
+        aria-label={isPhone || layout.isShort ? frameTexts().views.learn : undefined}
+        onclick={() => router.go('learn')}><Icon name="ChevronLeft" /> {isPhone || layout.isShort ? '' : frameTexts().views.learn}</Button
       >
     {/if}
     <div class="title">
@@ -32,7 +35,7 @@
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}
       <Button variant="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</Button>
-    {:else if !parameters.embed}<span class="soft">{place}</span>{/if}
+    {:else if !parameters.embed && !layout.isShort}<span class="soft">{place}</span>{/if}
     <Button
       variant="link"
       class="menu"
@@ -99,5 +102,19 @@
     margin-block: -2px;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .short {
+    display: flex;
+    gap: var(--s2);
+    padding-block: var(--s1);
+  }
+  .short .row {
+    flex: 1;
+    gap: 0;
+    min-width: 100px;
+    margin: 0;
+  }
+  .short :global(li:not(:last-child)::after) {
+    margin: 0 1px;
   }
 </style>

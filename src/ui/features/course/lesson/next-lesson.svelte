@@ -1,6 +1,6 @@
 <!--
   What comes after a lesson: another of its variants, or the quiz at the end of a part, and the next lesson. The first offer is the blue one.
-  With `isBrief`, it's only that offer's button.
+  With `isBrief`, it's only that offer's button, for the footer. Without it, it's everything else.
 -->
 <script lang="ts">
   import { trackOf, FIND_THE_FAULT, isFaultSolved } from '#lessons';
@@ -87,19 +87,16 @@
       {#each others as { does, title, button, open } (does)}
         <Button data-does={does} {title} onclick={open}>{button}</Button>
       {/each}
-    {/if}
-    <Button variant={view.mayLead && 'primary'} data-does={first.does} title={first.title} onclick={first.open}
-      >{first.button} <Icon name="ArrowRight" /></Button
-    >
+    {:else}
+      <Button variant={view.mayLead && 'primary'} data-does={first.does} title={first.title} onclick={first.open}
+        >{first.button} <Icon name="ArrowRight" /></Button
+      >{/if}
   </div>
 {:else if !isBrief && path.heads.length > 0}<p>{homeTexts().path.allDone}</p>{/if}
 
 <style>
   .card {
-    position: sticky;
-    bottom: -8px;
     gap: var(--s2);
-    margin-top: auto;
     padding: var(--s3h) 18px;
     border-color: var(--accent);
   }

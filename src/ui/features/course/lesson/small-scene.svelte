@@ -1,4 +1,4 @@
-<!-- The step's scene inside the lesson's column, when there's no room beside it or the summary has taken its place. -->
+<!-- The step's scene inside the lesson's column, when there's no room beside it . -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -6,10 +6,16 @@
   import ThenOrNow from '../../cluster/time/then-or-now.svelte';
   import { reveal } from '../steps/step-focus.ts';
   import Button from '../../../components/button.svelte';
+  import { getLesson } from '../steps/lesson-view.svelte.ts';
 
   const { router, layout, parameters } = getViews();
   const texts = $derived(learnTexts().lesson);
-  const isDrawn = $derived(router.stage === 'map' && parameters.panels.includes('map') && layout.isLessonShown);
+  const lesson = getLesson();
+  const file = $derived(lesson.step?.scene?.file);
+  /** The output is in the column already. */
+  const isDrawn = $derived(
+    !file && router.scene.show !== 'output' && router.stage === 'map' && parameters.panels.includes('map') && layout.isLessonShown,
+  );
   const view = $derived(router.stage === 'dashboard' || router.stage === 'etcd' ? router.stage : isDrawn ? 'map' : undefined);
   let scene = $state<HTMLElement>();
 
@@ -20,7 +26,10 @@
 </script>
 
 {#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if view && layout.isOneColumn}<p class="action small-text">
+{#if file && lesson.mayRun}<p class="action small-text">
+    <Button variant="link" data-does="file" onclick={() => lesson.showFile()}>{texts.openFile(lesson.text(file, lesson.at))}</Button>
+  </p>
+{:else if view}<p class="action small-text">
     <Button variant="link" data-does="view" onclick={() => router.go(view)}>{texts.open[view]}</Button>
   </p>{/if}
 

@@ -44,6 +44,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: advice.pod ? texts.mismatch.pod : texts.mismatch.title, sentences: [], check: advice.check };
     case 'elsewhere':
       return { title: texts.elsewhere.title, sentences: [texts.elsewhere.text(plain(advice.login))] };
+    case 'no-match':
+      return { title: texts.noMatch.title, sentences: [texts.noMatch.text(plain(advice.selector), plain(advice.namespace))] };
     case 'spoiled':
       return { title: texts.spoiled.title, sentences: [texts.spoiled.text], check: advice.check };
     case 'failed': {

@@ -9,13 +9,13 @@
   import { focusNext } from './step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import { breakCommand, columnsIn } from './fit-text.ts';
 
   /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
 
-  const BREAKS = /(\s+(?![\\|]$))|(?<=\S{16},)/;
   /** A command with such a word needs the whole width, so its button goes below it. */
-  const LONG_WORD = /[^\s,]{38}/;
+  const LONG_WORD = /\S{38}/;
 
   const { block, at }: { block: Command; at: number } = $props();
   const view = getLesson();
@@ -29,6 +29,7 @@
   const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
   const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
   let button = $state<HTMLElement>();
+  let widthPx = $state(0);
   let clickedMs = -Infinity;
   let wasBusy = false;
 
@@ -50,10 +51,8 @@
 
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
   <div class="line flex-row" class:wide={LONG_WORD.test(text)}>
-    <code class="breakable" {id}
-      >{#each text.split('\n') as line, row (row)}<samp
-          >{#each line.split(BREAKS) as piece, index (index)}{#if piece?.trim()}<kbd>{piece}</kbd>{:else}{piece}{/if}{/each}</samp
-        >{/each}</code
+    <code class="breakable" {id} bind:clientWidth={widthPx}
+      >{#each breakCommand(text, columnsIn(widthPx)) as part, index (index)}<span>{part}</span>{/each}</code
     >
     {#if key !== undefined}
       <Button
@@ -72,7 +71,7 @@
     <div role="status">
       {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
     </div>
-    <CommandOutput {block} {at} {run} {hasFailed} />
+    <CommandOutput {view} {block} {run} {hasFailed} />
   {/if}
 </div>
 
@@ -102,18 +101,9 @@
     font: var(--text-small) / 18px var(--mono);
     white-space: pre-wrap;
   }
-  /* A line breaks between words or after a comma in a long one, but not after the dashes of a flag. */
-  kbd {
-    display: inline-block;
-    text-indent: 0;
-    font: inherit;
-  }
-  samp {
-    display: block;
-    min-height: 1lh;
-    padding-left: 2ch;
-    text-indent: -2ch;
-    font: inherit;
+  /* The backslash is only drawn, so a copy has the command as the author wrote it. */
+  span + span::before {
+    content: '\\\a' '  ';
   }
   .line > :global(button) {
     min-width: 64px;

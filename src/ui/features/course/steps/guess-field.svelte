@@ -4,7 +4,8 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Button from '../../../components/button.svelte';
 
-  const { guess, answer, give }: { guess: Guess; answer: Answer | undefined; give: (answer: Answer) => void } = $props();
+  const { label, guess, answer, give }: { label: string; guess: Guess; answer: Answer | undefined; give: (answer: Answer) => void } =
+    $props();
   const texts = $derived(learnTexts().guess);
   const unit = $derived(guess.kind === 'number' ? guess.unit : '');
   let text = $derived(String(answer ?? ''));
@@ -21,7 +22,7 @@
 <form class="flex-row" onsubmit={submit}>
   <input
     bind:value={text}
-    aria-label="{texts.label} {unit}"
+    aria-label="{label} {unit}"
     aria-invalid={isRefused}
     inputmode={guess.kind === 'number' ? 'decimal' : 'text'}
     size={guess.kind === 'number' ? 6 : 22}
@@ -33,7 +34,7 @@
   {unit}
   <Button type="submit" disabled={text.trim() === ''}>{texts.give}</Button>
 </form>
-<p class="soft" role="status">{isRefused ? texts.noNumber : answer === undefined ? '' : texts.given(`${answer} ${unit}`)}</p>
+<p class="soft" role="status">{isRefused ? texts.noNumber : answer === undefined ? '' : `${label}: ${answer} ${unit}`}</p>
 
 <style>
   form {

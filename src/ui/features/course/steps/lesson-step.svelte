@@ -15,10 +15,10 @@
   import StepResult from './step-result.svelte';
   import YourTurn from './your-turn.svelte';
 
-  /** An output that is longer than this scrolls by itself. */
+  /** An output that is longer than this is folded. */
   const GROWING_LINES = 14;
 
-  /** `scene` is the small scene. It comes before the first command or the step's button, and at the summary after the checks. */
+  /** `scene` is the small scene. It comes before the first command or the step's button. */
   const { step, scene }: { step: Step; scene: Snippet } = $props();
   const { parameters } = getViews();
   const view = getLesson();
@@ -42,7 +42,8 @@
   function keepInView(): void {
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
     const latest = find(`[data-command="${view.runs.latest}"]`);
-    const result = view.tasksLeft.length === 0 ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
+    const result =
+      view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
     if (now.advice && now.advice.kind !== 'idle') reveal(find('[data-coach]'));
     else
       reveal(
@@ -54,7 +55,15 @@
   const progress = $derived.by(() => {
     const lines = Math.min(GROWING_LINES, view.runs.runOf(view.runs.latest)?.written.split('\n', GROWING_LINES).length ?? 0);
     const waiting = view.commands.map(({ key }) => view.runs.obstacleOf(key));
-    return [view.runs.latest, lines, waiting, view.tasksLeft[0], view.isPassed, now.advice?.kind !== 'idle' && now.advice?.kind].join();
+    return [
+      view.runs.latest,
+      view.runs.runOf(view.runs.latest)?.isRunning,
+      lines,
+      waiting,
+      view.tasksLeft[0],
+      view.hasResult,
+      now.advice?.kind !== 'idle' && now.advice?.kind,
+    ].join();
   });
   let shownProgress: string | undefined;
   $effect(() => {
@@ -65,7 +74,7 @@
 
 {#snippet blocks(from: number, to: number, hasScene: boolean)}
   <Blocks blocks={text.slice(from, hasScene ? sceneAt : to)} {at} />
-  {#if hasScene}{#if !view.hasSummary}{@render scene()}{/if}<Blocks blocks={text.slice(sceneAt, to)} {at} />{/if}
+  {#if hasScene}{@render scene()}<Blocks blocks={text.slice(sceneAt, to)} {at} />{/if}
 {/snippet}
 
 <div bind:this={root}>
@@ -75,9 +84,8 @@
   {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
   <Blocks blocks={text.slice(before.act)} {at} />
   {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks}<Checks {step} />{/if}
-  {#if view.hasSummary}{@render scene()}{/if}
   {#if view.isOpen}<CoachCard />{/if}
-  {#if view.isPassed || view.hasSummary}<StepResult {step} />{/if}
+  {#if view.hasResult || view.hasSummary}<StepResult {step} />{/if}
   {#each view.isAtEnd && view.isPassed ? [] : step.hints as hint, index (index)}
     <details
       class="lesson-more"

@@ -44,6 +44,9 @@ export class LessonView {
   readonly tasksLeft: readonly Task[];
   #chosen = $state(0);
   hasSkippedYourTurn = $state(false);
+  isTimeBarWanted = $state(false);
+  /** The learner has seen this step's result, or has asked for it. */
+  #revealedAt = $state(-1);
   /** The thing on the map that has the pointer or the focus. */
   pointed = $state.raw<MapTarget>();
   #failure = $state.raw<{ readonly at: number; readonly restores: number; readonly error: unknown }>();
@@ -63,6 +66,7 @@ export class LessonView {
     const { attempt } = learning;
     this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
+    $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
     // An undo or a restart takes the view back for good.
     $effect(() => void (this.#chosen = this.at));
     $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase !== 'working'));
@@ -141,6 +145,23 @@ export class LessonView {
 
   get isPassed(): boolean {
     return this.isPrepared && (this.isAtEnd ? this.now.yourTurn === 'passed' : this.at < this.now.step);
+  }
+
+  /** A step may pass before the command that shows the evidence has run. The prediction's verdict waits for it, but not for a watch. */
+  get hasResult(): boolean {
+    const isAwaited = ({ key, block }: StepCommand): boolean =>
+      this.tasksLeft.includes(key) && !(block.output?.runsUntilStopped && this.runs.runOf(key));
+    return this.isPassed && (!this.step?.guess || this.#revealedAt === this.at || !this.commands.some(isAwaited));
+  }
+
+  revealResult(): void {
+    this.#revealedAt = this.at;
+  }
+
+  /** A question that no experiment follows asks about what the learner has already seen. */
+  get isPrediction(): boolean {
+    const { step } = this;
+    return !!step && (step.checks.length > 0 || !!step.act || commandsIn(step.text.slice(step.before.guess)).length > 0);
   }
 
   get hasSummary(): boolean {
@@ -254,6 +275,20 @@ export class LessonView {
     if (status === 'ready' || status === 'typed' || line === 'exit') terminals.front?.run(line);
     else if (!terminals.addFor(line.split(' ')[0] ?? '', line)) terminals.queue([line]);
     terminals.makeRoom();
+  }
+
+  /** Opens the step's file in the editor. Beside the lesson, it leaves the focus where it is. */
+  async showFile(): Promise<void> {
+    const { at, step } = this;
+    const { layout, parameters } = this.#views;
+    const path = step?.scene?.file && this.wholeText(step.scene.file, at);
+    if (!path || (parameters.isConfined && !this.mayRun)) return;
+    await this.attempt(async () => {
+      const files = (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(this.#views);
+      await files.open(path, layout.isOneColumn);
+      if (layout.isOneColumn) files.reveal();
+      else if (this.at === at && this.#views.router.stage === 'map') layout.show({ editor: true });
+    });
   }
 
   /** Brings the terminal into view, with the keyboard. */

@@ -64,6 +64,7 @@ export function goTo(target: string, views: Views): void {
   const panel = views.panels.find(({ name }) => target === `view/${name}`);
   if (panel) return router.open(panel.name);
   const selection = selectionOf(target, views);
+  if (selection && router.scene.show === 'output') router.adjust({ scene: { show: 'cluster' } });
   if (selection) router.select(selection);
 }
 

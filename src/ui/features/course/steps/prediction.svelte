@@ -17,6 +17,7 @@
   const { session } = view;
   const { at, now } = $derived(view);
   const texts = $derived(learnTexts().guess);
+  const label = $derived(view.isPrediction ? texts.label : texts.ownAnswer);
   const answer = $derived(view.isPassed ? now.passed[at]?.answer : view.isOpen ? now.answer : undefined);
   const hasBegun = $derived(
     now.isActing ||
@@ -36,7 +37,12 @@
 
   function give(given: Answer | undefined): void {
     if (given === undefined) session.takeBack();
-    else void view.attempt(() => session.guess(given));
+    else
+      void view.attempt(async () => {
+        await session.guess(given);
+        // A typed answer has its own Submit button, so it needs no second click.
+        if (!view.isPrediction && !('choices' in guess)) await session.next();
+      });
   }
 </script>
 
@@ -45,8 +51,8 @@
   <p class="ask soft" data-prediction>
     {#if answer === undefined}{texts.none}
     {:else if Array.isArray(answer)}{texts.saved}
-    {:else if choice}{texts.label}: <Line parts={choice.says} {at} />
-    {:else}{texts.given(`${answer} ${guess.kind === 'number' ? guess.unit : ''}`)}{/if}
+    {:else if choice}{label}: <Line parts={choice.says} {at} />
+    {:else}{label}: {answer} {guess.kind === 'number' ? guess.unit : ''}{/if}
   </p>
 {:else}
   <fieldset
@@ -56,9 +62,9 @@
     data-next={view.tasksLeft[0] === 'guess' ? '' : undefined}
   >
     <legend class="ask" class:visually-hidden={guess.ask.length === 0}
-      ><span class="visually-hidden">{texts.label}:</span> <Line parts={guess.ask} {at} /></legend
+      ><span class="fine-print kind">{view.isPrediction ? texts.predict : label}</span> <Line parts={guess.ask} {at} /></legend
     >
-    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} />{:else}<GuessField {guess} {answer} {give} />{/if}
+    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} />{:else}<GuessField {label} {guess} {answer} {give} />{/if}
   </fieldset>
 {/if}
 
@@ -77,5 +83,8 @@
   }
   .soft {
     font-size: var(--text);
+  }
+  .kind {
+    display: block;
   }
 </style>

@@ -16,7 +16,7 @@ export function focusNext(from: Element | undefined): void {
  * `wanted`, and then the rest of `command`.
  */
 export function reveal(wanted: Element | null | undefined, command?: Element | null): void {
-  const scroller = wanted?.closest<HTMLElement>('.lesson-body');
+  const scroller = wanted?.closest<HTMLElement>('.lesson-body, .output-scene');
   if (!wanted || !scroller) return;
   const frame = scroller.getBoundingClientRect();
   const toTop = (element: Element): number => element.getBoundingClientRect().top - MARGIN_PX - frame.top;
@@ -24,7 +24,8 @@ export function reveal(wanted: Element | null | undefined, command?: Element | n
   const toFirstLine = wanted.getBoundingClientRect().top + FIRST_LINE_PX - frame.bottom;
   let px = Math.min(Math.max(0, toBottom(wanted)), Math.max(toFirstLine, Math.min(toTop(wanted), toTop(command ?? wanted))));
   const proof = command?.querySelector('mark');
-  if (proof) px = Math.max(toBottom(proof), Math.min(px, toTop(proof)));
+  const label = command?.querySelector('[data-marked]');
+  if (proof && label) px = Math.min(Math.max(px, toBottom(label)), toTop(proof));
   const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth';
   scroller.scrollBy({ top: px / zoomOf(scroller), behavior });
 }

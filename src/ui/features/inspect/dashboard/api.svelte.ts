@@ -4,6 +4,9 @@ import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
 import { refusalOf } from '../../../state/lab/refusal.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 
+const randomHex = (bytes: number): string =>
+  Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+
 /** What one wants to do, as authorization names it. */
 export interface Access {
   readonly verb: string;
@@ -43,6 +46,8 @@ export class Api {
     const headers = new Headers(init.headers);
     if (this.user !== '') headers.set('impersonate-user', this.user);
     headers.set('x-user-agent', 'dashboard');
+    // The API server records its decision only for a traced request, and the Access scene shows it.
+    if ((init.method ?? 'GET') !== 'GET') headers.set('traceparent', `00-${randomHex(16)}-${randomHex(8)}-01`);
     return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
   };
 

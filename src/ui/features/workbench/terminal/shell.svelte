@@ -101,7 +101,11 @@
   $effect(() => {
     if (isShown) terminals.bringToFront(session);
   });
-  $effect(() => (isShown && session.isFullScreen ? untrack(() => terminals.fitProgram(pagePx())) : undefined));
+  $effect(() =>
+    isShown && session.isFullScreen
+      ? untrack(() => terminals.fitProgram(pagePx(), views.layout.isShort && !views.layout.isOneColumn && !!views.learning.lesson))
+      : undefined,
+  );
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));
   onDestroy(() => {
     session.close();

@@ -144,7 +144,8 @@ export class ShellSession implements Shell {
   }
 
   /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
-  noteRestore(note: string): void {
+  noteRestore(restored: string): void {
+    const note = this.tracker?.hasStartedJob ? `${restored}. ${terminalTexts().jobsEnded}` : restored;
     if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
     this.#endCommand();

@@ -134,11 +134,11 @@ export class OpenFiles {
   }
 
   /** Opens a file of the workstation, which doesn't have to exist yet. Rejects with a sentence for the user. */
-  async open(given: string): Promise<void> {
+  async open(given: string, takesFocus = true): Promise<void> {
     const path = absolutePath(given);
     const bytes = await this.#read(path);
     const tab = this.#tabAt(path) ?? new Tab(path, undefined, placeOf(this.#views));
-    this.attach(tab, bytes, this.#sourceOf(tab));
+    this.attach(tab, bytes, this.#sourceOf(tab), takesFocus);
   }
 
   #sourceOf(tab: Tab): FileSource {
@@ -151,7 +151,7 @@ export class OpenFiles {
   }
 
   /** Shows a new tab, or one whose file has been opened again. */
-  attach(tab: Tab, bytes: Uint8Array | undefined, source: FileSource): void {
+  attach(tab: Tab, bytes: Uint8Array | undefined, source: FileSource, takesFocus = true): void {
     if (!this.#all.includes(tab)) {
       if (this.tabs.length >= TABS_MAX) this.#makeRoom();
       this.#all = [...this.#all, tab];
@@ -159,7 +159,7 @@ export class OpenFiles {
     tab.source = source;
     this.#rememberTabs();
     tab.update(bytes);
-    this.show(tab, true);
+    this.show(tab, takesFocus);
   }
 
   show(tab: Tab, takesFocus: boolean): void {

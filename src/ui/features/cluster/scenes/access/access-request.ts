@@ -24,8 +24,13 @@ export interface AccessRequest {
 const codeOf = (span: Span): number => count(span, 'http.response.status_code');
 const isRead = (span: Span): boolean => text(span, 'http.request.method') === 'GET';
 
+/** A change in the dashboard has no command, so its request stands for itself. */
+export const isFromDashboard = (span: Span): boolean =>
+  'apiserver.decision' in span.attributes && text(span, 'user_agent.original') === 'dashboard';
+
 /** A command sends several requests. A read that finds nothing may be routine, as before `apply` creates an object. */
 export function mainRequestOf(root: Span, spans: readonly Span[]): Span | undefined {
+  if (isFromDashboard(root)) return root;
   const all = spans.filter(({ parentSpanId, attributes }) => parentSpanId === root.spanId && 'apiserver.decision' in attributes);
   const own = all.filter((span) => text(span, 'k8s.resource') !== '');
   const writes = own.filter((span) => !isRead(span));

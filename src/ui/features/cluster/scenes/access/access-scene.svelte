@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { Span } from '../../../../model/trace/followed-request.ts';
   import { commandOf } from '../../../../model/trace/hops.ts';
-  import { text } from '../../../../model/trace/span-fields.ts';
+  import { text, endMsOf } from '../../../../model/trace/span-fields.ts';
   import { startTicker } from '../../../../state/updates/ticker.ts';
   import { UpdateScheduler } from '../../../../state/updates/update-scheduler.ts';
   import { replayableCommands } from '../../replay/request-spans.ts';
-  import { accessRequestOf, mainRequestOf } from './access-request.ts';
+  import { accessRequestOf, mainRequestOf, isFromDashboard } from './access-request.ts';
   import RuleTable from './rule-table.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
@@ -25,13 +25,21 @@
   let chosenId = $state('');
   $effect(() => startTicker(new UpdateScheduler(), () => (newest = trace.spans.at(-1)), LOOK_MS));
 
-  const commands = $derived(newest ? replayableCommands(trace.spans, lab.traffic?.fetches.roots ?? []) : []);
+  const commands = $derived(
+    newest
+      ? [...replayableCommands(trace.spans, lab.traffic?.fetches.roots ?? []), ...trace.spans.filter(isFromDashboard)].sort(
+          (a, b) => endMsOf(b) - endMsOf(a),
+        )
+      : [],
+  );
   const chosen = $derived(commands.find(({ traceId }) => traceId === chosenId));
   /** A script in a pod runs commands all the time, and some commands send no request. */
   const root = $derived(
     chosen ??
       commands.find(
-        (each) => each.machine === 'workstation' && (text(each, 'process.exit.code') !== '0' || mainRequestOf(each, trace.spans)),
+        (each) =>
+          isFromDashboard(each) ||
+          (each.machine === 'workstation' && (text(each, 'process.exit.code') !== '0' || mainRequestOf(each, trace.spans))),
       ),
   );
   const span = $derived(newest && root && mainRequestOf(root, trace.spans));

@@ -4,13 +4,15 @@
   import Outcome from '../parts/outcome.svelte';
   import Icon from '../../../../components/icon.svelte';
   import type { decisions } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
 
   const RULES_SHOWN = 3;
   const VALUES_SHOWN = 5;
 
   const { user, asked, isAllowed, rules }: decisions.Authorization = $props();
+  const { layout } = getViews();
   const texts = $derived(controlPlaneSceneTexts().access);
-  const shown = $derived(rules.filter(({ isDefault }) => isAllowed || !isDefault).slice(0, RULES_SHOWN));
+  const shown = $derived(rules.filter(({ isDefault }) => isAllowed || !isDefault).slice(0, layout.isShort ? 1 : RULES_SHOWN));
   const others = $derived(rules.filter((rule) => !shown.includes(rule)));
   const parts = $derived(
     (['verb', 'resource', 'group', 'name', 'namespace'] as const).filter(
@@ -30,7 +32,7 @@
   <table>
     <thead
       ><tr
-        ><th class="binding">{texts.binding}</th>{#each parts as part (part)}<th>{texts.parts[part]}</th>{/each}</tr
+        ><th class="binding">{texts.binding}</th>{#each parts as part (part)}<th class={part}>{texts.parts[part]}</th>{/each}</tr
       ></thead
     >
     {#each rows as rule, at (at)}
@@ -64,6 +66,9 @@
 
 <style>
   .binding {
-    width: 32%;
+    width: 28%;
+  }
+  .resource {
+    width: 26%;
   }
 </style>

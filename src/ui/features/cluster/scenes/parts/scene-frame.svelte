@@ -16,11 +16,13 @@
     options: readonly (readonly [string, string])[];
     /** Without one, the scene follows the latest subject. */
     chosen: string | undefined;
+    /** The route names this subject, but it doesn't exist. */
+    missing?: string | undefined;
     onChoose: (key: string) => void;
     children: Snippet;
   }
 
-  const { texts, headline, isSmall, options, chosen = '', onChoose, children }: Props = $props();
+  const { texts, headline, isSmall, options, missing, chosen = missing ?? '', onChoose, children }: Props = $props();
   const { lab } = getViews();
 </script>
 
@@ -33,9 +35,10 @@
     {#if !isSmall && options.length > 0}
       <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
         <option value="">{controlPlaneSceneTexts().latest}</option>
+        {#if missing}<option value={missing}>{missing}</option>{/if}
         {#each options as [key, label] (key)}<option value={key}>{label}</option>{/each}
       </select>
     {/if}
-    {@render children()}
+    {#if missing}<p class="tile absent">{controlPlaneSceneTexts().missing(missing)}</p>{:else}{@render children()}{/if}
   {/if}
 </section>

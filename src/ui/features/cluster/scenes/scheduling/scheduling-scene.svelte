@@ -37,7 +37,7 @@
       ? (lab.pods.items.get(name) ?? lab.pods.items.get(`default/${name}`) ?? pods.find(({ metadata }) => metadata.name.startsWith(name)))
       : undefined;
   });
-  const pod = $derived(chosen ?? pods[0]);
+  const pod = $derived(router.scene.pod ? chosen : pods[0]);
   const span = $derived(spanOf(pod));
   const recorded = $derived(verdictOf(span));
   /** Someone else may have bound the pod since. */
@@ -64,6 +64,7 @@
   {headline}
   {isSmall}
   {options}
+  missing={chosen ? undefined : router.scene.pod}
   chosen={chosen && keyOf(chosen)}
   onChoose={(key) => router.showScene({ show: 'scheduling', ...(key && { pod: key }) })}
 >

@@ -4,16 +4,18 @@
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import Outcome from '../parts/outcome.svelte';
   import type { decisions } from '#lab';
+  import { getViews } from '../../../../state/context.ts';
 
   const { decision }: { decision: decisions.Scheduling } = $props();
+  const { layout } = getViews();
   const texts = $derived(controlPlaneSceneTexts().scheduling);
   const { columns, rows } = $derived(scoreTableOf(decision));
   const labels = $derived([...columns.map((plugin) => texts.plugins[plugin] ?? plugin), texts.otherScores]);
   const hidden = $derived((decision.scores?.length ?? 0) - rows.length);
 </script>
 
-<div class="surface" data-scores>
-  <h3 class="part">{texts.scores}</h3>
+<details class="surface" open={!layout.isShort} data-scores>
+  <summary class="part"><b>{texts.scores}</b></summary>
   {#if rows.length > 1}
     <table>
       <thead
@@ -37,7 +39,7 @@
   {/if}
   {#if hidden > 0}<p class="part">{controlPlaneSceneTexts().more(hidden)}</p>{/if}
   <p class="part soft">{rows.length > 1 ? texts.highestWins : texts.onlyOne}</p>
-</div>
+</details>
 
 <style>
   .chosen {

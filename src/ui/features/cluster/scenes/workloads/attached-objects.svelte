@@ -1,6 +1,6 @@
-<!-- Shows the configuration and the volumes of a workload's pods, and the volume that each claim is bound to. -->
+<!-- Shows the configuration and the volumes of a workload's pods, and the volume that each claim is bound to. Each workload has a new one. -->
 <script lang="ts">
-  import type { Attachment } from './attachments.ts';
+  import { isClaimOf, type Attachment } from './attachments.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
@@ -8,34 +8,57 @@
   import { type KubeObject } from '../../../../model/objects.ts';
   import Outcome from '../parts/outcome.svelte';
   import Icon from '../../../../components/icon.svelte';
+  import type { Workload } from './owner-tree.ts';
+  import { untrack } from 'svelte';
 
   const SHOWN_MAX = 6;
   type Claim = KubeObject & { spec: { volumeName?: string }; status: { phase: string; capacity?: { storage: string } } };
 
-  const { attachments, namespace }: { attachments: readonly Attachment[]; namespace: string } = $props();
-  const { lab } = getViews();
+  const { used, workload }: { used: readonly Attachment[]; workload: Workload } = $props();
+  const { lab, layout } = getViews();
+  const { namespace } = untrack(() => workload.metadata);
   const texts = $derived(controlPlaneSceneTexts().workloads);
-  const claims = new WatchedList<Claim>('/api/v1/persistentvolumeclaims', lab);
-  followList(lab, () => claims);
+  const listOf = <T extends KubeObject>(plural: string) => new WatchedList<T>(`/api/v1/namespaces/${namespace}/${plural}`, lab);
+  const claims = listOf<Claim>('persistentvolumeclaims');
+  const lists = { PersistentVolumeClaim: claims, ConfigMap: listOf('configmaps'), Secret: listOf('secrets') };
+  for (const list of Object.values(lists)) followList(lab, () => list);
+  const kept = $derived(claims.all.filter((claim) => isClaimOf(workload, claim) && !used.some(({ name }) => name === claim.metadata.name)));
+  const attachments = $derived([
+    ...used,
+    ...kept.map(({ metadata }) => ({ kind: 'PersistentVolumeClaim', name: metadata.name, path: texts.kept })),
+  ]);
+  const claimOf = ({ kind, name }: Attachment): Claim | undefined =>
+    kind === 'PersistentVolumeClaim' ? claims.items.get(`${namespace}/${name}`) : undefined;
+
+  function problemOf(attachment: Attachment): string | undefined {
+    const list = lists[attachment.kind as keyof typeof lists];
+    if (list.state === 'waiting') return undefined;
+    const { phase = 'Bound' } = claimOf(attachment)?.status ?? {};
+    return !list.items.has(`${namespace}/${attachment.name}`) ? texts.absent : phase === 'Bound' ? undefined : phase;
+  }
+  const isOpen = $derived(!layout.isShort || attachments.some(problemOf));
 </script>
 
-<p><Icon name="ArrowUp" /> {texts.attached}</p>
-<ul class="plain-list flex-wrap" data-attached>
-  {#each attachments.slice(0, SHOWN_MAX) as { kind, name, path }, at (at)}
-    <li class="tile">
-      <h3>{kind} <code>{name}</code></h3>
-      <span class="soft">{path ?? texts.environment}</span>
-      {#if kind === 'PersistentVolumeClaim' && claims.state !== 'waiting'}
-        {@const claim = claims.items.get(`${namespace}/${name}`)}
-        <Outcome isGood={claim?.status.phase === 'Bound'} text={claim?.status.phase ?? texts.noClaim} />
-        {#if claim?.spec.volumeName}<span
-            ><Icon name="ArrowRight" /> {texts.volume} <code>{claim.spec.volumeName}</code> {claim.status.capacity?.storage}</span
-          >{/if}
-      {/if}
-    </li>
-  {/each}
-  {#if attachments.length > SHOWN_MAX}<li class="tile">{controlPlaneSceneTexts().more(attachments.length - SHOWN_MAX)}</li>{/if}
-</ul>
+<details open={isOpen}>
+  <summary>{texts.attached}</summary>
+  <ul class="plain-list flex-wrap" data-attached>
+    {#each attachments.toSorted((a, b) => Number(!problemOf(a)) - Number(!problemOf(b))).slice(0, SHOWN_MAX) as attachment, at (at)}
+      {@const { kind, name, path } = attachment}
+      {@const [claim, problem] = [claimOf(attachment), problemOf(attachment)]}
+      <li class="tile" class:faulty={problem}>
+        <h3>{kind} <code>{name}</code></h3>
+        <span class="soft">{path ?? texts.environment}</span>
+        {#if claim || problem}
+          <Outcome isGood={!problem} text={problem ?? claim!.status.phase} />
+          {#if claim?.spec.volumeName}<span
+              ><Icon name="ArrowRight" /> {texts.volume} <code>{claim.spec.volumeName}</code> {claim.status.capacity?.storage}</span
+            >{/if}
+        {/if}
+      </li>
+    {/each}
+    {#if attachments.length > SHOWN_MAX}<li class="tile">{controlPlaneSceneTexts().more(attachments.length - SHOWN_MAX)}</li>{/if}
+  </ul>
+</details>
 
 <style>
   ul {

@@ -1,4 +1,6 @@
 /** Lists the ConfigMaps, Secrets and claims that pods use. It's pure. */
+import type { KubeObject } from '../../../../model/objects.ts';
+import type { Workload } from './owner-tree.ts';
 
 type Named = { readonly name?: string };
 interface Source {
@@ -49,6 +51,15 @@ function usedBy({ volumeMounts = [], envFrom = [], env = [] }: Container, { volu
     ...envFrom.flatMap(({ configMapRef, secretRef }) => namedIn({ configMap: configMapRef, secret: secretRef })),
     ...env.flatMap(({ valueFrom }) => namedIn({ configMap: valueFrom?.configMapKeyRef, secret: valueFrom?.secretKeyRef })),
   ];
+}
+
+/** A StatefulSet keeps the claims of the pods that it no longer has. */
+export function isClaimOf({ metadata, spec }: Workload, claim: KubeObject): boolean {
+  const stem = claim.metadata.name.replace(/\d+$/, '');
+  return (
+    claim.metadata.namespace === metadata.namespace &&
+    (spec?.volumeClaimTemplates ?? []).some((each) => stem === `${each.metadata.name}-${metadata.name}-`)
+  );
 }
 
 export function attachmentsOf(pods: readonly { readonly spec: Spec }[]): Attachment[] {

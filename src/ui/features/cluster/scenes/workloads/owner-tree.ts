@@ -25,6 +25,7 @@ export interface Workload extends KubeObject {
     readonly schedule?: string;
     readonly paused?: boolean;
     readonly suspend?: boolean;
+    readonly volumeClaimTemplates?: readonly KubeObject[];
     readonly template?: Pick<PodObject, 'spec'>;
   };
   readonly status?: { readonly conditions?: readonly Condition[] } & Readonly<

@@ -31,7 +31,7 @@
       : [],
   );
   const chosen = $derived(roots.find(({ key }) => router.scene.workload && `/${key}`.endsWith(`/${router.scene.workload}`)));
-  const owner = $derived(chosen ?? roots.find(({ key }) => !/^(kube-|local-path-storage\/)/.test(key)));
+  const owner = $derived(router.scene.workload ? chosen : roots.find(({ key }) => !/^(kube-|local-path-storage\/)/.test(key)));
   const events = $derived(eventList.all.toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion)));
   const pods = $derived(owner ? podsOf(owner) : []);
   const attachments = $derived(attachmentsOf(pods));
@@ -61,11 +61,15 @@
   {isSmall}
   {options}
   chosen={chosen?.key}
+  missing={isLoaded && !chosen ? router.scene.workload : undefined}
   onChoose={(key) => router.showScene({ show: 'workloads', ...(key && { workload: key }) })}
 >
   {#if owner}
     {#if !isRunning && !awaitsPrediction(learning)}<Notice>{texts.inactive}</Notice>{/if}
     <div>{@render branch(owner)}</div>
-    {#if attachments.length > 0}<AttachedObjects {attachments} namespace={owner.object.metadata.namespace ?? ''} />{/if}
+    {#if attachments.length > 0 || owner.object.spec?.volumeClaimTemplates}{#key owner.key}<AttachedObjects
+          used={attachments}
+          workload={owner.object}
+        />{/key}{/if}
   {:else}<p class="soft">{isLoaded ? texts.none : texts.loading}</p>{/if}
 </SceneFrame>
