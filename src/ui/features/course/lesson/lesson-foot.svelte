@@ -74,6 +74,7 @@
 
 <style>
   .foot {
+    position: relative;
     gap: var(--s1);
     container: foot / inline-size;
   }
@@ -94,12 +95,18 @@
     line-height: 1.2;
     text-align: right;
   }
-  @container foot (max-width: 359.98px) {
+  @container foot (max-width: 379.98px) {
     .left {
-      width: 0;
-      padding: 0;
-      clip-path: inset(50%);
-      white-space: nowrap;
+      position: absolute;
+      inset: -9px var(--lesson-side) auto auto;
+      padding: 0 var(--s1);
+      background: var(--panel);
+    }
+    .left:empty {
+      display: none;
+    }
+    .foot > :global(:last-child) {
+      margin-left: auto;
     }
     .foot > :global([data-does='continue']) {
       flex: 99 0 auto;

@@ -14,8 +14,8 @@
   /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
 
-  /** A command with such a word needs the whole width, so its button goes below it. */
-  const LONG_WORD = /\S{38}/;
+  /** A command with a long word or many lines needs the whole width, so its button goes below it. */
+  const NEEDS_WIDTH = /\S{36}|\s'[^']{34}|\s"[^"]{34}|\n.*\n/;
 
   const { block, at }: { block: Command; at: number } = $props();
   const view = getLesson();
@@ -50,7 +50,7 @@
 </script>
 
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
-  <div class="line flex-row" class:wide={LONG_WORD.test(text)}>
+  <div class="line flex-row" class:wide={NEEDS_WIDTH.test(text)}>
     <code class="breakable" {id} bind:clientWidth={widthPx}
       >{#each breakCommand(text, columnsIn(widthPx)) as part, index (index)}<span>{part}</span>{/each}</code
     >

@@ -3,6 +3,8 @@
 /** An output with more lines than this is folded. */
 const LINES_MAX = 12;
 const FOLDED_MIN = 3;
+/** A longer last cell is a message, as in a list of events. */
+const MESSAGE_MIN = 50;
 const INDENT = 2;
 /** A shell word may have quoted spaces and line breaks. A here-document takes the rest of the command. */
 const SHELL_PIECES = /<<[^]*|#.*|(?:'[^']*'|"(?:\$\([^)]*\)|\\[^]|[^"\\])*"|\\.|\S)+(?: [|\\]$)?|\s+/gm;
@@ -32,7 +34,9 @@ function gapsIn(lines: readonly string[]): { start: number; length: number }[] {
 }
 
 /** A table's rows stay aligned, so it scrolls where a message would wrap. */
-export const isTable = (lines: readonly string[]): boolean => lines.length > 1 && (/^\+-+\+/.test(lines[0]!) || gapsIn(lines).length > 1);
+export const isTable = (lines: readonly string[]): boolean =>
+  lines.length > 1 &&
+  (/^\+-+\+/.test(lines[0]!) || (gapsIn(lines).length > 1 && !lines.some((line) => line.split('  ').at(-1)!.length > MESSAGE_MIN)));
 
 /** Narrows the gaps between a table's columns as far as it takes to fit. */
 export function tighten(lines: readonly string[], columns: number): readonly string[] {

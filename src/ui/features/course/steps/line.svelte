@@ -30,7 +30,10 @@
         {#if term}<Term id={term} text={view.text(text, at)} isBrief={isPredicting} />{:else}{view.text(text, at)}{/if}
       {/each}
     {:else if 'text' in part}
-      {#if part.kind === 'code'}<code>{view.text(part.text, at)}</code>{:else}{view.text(part.text, at)}{/if}
+      {#if part.kind === 'code'}<code class:flag={String(part.text[0]).startsWith('-')}>{view.text(part.text, at)}</code>{:else}{view.text(
+          part.text,
+          at,
+        )}{/if}
     {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
@@ -52,5 +55,9 @@
   }
   code {
     font: max(var(--text-small), 0.87em) var(--mono);
+  }
+  /* A flag doesn't break after its dashes. */
+  .flag {
+    display: inline-block;
   }
 </style>

@@ -147,7 +147,26 @@
   .tile + .tile.absent::before {
     border-top: 2px dotted var(--line-control);
   }
-  @container scene (max-width: 480px) {
+  ol h3 {
+    white-space: nowrap;
+  }
+  @container scene (max-width: 620px) {
+    ol h3 {
+      font-size: var(--text-small);
+    }
+    ol > li.tile {
+      padding-inline: var(--s1);
+    }
+  }
+  @media (max-height: 599.98px) {
+    dl + p.spread {
+      display: none;
+    }
+    ol {
+      margin-top: var(--s1h);
+    }
+  }
+  @container scene (max-width: 460px) {
     ol {
       grid-template-columns: minmax(0, 1fr);
     }

@@ -69,6 +69,9 @@
     width: 28%;
   }
   .resource {
-    width: 26%;
+    width: 23%;
+  }
+  .namespace {
+    width: 17%;
   }
 </style>

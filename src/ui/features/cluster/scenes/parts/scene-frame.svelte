@@ -23,7 +23,7 @@
   }
 
   const { texts, headline, isSmall, options, missing, chosen = missing ?? '', onChoose, children }: Props = $props();
-  const { lab } = getViews();
+  const { lab, layout, learning } = getViews();
 </script>
 
 <SceneHeadline now={(!lab.isPast && headline) || texts.label} neutral={texts.label} />
@@ -32,7 +32,7 @@
   {#if lab.isPast}<p class="soft">{timeTexts().notRecorded}</p>
   {:else}
     {#if lab.pods.state === 'broken'}<Notice>{controlPlaneSceneTexts().outdated}</Notice>{/if}
-    {#if !isSmall && options.length > 0}
+    {#if !isSmall && options.length > 0 && !(layout.isShort && learning.lesson)}
       <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
         <option value="">{controlPlaneSceneTexts().latest}</option>
         {#if missing}<option value={missing}>{missing}</option>{/if}
