@@ -11,6 +11,7 @@ const CLICK_MS = 200;
 
 /** A command that has run. `problem` is empty if it did what its lesson says. */
 export interface Ran {
+  readonly command: Command;
   readonly line: string;
   readonly output: string;
   readonly marked: readonly number[];
@@ -37,7 +38,7 @@ async function start({ session, student }: Learner, command: Command, at: number
     const marked = markedLines(expected, output, textOf);
     const isAsMeant = expected?.runsUntilStopped === true || (exitCode !== 0) === (expected?.fails ?? false);
     const lacksMark = expected?.mark && marked.length === 0;
-    return { line, output, marked, problem: lacksMark ? 'no line is marked' : isAsMeant ? '' : `it exits with ${exitCode}` };
+    return { command, line, output, marked, problem: lacksMark ? 'no line is marked' : isAsMeant ? '' : `it exits with ${exitCode}` };
   };
 }
 

@@ -63,6 +63,17 @@ test('the Service scene breaks the path at a wrong port and at a NetworkPolicy',
   await says('.scene-headline').toBe('A NetworkPolicy blocks port 81 (deny)');
 });
 
+test('Workloads marks a missing ConfigMap until it exists', async () => {
+  await tab.sh(
+    `kubectl create deployment app --image=nginx:1.27 && kubectl patch deployment app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","envFrom":[{"configMapRef":{"name":"settings"}}]}]}}}}'`,
+  );
+  await lookInside('kube-controller-manager');
+  await says('[data-attached] .faulty').toMatch(/ConfigMap settings.*Doesn’t exist/);
+  await tab.sh('kubectl create configmap settings');
+  await says('[data-attached] .faulty').toBe('');
+  await tab.sh('kubectl delete deployment app --cascade=foreground');
+});
+
 test('Workloads shows a stuck rollout, survives a reload, and says why a gap stays open', async () => {
   await lookInside('kube-controller-manager');
   await tab.sh('kubectl set image deployment web nginx=ngnix:1.28');
