@@ -80,6 +80,14 @@ async function open(step?: number, text = LESSON) {
   return { ...learner, device, session, after, typed };
 }
 
+test('a selector that matches nothing is named until the learner tries again', async () => {
+  const { typed } = await open();
+  await typed('kubectl delete pods -n default -l env=tset');
+  expect(await typed('kubectl get pods')).toMatchObject({ kind: 'no-match', selector: 'env=tset', namespace: 'default' });
+  expect(await typed('kubectl delete pod none --ignore-not-found')).toBeUndefined();
+  expect(await typed('curl localhost:8001')).toMatchObject({ reason: 'closed-port', name: '8001' });
+});
+
 test('a wrong name that a lax check accepts is traced back to its step', async () => {
   const { lab, settle, session, typed, sites } = await open();
   const advice = await typed('kubectl create deployment helo --image=nginx:1.27');

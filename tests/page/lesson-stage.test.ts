@@ -1,7 +1,7 @@
 /** The large area shows a step's output or file, and a lesson fits into a low frame. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
-import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
+import { openLab, PATIENCE_MS, type LabPage, untilSaved } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 let tab: LabPage;
@@ -18,18 +18,22 @@ beforeAll(async () => {
 });
 afterAll(() => tab?.close());
 
-test("opens the step's file without taking the focus, also after a reload", async () => {
+test("opens the step's file without taking the focus, and keeps its draft through a reload", async () => {
   await says('.stage .cm-content').toContain('resourceVersion');
   expect(await part('.cm-focused').count()).toBe(0);
   await rows().toBe(6);
+  await part('.cm-content').press('Control+Home');
+  await tab.page.keyboard.type('# a draft\n');
+  await untilSaved(tab.page);
   await tab.reload();
   await lesson.atStep(2);
-  await says('.stage .cm-content').toContain('resourceVersion');
+  await says('.stage .cm-content').toMatch(/^# a draft[^]*resourceVersion/);
 });
 
-test("shows the next step's output in the editor's place", async () => {
+test("saves the file on Run, and shows the next step's output in the editor's place", async () => {
   await lesson.predict();
-  await lesson.type('kubectl replace -f ben.yaml');
+  await lesson.run(lesson.commands.first());
+  expect(await tab.sh('head -1 ben.yaml')).toBe('# a draft\n');
   await lesson.passed();
   await lesson.part('[data-result]').waitFor();
   await lesson.button('continue').click();

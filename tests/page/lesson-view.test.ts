@@ -54,7 +54,7 @@ describe('the lesson view', () => {
     await textOf(mark).toMatch(/^0{150} hello in \/tmp$/);
     await textOf(command(0).getByRole('status')).toMatch(/^the proof: 0+ hello in \/tmp$/);
     await textOf(part('.xterm-rows')).toContain('hello in /tmp');
-    await textOf(command(0).locator('[data-marked]')).toBe('Marked: the proof');
+    await textOf(command(0).locator('[data-marked]')).toBe('the proof');
     await expect.poll(() => clippedEvidence(command(0))).toEqual([]);
     expect(await lesson.part('fieldset').count()).toBe(0);
   });

@@ -3,11 +3,12 @@ import { expect, test } from 'vitest';
 import { breakCommand, foldLines, isTable, tighten } from '../../../src/ui/features/course/steps/fit-text.ts';
 
 test.each([
+  ['get -o=A:.first,B:.second', ['get -o=A:.first,', 'B:.second']],
   ['kubectl run web --image=nginx', ['kubectl run web ', '--image=nginx']],
   ["echo 'a long quoted text stays whole'", ['echo ', "'a long quoted text stays whole'"]],
   ['cat <<EOF\na long line in a here-document\nEOF', ['cat <<EOF\na long line in a here-document\nEOF']],
   ['kubectl get pods -A \\\n  -o name', ['kubectl get pods ', '-A \\\n  -o name']],
-])('%s breaks only between words', (command, parts) => expect(breakCommand(command, 20)).toEqual(parts));
+])('%s breaks only where a backslash is safe', (command, parts) => expect(breakCommand(command, 20)).toEqual(parts));
 
 test('a table gives up only the space that it has to', () => {
   const table = ['NAME   READY   AGE', 'web    1/1     5s'];

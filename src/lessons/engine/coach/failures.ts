@@ -93,6 +93,7 @@ export function failureOf(
       : { ...failure, ...(instead && { instead }), fix: { do: 'run', line: next } };
   const firstOpen = (lines: readonly string[]): string | undefined => lines.find((each) => !isDone(each));
   if (given.length === 0 && !step.act && !TYPING_MISTAKES.includes(failure.reason)) return undefined;
+  if (failure.reason === 'closed-port' && given.length === 0 && (login || /\b(?:exec|ssh) /.test(typed))) return undefined;
   const at = given.findIndex((each) => normalized(each) === typed);
   if (at >= 0) return failure.reason === 'exists' ? offer(firstOpen(given.slice(at + 1))) : offer(firstOpen(given.slice(0, at)), 'earlier');
   const [closest] = (typed.length > SIMILAR.lengthMax ? [] : given)

@@ -48,7 +48,7 @@
     if (!hasWork) return 0;
     if (isLessonInFront) return router.panel ? WANTED_PX.panelBelow : 0;
     const mapPx =
-      hasView && router.current !== 'files' && router.stage === 'map'
+      hasView && !layout.isEditorInFront && router.stage === 'map'
         ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth)
         : WANTED_PX.view;
     if (!router.panel || !hasView) return mapPx;
@@ -90,7 +90,12 @@
   style:--work="{workPx}px"
   bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
-  <div bind:offsetHeight={px.top}><ErrorBoundary><EmbeddedHead hasPause={!hasTime} /><WorkStrip /><Notices /></ErrorBoundary></div>
+  <div bind:offsetHeight={px.top}>
+    <ErrorBoundary
+      ><EmbeddedHead hasPause={!hasTime || (learning.hidesTimeBar && !panels.includes('timeline'))} /><WorkStrip /><Notices
+      /></ErrorBoundary
+    >
+  </div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />
   {:else}

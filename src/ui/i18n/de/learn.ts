@@ -58,7 +58,6 @@ export const learn: Catalogue['learn'] = {
     output: 'Ausgabe',
     outputs: 'Die Befehle dieses Schritts und ihre Ausgabe',
     folded: (count) => `${count} weitere Zeilen anzeigen`,
-    marked: (label) => `Markiert: ${label}`,
     running: 'Läuft …',
     finished: 'Der Befehl ist fertig.',
     noOutput: 'Der Befehl hat nichts ausgegeben.',
@@ -103,7 +102,7 @@ export const learn: Catalogue['learn'] = {
   },
   guess: {
     label: 'Deine Vermutung',
-    predict: 'Vorhersage',
+    predict: 'Vermutung',
     ownAnswer: 'Deine Antwort',
     give: 'Abgeben',
     saved: 'Deine Vermutung ist gespeichert.',

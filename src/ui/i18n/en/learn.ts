@@ -57,7 +57,6 @@ export const english = {
     output: 'Output',
     outputs: 'This step’s commands and their output',
     folded: (count: number) => `Show ${count} more lines`,
-    marked: (label: string) => `Marked: ${label}`,
     running: 'Running…',
     finished: 'The command has finished.',
     noOutput: 'The command printed nothing.',

@@ -4,6 +4,7 @@ import { on } from 'svelte/events';
 import type { Views } from '../../../state/context.ts';
 import type { LessonView } from '../steps/lesson-view.svelte.ts';
 import { isOwnLesson } from '#lessons';
+import { isView } from '../../../state/named-panels.ts';
 
 /** A wait with a condition usually ends long before its limit. */
 const LONG_WAIT_MS = 60_000;
@@ -74,6 +75,7 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
   return () =>
     isTeachers ||
     view.isTimeBarWanted ||
+    view.now.checks.some(({ isSpoiled }) => isSpoiled) ||
     usedAt === view.at ||
     lab.clock.chosenRate !== 1 ||
     (!parameters.embed && !layout.isShort && takesTime());
@@ -112,7 +114,9 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   const hasTimeBar = followTime(views, view);
   const hasOutput = $derived(view.commands.some(({ key }) => view.runs.runOf(key)));
   $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar(), output: hasOutput ? output : undefined }));
-  const fileAt = $derived(view.step?.scene?.file && (view.isOpen || view.isPassed) && !layout.isOneColumn ? view.at : -1);
+  const fileAt = $derived(
+    view.file && (view.isOpen || view.isPassed) && !layout.isOneColumn && !router.isOnList && parameters.panels.some(isView) ? view.at : -1,
+  );
   $effect(() => {
     if (fileAt < 0) return;
     untrack(() => void view.showFile());

@@ -63,7 +63,10 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if layout.isOneColumn}<SmallScene />{/if}
+  {#if view.file && !layout.isEditorInFront}<Button class="lesson-button" data-does="file" onclick={() => view.showFile()}
+      >{texts.lesson.openFile(view.file)}</Button
+    >
+  {:else if layout.isOneColumn}<SmallScene />{/if}
 {/snippet}
 {#snippet output()}<OutputScene {view} />{/snippet}
 

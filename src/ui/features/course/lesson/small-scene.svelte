@@ -10,14 +10,15 @@
 
   const { router, layout, parameters } = getViews();
   const texts = $derived(learnTexts().lesson);
-  const lesson = getLesson();
-  const file = $derived(lesson.step?.scene?.file);
-  /** The output is in the column already. */
-  const isDrawn = $derived(
-    !file && router.scene.show !== 'output' && router.stage === 'map' && parameters.panels.includes('map') && layout.isLessonShown,
-  );
+  const { mayRun } = getLesson();
+  const isDrawn = $derived(router.stage === 'map' && parameters.panels.includes('map') && layout.isLessonShown);
   const view = $derived(router.stage === 'dashboard' || router.stage === 'etcd' ? router.stage : isDrawn ? 'map' : undefined);
   let scene = $state<HTMLElement>();
+
+  function open(stage: NonNullable<typeof view>): void {
+    if (router.scene.show === 'output') router.adjust({ scene: { show: 'cluster' } });
+    router.go(stage);
+  }
 
   // The panel takes room from the column, and what it explains should stay in view.
   $effect(() => {
@@ -25,12 +26,12 @@
   });
 </script>
 
-{#if isDrawn}<div class="scene" bind:this={scene}><ThenOrNow><SceneStage isSmall /></ThenOrNow></div>{/if}
-{#if file && lesson.mayRun}<p class="action small-text">
-    <Button variant="link" data-does="file" onclick={() => lesson.showFile()}>{texts.openFile(lesson.text(file, lesson.at))}</Button>
-  </p>
-{:else if view}<p class="action small-text">
-    <Button variant="link" data-does="view" onclick={() => router.go(view)}>{texts.open[view]}</Button>
+<!-- The output is in the column already. -->
+{#if isDrawn && !(mayRun && router.scene.show === 'output')}<div class="scene" bind:this={scene}>
+    <ThenOrNow><SceneStage isSmall /></ThenOrNow>
+  </div>{/if}
+{#if view}<p class="action small-text">
+    <Button variant="link" data-does="view" onclick={() => open(view)}>{texts.open[view]}</Button>
   </p>{/if}
 
 <style>

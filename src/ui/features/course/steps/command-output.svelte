@@ -9,6 +9,7 @@
 
   const LINES_MAX = 1_000;
   const PADDING_PX = 20;
+  const LARGE_SCALE = 14 / 12;
   const INTERRUPTED = 130;
 
   interface Props {
@@ -33,7 +34,8 @@
   const proof = $derived(lines.find((_, at) => marked.has(at)));
   const label = $derived(block.output?.mark?.says ?? '');
   const hasColumns = $derived(isTable(lines));
-  const shown = $derived(hasColumns ? tighten(lines, columnsIn(widthPx - PADDING_PX)) : lines);
+  const columns = $derived(columnsIn((widthPx - PADDING_PX) / (isLarge ? LARGE_SCALE : 1)));
+  const shown = $derived(hasColumns ? tighten(lines, columns) : lines);
   const note = $derived.by(() => {
     if (!run) return '';
     if (run.isRunning)
@@ -61,7 +63,7 @@
     bind:this={box}
     bind:clientWidth={widthPx}
   >
-    <div class:table={hasColumns}>
+    <div class:table={hasColumns && [...marked].every((at) => shown[at]!.length <= columns)}>
       {#each foldLines(lines.length, marked, block.output?.runsUntilStopped === true) as part (part.lines[0])}
         {#if part.isFolded && !isLarge && unfoldedRun !== run}
           <Button variant="link" data-does="unfold" onclick={unfold}>{texts.folded(part.lines.length)}</Button>
@@ -74,7 +76,7 @@
     </div>
   </div>
 {/if}
-{#if proof !== undefined}<p class="fine-print label" data-marked>{texts.marked(label)}</p>{/if}
+{#if proof !== undefined}<p class="fine-print label" data-marked>{label}</p>{/if}
 {#if note}<p class="fine-print" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
 {#if !isLarge}<div class="visually-hidden" role="status">{announced}</div>{/if}
 
@@ -102,10 +104,18 @@
     overflow-wrap: anywhere;
   }
   mark {
-    position: sticky;
-    left: 0;
     display: block;
     width: 100cqw;
+  }
+  .label::before {
+    content: '';
+    display: inline-block;
+    width: 18px;
+    height: 10px;
+    margin-right: var(--s1h);
+  }
+  mark,
+  .label::before {
     background: color-mix(in srgb, var(--accent) 17%, var(--panel));
     box-shadow: inset 3px 0 var(--accent);
     color: inherit;

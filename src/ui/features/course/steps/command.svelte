@@ -52,7 +52,8 @@
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
   <div class="line flex-row" class:wide={NEEDS_WIDTH.test(text)}>
     <code class="breakable" {id} bind:clientWidth={widthPx}
-      >{#each breakCommand(text, columnsIn(widthPx)) as part, index (index)}<span>{part}</span>{/each}</code
+      >{#each breakCommand(text, columnsIn(widthPx)) as part, index (index)}<span class:whole={part.endsWith(' ')}>{part}</span
+        >{/each}</code
     >
     {#if key !== undefined}
       <Button
@@ -103,6 +104,9 @@
   }
   /* The backslash is only drawn, so a copy has the command as the author wrote it. */
   span + span::before {
+    content: '\\\a';
+  }
+  .whole + span::before {
     content: '\\\a' '  ';
   }
   .line > :global(button) {

@@ -7,18 +7,21 @@ const FOLDED_MIN = 3;
 const MESSAGE_MIN = 50;
 const INDENT = 2;
 /** A shell word may have quoted spaces and line breaks. A here-document takes the rest of the command. */
-const SHELL_PIECES = /<<[^]*|#.*|(?:'[^']*'|"(?:\$\([^)]*\)|\\[^]|[^"\\])*"|\\.|\S)+(?: [|\\]$)?|\s+/gm;
+const SHELL_PIECES = /<<[^]*|#.*|(?:'[^']*'|"(?:\$\([^)]*\)|\\[^]|[^"\\])*"|\\.|(?!<<)\S)+(?: [|\\]$)?|\s+/gm;
 
-/** Splits a command where a backslash can continue it on the next line. */
+/** Splits a command where a backslash can continue it on the next line. Only a part after a space may be indented. */
 export function breakCommand(command: string, columns: number): string[] {
   const parts = [''];
   let used = 0;
-  for (const piece of command.match(SHELL_PIECES) ?? []) {
+  const pieces = [...(command.match(SHELL_PIECES) ?? [])].flatMap((word) =>
+    word.length > columns - 2 * INDENT && /^[^'"#<\s]+(?: .)?$/.test(word) ? word.split(/(?<=[,/])(?=\w)/) : word,
+  );
+  for (const piece of pieces) {
     const lines = piece.split('\n');
     const reserved = piece.endsWith('\\') ? 0 : ' \\'.length;
-    if (piece.trim() && used + lines[0]!.length + reserved > columns && /\S +$/.test(parts.at(-1)!)) {
+    if (piece.trim() && used + lines[0]!.length + reserved > columns && /\S +$|[,/]$/.test(parts.at(-1)!)) {
+      used = parts.at(-1)!.endsWith(' ') ? INDENT : 0;
       parts.push('');
-      used = INDENT;
     }
     parts[parts.length - 1] += piece;
     used = (lines.length > 1 ? 0 : used) + lines.at(-1)!.length;

@@ -23,6 +23,8 @@ import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { mayDiscard } from '../../../state/course/leave-task.ts';
 import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+import { isReading } from '../../../state/router/router.svelte.ts';
+import type { OpenFiles } from '../../workbench/workspace/open-files.svelte.ts';
 
 /** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
 type Task = string;
@@ -256,11 +258,14 @@ export class LessonView {
   /** Presses the step's button. */
   async act(): Promise<void> {
     await this.#uncover();
+    await this.#saveFile();
     await this.attempt(() => this.session.act());
   }
 
   async run(key: string): Promise<void> {
     await this.#uncover();
+    await this.#saveFile();
+    if (this.step?.scene?.show === 'output') this.#views.router.adjust({ scene: { show: 'output' } });
     this.runs.enqueue(key);
   }
 
@@ -277,17 +282,33 @@ export class LessonView {
     terminals.makeRoom();
   }
 
+  /** This is the file that the step is about, if the learner may work on it. */
+  get file(): string | undefined {
+    const file = this.step?.scene?.file;
+    return file && this.mayRun ? this.wholeText(file, this.at) : undefined;
+  }
+
+  async #editor(): Promise<OpenFiles> {
+    return (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(this.#views);
+  }
+
+  /** The step's commands and its button should use the text that the learner sees. */
+  async #saveFile(): Promise<void> {
+    const { file } = this;
+    if (file && this.#views.workbench.hasTabs) await (await this.#editor()).saveIfDirty(file);
+  }
+
   /** Opens the step's file in the editor. Beside the lesson, it leaves the focus where it is. */
   async showFile(): Promise<void> {
-    const { at, step } = this;
-    const { layout, parameters } = this.#views;
-    const path = step?.scene?.file && this.wholeText(step.scene.file, at);
-    if (!path || (parameters.isConfined && !this.mayRun)) return;
+    const { at, file: path } = this;
+    const { layout } = this.#views;
+    if (!path) return;
     await this.attempt(async () => {
-      const files = (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(this.#views);
+      const files = await this.#editor();
       await files.open(path, layout.isOneColumn);
       if (layout.isOneColumn) files.reveal();
-      else if (this.at === at && this.#views.router.stage === 'map') layout.show({ editor: true });
+      else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
+        layout.show({ editor: true });
     });
   }
 

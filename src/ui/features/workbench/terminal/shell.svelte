@@ -56,7 +56,11 @@
       drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
       // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
-      onFull: () => router.current !== 'files' && (!views.learning.session || shell?.matches(':focus-within')) && terminals.grow(pagePx()),
+      onFull: () =>
+        router.stage !== 'files' &&
+        !views.layout.isEditorInFront &&
+        (!views.learning.session || shell?.matches(':focus-within')) &&
+        terminals.grow(pagePx()),
       onStart(command) {
         if (!parameters.embed) views.preferences.dismissWelcome();
         if (!isAside) terminals.listener?.onStart(command);

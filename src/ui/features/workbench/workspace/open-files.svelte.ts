@@ -96,8 +96,11 @@ export class OpenFiles {
     const drafted = drafts.map((draft) => tabOfDraft(draft, place));
     const added: Tab[] = [];
     for (const path of [...paths, ...drafted.map((tab) => tab.path)]) {
-      if (this.#tabAt(path)) continue;
-      const tab = drafted.find((each) => each.path === path) ?? new Tab(path, undefined, place);
+      const [open, draft] = [this.#tabAt(path), drafted.find((each) => each.path === path)];
+      // A lesson's step may have opened its file already.
+      if (open && (!draft || open === draft || open.isDirty)) continue;
+      if (open) this.#putAway([open]);
+      const tab = draft ?? new Tab(path, undefined, place);
       tab.source = this.#sourceOf(tab);
       this.#all = [...this.#all, tab];
       added.push(tab);
@@ -148,6 +151,12 @@ export class OpenFiles {
       read: () => this.#read(tab.path),
       write: (data) => undo.run(label, () => this.#files.write(tab.path, data)),
     };
+  }
+
+  /** Saves a file of the workstation if its tab has unsaved changes. */
+  async saveIfDirty(path: string): Promise<void> {
+    const tab = this.#tabAt(absolutePath(path));
+    if (tab?.isDirty) await tab.save();
   }
 
   /** Shows a new tab, or one whose file has been opened again. */

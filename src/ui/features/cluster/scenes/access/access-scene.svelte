@@ -47,7 +47,13 @@
   const options = $derived(
     commands
       .filter((each, at) => at < COMMANDS_MAX || each === chosen)
-      .map((each) => [each.traceId, commandOf(each).slice(0, 90)] as const),
+      .map(
+        (each) =>
+          [
+            each.traceId,
+            (isFromDashboard(each) ? `${text(each, 'http.request.method')} ${text(each, 'url.path')}` : commandOf(each)).slice(0, 90),
+          ] as const,
+      ),
   );
   const headline = $derived.by(() => {
     if (!request) return root && texts.unanswered;

@@ -32,7 +32,7 @@
 
   function problemOf(attachment: Attachment): string | undefined {
     const list = lists[attachment.kind as keyof typeof lists];
-    if (list.state === 'waiting') return undefined;
+    if (list.state === 'waiting' || attachment.isOptional) return undefined;
     const { phase = 'Bound' } = claimOf(attachment)?.status ?? {};
     return !list.items.has(`${namespace}/${attachment.name}`) ? texts.absent : phase === 'Bound' ? undefined : phase;
   }

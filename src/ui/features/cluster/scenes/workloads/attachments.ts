@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../../model/objects.ts';
 import type { Workload } from './owner-tree.ts';
 
-type Named = { readonly name?: string };
+type Named = { readonly name?: string; readonly optional?: boolean };
 interface Source {
   readonly configMap?: Named;
   readonly secret?: Named & { readonly secretName?: string };
@@ -27,6 +27,7 @@ export interface Attachment {
   readonly name: string;
   /** It's missing if the object provides environment variables. */
   readonly path: string | undefined;
+  readonly isOptional?: boolean | undefined;
 }
 
 function namedIn(
@@ -38,7 +39,7 @@ function namedIn(
     Secret: secret?.secretName ?? secret?.name,
     PersistentVolumeClaim: persistentVolumeClaim?.claimName,
   };
-  return Object.entries(names).flatMap(([kind, name]) => (name ? { kind, name, path } : []));
+  return Object.entries(names).flatMap(([kind, name]) => (name ? { kind, name, path, isOptional: (configMap ?? secret)?.optional } : []));
 }
 
 function usedBy({ volumeMounts = [], envFrom = [], env = [] }: Container, { volumes }: Spec): Attachment[] {
