@@ -74,6 +74,9 @@ const isUnavailable = (error: unknown): error is RpcError => error instanceof Rp
 /** etcd waited as long as it waits; asking again would only double that. */
 const isEtcdTimeout = (error: RpcError): boolean => error.message.startsWith('etcdserver: request timed out');
 
+/** A learner refuses most calls, so clientv3 tries its next endpoint. */
+const isFromLearner = (error: unknown): boolean => error instanceof RpcError && error.message.endsWith('not supported for learner');
+
 class Caller {
   constructor(
     readonly endpoints: Endpoints,
@@ -122,7 +125,10 @@ class Caller {
         // As in gRPC, a deadline that passes during another dial doesn't hide why the last one failed.
         if (!endpoint && lastDialError && error instanceof RpcError && error.code === 'DeadlineExceeded') throw lastDialError;
         lastDialError = error instanceof NotSentError ? error : undefined;
-        const mayRetry = error instanceof NotSentError || (isRead && isUnavailable(error) && !isEtcdTimeout(error));
+        const mayRetry =
+          error instanceof NotSentError ||
+          (isFromLearner(error) && this.endpoints.count > 1) ||
+          (isRead && isUnavailable(error) && !isEtcdTimeout(error));
         if (!mayRetry || attempt >= RETRIES_MAX || this.clock.monotonicMs() >= deadlineMs) throw error;
       } finally {
         done?.();

@@ -121,7 +121,7 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
     pods: (count) => `${count} Pods`,
     notReady: 'nicht bereit',
     missing: (count) => (count === 1 ? '1 fehlt' : `${count} fehlen`),
-    attached: 'Die Pods verwenden diese Objekte',
+    attached: 'Konfiguration und Volumes',
     environment: 'Umgebungsvariablen',
     volume: 'PersistentVolume',
     kept: 'Bleibt ohne Pod erhalten',

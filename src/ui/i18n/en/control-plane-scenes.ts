@@ -120,7 +120,7 @@ export const english = {
     pods: (count: number) => `${count} pods`,
     notReady: 'not ready',
     missing: (count: number) => `${count} missing`,
-    attached: 'The pods use these objects',
+    attached: 'Configuration and volumes',
     environment: 'environment variables',
     volume: 'PersistentVolume',
     kept: 'Kept without a pod',

@@ -155,6 +155,8 @@ describe('membership', () => {
       'etcdserver: rpc not supported for learner',
     );
     expect((await cluster.settle(cluster.client(4).range({ key: 'key/', rangeEnd: 'key0', serializable: true }))).count).toBe(20);
+    const both = cluster.client(4, leader);
+    for (let turn = 0; turn < 4; turn++) expect((await cluster.settle(both.memberList({}))).members).toHaveLength(4);
     const follower = [1, 2, 3].find((at) => at !== leader)!;
     // Only the leader knows how far the learner is; a follower passes the question on.
     await cluster.settle(cluster.client(follower).memberPromote({ id: added.member.id }));

@@ -68,4 +68,7 @@
   li {
     flex: 1 1 200px;
   }
+  h3 code {
+    display: block;
+  }
 </style>
