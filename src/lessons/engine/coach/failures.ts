@@ -66,10 +66,11 @@ export interface FailureContext {
 
 /** kubectl exits with 0 when a selector matches nothing, so it's easy to miss that nothing has changed. */
 function noMatchOf(line: string, output: string, fix: Fix): Advice | undefined {
-  const valueOf = (flag: string): string | undefined => new RegExp(` (?:${flag})[ =]?('[^']*'|"[^"]*"|\\S+)`).exec(line)?.[1];
-  const [verb, selector] = [/^k(?:ubectl)? (?:[^;&|]* )?(delete|label|annotate) [^;&|]*$/.exec(line)?.[1], valueOf('-l|--selector')];
+  const flags = [...line.matchAll(/ (-[ln]|--selector|--namespace)[ =]?('[^']*'|"[^"]*"|\S+)/g)];
+  const valueOf = (...names: string[]): string | undefined => flags.find(([, name]) => names.includes(name!))?.[2];
+  const [verb, selector] = [/^k(?:ubectl)? (?:[^;&|]* )?(delete|label|annotate) [^;&|]*$/.exec(line)?.[1], valueOf('-l', '--selector')];
   if (!verb || !selector || !/^No resources found/.test(output) || / (?:-A|--all-namespaces)\b/.test(line)) return undefined;
-  return { kind: 'no-match', verb, selector, namespace: valueOf('-n|--namespace') ?? '', fix };
+  return { kind: 'no-match', verb, selector, namespace: valueOf('-n', '--namespace') ?? '', fix };
 }
 
 /** Returns undefined if the command did what it should. */
