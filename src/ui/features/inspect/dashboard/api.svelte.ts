@@ -4,6 +4,8 @@ import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
 import { refusalOf } from '../../../state/lab/refusal.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 
+const ACCESS_REVIEWS = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews';
+
 const randomHex = (bytes: number): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
@@ -46,8 +48,8 @@ export class Api {
     const headers = new Headers(init.headers);
     if (this.user !== '') headers.set('impersonate-user', this.user);
     headers.set('x-user-agent', 'dashboard');
-    // The API server records its decision only for a traced request, and the Access scene shows it.
-    if ((init.method ?? 'GET') !== 'GET') headers.set('traceparent', `00-${randomHex(16)}-${randomHex(8)}-01`);
+    // The Access scene shows traced requests, so only changes are traced, and not the dashboard's own permission checks.
+    if ((init.method ?? 'GET') !== 'GET' && input !== ACCESS_REVIEWS) headers.set('traceparent', `00-${randomHex(16)}-${randomHex(8)}-01`);
     return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
   };
 
@@ -92,7 +94,7 @@ export class Api {
   async #review({ name, ...resourceAttributes }: Access): Promise<boolean> {
     const answer = await this.send({
       method: 'POST',
-      path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+      path: ACCESS_REVIEWS,
       body: {
         apiVersion: 'authorization.k8s.io/v1',
         kind: 'SelfSubjectAccessReview',
