@@ -102,6 +102,8 @@ describe('embedded', () => {
   test('a lesson runs its commands while the terminal stays closed, and its frame keeps its height', async () => {
     const lesson = new LessonPage(frame);
     const height = () => frame.locator('html').getAttribute('data-height');
+    await terminalMenu(frame, 'Hide');
+    await button('Open the terminal').waitFor();
     const before = await height();
     await lesson.predict();
     for (const command of await lesson.commands.all()) await lesson.run(command);

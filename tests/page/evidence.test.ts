@@ -26,12 +26,8 @@ async function record(lesson: Lesson): Promise<void> {
 }
 
 function blocksOf({ command, output, marked }: Ran, file: string): string {
-  const lines = marked.map((at) =>
-    output
-      .split(/\r?\n/)
-      [at]!.trimEnd()
-      .replace(/\W/g, (sign) => `\\x{${sign.charCodeAt(0).toString(16)}}`),
-  );
+  const printed = output.split(/\r?\n/);
+  const lines = marked.map((at) => printed[at]!.trimEnd().replace(/\W/g, (sign) => `\\x{${sign.charCodeAt(0).toString(16)}}`));
   const fields = { pattern: `^(?:${lines.join('|')})\\s*$`, says: command.output!.mark!.says };
   return `~~~sh\ncat ${file}\n~~~\n~~~output\n${Object.entries(fields)
     .map(([name, value]) => `${name}: ${JSON.stringify(value)}\n`)

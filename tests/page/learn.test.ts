@@ -98,6 +98,9 @@ describe('Learn', () => {
     await says('.lesson-back').toContain('Step complete');
     await button('Back to the lesson').click();
     expect(await seriousViolations(open.page)).toEqual([]);
+    // The second command hasn't run, so the verdict waits until the learner asks for it.
+    await button('Check answer').click();
+    await says('[data-verdict]').toBe('Correct!');
     await lesson.button('continue').click();
     await atStep(3);
     await open.page.setViewportSize(DESK);
