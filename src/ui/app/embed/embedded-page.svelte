@@ -91,10 +91,7 @@
   bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
   <div bind:offsetHeight={px.top}>
-    <ErrorBoundary
-      ><EmbeddedHead hasPause={!hasTime || (learning.hidesTimeBar && !panels.includes('timeline'))} /><WorkStrip /><Notices
-      /></ErrorBoundary
-    >
+    <ErrorBoundary><EmbeddedHead hasPause={!hasTime || learning.hidesTimeBar} /><WorkStrip /><Notices /></ErrorBoundary>
   </div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />

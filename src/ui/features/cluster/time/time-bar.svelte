@@ -60,7 +60,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Space and Escape only add to the buttons) -->
 <section
   class="time"
-  class:unused={learning.hidesTimeBar && !(parameters.embed && parameters.panels.includes('timeline'))}
+  class:unused={learning.hidesTimeBar}
   aria-label={texts.title}
   title={pausedAt}
   tabindex="-1"

@@ -78,7 +78,7 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     view.now.checks.some(({ isSpoiled }) => isSpoiled) ||
     usedAt === view.at ||
     lab.clock.chosenRate !== 1 ||
-    (!parameters.embed && !layout.isShort && takesTime());
+    (parameters.embed ? parameters.panels.includes('timeline') : !layout.isShort && takesTime());
 }
 
 /** Its effects last as long as the component that calls it. */
@@ -108,9 +108,11 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   });
   $effect(() => {
     if (isOpen && view.at === view.session.lesson.steps.length)
-      untrack(() => (layout.isShort && !layout.isOneColumn) || terminals.makeRoom());
+      untrack(() => {
+        if (!layout.isShort || layout.isOneColumn) terminals.makeRoom();
+      });
   });
-  untrack(() => parameters.embed || terminals.shrink());
+  if (!parameters.embed) terminals.shrink();
   const hasTimeBar = followTime(views, view);
   const hasOutput = $derived(view.commands.some(({ key }) => view.runs.runOf(key)));
   $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar(), output: hasOutput ? output : undefined }));

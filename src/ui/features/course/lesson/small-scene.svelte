@@ -1,4 +1,4 @@
-<!-- The step's scene inside the lesson's column, when there's no room beside it . -->
+<!-- The step's scene inside the lesson's column, when there's no room beside it. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
