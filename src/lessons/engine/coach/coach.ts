@@ -159,7 +159,9 @@ export class Coach {
 
   noteProgress(): void {
     this.#path.noteProgress();
-    [this.#failure, this.#mismatch, this.#failed] = [undefined, undefined, new Set()];
+    // Another check's progress doesn't repeat a command that matched nothing.
+    if (this.#failure?.kind !== 'no-match') this.#failure = undefined;
+    [this.#mismatch, this.#failed] = [undefined, new Set()];
     this.noteActivity();
   }
 
