@@ -6,8 +6,11 @@ import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
 
 const ACCESS_REVIEWS = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews';
 
-const randomHex = (bytes: number): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+/** The time and a count tell the dashboard's traces apart. */
+function traceparentOf(nowMs: number, count: number): string {
+  const [time, span] = [Math.floor(nowMs), count].map((each) => each.toString(16).padStart(16, '0'));
+  return `00-${time}${span}-${span}-01`;
+}
 
 /** What one wants to do, as authorization names it. */
 export interface Access {
@@ -34,6 +37,7 @@ export class Api {
   /** The user to ask as; '': kubernetes-admin. */
   user = $state('');
   readonly undo: Pick<LabView['undo'], 'run'>;
+  #changes = 0;
   readonly #view: LabView;
 
   constructor(view: LabView) {
@@ -49,7 +53,8 @@ export class Api {
     if (this.user !== '') headers.set('impersonate-user', this.user);
     headers.set('x-user-agent', 'dashboard');
     // The Access scene shows traced requests, so only changes are traced, and not the dashboard's own permission checks.
-    if ((init.method ?? 'GET') !== 'GET' && input !== ACCESS_REVIEWS) headers.set('traceparent', `00-${randomHex(16)}-${randomHex(8)}-01`);
+    if ((init.method ?? 'GET') !== 'GET' && input !== ACCESS_REVIEWS)
+      headers.set('traceparent', traceparentOf(lab.time.now, ++this.#changes));
     return lab.fetch(input, { ...init, headers: Object.fromEntries(headers) });
   };
 
