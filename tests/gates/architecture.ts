@@ -14,6 +14,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'stdlib/zip': [],
   apimachinery: [],
   raft: [],
+  releases: [],
   lifecycle: ['contracts'],
   host: ['contracts'],
   'host/browser': [],
@@ -80,13 +81,13 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   'control-plane': ['apiserver', 'etcd', 'raft', 'scheduler', 'controllers'],
   node: ['kubelet', 'containerd', 'kube-proxy', 'cni'],
   addons: ['coredns'],
-  kubernetes: ['api', 'apimachinery', 'client', 'contracts', 'lifecycle'],
+  kubernetes: ['api', 'apimachinery', 'client', 'contracts', 'lifecycle', 'releases'],
   tools: ['kubectl', 'helm', 'minikube', 'kubeadm', 'etcdctl', 'crictl', 'node-tools', 'provisioning', 'workstation'],
   os: ['host', 'shell', 'systemd'],
 };
 
-/** Every folder may import the standard library and its parts, so the table above doesn't list them. */
-export const isStandardLibrary = (module: string): boolean => module === 'stdlib' || module.startsWith('stdlib/');
+/** Every folder may import the standard library, its parts and the table of releases, so the table above doesn't list them. */
+export const isStandardLibrary = (module: string): boolean => module === 'releases' || module === 'stdlib' || module.startsWith('stdlib/');
 
 /** Modules inside another folder (a folder, or one file): they may use the enclosing folder's own files where true, and never the other way round. */
 export const nestedModules: Readonly<Record<string, { readonly mayUseEnclosing: boolean }>> = {

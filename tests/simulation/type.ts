@@ -31,6 +31,7 @@ function typedLines(text: string): string[] {
 const { values } = parseArgs({
   options: {
     'control-planes': { type: 'string', default: '1' },
+    version: { type: 'string', default: '1.33' },
     workers: { type: 'string', default: '2' },
     etcd: { type: 'string', default: '0' },
     seed: { type: 'string', default: 'typed' },
@@ -39,6 +40,7 @@ const { values } = parseArgs({
 const etcdMembers = Number(values.etcd);
 const student = await bootedCluster(values.seed, {
   controlPlanes: Number(values['control-planes']) as 1,
+  kubernetesVersion: values.version,
   workers: Number(values.workers),
   ...(etcdMembers > 0 ? { topology: 'external' as const, etcdMembers: etcdMembers as 3 } : { topology: 'stacked' as const }),
 });

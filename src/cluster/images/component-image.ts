@@ -1,5 +1,6 @@
 /** A component of the cluster as an image: its program under its path, what it says of itself, and the tools that lie beside it. */
-import { RELEASE_VARIABLE, releaseOf, withManual, type ComponentManual } from '#client';
+import { withManual, type ComponentManual } from '#client';
+import { RELEASE_VARIABLE, releaseOf, MINORS, RELEASES } from '#releases';
 import { executablesOf } from '#containerd/oci';
 import type { Program } from '#host';
 import type { CatalogImage } from '#images';
@@ -42,8 +43,9 @@ export const componentImage = ({
   pullMs: 0,
 });
 
-/** Patches of Kubernetes 1.33 that there are images of: one more than a new cluster has, so that it can be upgraded. */
-const PATCHES = '1.33:14';
+const PATCHES = MINORS.toReversed()
+  .map((minor) => `${minor}:${RELEASES[minor].newestPatch}`)
+  .join(' ');
 
 /** One of Kubernetes' own images: tagged with the cluster's version, its program under /usr/local/bin. */
 export const kubernetesImage = (
@@ -53,7 +55,7 @@ export const kubernetesImage = (
   ...componentImage({
     repository: `registry.k8s.io/${rest.name}`,
     version,
-    program: withManual(program, rest, (process) => `Kubernetes ${releaseOf(process)}`),
+    program: withManual(program, rest, (process) => `Kubernetes ${releaseOf(process).version}`),
     path: `/usr/local/bin/${rest.name}`,
     ...rest,
   }),

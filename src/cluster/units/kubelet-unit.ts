@@ -1,5 +1,5 @@
 /** The kubelet as a unit: the files that its package and kubeadm's ship, from which systemd makes its command line. */
-import { RELEASE_VARIABLE } from '#client';
+import { RELEASE_VARIABLE } from '#releases';
 import type { management } from '#contracts';
 import type { Program } from '#host';
 import { installedRelease } from '#node-tools';

@@ -1,6 +1,6 @@
 /** What each kind of machine runs from power-on, the control plane's hosts included: its systemd units. */
 import type { management } from '#contracts';
-import { kubeadmInit, KUBERNETES_VERSION, type PlannedCluster } from '#provisioning';
+import { kubeadmInit, type PlannedCluster } from '#provisioning';
 import type { Unit } from '#systemd';
 import { controlPlaneCatalog } from '../images/control-plane-images.ts';
 import { cloudAddressOf } from '../machines/cloud-machines.ts';
@@ -11,14 +11,14 @@ export function unitsOf(boot: management.BootMessage, cluster: PlannedCluster): 
   switch (boot.role) {
     case 'control-plane':
       return [
-        ...nodeUnits(boot, controlPlaneCatalog(KUBERNETES_VERSION), true),
+        ...nodeUnits(boot, controlPlaneCatalog(cluster.configuration.kubernetesVersion), true),
         ...(cluster.controlPlanes[0]?.name === boot.machine ? [kubeadmInit(cluster, cloudAddressOf(boot))] : []),
       ];
     case 'etcd':
-      return nodeUnits(boot, controlPlaneCatalog(KUBERNETES_VERSION), false);
+      return nodeUnits(boot, controlPlaneCatalog(cluster.configuration.kubernetesVersion), false);
     case 'worker':
     case 'load-balancer':
     case 'workstation':
-      return workerUnitsOf(boot);
+      return workerUnitsOf(boot, cluster);
   }
 }

@@ -6,7 +6,7 @@ import type { management } from '#contracts';
 import type { Program } from '#host';
 import { standInHooks } from '#images';
 import { kubelet } from '#kubelet';
-import { afterJoin, NODE_NETWORK_KUBECONFIG, BACKENDS_FILE, KUBERNETES_VERSION } from '#provisioning';
+import { afterJoin, NODE_NETWORK_KUBECONFIG, BACKENDS_FILE, type PlannedCluster } from '#provisioning';
 import type { Unit } from '#systemd';
 import { nodeCatalog } from '../images/node-images.ts';
 import { lazyAddon } from '../lazy/programs.ts';
@@ -46,10 +46,10 @@ export function nodeUnits(boot: management.BootMessage, catalog: Catalog, withAp
 }
 
 /** The units of a worker host, the load balancer or the workstation. Throws for a role that carries a control plane. */
-export function workerUnitsOf(boot: management.BootMessage): Unit[] {
+export function workerUnitsOf(boot: management.BootMessage, cluster: PlannedCluster): Unit[] {
   switch (boot.role) {
     case 'worker':
-      return nodeUnits(boot, nodeCatalog(KUBERNETES_VERSION), true);
+      return nodeUnits(boot, nodeCatalog(cluster.configuration.kubernetesVersion), true);
     case 'load-balancer':
       return [
         {

@@ -1,5 +1,5 @@
 /** The settings of one API server as its flags give them, decoded: certificates and keys are parsed, durations are milliseconds. */
-import { RELEASE } from '#client';
+import { releaseNamed } from '#releases';
 import type { Certificate, PrivateKey } from '#host';
 
 /** An entry of --token-auth-file (static tokens, for labs). */
@@ -70,7 +70,7 @@ export interface ApiServerConfig {
 export const defaultConfig: ApiServerConfig = {
   hostname: 'control-plane-1',
   advertiseAddress: '127.0.0.1',
-  release: RELEASE,
+  release: releaseNamed().version,
   securePort: 6443,
   serviceClusterIpRange: '10.96.0.0/12',
   serviceNodePortRange: [30000, 32767],

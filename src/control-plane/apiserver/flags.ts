@@ -1,5 +1,6 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
-import { parseComponentFlags, releaseOf, SERVING_FLAGS, unusedFlagsWarning } from '#client';
+import { parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
+import { releaseOf } from '#releases';
 import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
@@ -101,7 +102,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader): ApiServe
   const signingPem = files.text('service-account-signing-key-file');
   return {
     hostname: process.hostname,
-    release: releaseOf(process),
+    release: releaseOf(process).version,
     advertiseAddress: flags.get('advertise-address') ?? process.network.addresses[0] ?? defaultConfig.advertiseAddress,
     securePort: flags.number('secure-port', defaultConfig.securePort),
     serviceClusterIpRange: (flags.get('service-cluster-ip-range') ?? defaultConfig.serviceClusterIpRange).split(',')[0]!,

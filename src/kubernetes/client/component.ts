@@ -9,7 +9,7 @@ import { eventRecorder } from './event-recorder.ts';
 import { klogTelemetry } from './klog.ts';
 import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.ts';
 import { leaderElect } from './leader-election.ts';
-import { RELEASE, releaseOf } from './release.ts';
+import { releaseOf, releaseNamed } from '#releases';
 import { restClient, type RestClient } from './rest-client.ts';
 import { errorMessage, type Flags } from '#stdlib';
 
@@ -34,7 +34,7 @@ export interface LeaderComponent {
 }
 
 /** The user agent of a component. */
-export function userAgentOf(component: string, suffix = '', release = RELEASE): string {
+export function userAgentOf(component: string, suffix = '', release = releaseNamed().version): string {
   return `${component}/${release} (linux/amd64) kubernetes/0000000${suffix ? `/${suffix}` : ''}`;
 }
 
@@ -159,8 +159,8 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     const config = path ? configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
     const clientFor = (suffix: string): RestClient =>
-      restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, suffix, releaseOf(process)) });
-    telemetry.log('info', `Starting version="${releaseOf(process)}"`);
+      restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, suffix, releaseOf(process).version) });
+    telemetry.log('info', `Starting version="${releaseOf(process).version}"`);
     await serve(process, flags, component, telemetry, configAt);
     const end = await elect(process, flags, component, { client: clientFor(''), telemetry, signal: terminating.signal, clientFor });
     if (end === 'released') {

@@ -1,7 +1,6 @@
 /** This module is the lab's client-go. Every component and tool uses it to call the API server. */
 export * from './kubeconfig.ts';
 export * from './resource.ts';
-export * from './release.ts';
 export * from './request-error.ts';
 export { resourcePath } from './resource-path.ts';
 export * from './rest-client.ts';

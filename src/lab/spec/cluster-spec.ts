@@ -2,6 +2,10 @@
 
 /** What a cluster is made of. */
 export interface ClusterSpec {
+  /** The cluster is created with this minor version, such as `'1.34'`. */
+  readonly kubernetesVersion?: string;
+  /** Commands, flags and APIs that were removed after 1.33 still work, with a warning. */
+  readonly keepsRemoved?: boolean;
   readonly topology: 'stacked' | 'external';
   readonly controlPlanes: number;
   readonly workers: number;

@@ -9,7 +9,6 @@ import {
   klogTelemetry,
   loadKubeconfig,
   parseComponentFlags,
-  releaseOf,
   resources,
   restClient,
   serveComponent,
@@ -19,6 +18,7 @@ import {
   type InformerFactory,
   type RestConfig,
 } from '#client';
+import { releaseOf } from '#releases';
 import type { HttpAnswer, Process, Program, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
@@ -182,9 +182,9 @@ export const kubeProxy: Program = async (process) => {
       clock,
       files,
       config: restConfigOf(process, configuration),
-      userAgent: userAgentOf('kube-proxy', '', releaseOf(process)),
+      userAgent: userAgentOf('kube-proxy', '', releaseOf(process).version),
     });
-    telemetry.log('info', `Server info version="${releaseOf(process)}"`);
+    telemetry.log('info', `Server info version="${releaseOf(process).version}"`);
     telemetry.log('info', `Using ${configuration.mode} Proxier`);
     const warning = unusedFlagsWarning(flags);
     if (warning) telemetry.log('warning', warning);

@@ -1,6 +1,7 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
 import { isQualifiedName, isValidLabelValue } from '#apimachinery';
-import { COMPONENT_FLAGS, RELEASE } from '#client';
+import { COMPONENT_FLAGS } from '#client';
+import { releaseNamed } from '#releases';
 import type { cri } from '#contracts';
 import type { Files, MachineFacts } from '#host';
 import { declareFlags, errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
@@ -223,7 +224,7 @@ export function readSettings(
   return {
     nodeName: (flags.get('hostname-override') ?? machine.hostname).toLowerCase(),
     nodeIp: nodeIpOf(flags, machine.address, warn),
-    release: machine.release ?? RELEASE,
+    release: machine.release ?? releaseNamed().version,
     kubeconfigPath: flags.get('kubeconfig') ?? '',
     bootstrapKubeconfigPath: flags.get('bootstrap-kubeconfig') ?? '',
     staticPodPath: textOf(file['staticPodPath'], ''),

@@ -4,7 +4,8 @@
  */
 import type { Pod } from '#api';
 import { isPodTerminal, podQosClass } from '#api';
-import { hasFlag, eventRecorder, klogLine, loadKubeconfig, releaseOf, restClient, type EventRecorder, type RestClient } from '#client';
+import { hasFlag, eventRecorder, klogLine, loadKubeconfig, restClient, type EventRecorder, type RestClient } from '#client';
+import { releaseOf } from '#releases';
 import type { nodeInside } from '#contracts';
 import { NetworkError, RpcError, type Identity, type Process } from '#host';
 import { createAdmission } from './admission.ts';
@@ -247,13 +248,13 @@ export const kubelet = async (process: Process, imageHooks: ImageHooks = {}): Pr
   const say = (level: 'error' | 'warning', source: string, message: string): Promise<void> =>
     process.stderr.write(klogLine(level, clock.wallMs(), process.pid, source, message));
   if (hasFlag('version', process.argv)) {
-    await process.stdout.write(`Kubernetes ${releaseOf(process)}\n`);
+    await process.stdout.write(`Kubernetes ${releaseOf(process).version}\n`);
     return 0;
   }
   if (!kernel) return fail(process, 'failed to run Kubelet: must be run as root');
   let settings: KubeletSettings;
   try {
-    const machine = { ...kernel.facts, hostname: process.hostname, release: releaseOf(process) };
+    const machine = { ...kernel.facts, hostname: process.hostname, release: releaseOf(process).version };
     settings = readSettings(process.argv, files, machine, (message) => void say('warning', 'server.go:290', message));
   } catch (error) {
     return fail(process, (error as Error).message);

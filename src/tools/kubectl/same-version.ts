@@ -1,5 +1,5 @@
 /** --match-server-version: refuses to work with a server of another version. */
-import { RELEASE_VARIABLE } from '#client';
+import { RELEASE_VARIABLE } from '#releases';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
 import { clientVersion } from './version.ts';

@@ -21,7 +21,7 @@ import { service } from './systemctl/service.ts';
 import { systemctl } from './systemctl/systemctl.ts';
 
 export { iptables, iptablesSave } from './iptables.ts';
-export { installedRelease } from './packages/database.ts';
+export { installedRelease, installPackages } from './packages/database.ts';
 export { containerdConfiguration } from './packages/containerd.ts';
 export { installCniPlugins } from './packages/cni-plugins.ts';
 export { packaged } from './packages/packaged.ts';

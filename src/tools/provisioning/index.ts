@@ -7,4 +7,4 @@ export { kubeadmInit } from './kubeadm-init.ts';
 export { afterJoin } from './kubeadm-join.ts';
 export { provideMachineFiles } from './machine-files.ts';
 export { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
-export { BACKENDS_FILE, KUBERNETES_VERSION, provision, writePlan, type PlannedCluster, type Provisioning } from './provisioning.ts';
+export { BACKENDS_FILE, provision, writePlan, type PlannedCluster, type Provisioning } from './provisioning.ts';

@@ -20,16 +20,16 @@ import {
   type GeneratedFile,
   type NodeConfiguration,
 } from '#kubeadm';
-import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY } from '#node-tools';
+import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY, installPackages } from '#node-tools';
 import { rewriteCertificates } from './certificates/on-machines.ts';
 import type { Signers } from './certificates/reissue.ts';
 import { NODE_NETWORK_KUBECONFIG, NODE_NETWORK_USER } from './node-network-access.ts';
-
-/** Version of everything kubeadm installs. */
-export const KUBERNETES_VERSION = defaultClusterConfiguration.kubernetesVersion;
+import { releaseNamed } from '#releases';
 
 /** The part of the lab's cluster spec that provisioning reads; the lab hands it over as plain data. */
 export interface ProvisionedSpec {
+  readonly kubernetesVersion?: string;
+  readonly keepsRemoved?: boolean;
   readonly topology: 'stacked' | 'external';
   readonly proxyMode: 'iptables' | 'ipvs' | 'nftables';
   readonly etcd: { readonly heartbeatMs: number; readonly electionMs: number; readonly quotaBytes: number };
@@ -94,6 +94,7 @@ export function plannedCluster(
   return {
     configuration: {
       ...defaultClusterConfiguration,
+      kubernetesVersion: releaseNamed(spec.kubernetesVersion).version,
       ...(spec.proxyMode === 'iptables' ? {} : { proxyMode: spec.proxyMode }),
       controlPlaneEndpoint: `${endpointAddress}:6443`,
       etcd:
@@ -254,6 +255,8 @@ function etcdClientFiles(cluster: PlannedCluster, crypto: Crypto): GeneratedFile
 export async function provision(machine: Machine, boot: management.BootMessage): Promise<PlannedCluster> {
   const { files } = machine;
   const provisioning = boot.provisioning as unknown as Provisioning;
+  const { kubernetesVersion, keepsRemoved } = provisioning.spec;
+  Object.assign(machine.facts.installation, { kubernetesVersion, keepsRemoved });
   const cryptoOf = derivedFrom(boot.seed);
   const cluster = plannedCluster(boot.seed, provisioning, cryptoOf);
   const renew = (): void =>
@@ -270,6 +273,7 @@ export async function provision(machine: Machine, boot: management.BootMessage):
   }
   const own = provisioning.machines.find(({ name }) => name === boot.machine);
   if (!files.stat(MARKER)) {
+    installPackages(files, cluster.configuration.kubernetesVersion);
     writeFiles(files, [
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },

@@ -1,5 +1,5 @@
 /** What /version says of this server. */
-import { buildOf } from '#client';
+import { buildOf, releaseNamed } from '#releases';
 
 /** The version of a server of a patch release. */
 export const versionInfo = (release: string) => ({
@@ -9,5 +9,5 @@ export const versionInfo = (release: string) => ({
   emulationMinor: '33',
   minCompatibilityMajor: '1',
   minCompatibilityMinor: '32',
-  ...buildOf(release),
+  ...buildOf(releaseNamed(release)),
 });

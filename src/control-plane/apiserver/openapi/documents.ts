@@ -1,5 +1,5 @@
 /** What OpenAPI says of the served kinds: a document for each group version (v3), and one of everything (v2). Built when first asked for. */
-import { RELEASE } from '#client';
+import { releaseNamed } from '#releases';
 import { apiVersionOf, type Kind } from '#api';
 import type { Clock, Crypto } from '#host';
 import { toHex } from '../authentication/encoding.ts';
@@ -30,7 +30,7 @@ export interface OpenApiDocuments {
   version2Protobuf(): Promise<Uint8Array>;
 }
 
-const info = { title: 'Kubernetes', version: RELEASE };
+const info = { title: 'Kubernetes', version: releaseNamed().version };
 
 function groupVersionPath(group: string, version: string): string {
   return group ? `apis/${group}/${version}` : `api/${version}`;
@@ -66,7 +66,7 @@ export function createOpenApiDocuments(
     const known = hashes.get(name);
     if (known) return known;
     const kinds = served.all.filter((kind) => name === 'v2' || groupVersionOf(kind) === name);
-    const digest = toHex(crypto.sha256(`${RELEASE} ${name} ${kinds.map(identityOf).join()}`)).toUpperCase();
+    const digest = toHex(crypto.sha256(`${releaseNamed().version} ${name} ${kinds.map(identityOf).join()}`)).toUpperCase();
     hashes.set(name, digest + digest);
     return digest + digest;
   };

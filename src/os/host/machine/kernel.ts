@@ -139,9 +139,16 @@ export interface NetworkMount {
   unmount(): void;
 }
 
+/** The boot fills this in from the cluster's spec. It isn't on the disk, so a snapshot doesn't hold it. */
+export interface Installation {
+  kubernetesVersion?: string | undefined;
+  keepsRemoved?: boolean | undefined;
+}
+
 /** Facts about the machine, as /proc and uname tell them. */
 export interface MachineFacts {
   readonly hostname: string;
+  readonly installation: Installation;
   readonly machineId: string;
   readonly bootId: string;
   readonly address: Address;

@@ -200,6 +200,7 @@ const bootedWallMsOf = ({ wallMs, resume }: MachineOptions): number => wallMs - 
 /** What a machine tells of itself: its own id stays over all its boots, `bootId` is this boot's. */
 const factsOf = (options: MachineOptions, bootId: string): MachineFacts => ({
   hostname: options.name,
+  installation: {},
   machineId: randomUid(seededRandom(`${options.seed}/${options.name}/machine-id`)).replaceAll('-', ''),
   bootId,
   address: options.address,

@@ -129,6 +129,7 @@ export interface Process {
   /** Arguments, without the program's own name (that is `name`). */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  readonly installation: Readonly<Kernel['facts']['installation']>;
   readonly cwd: string;
   readonly stdin: ByteReader;
   readonly stdout: ByteWriter;

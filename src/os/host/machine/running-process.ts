@@ -241,6 +241,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
   const facets: Process = {
     pid: place.pid,
     name: options.name,
+    installation: parts.facts.installation,
     hostname: options.hostname ?? parts.facts.hostname,
     argv: options.argv ?? [],
     env: options.env ?? {},

@@ -1,5 +1,5 @@
 /** `kubeadm upgrade`: from one patch version of the release to another. */
-import { releaseOf } from '#client';
+import { releaseOf } from '#releases';
 import { CommandError } from '../command-error.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
 import { applyPhases, nodePhases } from '../upgrade/phases.ts';
@@ -23,7 +23,7 @@ function planApply(invocation: Invocation, isWhole: boolean): UpgradeRun {
 
 async function diff(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'diff');
-  const cluster = { ...(await run.present()), kubernetesVersion: run.version ?? releaseOf(run.process) };
+  const cluster = { ...(await run.present()), kubernetesVersion: run.version ?? releaseOf(run.process).version };
   return manifestsDiff(run.process, cluster, run.node, Math.max(0, run.flags.number('context-lines', run.settings.contextLines)));
 }
 

@@ -1,5 +1,5 @@
 /** `kubeadm version`. */
-import { buildOf, releaseOf } from '#client';
+import { buildOf, releaseOf, releaseNamed } from '#releases';
 import { writeYaml } from '#stdlib/yaml';
 import { CommandError } from '../command-error.ts';
 import type { KubeadmCommand } from './command.ts';
@@ -10,8 +10,8 @@ export const version: KubeadmCommand = {
   flags: 'output',
   variable: ['output'],
   run({ flags, process }) {
-    const release = releaseOf(process);
-    const clientVersion = { major: '1', minor: '33', ...buildOf(release) };
+    const release = releaseOf(process).version;
+    const clientVersion = { major: '1', minor: '33', ...buildOf(releaseNamed(release)) };
     switch (flags.get('output') ?? '') {
       case 'short':
         return `${release}\n`;

@@ -1,6 +1,7 @@
 /** The phases of `kubeadm upgrade apply` on the first control plane and of `kubeadm upgrade node` on every other machine. */
 import { isNotFound } from '#apimachinery';
-import { releaseOf, resources, type Resource } from '#client';
+import { resources, type Resource } from '#client';
+import { releaseOf } from '#releases';
 import { formatDuration } from '#stdlib';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
@@ -21,7 +22,7 @@ type UpgradePhase = Phase<UpgradeRun>;
 const FLAGS = 'config dry-run kubeconfig';
 
 function checkVersion({ process, flags, settings }: UpgradeRun, current: string, target: string): void {
-  const own = releaseOf(process);
+  const own = releaseOf(process).version;
   const allowsUnstable =
     flags.on('allow-experimental-upgrades', settings.allowExperimentalUpgrades) ||
     (target.includes('-rc') && flags.on('allow-release-candidate-upgrades', settings.allowRCUpgrades));
@@ -53,7 +54,7 @@ const applyPreflight: UpgradePhase = {
     const { process, flags, settings, changes } = run;
     const [{ kubernetesVersion: current }, { kubernetesVersion: target }] = [await run.present(), await run.cluster()];
     await process.stdout.write(
-      `[upgrade/preflight] Running preflight checks\n[upgrade] Running cluster health checks\n[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"\n[upgrade/versions] Cluster version: ${current}\n[upgrade/versions] kubeadm version: ${releaseOf(process)}\n`,
+      `[upgrade/preflight] Running preflight checks\n[upgrade] Running cluster health checks\n[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"\n[upgrade/versions] Cluster version: ${current}\n[upgrade/versions] kubeadm version: ${releaseOf(process).version}\n`,
     );
     const isForced = flags.on('force', settings.forceUpgrade);
     if (!isForced) checkVersion(run, current, target);

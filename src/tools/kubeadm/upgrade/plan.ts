@@ -1,5 +1,5 @@
 /** `kubeadm upgrade plan`: which versions the cluster has, and which it could have. */
-import { releaseOf } from '#client';
+import { releaseOf } from '#releases';
 import { formatTable } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
@@ -28,7 +28,7 @@ const table = (rows: readonly (readonly string[])[]): string => formatTable(rows
 export async function plan(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'plan');
   const { process, version: target = NEWEST_RELEASE } = run;
-  const own = releaseOf(process);
+  const own = releaseOf(process).version;
   await process.stdout.write('[preflight] Running pre-flight checks.\n');
   const { kubernetesVersion: current } = await run.present();
   await process.stdout.write('[upgrade] Running cluster health checks\n');

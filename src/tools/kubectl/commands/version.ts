@@ -1,5 +1,5 @@
 /** kubectl version. */
-import { RELEASE_VARIABLE } from '#client';
+import { RELEASE_VARIABLE } from '#releases';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag } from '../common-flags.ts';
 import type { Command } from '../command.ts';

@@ -2,7 +2,7 @@
  * The packages of a machine: /var/lib/dpkg/status, in dpkg's own form, with their versions and their holds. Which version of Kubernetes'
  * programs a machine runs is what is installed here.
  */
-import { RELEASE } from '#client';
+import { releaseNamed } from '#releases';
 import type { Files } from '#host';
 
 const STATUS_FILE = '/var/lib/dpkg/status';
@@ -23,7 +23,7 @@ export const KUBERNETES_REVISION = '-1.1';
 const INITIAL: readonly InstalledPackage[] = [
   ...['kubeadm', 'kubectl', 'kubelet'].map((name) => ({
     name,
-    version: `${RELEASE.slice(1)}${KUBERNETES_REVISION}`,
+    version: `${releaseNamed().version.slice(1)}${KUBERNETES_REVISION}`,
     isHeld: true,
     about:
       {
@@ -79,9 +79,7 @@ export function installedPackages(files: Files): InstalledPackage[] {
     }));
 }
 
-/** Replaces a package's entry; durable once resolved. */
-export async function recordPackage(files: Files, changed: InstalledPackage): Promise<void> {
-  const packages = installedPackages(files).map((found) => (found.name === changed.name ? changed : found));
+function writePackages(files: Files, packages: readonly InstalledPackage[]): void {
   const text = packages
     .map(
       ({ name, version, isHeld, about }) =>
@@ -90,11 +88,27 @@ export async function recordPackage(files: Files, changed: InstalledPackage): Pr
     .join('\n');
   files.makeDirectory('/var/lib/dpkg', { recursive: true });
   files.write(STATUS_FILE, text, { mode: 0o644 });
+}
+
+/** Records the packages of a new machine. */
+export function installPackages(files: Files, version: string): void {
+  writePackages(
+    files,
+    installedPackages(files).map((each) => (each.isHeld ? { ...each, version: version.slice(1) + KUBERNETES_REVISION } : each)),
+  );
+}
+
+/** Replaces a package's entry; durable once resolved. */
+export async function recordPackage(files: Files, changed: InstalledPackage): Promise<void> {
+  writePackages(
+    files,
+    installedPackages(files).map((found) => (found.name === changed.name ? changed : found)),
+  );
   await files.sync();
 }
 
 /** The release of Kubernetes that an installed program belongs to: `v1.33.13`. */
 export function installedRelease(files: Files, name: 'kubeadm' | 'kubectl' | 'kubelet'): string {
   const found = installedPackages(files).find((candidate) => candidate.name === name);
-  return found ? `v${found.version.replace(/-.*$/, '')}` : RELEASE;
+  return found ? `v${found.version.replace(/-.*$/, '')}` : releaseNamed().version;
 }

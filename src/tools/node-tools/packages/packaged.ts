@@ -1,5 +1,5 @@
 /** Programs of Kubernetes on a machine: each is of the release that its package has, which it tells. */
-import { RELEASE_VARIABLE, releaseOf } from '#client';
+import { RELEASE_VARIABLE, releaseOf } from '#releases';
 import type { Process, Program } from '#host';
 import { containerd } from './containerd.ts';
 import { daemon } from './daemon.ts';
@@ -20,14 +20,14 @@ export const daemons = (): ReadonlyMap<string, Program> =>
       'kubelet',
       packaged(
         'kubelet',
-        daemon((process) => `Kubernetes ${releaseOf(process)}`),
+        daemon((process) => `Kubernetes ${releaseOf(process).version}`),
       ),
     ],
     [
       'kube-proxy',
       packaged(
         'kubelet',
-        daemon((process) => `Kubernetes ${releaseOf(process)}`),
+        daemon((process) => `Kubernetes ${releaseOf(process).version}`),
       ),
     ],
     ['containerd', containerd],

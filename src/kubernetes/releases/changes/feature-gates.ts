@@ -1,0 +1,16 @@
+/** These feature gates are on by default from the named release. */
+import type { Changes } from '../table.ts';
+
+export const FEATURE_GATES = {
+  DynamicResourceAllocation: '1.34',
+  PodLevelResources: '1.34',
+  PodObservedGenerationTracking: '1.34',
+  PreferSameTrafficDistribution: '1.34',
+  VolumeAttributesClass: '1.34',
+  ContainerRestartRules: '1.35',
+  DeploymentReplicaSetTerminatingReplicas: '1.35',
+  EnvFiles: '1.35',
+  HostnameOverride: '1.35',
+  HPAConfigurableTolerance: '1.35',
+  ImageVolume: '1.35',
+} as const satisfies Changes;

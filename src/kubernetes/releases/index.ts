@@ -1,0 +1,3 @@
+/** This is the table of Kubernetes releases. No other module compares versions. */
+export * from './release.ts';
+export * from './table.ts';

@@ -1,0 +1,66 @@
+/** One program of the lab stands for every release. Its image or package says which one it is, and it asks that release what it has. */
+import { API_CHANGES } from './changes/api.ts';
+import { COMPONENTS_CHANGES } from './changes/components.ts';
+import { ETCD_CHANGES } from './changes/etcd.ts';
+import { KUBEADM_CHANGES } from './changes/kubeadm.ts';
+import { KUBECTL_CHANGES } from './changes/kubectl.ts';
+import { FEATURE_GATES } from './changes/feature-gates.ts';
+import { MINORS, RELEASES, UNVERSIONED, type Minor, type ReleaseRow } from './table.ts';
+
+const CHANGES = { ...FEATURE_GATES, ...API_CHANGES, ...COMPONENTS_CHANGES, ...ETCD_CHANGES, ...KUBEADM_CHANGES, ...KUBECTL_CHANGES };
+export type Change = keyof typeof CHANGES;
+
+/** An image or a package sets this variable to its program's version. */
+export const RELEASE_VARIABLE = 'KUBE_GIT_VERSION';
+
+export interface Release extends ReleaseRow {
+  /** This is the program's own version, such as `v1.34.3`. */
+  readonly version: string;
+  readonly minor: Minor;
+  /** Nobody chose the cluster's version, so what a release has removed still works, with a warning. */
+  readonly keepsRemoved: boolean;
+  has(change: Change): boolean;
+  /** Use this only for data that records its own first release, such as the schema. */
+  includes(minor: Minor): boolean;
+}
+
+const numberOf = (version: string): number => Number(version.split('.')[1]);
+
+/** Takes a minor such as `1.34`, or a whole version. A version outside the table behaves like the nearest release. */
+export function releaseNamed(name: string = UNVERSIONED, keepsRemoved = false): Release {
+  const minor = MINORS.findLast((each) => numberOf(each) <= numberOf(name)) ?? UNVERSIONED;
+  const row = RELEASES[minor];
+  const included = MINORS.slice(0, MINORS.indexOf(minor) + 1);
+  return {
+    ...row,
+    minor,
+    version: name === minor ? `v${minor}.${row.patch}` : name.replace(/^v?/, 'v'),
+    keepsRemoved,
+    has: (change) => included.includes(CHANGES[change]),
+    includes: (other) => included.includes(other),
+  };
+}
+
+interface Running {
+  readonly env: Readonly<Record<string, string>>;
+  readonly installation?: { readonly kubernetesVersion?: string | undefined; readonly keepsRemoved?: boolean | undefined };
+}
+
+/** A program without an image or package of its own has the release that its machine was installed with. */
+export const releaseOf = ({ env, installation }: Running): Release =>
+  releaseNamed(env[RELEASE_VARIABLE] ?? installation?.kubernetesVersion, installation?.keepsRemoved);
+
+/** A program prints this when it does something only because of `keepsRemoved`. */
+export const removalWarning = (what: string, change: Change): string =>
+  `${what} was removed with Kubernetes ${CHANGES[change]}. It still works here because this cluster names no kubernetesVersion.`;
+
+/** The lab's programs aren't built from a commit of Kubernetes, so they name none. */
+export const buildOf = ({ version, go }: Release) => ({
+  gitVersion: version,
+  gitCommit: '0000000000000000000000000000000000000000',
+  gitTreeState: 'clean',
+  buildDate: '2026-08-20T00:00:00Z',
+  goVersion: go,
+  compiler: 'gc',
+  platform: 'linux/amd64',
+});

@@ -1,0 +1,43 @@
+/** These are the Kubernetes releases that the lab has, oldest first. `changes/` names what each of them changed. */
+
+export interface ReleaseRow {
+  /** A new cluster runs this patch. */
+  readonly patch: number;
+  /** Packages and images exist up to this patch, so that a new cluster can be upgraded. */
+  readonly newestPatch: number;
+  readonly go: string;
+  /** kubeadm deploys these tags. */
+  readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
+}
+
+export const RELEASES = {
+  '1.33': {
+    patch: 13,
+    newestPatch: 14,
+    go: 'go1.24.9',
+    images: { etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
+  },
+  '1.34': {
+    patch: 3,
+    newestPatch: 10,
+    go: 'go1.24.11',
+    images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
+  },
+  '1.35': {
+    patch: 6,
+    newestPatch: 7,
+    go: 'go1.25.5',
+    images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
+  },
+} as const satisfies Record<string, ReleaseRow>;
+
+export type Minor = keyof typeof RELEASES;
+export const MINORS = Object.keys(RELEASES) as Minor[];
+
+/** Whatever was written or stored without a version has this one. It never changes. */
+export const UNVERSIONED: Minor = '1.33';
+/** New clusters of the plain page, and the built-in lessons and tasks, have this one. */
+export const CURRENT: Minor = '1.35';
+
+/** Each name leads to the first release that has the change. */
+export type Changes = Readonly<Record<string, Minor>>;
