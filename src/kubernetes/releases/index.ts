@@ -1,3 +1,4 @@
 /** This is the table of Kubernetes releases. No other module compares versions. */
+export * from './availability.ts';
 export * from './release.ts';
 export * from './table.ts';
