@@ -1,5 +1,6 @@
 /** The simulated lab as one side of the comparison. */
 import { errorMessage } from '#stdlib';
+import type { Minor } from '#releases';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import { headersOf, noResponse, parseResponse, type Server } from './server.ts';
 
@@ -7,8 +8,14 @@ const MANIFESTS = '/etc/kubernetes/manifests';
 const STATIC_POD_STOP_MS = 30_000;
 
 /** Without controllers, only the API server writes objects, as on the real side. */
-export async function startLab({ hasControllers }: { readonly hasControllers: boolean }): Promise<Server> {
-  const lab = await createLab({ controlPlanes: 1, workers: hasControllers ? 2 : 0, seed: 7 });
+export async function startLab({
+  hasControllers,
+  version,
+}: {
+  readonly hasControllers: boolean;
+  readonly version?: Minor;
+}): Promise<Server> {
+  const lab = await createLab({ controlPlanes: 1, workers: hasControllers ? 2 : 0, seed: 7, kubernetesVersion: version });
   await lab.ready;
   if (!hasControllers) {
     const moved = await lab.run(`ssh control-plane mv ${MANIFESTS}/kube-controller-manager.yaml ${MANIFESTS}/kube-scheduler.yaml /tmp/`);

@@ -1,6 +1,7 @@
 /** `npm run test:real`: compares the lab with a real control plane. docs/contribute/TESTING.md explains the report. */
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#stdlib';
+import { MINORS, UNVERSIONED, type Minor } from '#releases';
 import { baseNames } from './bases.ts';
 import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { describeCase } from './cases.ts';
@@ -27,6 +28,7 @@ import { recordVim, reportVim } from './vim.ts';
 import { recordYq, reportYq } from './yq.ts';
 
 const USAGE = `Usage: npm run test:real -- [options]
+  --version X.Y  the Kubernetes release of the lab and of the real programs (default ${UNVERSIONED})
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests to generate (default 4000), and how many edits (default 300)
   --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, packages, releases, flags,
@@ -38,11 +40,11 @@ const USAGE = `Usage: npm run test:real -- [options]
   --record       record the sample again, and rewrite that list
                  (with --only and any part but requests, packages and flags: record that part instead)`;
 
-const KUBERNETES_VERSION = 'v1.33.';
 const SAMPLE = { seed: 'sample', count: 800 };
 const PORT_MAX = 65533;
 
 interface Options {
+  readonly version: Minor;
   readonly show: number;
   readonly port: number | undefined;
 }
@@ -64,12 +66,11 @@ function requirePrograms(programs: readonly string[]): void {
     throw new Error(`This test needs ${missing.join(', ')} on the PATH; docs/contribute/TESTING.md explains how to install them.`);
 }
 
-async function withRealServer<T>(hasControllers: boolean, { port }: Options, task: (real: RealServer) => Promise<T>): Promise<T> {
+async function withRealServer<T>(hasControllers: boolean, { port, version }: Options, task: (real: RealServer) => Promise<T>): Promise<T> {
   const real = await startRealServer({ hasControllers, port });
   try {
     const { gitVersion } = await fetchBody<{ gitVersion: string }>(real, { path: '/version' });
-    if (!gitVersion.startsWith(KUBERNETES_VERSION))
-      throw new Error(`kube-apiserver is ${gitVersion}, but the lab follows ${KUBERNETES_VERSION}x.`);
+    if (!gitVersion.startsWith(`v${version}.`)) throw new Error(`kube-apiserver is ${gitVersion}, but --version is ${version}.`);
     console.log(`kube-apiserver ${gitVersion} is ready.`);
     return await task(real);
   } finally {
@@ -77,8 +78,8 @@ async function withRealServer<T>(hasControllers: boolean, { port }: Options, tas
   }
 }
 
-async function compareRequests(real: Server, selection: Selection, show: number): Promise<Report> {
-  const lab = await startLab({ hasControllers: false });
+async function compareRequests(real: Server, selection: Selection, { show, version }: Options): Promise<Report> {
+  const lab = await startLab({ hasControllers: false, version });
   const resources = await discover(real);
   const discovery = discoveryDifferences(resources, await discover(lab));
   const results = await compareLive(real, lab, selection).finally(lab.close);
@@ -109,7 +110,7 @@ async function runRealScenarios(names: readonly string[], options: Options): Pro
 
 async function compareControllers(names: readonly string[], options: Options): Promise<Report> {
   const fromReal = await runRealScenarios(names, options);
-  const lab = await startLab({ hasControllers: true });
+  const lab = await startLab({ hasControllers: true, version: options.version });
   return reportScenarios(names, fromReal, await runScenarios(lab, names).finally(lab.close), options.show);
 }
 
@@ -128,7 +129,7 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
       name: 'requests',
       programs: API_SERVER_PROGRAMS,
       run: () =>
-        withRealServer(false, options, (real) => compareRequests(real, { seed, count: count ?? 4_000, baseNames: bases }, options.show)),
+        withRealServer(false, options, (real) => compareRequests(real, { seed, count: count ?? 4_000, baseNames: bases }, options)),
     });
   }
   if (scenarios.length > 0) {
@@ -170,7 +171,7 @@ async function runParts(parts: readonly Part[]): Promise<boolean> {
 async function recordSample(options: Options): Promise<void> {
   requirePrograms(API_SERVER_PROGRAMS);
   const observations = await withRealServer(false, options, (real) => record(real, { ...SAMPLE, baseNames: baseNames() }));
-  writeSample(observations);
+  writeSample(options.version, observations);
 }
 
 async function recordPart(name: string, options: Options): Promise<boolean> {
@@ -195,14 +196,31 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
 async function main(): Promise<boolean> {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({
-    options: { seed: text, cases: text, only: text, show: text, port: text, replay: flag, update: flag, record: flag, help: flag },
+    options: {
+      version: text,
+      seed: text,
+      cases: text,
+      only: text,
+      show: text,
+      port: text,
+      replay: flag,
+      update: flag,
+      record: flag,
+      help: flag,
+    },
   });
   if (values.help) {
     console.log(USAGE);
     return true;
   }
   const { seed = '1', cases, only = '', show = '20', port } = values;
-  const options = { show: parseInteger('show', show, 0), port: port === undefined ? undefined : parseInteger('port', port, 1, PORT_MAX) };
+  const version = MINORS.find((minor) => minor === (values.version ?? UNVERSIONED));
+  if (!version) throw new Error(`--version must be one of ${MINORS.join(', ')}, not "${values.version}".`);
+  const options = {
+    version,
+    show: parseInteger('show', show, 0),
+    port: port === undefined ? undefined : parseInteger('port', port, 1, PORT_MAX),
+  };
   if (!values.replay && !values.update && !values.record)
     return runParts(selectParts(new RegExp(only), seed, cases === undefined ? undefined : parseInteger('cases', cases, 1), options));
 
@@ -210,12 +228,12 @@ async function main(): Promise<boolean> {
   if ((values.seed ?? values.cases ?? values.only) !== undefined)
     throw new Error("The sample is fixed, so --seed, --cases and --only don't apply.");
   if (values.record) await recordSample(options);
-  const results = await replaySample();
+  const results = await replaySample(version);
   const { lines, isPassed } = reportRequests(results, options.show);
   console.log(lines.join('\n'));
   if (!values.update && !values.record) return isPassed;
   const list = listDifferences(results);
-  writeDifferences(list);
+  writeDifferences(version, list);
   console.log(`The list now has ${Object.keys(list).length} of the sample's ${results.length} cases.`);
   return true;
 }

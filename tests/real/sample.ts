@@ -2,6 +2,7 @@
  * The recorded sample that `npm test` replays, and the list of its cases on which the lab still differs.
  * The sample has one case per line. To keep it small, an object is stored as edits to the first object of the same base.
  */
+import { UNVERSIONED, type Minor } from '#releases';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describeCase } from './cases.ts';
 import { edited, editsBetween, type Edit, type JsonMap } from './json.ts';
@@ -9,8 +10,9 @@ import { startLab } from './lab-server.ts';
 import { differingLevels, type Result } from './levels.ts';
 import { replay, type Observation } from './requests.ts';
 
-const SAMPLE_PATH = 'tests/real/recorded/sample.jsonl';
-const DIFFERENCES_PATH = 'tests/real/recorded/differences.json';
+const suffixOf = (version: Minor): string => (version === UNVERSIONED ? '' : `-${version}`);
+const samplePath = (version: Minor): string => `tests/real/recorded/sample${suffixOf(version)}.jsonl`;
+const differencesPath = (version: Minor): string => `tests/real/recorded/differences${suffixOf(version)}.json`;
 
 interface Line extends Observation {
   readonly edits?: readonly Edit[];
@@ -50,11 +52,12 @@ export function decodeSample(text: string): Observation[] {
   });
 }
 
-export const writeSample = (observations: readonly Observation[]): void => writeFileSync(SAMPLE_PATH, encodeSample(observations));
+export const writeSample = (version: Minor, observations: readonly Observation[]): void =>
+  writeFileSync(samplePath(version), encodeSample(observations));
 
-export async function replaySample(): Promise<Result[]> {
-  const lab = await startLab({ hasControllers: false });
-  return replay(lab, decodeSample(readFileSync(SAMPLE_PATH, 'utf8'))).finally(lab.close);
+export async function replaySample(version: Minor): Promise<Result[]> {
+  const lab = await startLab({ hasControllers: false, version });
+  return replay(lab, decodeSample(readFileSync(samplePath(version), 'utf8'))).finally(lab.close);
 }
 
 export function listDifferences(results: readonly Result[]): DifferenceList {
@@ -62,5 +65,7 @@ export function listDifferences(results: readonly Result[]): DifferenceList {
   return Object.fromEntries(entries.filter(([, levels]) => levels !== '').sort());
 }
 
-export const readDifferences = (): DifferenceList => JSON.parse(readFileSync(DIFFERENCES_PATH, 'utf8')) as DifferenceList;
-export const writeDifferences = (list: DifferenceList): void => writeFileSync(DIFFERENCES_PATH, `${JSON.stringify(list, null, 2)}\n`);
+export const readDifferences = (version: Minor): DifferenceList =>
+  JSON.parse(readFileSync(differencesPath(version), 'utf8')) as DifferenceList;
+export const writeDifferences = (version: Minor, list: DifferenceList): void =>
+  writeFileSync(differencesPath(version), `${JSON.stringify(list, null, 2)}\n`);

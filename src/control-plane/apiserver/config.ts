@@ -1,5 +1,5 @@
 /** The settings of one API server as its flags give them, decoded: certificates and keys are parsed, durations are milliseconds. */
-import { releaseNamed } from '#releases';
+import { releaseNamed, type Release } from '#releases';
 import type { Certificate, PrivateKey } from '#host';
 
 /** An entry of --token-auth-file (static tokens, for labs). */
@@ -14,8 +14,7 @@ export interface ApiServerConfig {
   /** The host's name: identity of this server beside its address. */
   readonly hostname: string;
   readonly advertiseAddress: string;
-  /** `v1.33.13`, what /version says. */
-  readonly release: string;
+  readonly release: Release;
   readonly securePort: number;
   /** --service-cluster-ip-range, one IPv4 range: 10.96.0.0/12. */
   readonly serviceClusterIpRange: string;
@@ -70,7 +69,7 @@ export interface ApiServerConfig {
 export const defaultConfig: ApiServerConfig = {
   hostname: 'control-plane-1',
   advertiseAddress: '127.0.0.1',
-  release: releaseNamed().version,
+  release: releaseNamed(),
   securePort: 6443,
   serviceClusterIpRange: '10.96.0.0/12',
   serviceNodePortRange: [30000, 32767],

@@ -102,7 +102,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader): ApiServe
   const signingPem = files.text('service-account-signing-key-file');
   return {
     hostname: process.hostname,
-    release: releaseOf(process).version,
+    release: releaseOf(process),
     advertiseAddress: flags.get('advertise-address') ?? process.network.addresses[0] ?? defaultConfig.advertiseAddress,
     securePort: flags.number('secure-port', defaultConfig.securePort),
     serviceClusterIpRange: (flags.get('service-cluster-ip-range') ?? defaultConfig.serviceClusterIpRange).split(',')[0]!,

@@ -119,6 +119,7 @@ function createCore(options: ApiServerOptions): Core {
     onReadiness: (isReady) => options.onReadiness?.(isReady),
   });
   const strategyContext = (): StrategyContext => ({
+    release: config.release,
     nowMs: clock.wallMs(),
     newUid: () => randomUid(random),
     randomSuffix: (length) => randomSuffix(random, length),

@@ -1,5 +1,6 @@
 // Decoding bodies: types checked, unknown fields found, defaults filled, quantities made canonical.
 import { badRequest, parseGroupVersion, type FieldSchema, type KubeObject } from '#apimachinery';
+import { releaseNamed } from '#releases';
 import { apiVersionOf, type Kind } from './kind.ts';
 import { schemaNamed } from './schema/compile.ts';
 import { decodeBySchema } from './schema/decoding.ts';
@@ -48,10 +49,10 @@ function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name:
 }
 
 /** Fills schema and kind defaults, in place; answers the object. */
-export function applyDefaults<T extends KubeObject>(kind: Kind<T>, object: T): T {
+export function applyDefaults<T extends KubeObject>(kind: Kind<T>, object: T, release = releaseNamed()): T {
   if (kind.ownSchema) kind.ownSchema.fillDefaults(object);
   else fillDefaults(object, schemaNamed(kind.schema));
-  kind.strategy.setDefaults?.(object);
+  kind.strategy.setDefaults?.(object, release);
   return object;
 }
 

@@ -2,6 +2,7 @@
 // printer columns and selectable fields. The API server, kubectl, clients and the screen read kinds only through this shape.
 import type { FieldError, FieldSchema, Int64, KubeObject, TableRowCondition } from '#apimachinery';
 import type { Regexps } from '#stdlib';
+import type { Release } from '#releases';
 
 /** Verbs of discovery. */
 export type Verb = 'create' | 'delete' | 'deletecollection' | 'get' | 'list' | 'patch' | 'update' | 'watch';
@@ -10,6 +11,7 @@ export type Scope = 'Namespaced' | 'Cluster';
 
 /** What a strategy hook may know of the request; no clock or chance of its own. */
 export interface StrategyContext {
+  release: Release;
   /** Wall time of the request, milliseconds since 1970. */
   nowMs: number;
   /** A fresh random UUID (version 4). */
@@ -30,7 +32,7 @@ export interface StrategyContext {
 }
 
 /** What validation may use beside the object. */
-export type ValidationContext = Pick<StrategyContext, 'regexps'>;
+export type ValidationContext = Pick<StrategyContext, 'release' | 'regexps'>;
 
 /** The deletion a client asked for. */
 export interface DeletionRequest {
@@ -44,7 +46,7 @@ export interface DeletionRequest {
  */
 export interface Strategy<T extends KubeObject = KubeObject> {
   /** Fills defaults that depend on other fields, after the schema's own. Idempotent. */
-  setDefaults?(object: T): void;
+  setDefaults?(object: T, release: Release): void;
   /** Clears what a client may not set on create (status …) and sets first values. */
   prepareForCreate?(object: T, context: StrategyContext): void;
   /** Puts back what an update of the main resource may not change (status …). */
@@ -56,7 +58,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   /** Validation needs regular expressions, which the API server then loads first. Default false. */
   usesRegexps?: boolean;
   /** Texts for Warning headers. */
-  warnings?(object: T, old?: T): string[];
+  warnings?(object: T, old: T | undefined, release: Release): string[];
   /** Checks metadata.name; returns messages without path. Default: DNS-1123 subdomain. `prefix` is true for a generateName. */
   validateName?(name: string, prefix: boolean): string[];
   /** The fields that nobody comes to own through the main resource. Default: status, if it has a subresource. */

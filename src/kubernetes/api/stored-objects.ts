@@ -1,6 +1,7 @@
 // An earlier version of the lab may have stored an object with fields that decoding now drops, or that validation now refuses. Such an
 // object stays as it is in etcd. These functions keep it updatable, and keep an unrelated update from rolling out its pods.
 import { deepEqual, formatFieldError, type FieldError, type KubeObject } from '#apimachinery';
+import { MINORS, releaseNamed, type Release } from '#releases';
 import { defaultPodSpec } from './core/pod-defaults.ts';
 import { applyDefaults } from './decode.ts';
 import type { Kind } from './kind.ts';
@@ -11,35 +12,36 @@ import type { PodTemplateSpec } from './types.ts';
 import { dropDisabledFields, dropDisabledPodFields } from './feature-gates.ts';
 
 /** Returns a copy of a pod template in the form that the API server would give it today. */
-export function normalizedTemplate(template: PodTemplateSpec): PodTemplateSpec {
+export function normalizedTemplate(template: PodTemplateSpec, release = releaseNamed(MINORS.at(-1))): PodTemplateSpec {
   const schema = schemaNamed('core.v1.PodTemplateSpec');
   const copy = decodeBySchema(template, schema).value as PodTemplateSpec;
   fillDefaults(copy, schema);
   if (copy.spec) defaultPodSpec(copy.spec);
-  dropDisabledPodFields(copy.spec);
+  dropDisabledPodFields(copy.spec, release);
   return copy;
 }
 
 type Workload = KubeObject & { spec?: { template?: PodTemplateSpec } };
 
 /** Puts the stored template back if only its form differs, because a revision is identified by the hash of the template's text. */
-export function keepStoredTemplate({ spec }: Workload, old: Workload): void {
+export function keepStoredTemplate({ spec }: Workload, old: Workload, release: Release): void {
   const stored = old.spec?.template;
   if (!spec || !stored || deepEqual(spec.template, stored)) return;
-  if (deepEqual(spec.template, normalizedTemplate(stored))) spec.template = structuredClone(stored);
+  if (deepEqual(spec.template, normalizedTemplate(stored, release))) spec.template = structuredClone(stored);
 }
 
 /** Validates a refused update again, with both objects in today's form, and leaves out the errors that the stored object already has. */
 export function errorsOfChange<T extends KubeObject>(
   kind: Kind<T>,
   [object, old]: readonly [T, T],
+  release: Release,
   validate: (object: T, old: T) => FieldError[],
   validateStored: (object: T, old: T) => FieldError[],
 ): FieldError[] {
   const normalized = (value: T): T => {
     if (kind.ownSchema) return value;
-    const copy = applyDefaults(kind, decodeBySchema(value, schemaNamed(kind.schema)).value as T);
-    dropDisabledFields(kind.kind, copy);
+    const copy = applyDefaults(kind, decodeBySchema(value, schemaNamed(kind.schema)).value as T, release);
+    dropDisabledFields(kind.kind, copy, release);
     return copy;
   };
   const stored = normalized(old);

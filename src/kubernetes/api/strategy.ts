@@ -1,5 +1,6 @@
 // The generic part of creating and updating objects (rest.BeforeCreate, rest.BeforeUpdate) around a kind's own strategy.
 import { formatTime, semanticEqual, type FieldError, type KubeObject, type ObjectMeta } from '#apimachinery';
+import type { Release } from '#releases';
 import { templateWarnings } from './core/pod-warnings.ts';
 import { equalAs } from './schema/semantic-equality.ts';
 import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
@@ -28,7 +29,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.deletionGracePeriodSeconds;
   delete metadata.generation;
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
   return [...validateNewMetadata(kind, object.metadata), ...(kind.strategy.validate?.(object, context) ?? [])];
@@ -61,8 +62,8 @@ export function beforeUpdate<T extends KubeObject>(
   for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) putBack(metadata, kept, key);
   if (kept.generateName && !metadata.generateName) metadata.generateName = kept.generateName;
   const { strategy } = subresource ?? {};
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object);
-  if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
+  if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old, context.release);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
   if (kind.strategy.tracksGeneration && changesDesiredState(kind, object, old, subresource)) {
@@ -78,7 +79,13 @@ export function beforeUpdate<T extends KubeObject>(
   const validate = validatorOf(strategy ?? kind.strategy);
   if (validate(object, old).length === 0) return [];
   // Other subresources than status may refuse even an unchanged object, as resize does for a static pod. That is no error of the stored one.
-  return errorsOfChange(kind, [object, old], validate, subresource?.name === 'status' ? validate : validatorOf(kind.strategy));
+  return errorsOfChange(
+    kind,
+    [object, old],
+    context.release,
+    validate,
+    subresource?.name === 'status' ? validate : validatorOf(kind.strategy),
+  );
 }
 
 function putBack<K extends keyof ObjectMeta>(metadata: ObjectMeta, kept: ObjectMeta, key: K): void {
@@ -113,9 +120,15 @@ function inMetaOrder(metadata: ObjectMeta): ObjectMeta {
 }
 
 /** Texts for Warning headers about an object. */
-export function warningsFor<T extends KubeObject>(kind: Kind<T>, object: T, old?: T, subresource?: Subresource<T>): string[] {
+export function warningsFor<T extends KubeObject>(
+  kind: Kind<T>,
+  object: T,
+  release: Release,
+  old?: T,
+  subresource?: Subresource<T>,
+): string[] {
   if (subresource) return old ? (subresource.strategy?.warnings?.(object, old) ?? []) : [];
-  return [...(kind.strategy.warnings?.(object, old) ?? []), ...(kind.ownSchema ? [] : templateWarnings(object, old))];
+  return [...(kind.strategy.warnings?.(object, old, release) ?? []), ...(kind.ownSchema ? [] : templateWarnings(object, old))];
 }
 
 /** Value of a selectable field of an object; undefined if the kind does not support it. */

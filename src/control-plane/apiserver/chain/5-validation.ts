@@ -39,7 +39,7 @@ export function validateNew(
     dropRepeatedOwners(object, warnings);
     const errors = beforeCreate(kind, object, { ...core.strategyContext(), user, regexps, warn: (text) => warnings.add(text) });
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, object.metadata.name ?? '', errors);
-    for (const warning of warningsFor(kind, object)) warnings.add(warning);
+    for (const warning of warningsFor(kind, object, core.config.release)) warnings.add(warning);
   });
 }
 
@@ -58,6 +58,6 @@ export function validateChange(
     dropRepeatedOwners(object, warnings);
     const errors = beforeUpdate(kind, object, old, { ...core.strategyContext(), regexps }, subresource);
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);
-    for (const warning of warningsFor(kind, object, old, subresource)) warnings.add(warning);
+    for (const warning of warningsFor(kind, object, core.config.release, old, subresource)) warnings.add(warning);
   });
 }

@@ -82,7 +82,7 @@ export function serveDiscovery(core: Core, exchange: Exchange, remote: readonly 
     return {
       status: 200,
       headers: [['content-type', 'application/json']],
-      body: JSON.stringify(versionInfo(core.config.release), null, 2),
+      body: JSON.stringify(versionInfo(core.config.release.version), null, 2),
     };
   const accept = header(exchange.headers, 'accept');
   if (path === '/api') {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { applyDefaults, beforeUpdate, kinds, decodeObject, type Kind, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
+import { releaseNamed } from '#releases';
 import { dropDisabledFields } from '../../../../src/kubernetes/api/feature-gates.ts';
 
 const kindNamed = (name: string): Kind => kinds.find(({ kind }) => kind === name)!;
@@ -28,7 +29,7 @@ describe('decoding', () => {
     ['PersistentVolumeClaim', { volumeAttributesClassName: 'gold', dataSourceRef: { name: 'a', namespace: 'b' } }, {}],
   ])('drops the gated fields of a %s', (name, spec, expected) => {
     const { object } = decodeObject(kindNamed(name), { spec });
-    dropDisabledFields(name, object);
+    dropDisabledFields(name, object, releaseNamed());
     expect(object).toHaveProperty('spec', expected);
   });
 
@@ -38,7 +39,7 @@ describe('decoding', () => {
 });
 
 describe('an object that an earlier version stored', () => {
-  const context = { nowMs: 0 } as StrategyContext;
+  const context = { release: releaseNamed(), nowMs: 0 } as StrategyContext;
   const metadata = { name: 'web', namespace: 'default', uid: '1', resourceVersion: '1', generation: 1 };
   const container = { name: 'web', image: 'nginx', ports: [{ containerPort: 80, hostPort: 0 }] };
   const podSpec = { containers: [container], resources: { limits: { cpu: '1' } } };

@@ -13,12 +13,13 @@ import {
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
+import { releaseNamed } from '#releases';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import basesText from '../../../real/bases.yaml?raw';
 import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts';
 
-const context = { nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde', regexps: createRegexps() };
+const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde', regexps: createRegexps() };
 
 /** Yields the edits below a node. The fields of a struct are visited once for each field that holds such a struct. */
 function* emptyValues(node: SchemaNode, path: Path, visited: Set<SchemaNode>): Generator<Edit> {
@@ -51,7 +52,7 @@ function serve(kind: Kind, body: object, old: KubeObject): void {
   for (const write of [(object: KubeObject) => beforeCreate(kind, object, context), ...writes]) {
     const object = structuredClone(decoded);
     if (write(object).length > 0) continue;
-    warningsFor(kind, object);
+    warningsFor(kind, object, releaseNamed());
     tableOf(kind, [object], {}, 0);
   }
 }

@@ -2,6 +2,7 @@
 import { formatFieldError, type KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
 import { applyDefaults, decodeObject, kindOf } from '#api';
+import { releaseNamed } from '#releases';
 
 /** An object as the API server has it once it is decoded and its defaults are filled in. */
 export function defaulted(apiVersion: string, kindName: string, body: object): KubeObject {
@@ -13,7 +14,7 @@ export function defaulted(apiVersion: string, kindName: string, body: object): K
 export function errorsOf(apiVersion: string, kindName: string, body: object, old?: object): string[] {
   const { strategy } = kindOf(apiVersion, kindName)!;
   const object = defaulted(apiVersion, kindName, body);
-  const context = { regexps: createRegexps() };
+  const context = { release: releaseNamed(), regexps: createRegexps() };
   const errors = old
     ? strategy.validateUpdate?.(object, defaulted(apiVersion, kindName, old), context)
     : strategy.validate?.(object, context);

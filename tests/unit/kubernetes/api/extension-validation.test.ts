@@ -6,6 +6,7 @@ import { validateSchema } from '../../../../src/kubernetes/api/apiextensions/sch
 import { pruneBySchema } from '../../../../src/kubernetes/api/apiextensions/structural-values.ts';
 import { defaulted, errorsOf } from './errors-of.ts';
 import { beforeUpdate, kindOf, type StrategyContext } from '#api';
+import { releaseNamed } from '#releases';
 
 const ADMISSION = 'admissionregistration.k8s.io/v1';
 const FLOW_CONTROL = 'flowcontrol.apiserver.k8s.io/v1';
@@ -45,7 +46,10 @@ describe('a webhook', () => {
     const changed = configuration({ ...stored, timeoutSeconds: 31 });
     const kind = kindOf(ADMISSION, 'ValidatingWebhookConfiguration')!;
     const decoded = (body: object): KubeObject => defaulted(ADMISSION, kind.kind, body);
-    const errors = beforeUpdate(kind, decoded(changed), decoded(configuration(stored)), { regexps: createRegexps() } as StrategyContext);
+    const errors = beforeUpdate(kind, decoded(changed), decoded(configuration(stored)), {
+      release: releaseNamed(),
+      regexps: createRegexps(),
+    } as StrategyContext);
     expect(errors.map(formatFieldError)).toEqual(only('timeoutSeconds'));
   });
 });

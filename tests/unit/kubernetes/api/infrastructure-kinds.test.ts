@@ -2,10 +2,11 @@
 import { beforeCreate, beforeUpdate, kindOf, warningsFor } from '#api';
 import { formatFieldError, type KubeObject } from '#apimachinery';
 import { canonicalIp } from '#stdlib';
+import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 import { defaulted } from './errors-of.ts';
 
-const context = { nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde' };
+const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde' };
 const ports = [{ port: 80 }];
 const volume = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'] };
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
@@ -44,7 +45,7 @@ function write(
   const metadata = { name: 'x', resourceVersion: '1', ...(kind.scope === 'Namespaced' && { namespace: 'default' }) };
   const created = defaulted(apiVersion, name, { metadata, ...body });
   const errors = beforeCreate(kind, created, context).map(formatFieldError);
-  if (!change) return { object: created, errors, warnings: warningsFor(kind, created) };
+  if (!change) return { object: created, errors, warnings: warningsFor(kind, created, releaseNamed()) };
   const object = defaulted(apiVersion, name, { ...created, ...change });
   const route = kind.subresources.find((each) => each.name === subresource);
   return { object, errors: beforeUpdate(kind, object, created, context, route).map(formatFieldError), warnings: [] };

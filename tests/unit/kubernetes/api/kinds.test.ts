@@ -17,6 +17,7 @@ import {
   type Kind,
   type StrategyContext,
 } from '#api';
+import { releaseNamed } from '#releases';
 import { schemaNamed } from '../../../../src/kubernetes/api/schema/compile.ts';
 import facts from '../../../../src/kubernetes/api/schema/facts.json' with { type: 'json' };
 import type { SchemaNode } from '../../../../src/kubernetes/api/schema/schema-node.ts';
@@ -24,7 +25,7 @@ import type { SchemaNode } from '../../../../src/kubernetes/api/schema/schema-no
 /** A body whose fields a test sets freely. */
 type Loose = ReturnType<typeof JSON.parse>;
 const nowMs = Date.parse('2026-01-02T03:04:05Z');
-const context: StrategyContext = { nowMs, newUid: () => 'uid-1', randomSuffix: (length) => 'x'.repeat(length) };
+const context: StrategyContext = { release: releaseNamed(), nowMs, newUid: () => 'uid-1', randomSuffix: (length) => 'x'.repeat(length) };
 const kindNamed = (apiVersion: string, name: string): Kind => {
   const kind = kindOf(apiVersion, name);
   if (!kind) throw new Error(`no kind ${name}`);
@@ -329,7 +330,7 @@ describe('nodes, events and roles', () => {
       metadata: { name: 'p' },
       spec: { nodeSelector: { 'beta.kubernetes.io/os': 'linux' }, containers: [{ name: 'c', env: [{ name: 'A' }, { name: 'A' }] }] },
     } as KubeObject;
-    expect(warningsFor(kindNamed('v1', 'Pod'), pod)).toEqual([
+    expect(warningsFor(kindNamed('v1', 'Pod'), pod, releaseNamed())).toEqual([
       'spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "kubernetes.io/os" instead',
       'spec.containers[0].env[1]: hides previous definition of "A", which may be dropped when using apply',
     ]);

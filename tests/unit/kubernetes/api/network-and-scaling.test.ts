@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { beforeCreate, beforeUpdate, kindOf } from '#api';
 import { isStrictSubnet } from '#stdlib';
+import { releaseNamed } from '#releases';
 import { defaulted, errorsOf } from './errors-of.ts';
 
 const net = 'networking.k8s.io/v1';
@@ -114,7 +115,7 @@ test('empty lists that Go always writes are null', () => {
 
 test('a volume says when its phase changed', () => {
   const kind = kindOf('v1', 'PersistentVolume')!;
-  const context = (seconds: number) => ({ nowMs: seconds * 1000, newUid: () => 'u', randomSuffix: () => 'r' });
+  const context = (seconds: number) => ({ release: releaseNamed(), nowMs: seconds * 1000, newUid: () => 'u', randomSuffix: () => 'r' });
   const volume = (status?: object) =>
     defaulted('v1', 'PersistentVolume', {
       metadata: { name: 'v' },

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { formatFieldErrors, invalidObject, type StatusError } from '#apimachinery';
 import { applyDefaults, beforeCreate, beforeUpdate, decodeObject, kindOf, tableOf, type Kind, type Pod, type StrategyContext } from '#api';
+import { releaseNamed } from '#releases';
 
 const pods = kindOf('v1', 'Pod') as unknown as Kind<Pod>;
 const context: StrategyContext = {
+  release: releaseNamed(),
   nowMs: Date.parse('2026-01-02T03:04:05Z'),
   newUid: () => 'uid-1',
   randomSuffix: (length) => 'x'.repeat(length),

@@ -1,6 +1,7 @@
 /** Texts of Warning headers, as the real server words them: what is stored all the same and will surprise. */
 import { applyDefaults, kindByGroupKind, warningsFor } from '#api';
 import type { KubeObject } from '#apimachinery';
+import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 
 function warned(group: string, kind: string, body: object, old?: object): string[] {
@@ -12,7 +13,7 @@ function warned(group: string, kind: string, body: object, old?: object): string
       metadata: { name: 'x' },
       ...structuredClone(value),
     } as KubeObject);
-  return warningsFor(found, complete(body), old && complete(old));
+  return warningsFor(found, complete(body), releaseNamed(), old && complete(old));
 }
 const template = (spec: object, metadata: object = {}): object => ({
   metadata,
