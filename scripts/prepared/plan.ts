@@ -3,12 +3,13 @@ import { createHash } from 'node:crypto';
 import { completeSpec, shapeKey, type ClusterSpec } from '#lab';
 import { english } from '../../src/lessons/content/english.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
+import { builtInCluster } from '../../src/lessons/engine/file/cluster.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
 import { FIRST_CLUSTER } from '../../src/ui/model/first-cluster.ts';
 
 /** Returns each shape once, by its key. A lesson that names a seed boots. */
 function shapes(): Map<string, ClusterSpec> {
-  const ofLessons = PATH.map((id) => readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`));
+  const ofLessons = PATH.map((id) => builtInCluster(readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`)));
   const specs = [FIRST_CLUSTER, ...ofLessons].filter(({ seed }) => seed === undefined);
   return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
 }

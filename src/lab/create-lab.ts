@@ -10,7 +10,7 @@ import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
 import { createClockSkews } from './machines/clock-skews.ts';
 import { ClusterBoot } from './clusters/cluster-boot.ts';
 import type { ClusterParts } from './machines/cluster-parts.ts';
-import { buildable, planMachines, whySpecInvalid, type ClusterSpec, type PlannedMachine } from './spec/cluster-spec.ts';
+import { buildable, planMachines, whySpecInvalid, withVersion, type ClusterSpec, type PlannedMachine } from './spec/cluster-spec.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { createConnections } from './workstation/connections.ts';
 import { subscribeToReports } from './machines/data-centre-reports.ts';
@@ -341,7 +341,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const stored = await storedWhole(options);
   const wrong = whySpecInvalid(stored ? buildable(spec) : spec);
   if (wrong.length > 0) throw new InvalidSpecError(wrong);
-  const lab = new RunningLab(options, stored ?? newState(options, spec));
+  const lab = new RunningLab(options, stored ? { ...stored, spec: withVersion(stored.spec) } : newState(options, spec));
   if (options.lessons) return withLessons(lab, (own) => RunningLab.clustersOf(own as RunningLab), options.lessons);
   RunningLab.clustersOf(lab).start();
   return lab;

@@ -54,12 +54,16 @@ export interface LabOptions {
   readonly rate?: number;
 }
 
-/** A spec with everything that was left out taken from `base`. */
-export const completeSpec = (spec: Partial<ClusterSpec>, base: ClusterSpec = DEFAULT_SPEC): ClusterSpec => ({
-  ...base,
-  ...spec,
-  etcd: { ...base.etcd, ...spec.etcd },
-});
+/** Takes everything that was left out from `base`. A spec that names its version doesn't inherit `keepsRemoved`. */
+export function completeSpec(spec: Partial<ClusterSpec>, base: ClusterSpec = DEFAULT_SPEC): ClusterSpec {
+  const { keepsRemoved: _, ...strict } = base;
+  return {
+    ...(spec.kubernetesVersion === undefined ? base : strict),
+    ...spec,
+    kubernetesVersion: spec.kubernetesVersion ?? base.kubernetesVersion,
+    etcd: { ...base.etcd, ...spec.etcd },
+  };
+}
 
 /** Wall clock a fresh cluster begins at. */
 export const freshWallMs = ({ realWallMs, headStartMs = 0 }: LabOptions): number => Math.max(0, realWallMs() - headStartMs);

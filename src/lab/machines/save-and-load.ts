@@ -4,7 +4,7 @@
  */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import { withVersion, type PlannedMachine } from '../spec/cluster-spec.ts';
 import { LabError } from '../spec/facts.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import { type StoredLab, diskName, type SavedState } from '../storage/lab-store.ts';
@@ -62,7 +62,13 @@ export function stateAfter(old: StoredLab, saved: SavedState): StoredLab {
     const incarnation = Math.max(old.machines[name]?.incarnation ?? 0, saved.machines[name]?.incarnation ?? 0) + 1;
     return [name, { power: saved.machines[name]?.power ?? 'on', incarnation }] as const;
   });
-  return { format: 1, ...saved, machines: Object.fromEntries(machines), ...(old.snapshots && { snapshots: old.snapshots }) };
+  return {
+    format: 1,
+    ...saved,
+    spec: withVersion(saved.spec),
+    machines: Object.fromEntries(machines),
+    ...(old.snapshots && { snapshots: old.snapshots }),
+  };
 }
 
 /** Writes the journal beside the old cluster, then calls `commit`. Where either fails, nothing of the load is left. */

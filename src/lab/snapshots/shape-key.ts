@@ -6,6 +6,6 @@ const sorted = (_key: string, value: unknown): unknown =>
     ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
     : value;
 
-/** Specs with the same key make the same cluster. */
-export const shapeKey = (spec: ClusterSpec): string =>
+/** Specs with the same key make the same cluster. `keepsRemoved` isn't on its disks: the machines get it each time they start. */
+export const shapeKey = ({ keepsRemoved: _, ...spec }: ClusterSpec): string =>
   JSON.stringify(spec.topology === 'stacked' ? { ...spec, etcdMembers: 0 } : spec, sorted);

@@ -1,10 +1,11 @@
 /** What a cluster is made of: defaults, limits, and the machines that follow from it, with names, addresses and zones. */
+import { MINORS, UNVERSIONED } from '#releases';
 
 /** What a cluster is made of. */
 export interface ClusterSpec {
-  /** The cluster is created with this minor version, such as `'1.34'`. */
-  readonly kubernetesVersion?: string;
-  /** Commands, flags and APIs that were removed after 1.33 still work, with a warning. */
+  /** The cluster is created with this minor version, such as `'1.34'`. An upgrade doesn't change it. */
+  readonly kubernetesVersion: string;
+  /** Commands, flags and APIs that were removed after 1.33 still work, with a warning. The page sets it when it picks the version. */
   readonly keepsRemoved?: boolean;
   readonly topology: 'stacked' | 'external';
   readonly controlPlanes: number;
@@ -27,6 +28,7 @@ export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'load-balancer' 
 
 /** The smallest cluster: one control plane, one worker, stacked etcd. */
 export const DEFAULT_SPEC: ClusterSpec = {
+  kubernetesVersion: UNVERSIONED,
   topology: 'stacked',
   controlPlanes: 1,
   workers: 1,
@@ -40,6 +42,12 @@ export const DEFAULT_SPEC: ClusterSpec = {
   zones: 3,
   seed: 1,
 };
+
+/** Migrates a spec that was stored before specs had a version. */
+export const withVersion = (stored: ClusterSpec): ClusterSpec => ({
+  ...stored,
+  kubernetesVersion: stored.kubernetesVersion ?? UNVERSIONED,
+});
 
 /** Machines one tab is asked to carry at the most, in all its clusters together. */
 export const MAX_MACHINES = 60;
@@ -81,6 +89,8 @@ export const whySpecInvalid = (spec: ClusterSpec): string[] => [
 
 function whyShapeInvalid(spec: ClusterSpec): string[] {
   const wrong: string[] = [];
+  if (!MINORS.some((minor) => minor === spec.kubernetesVersion))
+    wrong.push(`kubernetesVersion: ${JSON.stringify(spec.kubernetesVersion)} is not one of "${MINORS.join('", "')}"`);
   if (spec.topology !== 'stacked' && spec.topology !== 'external')
     wrong.push(`topology: ${JSON.stringify(spec.topology)} is neither "stacked" nor "external"`);
   if (!within(spec.controlPlanes, 1, 5)) wrong.push(`controlPlanes: ${JSON.stringify(spec.controlPlanes)} is not a number from 1 to 5`);

@@ -1,7 +1,7 @@
 /** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
 import type { management } from '#contracts';
 import { checkBase64 } from '#stdlib';
-import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, type ClusterSpec } from '../spec/cluster-spec.ts';
+import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, withVersion, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { LabError } from '../spec/facts.ts';
 import type { SavedState } from './lab-store.ts';
 
@@ -57,6 +57,7 @@ const number: Check = Number.isFinite;
 const machineName: Check = (value) => typeof value === 'string' && isMachineName(value);
 
 const specFields = having({
+  keepsRemoved: oneOf(true, false, undefined),
   etcdMembers: number,
   addons: listOf(text),
   proxyMode: oneOf('iptables', 'ipvs', 'nftables'),
@@ -67,7 +68,7 @@ const specFields = having({
 });
 
 const STATE: Readonly<Record<keyof SavedState, Check>> = {
-  spec: (value) => specFields(value) && whySpecInvalid(buildable(value as ClusterSpec)).length === 0,
+  spec: (value) => specFields(value) && whySpecInvalid(buildable(withVersion(value as ClusterSpec))).length === 0,
   createdWallMs: upTo(WALL_MS_MAX),
   lastWallMs: upTo(WALL_MS_MAX),
   machines: mapOf(machineName, having({ power: oneOf('on', 'off'), incarnation: upTo(LIVES_MAX) })),

@@ -1,4 +1,5 @@
 /** The lessons of the lab in a language. Texts are fetched once, when the first lesson is asked for. */
+import { builtInCluster } from '../engine/file/cluster.ts';
 import type { Lesson, LessonHead } from '../engine/file/lesson.ts';
 import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
 import { translateHead, translateLesson } from '../engine/file/translate.ts';
@@ -31,7 +32,8 @@ export async function lessonOf(id: string, language = 'en', seed = 0): Promise<L
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
   const text = texts.get(id);
   if (text === undefined) return undefined;
-  const lesson = readLesson(text, fileOf(id), seed);
+  const written = readLesson(text, fileOf(id), seed);
+  const lesson = { ...written, cluster: builtInCluster(written.cluster) };
   const translation = others?.get(id);
   return translation === undefined ? lesson : translateLesson(lesson, translation, fileOf(id, language));
 }

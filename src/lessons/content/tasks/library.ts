@@ -1,4 +1,5 @@
 /** The lab's tasks in a language. Their texts are fetched when the first task is asked for. */
+import { builtInCluster } from '../../engine/file/cluster.ts';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
 import type { Task, TaskHead } from '../../engine/file/task.ts';
@@ -34,6 +35,7 @@ export async function taskHeads(language = 'en'): Promise<readonly TaskHead[]> {
 export async function taskOf(id: string, language = 'en', seed = 0): Promise<Task | undefined> {
   const [english, translations] = await bothTexts(language);
   const [file, translation] = [english.get(id), translations?.get(id)];
-  const task = file && readTask(...file, seed);
+  const written = file && readTask(...file, seed);
+  const task = written && { ...written, cluster: builtInCluster(written.cluster) };
   return task && translation ? translateTask(task, ...translation) : task;
 }

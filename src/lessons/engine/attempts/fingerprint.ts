@@ -6,10 +6,13 @@ import { rankOf } from '../file/variants.ts';
 
 const fingerprintOf = (parts: unknown): number => rankOf(JSON.stringify(parts));
 
+/** A stored attempt keeps its own version, so it stays valid when a built-in lesson or task moves to another one. */
+const shapeOf = ({ kubernetesVersion: _version, keepsRemoved: _keeps, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
+
 export function lessonFingerprint(lesson: Lesson): number {
   const steps = allSteps(lesson).map(({ guess, act, checks }) => [guess?.id, act?.plays, checks.map(({ id, when }) => [id, when.text])]);
-  return fingerprintOf(isOwnLesson(lesson.id) ? lesson : [lesson.cluster, lesson.setup, steps]);
+  return fingerprintOf(isOwnLesson(lesson.id) ? lesson : [shapeOf(lesson.cluster), lesson.setup, steps]);
 }
 
 export const taskFingerprint = (task: Task): number =>
-  fingerprintOf(isOwnLesson(task.id) ? task : [task.cluster, task.setup, task.checks.map(({ id, when }) => [id, when.text])]);
+  fingerprintOf(isOwnLesson(task.id) ? task : [shapeOf(task.cluster), task.setup, task.checks.map(({ id, when }) => [id, when.text])]);

@@ -1,8 +1,10 @@
 /** Reads the shape of a lesson's cluster, and refuses one that the lab could not build. */
 import { DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#lab';
+import { CURRENT } from '#releases';
 import type { Field } from './fields.ts';
 
 const SPEC = [
+  'kubernetesVersion',
   'topology',
   'controlPlanes',
   'workers',
@@ -23,7 +25,16 @@ export function readCluster(field: Field): Partial<ClusterSpec> {
   for (const setting of Object.values(fields.etcd?.fields(...Object.keys(DEFAULT_SPEC.etcd)) ?? {})) setting?.number(1);
   const flagsOf = (flags: Field) => Object.fromEntries(flags.entries().map(([name, value]) => [name, value.text()]));
   const extraArgs = fields.extraArgs?.entries().map(([component, flags]) => [component, flagsOf(flags)] as const);
-  const spec = { ...(field.data() as Partial<ClusterSpec>), ...(extraArgs ? { extraArgs: Object.fromEntries(extraArgs) } : {}) };
+  const spec = {
+    ...(field.data() as Partial<ClusterSpec>),
+    // Without quotes, YAML would make a number of it.
+    ...(fields.kubernetesVersion && { kubernetesVersion: fields.kubernetesVersion.text() }),
+    ...(extraArgs ? { extraArgs: Object.fromEntries(extraArgs) } : {}),
+  };
   const [wrong] = whySpecInvalid({ ...DEFAULT_SPEC, ...spec });
   return wrong === undefined ? spec : (fields[wrong.split(':')[0]!] ?? field).fail(`there can be no such cluster: ${wrong}`);
 }
+
+/** A built-in lesson or task that names no version follows the current release, and scripts that were written for it keep working. */
+export const builtInCluster = (cluster: Partial<ClusterSpec>): Partial<ClusterSpec> =>
+  cluster.kubernetesVersion === undefined ? { ...cluster, kubernetesVersion: CURRENT, keepsRemoved: true } : cluster;
