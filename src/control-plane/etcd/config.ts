@@ -1,6 +1,7 @@
-/** etcd's command line: the flags of etcd 3.5 that kubeadm and the documentation use, with their defaults and error texts. */
-import { declareFlags, parseDuration, parseFlags, type Flags } from '#stdlib';
-import { ETCD_FLAGS } from './flag-types.ts';
+/** etcd's configuration comes from the flags that kubeadm and the documentation use, with their defaults and error texts. */
+import type { Release } from '#releases';
+import { parseDuration, type Flags } from '#stdlib';
+import { flagWarnings } from './command-line.ts';
 import { checkUrl, parseInitialCluster, type InitialMember } from './identity.ts';
 
 /** Files of one TLS side. */
@@ -42,6 +43,7 @@ export interface EtcdConfig {
   readonly watchProgressNotifyMs: number;
   /** Auto-compaction; 0 is off. Periodic: milliseconds; revision: revisions kept. */
   readonly autoCompaction: { readonly mode: 'periodic' | 'revision'; readonly retention: number };
+  readonly warnings: readonly string[];
   /** Flags that were given and have no effect here. */
   readonly ignoredFlags: readonly string[];
 }
@@ -80,6 +82,8 @@ const READ = [
   'auto-compaction-retention',
   'experimental-watch-progress-notify-interval',
   'experimental-snapshot-catchup-entries',
+  'watch-progress-notify-interval',
+  'snapshot-catchup-entries',
 ];
 
 function urls(flags: Flags, name: string, fallback: string): readonly string[] {
@@ -105,12 +109,11 @@ const tlsFiles = (flags: Flags, prefix: '' | 'peer-'): TlsFiles => ({
   clientCertAuth: flags.on(`${prefix}client-cert-auth`, false),
 });
 
-/** Reads the command line, which may begin with the program's name, as a container's `args` do. Throws FlagError. */
-export const parseEtcdFlags = (argv: readonly string[]): Flags =>
-  parseFlags(argv[0]?.split('/').at(-1) === 'etcd' ? argv.slice(1) : argv, declareFlags(ETCD_FLAGS), { dialect: 'go' });
+/** Returns the name under which a formerly experimental flag was given. */
+const givenName = (flags: Flags, name: string): string => (flags.given(name) ? name : `experimental-${name}`);
 
 /** The configuration that the flags describe. Throws an Error with etcd's text for one that cannot work. */
-export function configOf(flags: Flags): EtcdConfig {
+export function configOf(flags: Flags, release: Release): EtcdConfig {
   if (flags.args.length > 0) throw new Error(`'${flags.args[0]}' is not a valid flag`);
   const name = flags.get('name') ?? 'default';
   const initialAdvertisePeerUrls = urls(flags, 'initial-advertise-peer-urls', 'http://localhost:2380');
@@ -136,8 +139,8 @@ export function configOf(flags: Flags): EtcdConfig {
     isForcedNew: flags.on('force-new-cluster', false),
     clientTls: tlsFiles(flags, ''),
     peerTls: tlsFiles(flags, 'peer-'),
-    snapshotCount: flags.number('snapshot-count', 100_000),
-    snapshotCatchUpEntries: flags.number('experimental-snapshot-catchup-entries', 5_000),
+    snapshotCount: flags.number('snapshot-count', release.has('etcdFrequentSnapshots') ? 10_000 : 100_000),
+    snapshotCatchUpEntries: flags.number(givenName(flags, 'snapshot-catchup-entries'), 5_000),
     heartbeatMs,
     electionMs,
     initialElectionTickAdvance: flags.on('initial-election-tick-advance', true),
@@ -146,8 +149,9 @@ export function configOf(flags: Flags): EtcdConfig {
     preVote: flags.on('pre-vote', true),
     isFsyncOff: flags.on('unsafe-no-fsync', false),
     strictReconfigCheck: flags.on('strict-reconfig-check', true),
-    watchProgressNotifyMs: flags.durationMs('experimental-watch-progress-notify-interval', 600_000),
+    watchProgressNotifyMs: flags.durationMs(givenName(flags, 'watch-progress-notify-interval'), 600_000),
     autoCompaction: autoCompaction(flags),
+    warnings: flagWarnings(flags, release),
     ignoredFlags: flags.names.filter((given) => !READ.includes(given)),
   };
 }

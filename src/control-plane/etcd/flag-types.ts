@@ -1,9 +1,9 @@
-/** The flags of etcd 3.5 with their types. Left out: `--config-file` and the flags of the v2 proxy. */
+/** These are etcd's flags with their types, without `--config-file` and the flags of the v2 proxy. */
 import type { FlagNames } from '#stdlib';
 
-/** The flags by type. */
+/** Every release has these flags. */
 export const ETCD_FLAGS: FlagNames = Object.freeze({
-  bool: `auto-tls client-cert-auth enable-grpc-gateway enable-log-rotation enable-pprof enable-v2
+  bool: `auto-tls client-cert-auth enable-grpc-gateway enable-log-rotation enable-pprof
     experimental-compact-hash-check-enabled experimental-enable-distributed-tracing experimental-enable-lease-checkpoint
     experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check experimental-memory-mlock
     experimental-peer-skip-client-san-verification experimental-stop-grpc-service-on-defrag
@@ -20,10 +20,23 @@ export const ETCD_FLAGS: FlagNames = Object.freeze({
   string: `advertise-client-urls auth-token auto-compaction-mode auto-compaction-retention backend-bbolt-freelist-type cert-file
     cipher-suites client-cert-allowed-hostname client-cert-file client-crl-file client-key-file cors data-dir discovery
     discovery-fallback discovery-proxy discovery-srv discovery-srv-name experimental-distributed-tracing-address
-    experimental-distributed-tracing-instance-id experimental-distributed-tracing-service-name experimental-enable-v2v3
+    experimental-distributed-tracing-instance-id experimental-distributed-tracing-service-name
     host-whitelist initial-advertise-peer-urls initial-cluster initial-cluster-state initial-cluster-token key-file
     listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-level log-outputs
     log-rotation-config-json logger max-concurrent-streams metrics name peer-cert-allowed-cn peer-cert-allowed-hostname
     peer-cert-file peer-client-cert-file peer-client-key-file peer-crl-file peer-key-file peer-trusted-ca-file tls-max-version
     tls-min-version trusted-ca-file v2-deprecation wal-dir`,
+});
+
+/** These flags serve the v2 API, which etcd 3.6 removed. */
+export const V2_FLAGS: FlagNames = Object.freeze({ bool: 'enable-v2', string: 'experimental-enable-v2v3' });
+
+/** etcd 3.6 added these flags, besides the new names of experimental ones. */
+export const ADDED_FLAGS: FlagNames = Object.freeze({
+  bool: 'discovery-insecure-skip-tls-verify discovery-insecure-transport',
+  int: 'max-learners',
+  duration: `discovery-dial-timeout discovery-keepalive-time discovery-keepalive-timeout discovery-request-timeout
+    experimental-warning-unary-request-duration`,
+  string: `discovery-cacert discovery-cert discovery-endpoints discovery-key discovery-password discovery-token discovery-user
+    feature-gates log-format`,
 });

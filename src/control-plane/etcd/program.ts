@@ -17,8 +17,10 @@ import {
   type RpcClient,
   type RpcService,
 } from '#host';
+import { releaseOf } from '#releases';
 import { errorMessage, FlagError } from '#stdlib';
-import { configOf, parseEtcdFlags, type EtcdConfig, type TlsFiles } from './config.ts';
+import { parseEtcdFlags } from './command-line.ts';
+import { configOf, type EtcdConfig, type TlsFiles } from './config.ts';
 import { urlTarget } from './identity.ts';
 import { insideOf } from './inside.ts';
 import type { EtcdMember } from './member.ts';
@@ -202,7 +204,7 @@ const USAGE = `Usage:
 `;
 
 /**
- * etcd 3.5 as a program, with its real flags. Exit codes: 0 after SIGTERM or when the member was removed from the cluster, 1 when it
+ * This is etcd as a program, with its real flags. Exit codes: 0 after SIGTERM or when the member was removed from the cluster, 1 when it
  * cannot start or go on (configuration, corruption, disk), 2 for a command line that it cannot read.
  */
 export const etcd: Program = async (started) => {
@@ -213,12 +215,13 @@ export const etcd: Program = async (started) => {
     await process.stderr.write(logLine('fatal', process.clock.wallMs(), message, { error: text }));
     return 1;
   };
+  const release = releaseOf(process);
   let config: EtcdConfig;
   try {
-    const flags = parseEtcdFlags(process.argv);
+    const flags = parseEtcdFlags(process.argv, release);
     if (flags.on('help')) return await process.stdout.write(USAGE).then(() => 0);
     if (flags.on('version')) return await process.stdout.write(`etcd Version: ${ETCD_VERSION}\n${BUILD}`).then(() => 0);
-    config = configOf(flags);
+    config = configOf(flags, release);
   } catch (error) {
     if (!(error instanceof FlagError)) return fail('failed to verify flags', error);
     started.telemetry.log('error', 'failed to verify flags', { error: error.message });
@@ -226,6 +229,7 @@ export const etcd: Program = async (started) => {
     return 2;
   }
   process.telemetry.log('info', 'Starting etcd', { name: config.name, version: ETCD_VERSION, 'data-dir': config.dataDir });
+  for (const warning of config.warnings) process.telemetry.log('warning', warning);
   for (const flag of config.ignoredFlags) process.telemetry.log('warning', 'flag has no effect here', { flag: `--${flag}` });
   try {
     return await run(process, config);

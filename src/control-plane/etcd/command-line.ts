@@ -1,0 +1,88 @@
+/** Reads etcd's command line as its release does. etcd 3.6 replaced the `--experimental-` flags with plain ones and with feature gates. */
+import { removalWarning, type Release } from '#releases';
+import { declareFlags, errorMessage, FlagError, parseFlags, parseGoBool, quoteGo, type Flags } from '#stdlib';
+import { ADDED_FLAGS, ETCD_FLAGS, V2_FLAGS } from './flag-types.ts';
+
+const EXPERIMENTAL = 'experimental-';
+
+/** A feature gate replaces each of these flags. */
+const GATES_BY_FLAG: Readonly<Record<string, string>> = {
+  'experimental-compact-hash-check-enabled': 'CompactHashCheck',
+  'experimental-enable-lease-checkpoint': 'LeaseCheckpoint',
+  'experimental-enable-lease-checkpoint-persist': 'LeaseCheckpointPersist',
+  'experimental-initial-corrupt-check': 'InitialCorruptCheck',
+  'experimental-stop-grpc-service-on-defrag': 'StopGRPCServiceOnDefrag',
+  'experimental-txn-mode-write-with-shared-buffer': 'TxnModeWriteWithSharedBuffer',
+};
+const GATES = [...Object.values(GATES_BY_FLAG), 'SetMemberLocalAddr', 'AllAlpha', 'AllBeta'];
+
+/** etcd 3.6 accepts these deprecated flags without a warning. */
+const QUIETLY_DEPRECATED = /lease-checkpoint|initial-corrupt-check|stop-grpc-service|san-verification/;
+
+const isV2Flag = (name: string): boolean => declareFlags(V2_FLAGS).some((flag) => flag.name === name);
+
+/** Returns the name that an experimental flag has from etcd 3.6 on, unless it became a feature gate. */
+const graduatedName = (name: string): string | undefined =>
+  name.startsWith(EXPERIMENTAL) && !GATES_BY_FLAG[name] ? name.slice(EXPERIMENTAL.length) : undefined;
+
+function parseGate(setting: string): [name: string, isOn: boolean] {
+  const [name = '', value] = setting.split(/=(.*)/).map((part) => part.trim());
+  if (value === undefined) throw new Error(`missing bool value for ${name}`);
+  if (!GATES.includes(name)) throw new Error(`unrecognized feature gate: ${name}`);
+  try {
+    return [name, parseGoBool(value)];
+  } catch (cause) {
+    throw new Error(`invalid value of ${name}=${value}, err: ${errorMessage(cause)}`, { cause });
+  }
+}
+
+function gatesOf(flags: Flags): ReadonlyMap<string, boolean> {
+  try {
+    return new Map(flags.list('feature-gates').map(parseGate));
+  } catch (error) {
+    throw new FlagError(`invalid value ${quoteGo(flags.text('feature-gates'))} for flag -feature-gates: ${errorMessage(error)}`);
+  }
+}
+
+/** Refuses a setting that is given under both its old and its new name. */
+function checkConflicts(flags: Flags): void {
+  const gates = gatesOf(flags);
+  for (const name of flags.names) {
+    const [gate, graduated] = [GATES_BY_FLAG[name], graduatedName(name)];
+    if (graduated && flags.given(graduated))
+      throw new Error(`cannot set --${name} and --${graduated} at the same time, please use --${graduated} only`);
+    if (gate && gates.has(gate)) {
+      const setting = `--feature-gates=${gate}=${gates.get(gate)}`;
+      throw new Error(`cannot specify both flags: --${name}=${flags.on(name)} and ${setting} at the same time, please just use ${setting}`);
+    }
+  }
+}
+
+/** The command line may begin with the program's name, as a container's `args` do. Throws FlagError, or Error for flags that conflict. */
+export function parseEtcdFlags(argv: readonly string[], release: Release): Flags {
+  const specs = declareFlags(ETCD_FLAGS);
+  if (release.has('etcdGraduatedFlags')) {
+    specs.push(...declareFlags(ADDED_FLAGS));
+    specs.push(...specs.filter(({ name }) => graduatedName(name)).map((spec) => ({ ...spec, name: graduatedName(spec.name)! })));
+  }
+  if (!release.has('etcdV2Removed') || release.keepsRemoved) specs.push(...declareFlags(V2_FLAGS));
+  const flags = parseFlags(argv[0]?.split('/').at(-1) === 'etcd' ? argv.slice(1) : argv, specs, { dialect: 'go' });
+  checkConflicts(flags);
+  return flags;
+}
+
+function deprecationOf(name: string): string | undefined {
+  if (name === 'snapshot-count' || name === 'max-snapshots') return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7.`;
+  if (name === 'v2-deprecation')
+    return `--${name} is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.`;
+  if (!name.startsWith(EXPERIMENTAL) || QUIETLY_DEPRECATED.test(name)) return undefined;
+  const replacement = graduatedName(name) ?? `feature-gates=${GATES_BY_FLAG[name]}=true`;
+  return `--${name} is deprecated in v3.6 and will be decommissioned in v3.7. Use '--${replacement}' instead.`;
+}
+
+/** Returns what etcd logs about the deprecated and removed flags on its command line. */
+export const flagWarnings = (flags: Flags, release: Release): string[] =>
+  flags.names.flatMap((name) => {
+    if (isV2Flag(name)) return release.has('etcdV2Removed') ? removalWarning(`etcd --${name}`, 'etcdV2Removed') : [];
+    return release.has('etcdGraduatedFlags') ? (deprecationOf(name) ?? []) : [];
+  });
