@@ -13,6 +13,7 @@ import {
   type Process,
   type Program,
 } from '#host';
+import { releaseOf } from '#releases';
 import { errorMessage, type FlagNames } from '#stdlib';
 import { IGNORED_PLUGINS, parseCorefile, type ServerBlock } from './corefile.ts';
 import { createLoopDetector } from './loop.ts';
@@ -27,7 +28,13 @@ function watchNames(process: Process, block: ServerBlock): { names: ClusterNames
   const [domain = 'cluster.local', ...otherDomains] = plugin?.args.filter((zone) => !zone.endsWith('.arpa')) ?? [];
   const ttl = Number(plugin?.properties.find(([name]) => name === 'ttl')?.[1] ?? DEFAULT_TTL);
   const { network, clock, files, random, telemetry, env, crypto } = process;
-  const client = restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: 'coredns/1.12.0' });
+  const client = restClient({
+    network,
+    clock,
+    files,
+    config: inClusterConfig(files, env, crypto),
+    userAgent: `coredns/${versionOf(process)}`,
+  });
   const options = { client, clock, random, telemetry, checkpoint: process.checkpoint };
   const services = createInformer(resources.services, options);
   const slices = createInformer(resources.endpointslices, options);
@@ -187,7 +194,8 @@ const durationHistogram = ({ telemetry }: Process) =>
     ['server', 'view', 'zone'],
   );
 
-const BANNER = 'CoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f1\n';
+const versionOf = (process: Process): string => releaseOf(process).images.coredns.slice(1);
+const banner = (process: Process): string => `CoreDNS-${versionOf(process)}\nlinux/amd64, ${releaseOf(process).coreDnsBuild}\n`;
 
 /** Serves. Ends with TERM after the lame-duck time of the Corefile (0), or with 1 for a Corefile it cannot read or a forwarding loop. */
 const serve: FlagProgram = async (process, flags) => {
@@ -209,7 +217,7 @@ const serve: FlagProgram = async (process, flags) => {
   const duration = durationHistogram(process);
   await serveHealth(process, isSynced);
   const socket = await network.datagram(block.port);
-  await process.stdout.write(`${first.map(({ zone, port }) => `${zone}:${port}\n`).join('')}${BANNER}`);
+  await process.stdout.write(`${first.map(({ zone, port }) => `${zone}:${port}\n`).join('')}${banner(process)}`);
   const lameDuckMs =
     Number.parseFloat(block.plugins.find(({ name }) => name === 'health')?.properties.find(([name]) => name === 'lameduck')?.[1] ?? '0') *
     1_000;
@@ -254,7 +262,7 @@ const FLAGS: FlagNames = Object.freeze({ bool: 'plugins quiet version', string: 
 /** The program; `-conf PATH` names its Corefile. */
 export const coreDns: Program = withFlags(FLAGS, { dialect: 'go' }, async (process, flags) => {
   if (flags.args.length > 0) return process.stderr.write(`extra command line arguments: [${flags.args.join(' ')}]\n`).then(() => 1);
-  if (flags.on('version')) return process.stdout.write(BANNER).then(() => 0);
+  if (flags.on('version')) return process.stdout.write(banner(process)).then(() => 0);
   for (const name of flags.names) if (name !== 'conf') await process.stderr.write(`[WARNING] -${name} has no effect in this lab\n`);
   return serve(process, flags);
 });

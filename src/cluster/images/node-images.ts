@@ -7,6 +7,7 @@ import { coreDns } from '#coredns';
 import type { Program } from '#host';
 import { createCatalog, pause, type CatalogImage } from '#images';
 import { kubeProxy, proxyFlags } from '#kube-proxy';
+import { MINORS, RELEASE_VARIABLE, releaseNamed } from '#releases';
 import { lazyTool } from '../lazy/programs.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 
@@ -26,18 +27,26 @@ function proxyTools(): Record<string, Program> {
   };
 }
 
-/** The images of every node, for `kubernetesVersion`. */
-const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
-  pause,
-  componentImage({
+const coreDnsImage: CatalogImage = {
+  ...componentImage({
     repository: 'registry.k8s.io/coredns/coredns',
-    version: 'v1.12.0',
+    version: releaseNamed().images.coredns,
     program: coreDns,
     path: '/coredns',
     sizeBytes: 20_939_036,
     cpuMillis: 2,
     memoryBytes: 18 * MIB,
   }),
+  releases: MINORS.toReversed().map((minor) => {
+    const { images, version } = releaseNamed(minor);
+    return { version: images.coredns, tags: [images.coredns], env: { [RELEASE_VARIABLE]: version } };
+  }),
+};
+
+/** The images of every node, for `kubernetesVersion`. */
+const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
+  pause,
+  coreDnsImage,
   withShell(
     kubernetesImage(kubernetesVersion, {
       name: 'kube-proxy',

@@ -37,7 +37,7 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   const programs = Object.assign(genericPrograms(), { hintFor: nodeHint });
   for (const [name, program] of [...nodeTools(node), ...more]) programs.set(name, program);
   programs.set('kubelet', withHelp(programs.get('kubelet')!, KUBELET));
-  programs.set('crictl', crictl);
+  programs.set('crictl', packaged('cri-tools', crictl));
   programs.set('edit', waitingEdit);
   programs.set('download', download);
   programs.set('yq', yq);

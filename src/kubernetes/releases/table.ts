@@ -6,6 +6,10 @@ export interface ReleaseRow {
   /** Packages and images exist up to this patch, so that a new cluster can be upgraded. */
   readonly newestPatch: number;
   readonly go: string;
+  /** The package repository has this version of kubernetes-cni. */
+  readonly cniPlugins: string;
+  /** CoreDNS prints this Go version and commit. */
+  readonly coreDnsBuild: string;
   /** kubeadm deploys these tags. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
 }
@@ -15,18 +19,24 @@ export const RELEASES = {
     patch: 13,
     newestPatch: 14,
     go: 'go1.24.9',
+    cniPlugins: '1.6.0',
+    coreDnsBuild: 'go1.23.3, 51e11f1',
     images: { etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
   },
   '1.34': {
     patch: 3,
     newestPatch: 10,
     go: 'go1.24.11',
+    cniPlugins: '1.7.1',
+    coreDnsBuild: 'go1.24.1, 707c7c1',
     images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
   },
   '1.35': {
     patch: 6,
     newestPatch: 7,
     go: 'go1.25.5',
+    cniPlugins: '1.8.0',
+    coreDnsBuild: 'go1.25.2, 1db4568',
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
   },
 } as const satisfies Record<string, ReleaseRow>;

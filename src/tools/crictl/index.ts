@@ -1,5 +1,6 @@
 /** This module is crictl, the client of a node's container runtime. It omits attach, port-forward and events. */
 import type { Process, Program } from '#host';
+import { releaseOf } from '#releases';
 import { withStdinFile } from '#shell';
 import { declareFlags, FlagError, parseFlags, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 import { log, type CrictlCommand } from './command.ts';
@@ -29,8 +30,8 @@ const UNSUPPORTED_COMMANDS: readonly string[] =
     ' ',
   );
 
-const help = (): string =>
-  `NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   v1.33.0\n\nCOMMANDS:\n${Object.keys(
+const help = (version: string): string =>
+  `NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   ${version}\n\nCOMMANDS:\n${Object.keys(
     commands,
   )
     .sort()
@@ -51,8 +52,9 @@ async function run(process: Process): Promise<void> {
   const unsupportedGlobal = declareFlags(UNSUPPORTED_GLOBAL_FLAGS);
   const global = parseFlags(process.argv, [...declareFlags(GLOBAL_FLAGS), ...unsupportedGlobal], { dialect: 'go' });
   const [name = 'help', ...argv] = global.args;
-  if (global.on('version')) return process.stdout.write('crictl version v1.33.0\n');
-  if (global.on('help') || name === 'help') return process.stdout.write(help());
+  const version = `v${releaseOf(process).minor}.0`;
+  if (global.on('version')) return process.stdout.write(`crictl version ${version}\n`);
+  if (global.on('help') || name === 'help') return process.stdout.write(help(version));
   refuseUnsupported(global, unsupportedGlobal);
   if (UNSUPPORTED_COMMANDS.includes(name)) throw new CrictlError(`the lab doesn't support crictl ${name}`);
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;

@@ -8,7 +8,7 @@ import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
 import { coreDnsObjects } from './addons/coredns.ts';
 import { kubeProxyObjects } from './addons/kube-proxy.ts';
-import { IMAGE_TAGS, clusterServer, type ClusterConfiguration, type ExtraArgs, type NodeConfiguration } from './configuration.ts';
+import { clusterRelease, clusterServer, type ClusterConfiguration, type ExtraArgs, type NodeConfiguration } from './configuration.ts';
 import { kubeletConfiguration } from './kubelet-start.ts';
 import { CA_VALIDITY_MS, VALIDITY_MS, type KnownCa } from './pki.ts';
 
@@ -202,7 +202,7 @@ export const markControlPlanePatch = Object.freeze({
 
 /** phase addon: kube-proxy and CoreDNS. */
 function addonObjects(cluster: ClusterConfiguration, first: NodeConfiguration): ApiObject[] {
-  return [...coreDnsObjects(cluster, IMAGE_TAGS.coredns), ...kubeProxyObjects(cluster, clusterServer(cluster, first))];
+  return [...coreDnsObjects(cluster, clusterRelease(cluster)), ...kubeProxyObjects(cluster, clusterServer(cluster, first))];
 }
 
 /** Everything kubeadm init creates, in its order, but for the marks of control plane nodes. */

@@ -1,8 +1,6 @@
 /** What kubeadm is told: the cluster (ClusterConfiguration of kubeadm.k8s.io/v1beta4, in the lab's plain form) and one machine of it. */
+import { releaseNamed, type Release } from '#releases';
 import { ipv4Range, numberToIpv4 } from '#stdlib';
-
-/** Versions of the images of a control plane of Kubernetes v1.33.13, as `kubeadm config images list` prints them. */
-export const IMAGE_TAGS = Object.freeze({ kubernetes: 'v1.33.13', coredns: 'v1.12.0', pause: '3.10', etcd: '3.5.21-0' });
 
 /** Port of every API server. */
 export const API_SERVER_PORT = 6443;
@@ -40,7 +38,7 @@ export interface ClusterConfiguration {
 /** kubeadm's defaults with the lab's pod network. */
 export const defaultClusterConfiguration: ClusterConfiguration = Object.freeze({
   clusterName: 'kubernetes',
-  kubernetesVersion: IMAGE_TAGS.kubernetes,
+  kubernetesVersion: releaseNamed().version,
   controlPlaneEndpoint: '',
   podSubnet: '10.244.0.0/16',
   serviceSubnet: '10.96.0.0/16',
@@ -48,6 +46,9 @@ export const defaultClusterConfiguration: ClusterConfiguration = Object.freeze({
   certSANs: Object.freeze([]),
   etcd: Object.freeze({ kind: 'local' as const }),
 });
+
+/** Returns the release that a cluster's manifests are written for. */
+export const clusterRelease = ({ kubernetesVersion }: ClusterConfiguration): Release => releaseNamed(kubernetesVersion);
 
 /** A machine that is set up. */
 export interface NodeConfiguration {

@@ -1,6 +1,6 @@
 /** The kubelet's configuration (kubeadm's phase kubelet-start) and the flags systemd starts it with. */
 import { writeYaml } from '#stdlib/yaml';
-import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
+import { addressInSubnet, clusterRelease, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { MANIFESTS_DIRECTORY } from './static-pods.ts';
 
 /** Credentials of a joining worker's kubelet, signed before the machine was switched on; `.crt` and `.key`. */
@@ -48,11 +48,13 @@ export function kubeletConfiguration(cluster: ClusterConfiguration): Record<stri
 /** /var/lib/kubelet/config.yaml and kubeadm-flags.env. The kubelet uses the host name unless the node has another name. */
 export function kubeletFiles(cluster: ClusterConfiguration, node: NodeConfiguration, hostname = node.name): GeneratedFile[] {
   const override = node.name === hostname ? '' : ` --hostname-override=${node.name}`;
+  const release = clusterRelease(cluster);
+  const pause = release.has('kubeadmDropsPauseFlag') ? '' : ` --pod-infra-container-image=registry.k8s.io/pause:${release.images.pause}`;
   return [
     { path: '/var/lib/kubelet/config.yaml', content: writeYaml(kubeletConfiguration(cluster)), mode: 0o644 },
     {
       path: '/var/lib/kubelet/kubeadm-flags.env',
-      content: `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///run/containerd/containerd.sock --node-ip=${node.address}${override} --pod-infra-container-image=registry.k8s.io/pause:3.10"\n`,
+      content: `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///run/containerd/containerd.sock --node-ip=${node.address}${override}${pause}"\n`,
       mode: 0o644,
     },
   ];

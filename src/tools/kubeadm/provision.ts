@@ -33,7 +33,7 @@ export function provisionControlPlane(input: ProvisioningInput, etcd: EtcdStart 
     ...(etcd ? etcdCertificates(crypto, nowMs, pki, cluster, node) : []),
     ...controlPlaneKubeconfigs(crypto, nowMs, pki, cluster, node),
     ...kubeletFiles(cluster, node),
-    ...(etcd ? [manifestFile(etcdPod(node, etcd.members, etcd.isJoining, cluster.extraArgs?.etcd))] : []),
+    ...(etcd ? [manifestFile(etcdPod(cluster, node, etcd.members, etcd.isJoining))] : []),
     manifestFile(apiServerPod(cluster, node)),
     manifestFile(controllerManagerPod(cluster)),
     manifestFile(schedulerPod(cluster)),
@@ -60,7 +60,7 @@ export function provisionEtcdHost(input: ProvisioningInput, members: readonly Et
     ...etcdCa,
     ...etcdCertificates(crypto, nowMs, pki, cluster, node),
     ...kubeletFiles(cluster, node),
-    manifestFile(etcdPod(node, members, isJoining, cluster.extraArgs?.etcd)),
+    manifestFile(etcdPod(cluster, node, members, isJoining)),
   ];
 }
 

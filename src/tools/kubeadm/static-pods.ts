@@ -3,7 +3,7 @@ import type { Container, Pod, Probe } from '#api';
 import { writeYaml } from '#stdlib/yaml';
 import {
   API_SERVER_PORT,
-  IMAGE_TAGS,
+  clusterRelease,
   type ClusterConfiguration,
   type EtcdMember,
   type ExtraArgs,
@@ -209,7 +209,8 @@ export function schedulerPod(cluster: ClusterConfiguration): Pod {
 }
 
 /** etcd's pod. `members` is the whole initial cluster; `isJoining` when that cluster runs already. */
-export function etcdPod(node: NodeConfiguration, members: readonly EtcdMember[], isJoining: boolean, extra?: ExtraArgs): Pod {
+export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, members: readonly EtcdMember[], isJoining: boolean): Pod {
+  const release = clusterRelease(cluster);
   const pki = `${PKI_DIRECTORY}/etcd`;
   const client = `https://${node.address}:2379`;
   const flags: Record<string, string> = {
@@ -239,13 +240,19 @@ export function etcdPod(node: NodeConfiguration, members: readonly EtcdMember[],
     { name: 'etcd-certs', path: pki, type: 'DirectoryOrCreate', readOnly: false },
     { name: 'etcd-data', path: '/var/lib/etcd', type: 'DirectoryOrCreate', readOnly: false },
   ];
-  return staticPod('etcd', `${REGISTRY}/etcd:${IMAGE_TAGS.etcd}`, { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client }, volumes, {
-    command: command('etcd', flags, extra),
-    livenessProbe: livenessProbe(target, '/livez'),
-    readinessProbe: readinessProbe(target, '/readyz'),
-    resources: { requests: { cpu: '100m', memory: '100Mi' } },
-    startupProbe: startupProbe(target, '/readyz'),
-  });
+  return staticPod(
+    'etcd',
+    `${REGISTRY}/etcd:${release.images.etcd}`,
+    { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
+    volumes,
+    {
+      command: command('etcd', flags, cluster.extraArgs?.etcd),
+      livenessProbe: livenessProbe(target, '/livez'),
+      readinessProbe: readinessProbe(target, '/readyz'),
+      resources: { requests: { cpu: '100m', memory: '100Mi' } },
+      startupProbe: startupProbe(target, '/readyz'),
+    },
+  );
 }
 
 /** A manifest as a file of the manifests directory. */

@@ -273,7 +273,7 @@ export async function provision(machine: Machine, boot: management.BootMessage):
   }
   const own = provisioning.machines.find(({ name }) => name === boot.machine);
   if (!files.stat(MARKER)) {
-    installPackages(files, cluster.configuration.kubernetesVersion);
+    installPackages(files, releaseNamed(kubernetesVersion));
     writeFiles(files, [
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },

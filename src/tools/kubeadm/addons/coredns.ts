@@ -1,4 +1,5 @@
-/** The CoreDNS add-on as kubeadm 1.33 installs it: rights, Corefile, Deployment of two, Service kube-dns at the tenth service address. */
+/** The CoreDNS add-on as kubeadm installs it: rights, Corefile, Deployment of two, Service kube-dns at the tenth service address. */
+import type { Release } from '#releases';
 import { clusterRoleBinding, configMap, serviceAccount, type ApiObject } from '../api-objects.ts';
 import { addressInSubnet, type ClusterConfiguration } from '../configuration.ts';
 
@@ -102,7 +103,7 @@ function deployment(image: string): ApiObject {
 }
 
 /** The objects of the add-on. */
-export function coreDnsObjects(cluster: ClusterConfiguration, tag: string): ApiObject[] {
+export function coreDnsObjects(cluster: ClusterConfiguration, release: Release): ApiObject[] {
   return [
     configMap('coredns', SYSTEM, { Corefile: corefile(cluster.dnsDomain) }),
     {
@@ -116,7 +117,7 @@ export function coreDnsObjects(cluster: ClusterConfiguration, tag: string): ApiO
     },
     clusterRoleBinding('system:coredns', 'system:coredns', [serviceAccount('coredns')]),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'coredns', namespace: SYSTEM } },
-    deployment(`registry.k8s.io/coredns/coredns:${tag}`),
+    deployment(`registry.k8s.io/coredns/coredns:${release.images.coredns}`),
     {
       apiVersion: 'v1',
       kind: 'Service',

@@ -1,4 +1,5 @@
 /** `kubeadm config`: the documents init and join start from, the images of a version, and configuration files as this version reads them. */
+import { releaseOf, type Release } from '#releases';
 import { resolvePath } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
@@ -51,7 +52,7 @@ const initConfiguration = {
   timeouts,
 };
 
-const clusterConfiguration = {
+const clusterConfiguration = ({ minor }: Release) => ({
   apiServer: {},
   apiVersion: API_VERSION,
   caCertificateValidityPeriod: '87600h0m0s',
@@ -65,11 +66,11 @@ const clusterConfiguration = {
   imageRepository: 'registry.k8s.io',
   kind: 'ClusterConfiguration',
   // The minor release's first version, whatever the patch of this kubeadm.
-  kubernetesVersion: '1.33.0',
+  kubernetesVersion: `${minor}.0`,
   networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
   proxy: {},
   scheduler: {},
-};
+});
 
 const joinConfiguration = {
   apiVersion: API_VERSION,
@@ -166,7 +167,7 @@ function imageSource({ flags, process }: Invocation): { version: string; reposit
 
 function listImages(invocation: Invocation): string {
   const { version, repository } = imageSource(invocation);
-  const images = imageList(version, repository);
+  const images = imageList(releaseOf(invocation.process), version, repository);
   return printerOf(invocation.flags)?.('Images', [{ images }]) ?? `${images.join('\n')}\n`;
 }
 
@@ -200,7 +201,7 @@ export const configCommands: readonly KubeadmCommand[] = [
     name: 'config print init-defaults',
     about: 'Print the default configuration of init',
     flags: 'component-configs',
-    run: print(initConfiguration, clusterConfiguration),
+    run: (invocation) => print(initConfiguration, clusterConfiguration(releaseOf(invocation.process)))(invocation),
   },
   {
     name: 'config print join-defaults',

@@ -1,5 +1,5 @@
 /** `kubeadm version`. */
-import { buildOf, releaseOf, releaseNamed } from '#releases';
+import { buildOf, releaseOf } from '#releases';
 import { writeYaml } from '#stdlib/yaml';
 import { CommandError } from '../command-error.ts';
 import type { KubeadmCommand } from './command.ts';
@@ -10,11 +10,12 @@ export const version: KubeadmCommand = {
   flags: 'output',
   variable: ['output'],
   run({ flags, process }) {
-    const release = releaseOf(process).version;
-    const clientVersion = { major: '1', minor: '33', ...buildOf(releaseNamed(release)) };
+    const release = releaseOf(process);
+    const [major, minor] = release.minor.split('.');
+    const clientVersion = { major, minor, ...buildOf(release) };
     switch (flags.get('output') ?? '') {
       case 'short':
-        return `${release}\n`;
+        return `${release.version}\n`;
       case 'json':
         return `${JSON.stringify({ clientVersion }, undefined, 2)}\n`;
       case 'yaml':
@@ -22,7 +23,7 @@ export const version: KubeadmCommand = {
       case '': {
         // As Go prints the struct: its fields begin with capitals.
         const fields = Object.entries({
-          ...{ major: '1', minor: '33', emulationMajor: '', emulationMinor: '', minCompatibilityMajor: '', minCompatibilityMinor: '' },
+          ...{ major, minor, emulationMajor: '', emulationMinor: '', minCompatibilityMajor: '', minCompatibilityMinor: '' },
           ...clientVersion,
         }).map(([name, value]) => `${name[0]!.toUpperCase()}${name.slice(1)}:"${value}"`);
         return `kubeadm version: &version.Info{${fields.join(', ')}}\n`;

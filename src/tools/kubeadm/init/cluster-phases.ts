@@ -1,6 +1,7 @@
 /** The phases of `kubeadm init` that change the cluster through its API: configuration, certificates, marks, tokens and add-ons. */
 import type { RestClient } from '#client';
 import type { Certificate } from '#host';
+import { releaseOf } from '#releases';
 import { writeYaml } from '#stdlib/yaml';
 import { coreDnsObjects } from '../addons/coredns.ts';
 import { kubeProxyObjects } from '../addons/kube-proxy.ts';
@@ -8,7 +9,7 @@ import type { ApiObject } from '../api-objects.ts';
 import { addControlPlaneMarks } from '../apply.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
-import { clusterServer, IMAGE_TAGS } from '../configuration.ts';
+import { clusterServer } from '../configuration.ts';
 import { until } from '../join/patience.ts';
 import { PKI_DIRECTORY, readCa } from '../pki.ts';
 import { newToken } from '../tokens.ts';
@@ -136,7 +137,7 @@ export const addon: InitPhase = {
       name: 'coredns',
       about: 'Install CoreDNS, which resolves the names of Services',
       flags: `${ADDON_FLAGS} ${COREDNS_FLAGS} print-manifest`,
-      run: (run) => installAddon(run, 'CoreDNS', coreDnsObjects(run.cluster, IMAGE_TAGS.coredns)),
+      run: (run) => installAddon(run, 'CoreDNS', coreDnsObjects(run.cluster, releaseOf(run.process))),
     },
     {
       name: 'kube-proxy',

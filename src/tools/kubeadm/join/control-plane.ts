@@ -48,7 +48,7 @@ export async function joinEtcd(
     name: id === member.id ? node.name : name,
     address: /\/\/([^:]+)/.exec(peerUrls[0] ?? '')?.[1] ?? '',
   }));
-  writeFiles(files, [manifestFile(etcdPod(node, initial, true, cluster.extraArgs?.etcd))]);
+  writeFiles(files, [manifestFile(etcdPod(cluster, node, initial, true))]);
   await files.sync();
   await stdout.write('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
   await cluster1.promote(member.id);

@@ -7,7 +7,6 @@ import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects
 import { CommandError } from '../command-error.ts';
 import { renewAll } from '../commands/certs.ts';
 import { confirm } from '../commands/command.ts';
-import { IMAGE_TAGS } from '../configuration.ts';
 import { pullImages } from '../images.ts';
 import { isOfKubelet } from '../init/cluster-phases.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
@@ -175,7 +174,9 @@ async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, s
   if (!run.isControlPlane) return stdout.write(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.\n`);
   const { kubernetesVersion } = await run.cluster();
   const image =
-    name === 'coredns' ? `registry.k8s.io/coredns/coredns:${IMAGE_TAGS.coredns}` : `registry.k8s.io/kube-proxy:${kubernetesVersion}`;
+    name === 'coredns'
+      ? `registry.k8s.io/coredns/coredns:${releaseOf(run.process).images.coredns}`
+      : `registry.k8s.io/kube-proxy:${kubernetesVersion}`;
   return run.changes.perform(`upgrade the addon ${shown} to ${image}`, async () => {
     const versions = await controlPlaneVersions(run.client());
     const behind = versions.filter(({ component, version }) => component === 'kube-apiserver' && version !== kubernetesVersion);

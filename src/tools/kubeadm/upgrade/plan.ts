@@ -3,7 +3,6 @@ import { releaseOf } from '#releases';
 import { formatTable } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
-import { IMAGE_TAGS } from '../configuration.ts';
 import { compareVersions, controlPlaneVersions, CONTROL_PLANE_COMPONENTS, kubeletVersions } from './cluster-state.ts';
 import { planUpgrade } from './run.ts';
 
@@ -49,10 +48,10 @@ export async function plan(invocation: Invocation): Promise<string> {
   const showsEtcd = run.flags.on('etcd-upgrade', run.settings.etcdUpgrade ?? true);
   const etcd = components
     .filter(({ component }) => showsEtcd && component === 'etcd')
-    .map(({ node, version }) => ['etcd', node, version, IMAGE_TAGS.etcd]);
+    .map(({ node, version }) => ['etcd', node, version, releaseOf(process).images.etcd]);
   const addons = [
     ['kube-proxy', '', current, target],
-    ['CoreDNS', '', IMAGE_TAGS.coredns, IMAGE_TAGS.coredns],
+    ['CoreDNS', '', releaseOf(process).images.coredns, releaseOf(process).images.coredns],
   ];
   const note =
     compareVersions(own, target) < 0 ? `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n` : '';

@@ -3,11 +3,11 @@ import { RELEASE_VARIABLE, releaseOf } from '#releases';
 import type { Process, Program } from '#host';
 import { containerd } from './containerd.ts';
 import { daemon } from './daemon.ts';
-import { installedRelease } from './database.ts';
+import { installedRelease, type ReleasedPackage } from './database.ts';
 
 /** The program as the package on its machine has it. */
 export const packaged =
-  (name: 'kubeadm' | 'kubectl' | 'kubelet', program: Program): Program =>
+  (name: ReleasedPackage, program: Program): Program =>
   (process) => {
     const env = { ...process.env, [RELEASE_VARIABLE]: installedRelease(process.files, name) };
     return program(Object.create(process, { env: { value: env } }) as Process);

@@ -140,7 +140,7 @@ describe('static pod manifests', () => {
       { name: 'a', address: '10.0.0.11' },
       { name: 'control-plane-1', address: '10.0.0.12' },
     ];
-    const { command } = etcdPod({ name: 'control-plane-1', address: '10.0.0.12' }, members, true).spec!.containers[0]!;
+    const { command } = etcdPod(cluster, { name: 'control-plane-1', address: '10.0.0.12' }, members, true).spec!.containers[0]!;
     expect(command).toEqual(
       expect.arrayContaining([
         '--initial-cluster=a=https://10.0.0.11:2380,control-plane-1=https://10.0.0.12:2380',
