@@ -1,5 +1,6 @@
 /** Loads the valid objects from which cases are generated, and creates the objects that those depend on. */
 import { parse } from 'yaml';
+import { releaseNamed, type Change, type Minor } from '#releases';
 import basesText from './bases.yaml?raw';
 import { collectionPath, discover, resourceOf, type Resource } from './discovery.ts';
 import type { JsonMap } from './json.ts';
@@ -13,6 +14,8 @@ const CACHE_DELAY_MS = 100;
 const NEW_DEFINITION_DELAY_MS = 6000;
 
 interface BaseEntry {
+  /** Only releases with this change get the base's cases. */
+  readonly since?: Change;
   readonly object: Manifest;
   /** The share of the cases, relative to the other bases. The default is 1. */
   readonly weight?: number;
@@ -35,7 +38,8 @@ export interface Base extends BaseEntry {
 
 const readEntries = (): Record<string, BaseEntry> => (parse(basesText, { merge: true }) as { bases: Record<string, BaseEntry> }).bases;
 
-export const baseNames = (): string[] => Object.keys(readEntries());
+export const baseNames = (version: Minor): string[] =>
+  Object.entries(readEntries()).flatMap(([name, { since }]) => (!since || releaseNamed(version).has(since) ? [name] : []));
 
 function locate(name: string, entry: BaseEntry, resources: readonly Resource[]): Base {
   const resource = entry.subresource ? undefined : resourceOf(resources, entry.object);
@@ -64,5 +68,8 @@ export async function setUp(server: Server): Promise<Base[]> {
   }
   await server.wait(NEW_DEFINITION_DELAY_MS);
   const resources = await discover(server);
-  return Object.entries(readEntries()).map(([name, entry]) => locate(name, entry, resources));
+  const isServed = ({ since, object }: BaseEntry): boolean => !since || resources.some(({ kind }) => kind === object.kind);
+  return Object.entries(readEntries())
+    .filter(([, entry]) => isServed(entry))
+    .map(([name, entry]) => locate(name, entry, resources));
 }

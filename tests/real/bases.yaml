@@ -1083,3 +1083,35 @@ bases:
       isTransient: true,
       object: { apiVersion: authorization.k8s.io/v1, kind: SelfSubjectRulesReview, spec: { namespace: compared } },
     }
+  pod-resources:
+    since: PodLevelResources
+    weight: 8
+    object:
+      apiVersion: v1
+      kind: Pod
+      spec:
+        resources: { requests: { cpu: 500m }, limits: { cpu: '1', memory: 256Mi } }
+        resourceClaims: [{ name: gpu, resourceClaimName: shared }, { name: nic, resourceClaimTemplateName: own }]
+        initContainers: [{ name: setup, image: 'busybox:1.36', resources: { requests: { cpu: 200m } } }]
+        containers:
+          - name: web
+            image: nginx:1.27
+            resources: { requests: { cpu: 100m }, limits: { memory: 64Mi }, claims: [{ name: gpu, request: first }, { name: nic }] }
+    status: { phase: Pending, observedGeneration: 1, resourceClaimStatuses: [{ name: nic, resourceClaimName: own-1 }] }
+  pod-restart-rules:
+    since: ContainerRestartRules
+    weight: 8
+    object:
+      apiVersion: v1
+      kind: Pod
+      spec:
+        hostnameOverride: web.example.com
+        volumes: [{ name: config, emptyDir: {} }, { name: data, image: { reference: 'busybox:1.36' } }]
+        initContainers: [{ name: setup, image: 'busybox:1.36', restartPolicy: OnFailure }]
+        containers:
+          - name: web
+            image: nginx:1.27
+            restartPolicy: Never
+            restartPolicyRules: [{ action: Restart, exitCodes: { operator: In, values: [42] } }]
+            env: [{ name: COLOR, valueFrom: { fileKeyRef: { volumeName: config, path: app.env, key: COLOR } } }]
+            volumeMounts: [{ name: data, mountPath: /data }]

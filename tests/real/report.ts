@@ -5,7 +5,7 @@ import { differingLevels, isOwnServerError, LEVELS, type Level, type Result } fr
 import { isSuccess } from './server.ts';
 
 /** The lowest share of equal cases that passes, in percent. The other levels are only reported. */
-const TARGETS: Partial<Record<Level, number>> = { status: 99, causes: 97, objects: 97 };
+const TARGETS: Partial<Record<Level, number>> = { status: 99, causes: 99, objects: 99, text: 94 };
 const SHOWN_LENGTH_MAX = 300;
 const SHOWN_CONTEXT = 80;
 const SHOWN_PER_CASE = 2;

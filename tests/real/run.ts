@@ -121,7 +121,7 @@ async function reportFlags(): Promise<Report> {
 
 function selectParts(only: RegExp, seed: string, count: number | undefined, options: Options): Part[] {
   const select = (part: string, names: string[]): string[] => names.filter((name) => only.test(part) || only.test(name));
-  const bases = select('requests', baseNames());
+  const bases = select('requests', baseNames(options.version));
   const scenarios = select('controllers', Object.keys(SCENARIOS));
   const parts: Part[] = [];
   if (bases.length > 0) {
@@ -170,7 +170,7 @@ async function runParts(parts: readonly Part[]): Promise<boolean> {
 
 async function recordSample(options: Options): Promise<void> {
   requirePrograms(API_SERVER_PROGRAMS);
-  const observations = await withRealServer(false, options, (real) => record(real, { ...SAMPLE, baseNames: baseNames() }));
+  const observations = await withRealServer(false, options, (real) => record(real, { ...SAMPLE, baseNames: baseNames(options.version) }));
   writeSample(options.version, observations);
 }
 
