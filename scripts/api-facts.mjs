@@ -8,6 +8,9 @@
 //            @NAME another schema, [TYPE list of, {TYPE map of
 //   d=JSON   default          e=A,B  enum            t=map:KEYS | t=set   list type (atomic is not written)
 //   k=NAME   merge key        p=A,B  patch strategy  a=1   owned as a whole (struct or map)      ie=A,B enum of the list's elements
+//   ptr=1    a pointer in Go
+// api-release.mjs adds the history. A schema's `since` is the release that brought it. Its `before` holds, for each release, what the
+// fields that this release changed were before it; '' stands for a field that didn't exist.
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,4 +1,4 @@
-// The TypeScript types of the kinds, from the published models of Kubernetes 1.33, with our ObjectMeta.
+// The TypeScript types of the kinds, from the published models of Kubernetes 1.33 and what later releases added, with our ObjectMeta.
 import type { KubeObject, ObjectMeta } from '#apimachinery';
 import type * as core from 'kubernetes-models/v1';
 import type * as apps from 'kubernetes-models/apps/v1';
@@ -19,6 +19,7 @@ import type * as certificates from 'kubernetes-models/certificates.k8s.io/v1';
 import type * as flowcontrol from 'kubernetes-models/flowcontrol.apiserver.k8s.io/v1';
 import type * as nodeApi from 'kubernetes-models/node.k8s.io/v1';
 import type * as storage from 'kubernetes-models/storage.k8s.io/v1';
+import type { Added } from './schema/added-types.ts';
 
 /** A published model as a KubeObject: metadata is always there and ours. */
 export type ObjectOf<T> = Omit<T, 'metadata'> & KubeObject & { metadata: ObjectMeta };
@@ -205,3 +206,13 @@ export type APIService = ObjectOf<aggregation.IAPIService>;
 export type ComponentStatus = ObjectOf<core.IComponentStatus>;
 /** A kind made by users. */
 export type CustomResourceDefinition = ObjectOf<extensions.ICustomResourceDefinition>;
+/** It names settings that a volume can switch to. */
+export type VolumeAttributesClass = ObjectOf<Added['storage.v1.VolumeAttributesClass']>;
+/** It selects a category of devices. */
+export type DeviceClass = ObjectOf<Added['resource.v1.DeviceClass']>;
+/** It requests devices. */
+export type ResourceClaim = ObjectOf<Added['resource.v1.ResourceClaim']>;
+/** It describes the ResourceClaim that each pod gets. */
+export type ResourceClaimTemplate = ObjectOf<Added['resource.v1.ResourceClaimTemplate']>;
+/** A driver lists its devices in it. */
+export type ResourceSlice = ObjectOf<Added['resource.v1.ResourceSlice']>;

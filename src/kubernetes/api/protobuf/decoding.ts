@@ -1,7 +1,7 @@
 /**
  * Bodies in Kubernetes' protobuf (application/vnd.kubernetes.protobuf), which typed clients such as `kubectl create` send: four magic bytes,
  * a runtime.Unknown, and in it the object. Read by the schema and the published field numbers (field-numbers.json, made by
- * scripts/api-field-numbers.mjs, which describes the format).
+ * scripts/api-release.mjs, which describes the format).
  */
 import { badRequest, parseJson, type Int64 } from '#apimachinery';
 import { encodeBase64, int64Of } from '#stdlib';

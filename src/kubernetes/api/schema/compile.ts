@@ -1,5 +1,6 @@
 // Compiles the published schema facts (facts.json, made by scripts/api-facts.mjs, which describes the format) into nodes.
 import type { ListType } from '#apimachinery';
+import { MINORS, type Minor, type Release } from '#releases';
 import facts from './facts.json' with { type: 'json' };
 import { alwaysWritten, goTraitsOf } from './go-fields.ts';
 import type { ScalarType, SchemaNode } from './schema-node.ts';
@@ -8,6 +9,22 @@ interface SchemaFacts {
   f?: Record<string, string>;
   a?: number;
   any?: number;
+  since?: Minor;
+  before?: Partial<Record<Minor, Record<string, string>>>;
+}
+
+const source = facts.schemas as Readonly<Record<string, SchemaFacts>>;
+
+/** Undoes what later releases did to a struct's fields. Without a release, the struct has every field that it ever had. */
+function fieldTextsOf({ f = {}, before }: SchemaFacts, release: Release | undefined): [string, string][] {
+  if (!before) return Object.entries(f);
+  const texts = { ...f };
+  for (const minor of MINORS.toReversed())
+    for (const [field, text] of Object.entries(before[minor] ?? {}))
+      if (release ? !release.includes(minor) : !texts[field]) texts[field] = text;
+  return Object.entries(texts)
+    .filter(([, text]) => text)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 const scalarCodes: Readonly<Record<string, { scalar: ScalarType; goType: string }>> = {
@@ -76,6 +93,9 @@ function traitsOf(parts: readonly string[], isRequired: boolean): Traits {
       case 'p':
         traits.patchStrategies = value.split(',');
         break;
+      case 'ptr':
+        traits.isPointer = true;
+        break;
       case 'a':
         traits.isAtomic = true;
         break;
@@ -93,19 +113,21 @@ const goTypeOf = (name: string): string => name.split('.').slice(-2).join('.');
  * Finds the schemas of the facts by short name. The fields of a struct are compiled when somebody first asks for them: a machine meets a
  * small part of all kinds, and types refer to each other in circles.
  */
-function compiled(source: Readonly<Record<string, SchemaFacts>>): (name: string) => SchemaNode | undefined {
+function compiled(release?: Release): (name: string) => SchemaNode | undefined {
   const nodes = new Map<string, SchemaNode>();
   const fieldsOf = new Map<string, ReadonlyMap<string, SchemaNode>>();
 
-  const fieldsNamed = (name: string, texts: Readonly<Record<string, string>>): ReadonlyMap<string, SchemaNode> => {
+  const fieldsNamed = (name: string, schema: SchemaFacts): ReadonlyMap<string, SchemaNode> => {
     const known = fieldsOf.get(name);
     if (known) return known;
     const fields = new Map<string, SchemaNode>();
     fieldsOf.set(name, fields);
-    for (const [field, text] of Object.entries(texts)) {
+    for (const [field, text] of fieldTextsOf(schema, release)) {
       const [type = '', ...parts] = text.split('|');
       const isRequired = type.startsWith('!');
-      fields.set(field, typed(isRequired ? type.slice(1) : type, { ...traitsOf(parts, isRequired), ...goTraitsOf(name, field) }));
+      const traits = traitsOf(parts, isRequired);
+      if (!schema.since && !traits.isPointer) Object.assign(traits, goTraitsOf(name, field));
+      fields.set(field, typed(isRequired ? type.slice(1) : type, traits));
     }
     return fields;
   };
@@ -115,14 +137,13 @@ function compiled(source: Readonly<Record<string, SchemaFacts>>): (name: string)
     if (!schema) throw new Error(`the schema facts name ${name} but do not hold it`);
     const special = specialSchemas[name];
     if (special) return new CompiledNode('scalar', goTypeOf(name), traits, { scalar: special });
-    const { f: texts } = schema;
-    if (!texts) return new CompiledNode('any', goTypeOf(name), { ...traits, isAtomic: name === 'runtime.RawExtension' }, {});
+    if (!schema.f) return new CompiledNode('any', goTypeOf(name), { ...traits, isAtomic: name === 'runtime.RawExtension' }, {});
     const isAtomic = !traits.isGranular && (traits.isAtomic || schema.a === 1);
     return new CompiledNode(
       'struct',
       goTypeOf(name),
       { ...traits, isAtomic },
-      { structName: name, compile: () => fieldsNamed(name, texts) },
+      { structName: name, compile: () => fieldsNamed(name, schema) },
     );
   };
 
@@ -223,13 +244,21 @@ class CompiledNode implements SchemaNode {
   }
 }
 
-const schemaOf = compiled(facts.schemas as Readonly<Record<string, SchemaFacts>>);
+const compilers = new Map<Minor | undefined, ReturnType<typeof compiled>>();
 
 /** The part of schema names the facts leave out. */
 const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.pkg\.apis|kube-aggregator\.pkg\.apis)\./;
 
-/** The compiled schema of a name as OpenAPI has it ("io.k8s.api.core.v1.Pod"). Throws an Error for a name the facts do not hold. */
-export function schemaNamed(name: string): SchemaNode {
+/** Whether a release has a type, such as "io.k8s.api.resource.v1.DeviceClass". */
+export function hasSchema(name: string, release: Release): boolean {
+  const since = source[name.replace(sharedPrefix, '')]?.since;
+  return !since || release.includes(since);
+}
+
+/** Returns a type such as "io.k8s.api.core.v1.Pod" as one release knows it, or with the fields of all. Throws for an unknown name. */
+export function schemaNamed(name: string, release?: Release): SchemaNode {
+  let schemaOf = compilers.get(release?.minor);
+  if (!schemaOf) compilers.set(release?.minor, (schemaOf = compiled(release)));
   const node = schemaOf(name.replace(sharedPrefix, ''));
   if (!node) throw new Error(`there is no schema named ${name}`);
   return node;

@@ -1,0 +1,232 @@
+// These types and fields are newer than the kubernetes-models package. scripts/api-release.mjs generates this file.
+import type * as corev1 from 'kubernetes-models/v1';
+import type * as metav1 from '#apimachinery';
+
+export interface Added {
+  'core.v1.ContainerExtendedResourceRequest': { containerName: string; requestName: string; resourceName: string };
+  'core.v1.ContainerRestartRule': { action: string; exitCodes?: Added['core.v1.ContainerRestartRuleOnExitCodes'] };
+  'core.v1.ContainerRestartRuleOnExitCodes': { operator: string; values?: number[] };
+  'core.v1.FileKeySelector': { key: string; optional?: boolean; path: string; volumeName: string };
+  'core.v1.PodCertificateProjection': {
+    certificateChainPath?: string;
+    credentialBundlePath?: string;
+    keyPath?: string;
+    keyType: string;
+    maxExpirationSeconds?: number;
+    signerName: string;
+    userAnnotations?: Record<string, string>;
+  };
+  'core.v1.PodExtendedResourceClaimStatus': {
+    requestMappings: Added['core.v1.ContainerExtendedResourceRequest'][];
+    resourceClaimName: string;
+  };
+  'core.v1.WorkloadReference': { name: string; podGroup: string; podGroupReplicaKey?: string };
+  'resource.v1.AllocatedDeviceStatus': {
+    conditions?: metav1.Condition[];
+    data?: unknown;
+    device: string;
+    driver: string;
+    networkData?: Added['resource.v1.NetworkDeviceData'];
+    pool: string;
+    shareID?: string;
+  };
+  'resource.v1.AllocationResult': {
+    allocationTimestamp?: string;
+    devices?: Added['resource.v1.DeviceAllocationResult'];
+    nodeSelector?: corev1.INodeSelector;
+  };
+  'resource.v1.CELDeviceSelector': { expression: string };
+  'resource.v1.CapacityRequestPolicy': {
+    default?: string | number;
+    validRange?: Added['resource.v1.CapacityRequestPolicyRange'];
+    validValues?: (string | number)[];
+  };
+  'resource.v1.CapacityRequestPolicyRange': { max?: string | number; min: string | number; step?: string | number };
+  'resource.v1.CapacityRequirements': { requests?: Record<string, string | number> };
+  'resource.v1.Counter': { value: string | number };
+  'resource.v1.CounterSet': { counters: Record<string, Added['resource.v1.Counter']>; name: string };
+  'resource.v1.Device': {
+    allNodes?: boolean;
+    allowMultipleAllocations?: boolean;
+    attributes?: Record<string, Added['resource.v1.DeviceAttribute']>;
+    bindingConditions?: string[];
+    bindingFailureConditions?: string[];
+    bindsToNode?: boolean;
+    capacity?: Record<string, Added['resource.v1.DeviceCapacity']>;
+    consumesCounters?: Added['resource.v1.DeviceCounterConsumption'][];
+    name: string;
+    nodeName?: string;
+    nodeSelector?: corev1.INodeSelector;
+    taints?: Added['resource.v1.DeviceTaint'][];
+  };
+  'resource.v1.DeviceAllocationConfiguration': {
+    opaque?: Added['resource.v1.OpaqueDeviceConfiguration'];
+    requests?: string[];
+    source: string;
+  };
+  'resource.v1.DeviceAllocationResult': {
+    config?: Added['resource.v1.DeviceAllocationConfiguration'][];
+    results?: Added['resource.v1.DeviceRequestAllocationResult'][];
+  };
+  'resource.v1.DeviceAttribute': { bool?: boolean; int?: number; string?: string; version?: string };
+  'resource.v1.DeviceCapacity': { requestPolicy?: Added['resource.v1.CapacityRequestPolicy']; value: string | number };
+  'resource.v1.DeviceClaim': {
+    config?: Added['resource.v1.DeviceClaimConfiguration'][];
+    constraints?: Added['resource.v1.DeviceConstraint'][];
+    requests?: Added['resource.v1.DeviceRequest'][];
+  };
+  'resource.v1.DeviceClaimConfiguration': { opaque?: Added['resource.v1.OpaqueDeviceConfiguration']; requests?: string[] };
+  'resource.v1.DeviceClass': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec: Added['resource.v1.DeviceClassSpec'];
+  };
+  'resource.v1.DeviceClassConfiguration': { opaque?: Added['resource.v1.OpaqueDeviceConfiguration'] };
+  'resource.v1.DeviceClassSpec': {
+    config?: Added['resource.v1.DeviceClassConfiguration'][];
+    extendedResourceName?: string;
+    selectors?: Added['resource.v1.DeviceSelector'][];
+  };
+  'resource.v1.DeviceConstraint': { distinctAttribute?: string; matchAttribute?: string; requests?: string[] };
+  'resource.v1.DeviceCounterConsumption': { counterSet: string; counters: Record<string, Added['resource.v1.Counter']> };
+  'resource.v1.DeviceRequest': {
+    exactly?: Added['resource.v1.ExactDeviceRequest'];
+    firstAvailable?: Added['resource.v1.DeviceSubRequest'][];
+    name: string;
+  };
+  'resource.v1.DeviceRequestAllocationResult': {
+    adminAccess?: boolean;
+    bindingConditions?: string[];
+    bindingFailureConditions?: string[];
+    consumedCapacity?: Record<string, string | number>;
+    device: string;
+    driver: string;
+    pool: string;
+    request: string;
+    shareID?: string;
+    tolerations?: Added['resource.v1.DeviceToleration'][];
+  };
+  'resource.v1.DeviceSelector': { cel?: Added['resource.v1.CELDeviceSelector'] };
+  'resource.v1.DeviceSubRequest': {
+    allocationMode?: string;
+    capacity?: Added['resource.v1.CapacityRequirements'];
+    count?: number;
+    deviceClassName: string;
+    name: string;
+    selectors?: Added['resource.v1.DeviceSelector'][];
+    tolerations?: Added['resource.v1.DeviceToleration'][];
+  };
+  'resource.v1.DeviceTaint': { effect: string; key: string; timeAdded?: string; value?: string };
+  'resource.v1.DeviceToleration': { effect?: string; key?: string; operator?: string; tolerationSeconds?: number; value?: string };
+  'resource.v1.ExactDeviceRequest': {
+    adminAccess?: boolean;
+    allocationMode?: string;
+    capacity?: Added['resource.v1.CapacityRequirements'];
+    count?: number;
+    deviceClassName: string;
+    selectors?: Added['resource.v1.DeviceSelector'][];
+    tolerations?: Added['resource.v1.DeviceToleration'][];
+  };
+  'resource.v1.NetworkDeviceData': { hardwareAddress?: string; interfaceName?: string; ips?: string[] };
+  'resource.v1.OpaqueDeviceConfiguration': { driver: string; parameters: unknown };
+  'resource.v1.ResourceClaim': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec: Added['resource.v1.ResourceClaimSpec'];
+    status?: Added['resource.v1.ResourceClaimStatus'];
+  };
+  'resource.v1.ResourceClaimConsumerReference': { apiGroup?: string; name: string; resource: string; uid: string };
+  'resource.v1.ResourceClaimSpec': { devices?: Added['resource.v1.DeviceClaim'] };
+  'resource.v1.ResourceClaimStatus': {
+    allocation?: Added['resource.v1.AllocationResult'];
+    devices?: Added['resource.v1.AllocatedDeviceStatus'][];
+    reservedFor?: Added['resource.v1.ResourceClaimConsumerReference'][];
+  };
+  'resource.v1.ResourceClaimTemplate': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec: Added['resource.v1.ResourceClaimTemplateSpec'];
+  };
+  'resource.v1.ResourceClaimTemplateSpec': { metadata?: metav1.ObjectMeta; spec: Added['resource.v1.ResourceClaimSpec'] };
+  'resource.v1.ResourcePool': { generation: number; name: string; resourceSliceCount: number };
+  'resource.v1.ResourceSlice': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec: Added['resource.v1.ResourceSliceSpec'];
+  };
+  'resource.v1.ResourceSliceSpec': {
+    allNodes?: boolean;
+    devices?: Added['resource.v1.Device'][];
+    driver: string;
+    nodeName?: string;
+    nodeSelector?: corev1.INodeSelector;
+    perDeviceNodeSelection?: boolean;
+    pool: Added['resource.v1.ResourcePool'];
+    sharedCounters?: Added['resource.v1.CounterSet'][];
+  };
+  'storage.v1.VolumeAttributesClass': {
+    apiVersion?: string;
+    driverName: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    parameters?: Record<string, string>;
+  };
+}
+
+declare module 'kubernetes-models/apiextensions.k8s.io/v1/CustomResourceDefinitionCondition' {
+  interface ICustomResourceDefinitionCondition {
+    observedGeneration?: number;
+  }
+}
+declare module 'kubernetes-models/apiextensions.k8s.io/v1/CustomResourceDefinitionStatus' {
+  interface ICustomResourceDefinitionStatus {
+    observedGeneration?: number;
+  }
+}
+declare module 'kubernetes-models/v1/Container' {
+  interface IContainer {
+    restartPolicyRules?: Added['core.v1.ContainerRestartRule'][];
+  }
+}
+declare module 'kubernetes-models/v1/EnvVarSource' {
+  interface IEnvVarSource {
+    fileKeyRef?: Added['core.v1.FileKeySelector'];
+  }
+}
+declare module 'kubernetes-models/v1/EphemeralContainer' {
+  interface IEphemeralContainer {
+    restartPolicyRules?: Added['core.v1.ContainerRestartRule'][];
+  }
+}
+declare module 'kubernetes-models/v1/NodeStatus' {
+  interface INodeStatus {
+    declaredFeatures?: string[];
+  }
+}
+declare module 'kubernetes-models/v1/PodSpec' {
+  interface IPodSpec {
+    hostnameOverride?: string;
+    workloadRef?: Added['core.v1.WorkloadReference'];
+  }
+}
+declare module 'kubernetes-models/v1/PodStatus' {
+  interface IPodStatus {
+    allocatedResources?: Record<string, string | number>;
+    extendedResourceClaimStatus?: Added['core.v1.PodExtendedResourceClaimStatus'];
+    resources?: corev1.IResourceRequirements;
+  }
+}
+declare module 'kubernetes-models/v1/VolumeProjection' {
+  interface IVolumeProjection {
+    podCertificate?: Added['core.v1.PodCertificateProjection'];
+  }
+}
+declare module 'kubernetes-models/storage.k8s.io/v1/CSIDriverSpec' {
+  interface ICSIDriverSpec {
+    serviceAccountTokenInSecrets?: boolean;
+  }
+}
