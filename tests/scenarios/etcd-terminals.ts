@@ -23,10 +23,7 @@ function programs(): ReturnType<typeof genericPrograms> {
   all.set('etcd', etcd);
   all.set('etcdctl', etcdctl(all));
   all.set('benchmark', benchmark);
-  all.set(
-    'etcdutl',
-    etcdutl((status, format) => printerOf(format, false).databaseStatus(status)),
-  );
+  all.set('etcdutl', etcdutl(printerOf));
   for (const name of ['sh', 'bash']) all.set(name, shell({ programs: all }));
   return all;
 }

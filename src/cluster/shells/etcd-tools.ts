@@ -2,4 +2,4 @@
 import { etcdutl } from '#etcd';
 import { printerOf } from '#etcdctl';
 
-export const etcdSnapshotTool = etcdutl((status, format) => printerOf(format, false).databaseStatus(status));
+export const etcdSnapshotTool = etcdutl(printerOf);

@@ -14,6 +14,7 @@ export interface TlsFiles {
 
 /** How this member runs. */
 export interface EtcdConfig {
+  readonly release: Release;
   readonly name: string;
   readonly dataDir: string;
   readonly listenPeerUrls: readonly string[];
@@ -35,6 +36,7 @@ export interface EtcdConfig {
   readonly electionMs: number;
   readonly initialElectionTickAdvance: boolean;
   readonly quotaBytes: number;
+  readonly isQuotaDefault: boolean;
   readonly maxRequestBytes: number;
   readonly preVote: boolean;
   readonly strictReconfigCheck: boolean;
@@ -126,6 +128,7 @@ export function configOf(flags: Flags, release: Release): EtcdConfig {
   if (electionMs > 50_000) throw new Error(`--election-timeout[${electionMs}ms] is too long, and should be set less than 50000ms`);
   const quota = flags.number('quota-backend-bytes', 0);
   return {
+    release,
     name,
     dataDir: flags.get('data-dir') ?? `${name}.etcd`,
     listenPeerUrls: urls(flags, 'listen-peer-urls', 'http://localhost:2380'),
@@ -145,6 +148,7 @@ export function configOf(flags: Flags, release: Release): EtcdConfig {
     electionMs,
     initialElectionTickAdvance: flags.on('initial-election-tick-advance', true),
     quotaBytes: quota === 0 ? 2 * 1024 * 1024 * 1024 : quota,
+    isQuotaDefault: quota === 0,
     maxRequestBytes: flags.number('max-request-bytes', 1.5 * 1024 * 1024),
     preVote: flags.on('pre-vote', true),
     isFsyncOff: flags.on('unsafe-no-fsync', false),

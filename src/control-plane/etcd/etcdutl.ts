@@ -1,13 +1,24 @@
-/** etcdutl 3.5: `snapshot status` and `snapshot restore`, which work on files of this machine and need no running etcd. Left out: backup, migrate and hashkv; a data directory has no database file that defrag could shorten. */
+/**
+ * etcdutl works on this machine's files and needs no running etcd. It lacks `backup` and `migrate`, and a data directory has no database
+ * file that `defrag` could shorten.
+ */
+import type { etcd } from '#contracts';
 import { FileError, type Process, type Program } from '#host';
+import { etcdVersionOf, releaseOf, type Release } from '#releases';
 import { declareFlags, parseFlags, type FlagNames, type Flags } from '#stdlib';
 import { restoreSnapshot, snapshotStatus, type SnapshotStatus } from './restore.ts';
-import { SnapshotCorruptError } from './state-image.ts';
+import { decodeState, SnapshotCorruptError } from './state-image.ts';
 
-/** Shows a status in a format of `-w`; undefined for a format that does not exist. */
-export type StatusText = (status: SnapshotStatus, format: string) => string;
+/** Returns the printer for a format of `-w`, and throws for a format that doesn't exist. */
+type PrinterOf = (
+  format: string,
+  isHex: boolean,
+  release: Release,
+) => {
+  databaseStatus(status: SnapshotStatus): string;
+  databaseHash(hash: Omit<etcd.HashKvResponse, 'header'>): string;
+};
 
-const VERSION = '3.5.21';
 const DEFAULT_PEER_URL = 'http://localhost:2380';
 
 class UsageError extends Error {
@@ -68,7 +79,7 @@ async function restore(process: Process, flags: Flags, path: string): Promise<nu
     if (flags.given(flag)) await process.stderr.write(`Warning: --${flag} has no effect in this lab\n`);
   const described = { path, 'wal-dir': `${dataDir}/member/wal`, 'data-dir': dataDir, 'snap-dir': `${dataDir}/member/snap` };
   await log(process, 'snapshot/v3_snapshot.go:265', 'restoring snapshot', { ...described, 'initial-memory-map-size': 0 });
-  named('snapshot missing hash but --skip-hash-check=false', () => snapshotStatus(text));
+  named('snapshot missing hash but --skip-hash-check=false', () => decodeState(text));
   const { clusterId, members, revision } = await restoreSnapshot(
     text,
     {
@@ -103,13 +114,14 @@ async function restore(process: Process, flags: Flags, path: string): Promise<nu
 }
 
 /** Commands and what they are for; groups first. */
-const HELP: Readonly<Record<string, string>> = {
+const commandsOf = (release: Release): Readonly<Record<string, string>> => ({
   defrag: 'Defragments the storage of the etcd',
+  ...(release.has('etcdutlHashKv') ? { hashkv: 'Prints the KV history hash of a given file' } : {}),
   snapshot: 'Manages etcd node snapshots',
   version: 'Prints the version of etcdutl',
   'snapshot restore': 'Restores an etcd member snapshot to an etcd directory',
   'snapshot status': 'Gets backend snapshot status of a given file',
-};
+});
 const RESTORE_FLAGS = `      --bump-revision uint                   How much to increase the latest revision after restore
       --data-dir string                      Path to the output data directory
       --initial-advertise-peer-urls string   List of this member's peer URLs to advertise to the rest of the cluster (default "${DEFAULT_PEER_URL}")
@@ -119,14 +131,18 @@ const RESTORE_FLAGS = `      --bump-revision uint                   How much to 
       --name string                          Human-readable name for this member (default "default")
       --skip-hash-check                      Ignore snapshot integrity hash value (required if copied from data directory)
 `;
+const FLAG_HELP: Readonly<Record<string, string>> = {
+  hashkv: '      --rev int            maximum revision to hash (default: latest revision)\n',
+  'snapshot restore': RESTORE_FLAGS,
+};
 
 /** Help on a command or a group; '' for all. */
-function helpOf(name: string): string {
-  const below = Object.entries(HELP).filter(([command]) => command.slice(0, Math.max(0, command.lastIndexOf(' '))) === name);
+function helpOf(commands: Readonly<Record<string, string>>, name: string): string {
+  const below = Object.entries(commands).filter(([command]) => command.slice(0, Math.max(0, command.lastIndexOf(' '))) === name);
   const own = name === '' ? '' : ` ${name}`;
-  const flags = `Flags:\n${name === 'snapshot restore' ? RESTORE_FLAGS : ''}  -h, --help               help for ${name.split(' ').at(-1) || 'etcdutl'}\n  -w, --write-out string   set the output format (fields, json, simple, table) (default "simple")\n`;
+  const flags = `Flags:\n${FLAG_HELP[name] ?? ''}  -h, --help               help for ${name.split(' ').at(-1) || 'etcdutl'}\n  -w, --write-out string   set the output format (fields, json, simple, table) (default "simple")\n`;
   if (below.length === 0)
-    return `${HELP[name]!}\n\nUsage:\n  etcdutl${own}${name.startsWith('snapshot') ? ' <filename>' : ''} [flags]\n\n${flags}`;
+    return `${commands[name]!}\n\nUsage:\n  etcdutl${own}${/^(snapshot|hashkv)/.test(name) ? ' <filename>' : ''} [flags]\n\n${flags}`;
   const rows = below.map(([command, about]) => `  ${command.split(' ').at(-1)!.padEnd(12)}${about}\n`);
   return `Usage:\n  etcdutl${own} [command]\n\nAvailable Commands:\n${rows.join('')}\n${flags}\nUse "etcdutl${own} [command] --help" for more information about a command.\n`;
 }
@@ -139,9 +155,18 @@ function defrag({ files, cwd }: Process, flags: Flags): number {
   return 0;
 }
 
+function hashKv(process: Process, flags: Flags): Omit<etcd.HashKvResponse, 'header'> {
+  const paths = flags.args.slice(1);
+  if (paths.length !== 1) throw new UsageError(`accepts 1 arg(s), received ${paths.length}`, 1);
+  const { store } = named('invalid database', () => decodeState(read(process, paths[0]!)));
+  const revision = flags.number('rev');
+  return { hash: store.hashAt(revision), hashRevision: revision > 0 ? revision : store.revision, compactRevision: store.compactRevision };
+}
+
 const GLOBAL_FLAGS: FlagNames = Object.freeze({ bool: 'help,h', string: 'write-out,w' });
 const COMMAND_FLAGS: Readonly<Record<string, FlagNames>> = Object.freeze({
   defrag: { string: 'data-dir' },
+  hashkv: { int: 'rev' },
   'snapshot restore': {
     bool: 'mark-compacted skip-hash-check',
     uint: 'bump-revision initial-memory-map-size',
@@ -156,18 +181,26 @@ function readFlags(argv: readonly string[]): Flags {
   return parseFlags(argv, [GLOBAL_FLAGS, own?.[1] ?? {}].flatMap(declareFlags));
 }
 
-async function run(process: Process, statusText: StatusText): Promise<number> {
+async function run(process: Process, printerOf: PrinterOf): Promise<number> {
   const flags = readFlags(process.argv);
+  const release = releaseOf(process);
+  const commands = commandsOf(release);
+  const format = flags.get('write-out') ?? 'simple';
   const asked = (flags.args[0] === 'help' ? flags.args.slice(1) : flags.args).slice(0, flags.args[0] === 'snapshot' ? 2 : 1).join(' ');
   const isIncomplete = asked === '' || asked === 'snapshot';
-  if ((isIncomplete || flags.on('help', false) || flags.args[0] === 'help') && (asked === '' || HELP[asked])) {
-    await process.stdout.write(helpOf(asked));
+  if ((isIncomplete || flags.on('help', false) || flags.args[0] === 'help') && (asked === '' || commands[asked])) {
+    await process.stdout.write(helpOf(commands, asked));
     return 0;
   }
   const [group, verb, path] = flags.args;
   if (group === 'defrag') return defrag(process, flags);
+  if (group === 'hashkv' && commands[group]) {
+    await process.stdout.write(printerOf(format, false, release).databaseHash(hashKv(process, flags)));
+    return 0;
+  }
   if (group === 'version') {
-    await process.stdout.write(`etcdutl version: ${VERSION}\nAPI version: 3.5\n`);
+    const { version, minor } = etcdVersionOf(release);
+    await process.stdout.write(`etcdutl version: ${version}\nAPI version: ${minor}\n`);
     return 0;
   }
   if (group !== 'snapshot' || (verb !== 'status' && verb !== 'restore'))
@@ -178,20 +211,16 @@ async function run(process: Process, statusText: StatusText): Promise<number> {
   if (path === undefined || flags.args.length > 3) throw new UsageError(`snapshot ${verb} requires exactly one argument`);
   if (verb === 'restore') return restore(process, flags, path);
   const text = read(process, path, 'stat');
-  await process.stdout.write(
-    statusText(
-      named('invalid database', () => snapshotStatus(text)),
-      flags.get('write-out') ?? 'simple',
-    ),
-  );
+  const status = named('invalid database', () => snapshotStatus(text, release));
+  await process.stdout.write(printerOf(format, false, release).databaseStatus(status));
   return 0;
 }
 
 export const etcdutl =
-  (statusText: StatusText): Program =>
+  (printerOf: PrinterOf): Program =>
   async (process) => {
     try {
-      return await run(process, statusText);
+      return await run(process, printerOf);
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       await process.stderr.write(`Error: ${error.message}\n`);

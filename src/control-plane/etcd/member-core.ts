@@ -1,6 +1,7 @@
 /** What the parts of a member share: its settings, the Raft core, the replicated state and the transport to its peers. */
 import type { Clock, Peer, Random, Telemetry } from '#host';
 import type { Message, RaftNode } from '#raft';
+import type { Release } from '#releases';
 import type { EntryApplier } from './entry-applier.ts';
 import type { MemberMetrics } from './metrics.ts';
 import type { Transport } from './peer-transport.ts';
@@ -9,6 +10,7 @@ import type { StateMachine } from './state-machine.ts';
 
 /** The settings of a running member. */
 export interface MemberSettings {
+  readonly release: Release;
   readonly clusterId: string;
   readonly memberId: string;
   readonly name: string;
@@ -23,6 +25,7 @@ export interface MemberSettings {
   readonly requestTimeoutMs: number;
   readonly maxRequestBytes: number;
   readonly quotaBytes: number;
+  readonly isQuotaDefault: boolean;
 }
 
 /** `raft`, `loop` and `transport` exist once the member is attached, so the parts must not read them in their constructors. */

@@ -19,6 +19,7 @@ import { PendingRequests } from './pending-requests.ts';
 import type { ReadyLoop } from './ready-loop.ts';
 import { CHANGE_LOGS, type ChangeContext, type NewRequest } from './requests.ts';
 import type { StateMachine } from './state-machine.ts';
+import { versionMonitor } from './version-monitor.ts';
 
 /** A removed member keeps running this long, so that the others learn that its removal is committed. */
 const REMOVAL_GRACE_MS = 1_000;
@@ -48,6 +49,7 @@ export class EtcdMember implements MemberCore {
   transport!: Transport;
   readonly #lifecycle: MemberLifecycle;
   readonly #listeners = new Set<MemberListener>();
+  readonly #checkVersion: () => void;
   #end!: (code: number) => void;
   #onCaughtUp: (() => void) | undefined;
 
@@ -65,6 +67,8 @@ export class EtcdMember implements MemberCore {
       changeApplied: (change, error) => this.#changeApplied(change, error),
       stateReplaced: () => this.#stateReplaced(),
     });
+    // The member finishes applying its current entries before it stops.
+    this.#checkVersion = versionMonitor(this, () => void clock.after(0, () => this.stop(1)));
     this.requests = new PendingRequests(this);
     this.leadership = new Leadership(this, () => this.requests.leaderElected());
   }
@@ -202,6 +206,7 @@ export class EtcdMember implements MemberCore {
       if (lease) this.leadership.expiry.granted(lease, this.clock.monotonicMs());
     }
     if ('leaseRevoke' in request) this.leadership.expiry.revoked(request.leaseRevoke.id);
+    if ('memberAttributes' in request) this.#checkVersion();
     if ('auth' in request && !outcome.error) this.tokens.changed(request.auth);
     for (const listener of this.#listeners) listener.requestApplied(request, outcome, events);
     this.elections.applying(request.id);
@@ -213,11 +218,13 @@ export class EtcdMember implements MemberCore {
     this.requests.settle(id, error ? undefined : this.state.membership.list(), error);
     if (error) return;
     this.telemetry.log('info', CHANGE_LOGS[kind], { 'cluster-id': clusterId, 'local-member-id': memberId, 'member-id': member.id });
+    this.#checkVersion();
     if (member.id !== memberId) syncPeers(this);
     else if (kind === 'remove') this.clock.after(REMOVAL_GRACE_MS, () => this.removed());
   }
 
   #stateReplaced(): void {
+    this.#checkVersion();
     if (this.leadership.expiry.isPrimary) this.leadership.restartLeases();
     syncPeers(this);
     for (const listener of this.#listeners) listener.stateReplaced();

@@ -27,6 +27,7 @@ export interface MemberMetrics {
   readonly leasesGranted: Counter;
   readonly leasesRevoked: Counter;
   readonly quotaBytes: Gauge;
+  readonly clusterVersion: Gauge;
 }
 
 /** etcd's buckets for the log's fsync: 1 ms doubling 14 times, in seconds. */
@@ -62,6 +63,11 @@ export function createMemberMetrics(metrics: Metrics): MemberMetrics {
     leasesGranted: metrics.counter('etcd_debugging_lease_granted_total', 'The total number of granted leases.'),
     leasesRevoked: metrics.counter('etcd_debugging_lease_revoked_total', 'The total number of revoked leases.'),
     quotaBytes: metrics.gauge('etcd_server_quota_backend_bytes', 'Current backend storage quota size in bytes.'),
+    clusterVersion: metrics.gauge(
+      'etcd_cluster_version',
+      "Which version is running. 1 for 'cluster_version' label with current cluster version",
+      ['cluster_version'],
+    ),
   };
 }
 
@@ -73,10 +79,4 @@ export function setIdentityMetrics(metrics: Metrics, memberId: string, version: 
   metrics
     .gauge('etcd_server_version', "Which version is running. 1 for 'server_version' label with current version.", ['server_version'])
     .set(1, version);
-  const cluster = version.split('.').slice(0, 2).join('.');
-  metrics
-    .gauge('etcd_cluster_version', "Which version is running. 1 for 'cluster_version' label with current cluster version", [
-      'cluster_version',
-    ])
-    .set(1, cluster);
 }

@@ -17,7 +17,7 @@ import {
   type RpcClient,
   type RpcService,
 } from '#host';
-import { releaseOf } from '#releases';
+import { etcdVersionOf, releaseOf, type Release } from '#releases';
 import { errorMessage, FlagError } from '#stdlib';
 import { parseEtcdFlags } from './command-line.ts';
 import { configOf, type EtcdConfig, type TlsFiles } from './config.ts';
@@ -33,7 +33,6 @@ import { ClientRegister } from './server/client-register.ts';
 import { clientService } from './server/client-service.ts';
 import { serveHealth } from './server/health.ts';
 import { revokeExpired } from './server/lease.ts';
-import { ETCD_VERSION } from './server/maintenance.ts';
 import { deferred, peerService, peerServiceFrom } from './server/peer.ts';
 import { WatchServer } from './server/watch.ts';
 import { startMember } from './start-member.ts';
@@ -140,7 +139,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   ];
   const started = await startMember(process, config, dialOptions);
   const { member, published } = started;
-  setIdentityMetrics(telemetry.metrics, member.settings.memberId, ETCD_VERSION);
+  setIdentityMetrics(telemetry.metrics, member.settings.memberId, etcdVersionOf(config.release).version);
   const settings: ClusterSettings = {
     crypto: process.crypto,
     strictReconfigCheck: config.strictReconfigCheck,
@@ -193,7 +192,9 @@ async function shutDown(process: Process, member: EtcdMember, signal: string): P
   member.stop(0);
 }
 
-const BUILD = 'Git SHA: a17edfd\nGo Version: go1.23.7\nGo OS/Arch: linux/amd64\n';
+const versionText = (release: Release): string =>
+  `etcd Version: ${etcdVersionOf(release).version}\nGit SHA: ${release.etcdBuild.commit}\nGo Version: ${release.etcdBuild.go}\nGo OS/Arch: linux/amd64\n`;
+
 const USAGE = `Usage:
 
   etcd [flags]
@@ -220,7 +221,7 @@ export const etcd: Program = async (started) => {
   try {
     const flags = parseEtcdFlags(process.argv, release);
     if (flags.on('help')) return await process.stdout.write(USAGE).then(() => 0);
-    if (flags.on('version')) return await process.stdout.write(`etcd Version: ${ETCD_VERSION}\n${BUILD}`).then(() => 0);
+    if (flags.on('version')) return await process.stdout.write(versionText(release)).then(() => 0);
     config = configOf(flags, release);
   } catch (error) {
     if (!(error instanceof FlagError)) return fail('failed to verify flags', error);
@@ -228,7 +229,11 @@ export const etcd: Program = async (started) => {
     await process.stderr.write(`${error.message}\n${USAGE}`);
     return 2;
   }
-  process.telemetry.log('info', 'Starting etcd', { name: config.name, version: ETCD_VERSION, 'data-dir': config.dataDir });
+  process.telemetry.log('info', 'Starting etcd', {
+    name: config.name,
+    version: etcdVersionOf(config.release).version,
+    'data-dir': config.dataDir,
+  });
   for (const warning of config.warnings) process.telemetry.log('warning', warning);
   for (const flag of config.ignoredFlags) process.telemetry.log('warning', 'flag has no effect here', { flag: `--${flag}` });
   try {

@@ -19,7 +19,14 @@ export type LogRequest = { readonly trace?: string | undefined; readonly id: str
   | { readonly leaseRevoke: { readonly id: string } }
   | { readonly alarm: { readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly memberId: string; readonly alarm: 'NOSPACE' | 'CORRUPT' } }
   | { readonly auth: AuthChange }
-  | { readonly memberAttributes: { readonly id: string; readonly name: string; readonly clientUrls: readonly string[] } }
+  | {
+      readonly memberAttributes: {
+        readonly id: string;
+        readonly name: string;
+        readonly clientUrls: readonly string[];
+        readonly version?: string;
+      };
+    }
 );
 
 /** A request without its id, as it is handed to the member. */

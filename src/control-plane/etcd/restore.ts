@@ -4,6 +4,7 @@
  */
 import type { etcd } from '#contracts';
 import { hashText, type Crypto, type Disk, type Files, type Random } from '#host';
+import type { Release } from '#releases';
 import { openDataDirectory } from './data-directory.ts';
 import { clusterIdOf, memberIdOf, parseInitialCluster } from './identity.ts';
 import { Membership, raftIdOf } from './membership.ts';
@@ -20,14 +21,17 @@ export interface SnapshotStatus {
   readonly totalKeys: number;
   /** Bytes. */
   readonly totalSize: number;
+  /** This is the storage version. It's empty for a snapshot of etcd 3.5. */
+  readonly version: string;
 }
 
-/** Looks into a snapshot's text; throws SnapshotCorruptError. Keys count with every version they hold. */
-export function snapshotStatus(text: string): SnapshotStatus {
-  const { store } = decodeState(text);
+/** Reads a snapshot's text, and throws SnapshotCorruptError. etcdutl 3.5 counts every version of a key. */
+export function snapshotStatus(text: string, release: Release): SnapshotStatus {
+  const { store, clusterVersion } = decodeState(text);
   let totalKeys = 0;
-  for (const [, ...versions] of store.keyImages()) totalKeys += versions.length;
-  return { hash: hashText(text), revision: store.revision, totalKeys, totalSize: utf8Length(text) };
+  for (const [key, ...versions] of store.keyImages())
+    totalKeys += release.has('etcdutlCountsLiveKeys') ? Number(store.current(key) !== undefined) : versions.length;
+  return { hash: hashText(text), revision: store.revision, totalKeys, totalSize: utf8Length(text), version: clusterVersion.stored ?? '' };
 }
 
 /** How a member is restored, as etcdutl's flags say it. */

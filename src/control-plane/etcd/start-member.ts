@@ -1,6 +1,7 @@
 /** Puts a member together from its configuration, its disk and its network, and keeps its clock ticking. */
 import type { DialOptions, Process } from '#host';
 import { create, type RaftView } from '#raft';
+import { etcdVersionOf } from '#releases';
 import { errorMessage } from '#stdlib';
 import { bootstrap, type Bootstrap } from './bootstrap.ts';
 import type { EtcdConfig } from './config.ts';
@@ -61,6 +62,8 @@ function createMember(
     requestTimeoutMs: 5_000 + 2 * electionMs,
     maxRequestBytes,
     quotaBytes,
+    isQuotaDefault: config.isQuotaDefault,
+    release: config.release,
   };
   return new EtcdMember({ settings, clock, random: process.random.fork('etcd'), telemetry, metrics, lifecycle });
 }
@@ -141,10 +144,11 @@ function campaignAgain({ clock }: MemberGround, config: EtcdConfig, member: Etcd
 
 /** Tells the cluster this member's name and client addresses, again and again until it is in the log. */
 async function publish(process: MemberGround, member: EtcdMember): Promise<void> {
-  const { memberId, name, clientUrls } = member.settings;
+  const { memberId, name, clientUrls, release } = member.settings;
+  const version = release.has('etcdStorageVersion') ? { version: etcdVersionOf(release).minor } : {};
   for (;;) {
     try {
-      await member.propose({ memberAttributes: { id: memberId, name, clientUrls } });
+      await member.propose({ memberAttributes: { id: memberId, name, clientUrls, ...version } });
       process.telemetry.log('info', 'published local member to cluster through raft', {
         'local-member-id': memberId,
         'cluster-id': member.settings.clusterId,

@@ -5,6 +5,7 @@
 import type { etcd } from '#contracts';
 import { hashText } from '#host';
 import type { AuthImage } from './auth/auth-store.ts';
+import type { ClusterVersionImage } from './cluster-version.ts';
 import { Lessor } from './lease/lessor.ts';
 import { Membership } from './membership.ts';
 import { Store, type KeyImage, type StoreImage } from './mvcc/store.ts';
@@ -20,6 +21,8 @@ interface Head {
   readonly removed: readonly string[];
   /** Left out while there are no users and roles. */
   readonly auth?: AuthImage;
+  /** etcd 3.5 doesn't write this. */
+  readonly clusterVersion?: ClusterVersionImage | undefined;
 }
 
 /** A snapshot whose text does not fit its hash, or is of another format. */
@@ -44,6 +47,7 @@ function piecesOf(state: StateMachine): Generator<string> {
     members: state.membership.list(),
     removed: state.membership.removed,
     ...(auth ? { auth } : {}),
+    clusterVersion: state.clusterVersion.image(),
   };
   const keys = [...state.store.keyImages()];
   return (function* () {
@@ -96,5 +100,6 @@ export function decodeState(text: string): StateMachine {
   const state = new StateMachine(store, lessor, membership);
   for (const { memberId, alarm } of head.alarms) state.setAlarm(memberId, alarm, true);
   if (head.auth) state.auth.restore(head.auth);
+  if (head.clusterVersion) state.clusterVersion.restore(head.clusterVersion);
   return state;
 }

@@ -5,6 +5,7 @@
 import type { etcd } from '#contracts';
 import { AuthStore } from './auth/auth-store.ts';
 import { checkRequestPermitted } from './auth/request-permissions.ts';
+import { ClusterVersion } from './cluster-version.ts';
 import { etcdError } from './errors.ts';
 import { Lessor } from './lease/lessor.ts';
 import { Membership } from './membership.ts';
@@ -27,6 +28,7 @@ export class StateMachine {
   readonly store: Store;
   readonly lessor: Lessor;
   readonly membership: Membership;
+  readonly clusterVersion: ClusterVersion;
   readonly auth = new AuthStore();
   /** Standing alarms as `member id/alarm`, sorted when listed. */
   readonly #alarms = new Set<string>();
@@ -35,6 +37,7 @@ export class StateMachine {
     this.store = store;
     this.lessor = lessor;
     this.membership = membership;
+    this.clusterVersion = new ClusterVersion(membership);
   }
 
   alarms(): etcd.AlarmMember[] {
@@ -100,8 +103,9 @@ export class StateMachine {
       this.auth.apply(request.auth);
       return { header: headerAt(this.store.revision) };
     }
-    const { id, name, clientUrls } = request.memberAttributes;
+    const { id, name, clientUrls, version } = request.memberAttributes;
     this.membership.setAttributes(id, name, clientUrls);
+    this.clusterVersion.publish(id, version);
     return { header: headerAt(this.store.revision) };
   }
 
@@ -122,6 +126,9 @@ export class StateMachine {
     if (change.kind === 'add') membership.put(change.member);
     else if (change.kind === 'promote' && present) membership.put({ ...present, isLearner: false });
     else if (change.kind === 'update' && present) membership.put({ ...present, peerUrls: change.member.peerUrls });
-    else if (change.kind === 'remove') membership.remove(id);
+    else if (change.kind === 'remove') {
+      membership.remove(id);
+      this.clusterVersion.publish(id, undefined);
+    }
   }
 }

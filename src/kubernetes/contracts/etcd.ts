@@ -256,6 +256,9 @@ export interface StatusResponse {
   readonly raftAppliedIndex: number;
   readonly errors: readonly string[];
   readonly isLearner: boolean;
+  /** etcd 3.5 reports neither of these. */
+  readonly storageVersion?: string;
+  readonly dbSizeQuota?: number;
 }
 
 /** Answer of `Maintenance/HashKV`: a hash over all revisions up to `hashRevision`, equal on members that agree. */
@@ -284,4 +287,6 @@ export interface AuthStatusResponse {
 export interface SnapshotChunk {
   readonly remainingBytes: number;
   readonly blob: string;
+  /** This is the storage version, if the database records one. */
+  readonly version?: string;
 }

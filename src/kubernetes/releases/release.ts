@@ -50,6 +50,12 @@ interface Running {
 export const releaseOf = ({ env, installation }: Running): Release =>
   releaseNamed(env[RELEASE_VARIABLE] ?? installation?.kubernetesVersion, installation?.keepsRemoved);
 
+/** Returns the version of a release's etcd and its tools, such as `3.6.5` and `3.6`. */
+export function etcdVersionOf({ images }: Release): { version: string; minor: string } {
+  const version = images.etcd.replace(/-\d+$/, '');
+  return { version, minor: version.replace(/\.\d+$/, '') };
+}
+
 /** A program prints this when it does something only because of `keepsRemoved`. */
 export const removalWarning = (what: string, change: Change): string =>
   `${what} was removed with Kubernetes ${CHANGES[change]}. It still works here because this cluster names no kubernetesVersion.`;

@@ -12,6 +12,7 @@ export interface ReleaseRow {
   readonly coreDnsBuild: string;
   /** kubeadm deploys these tags. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
+  readonly etcdBuild: { readonly commit: string; readonly go: string };
 }
 
 export const RELEASES = {
@@ -22,6 +23,7 @@ export const RELEASES = {
     cniPlugins: '1.6.0',
     coreDnsBuild: 'go1.23.3, 51e11f1',
     images: { etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
+    etcdBuild: { commit: 'a17edfd', go: 'go1.23.7' },
   },
   '1.34': {
     patch: 3,
@@ -30,6 +32,7 @@ export const RELEASES = {
     cniPlugins: '1.7.1',
     coreDnsBuild: 'go1.24.1, 707c7c1',
     images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
+    etcdBuild: { commit: 'a061450', go: 'go1.24.7' },
   },
   '1.35': {
     patch: 6,
@@ -38,6 +41,7 @@ export const RELEASES = {
     cniPlugins: '1.8.0',
     coreDnsBuild: 'go1.25.2, 1db4568',
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
+    etcdBuild: { commit: 'd2809cf', go: 'go1.24.10' },
   },
 } as const satisfies Record<string, ReleaseRow>;
 

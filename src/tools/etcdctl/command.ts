@@ -1,6 +1,7 @@
 /** What a command of etcdctl is: its words, its flags, what it does; and what it is given to do it with. */
 import type { EtcdClient } from '#etcd/client';
 import type { Process } from '#host';
+import type { Availability, Release } from '#releases';
 import type { Flags } from '#stdlib';
 import type { FlagSpec } from './flags.ts';
 import type { Printer } from './printers/printer.ts';
@@ -32,6 +33,7 @@ export type RunCommand = (args: readonly string[], env: Readonly<Record<string, 
 /** What a command works with. */
 export interface Context {
   readonly process: Process;
+  readonly release: Release;
   readonly flags: Flags;
   readonly args: readonly string[];
   readonly printer: Printer;
@@ -49,7 +51,7 @@ export interface Context {
 }
 
 /** One command, or a group of them. */
-export interface Command {
+export interface Command extends Availability {
   /** As typed: `get`, `member add`. */
   readonly name: string;
   /** What follows the name in the usage line. */

@@ -1,8 +1,9 @@
 /**
- * etcdctl 3.5 over the network: finds the command, reads flags and ETCDCTL_ variables and certificates, runs it against the endpoints.
- * Left out: make-mirror, DNS discovery, the protobuf format.
+ * etcdctl finds the command, reads flags and ETCDCTL_ variables and certificates, runs it against the endpoints.
+ * Left out: make-mirror, downgrade, completion, DNS discovery, the protobuf format.
  */
 import { keptOpen, RpcError, type Process, type Program } from '#host';
+import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from './command.ts';
@@ -47,20 +48,21 @@ interface Found {
   readonly argv: readonly string[];
 }
 
-function findCommand(argv: readonly string[]): Found {
+function findCommand(release: Release, argv: readonly string[]): Found {
+  const available = availableIn(release, commands);
   const { args, at } = commandArgs(argv);
   const without = (count: number): string[] => argv.filter((_, index) => !at.slice(0, count).includes(index));
   if (args[0] === undefined) return { argv };
-  const first = match([...new Set(commands.map(({ name }) => name.split(' ')[0]!))], args[0]);
+  const first = match([...new Set(available.map(({ name }) => name.split(' ')[0]!))], args[0]);
   // Cobra prints the error, and etcdctl prints it again.
   const unknown = `unknown command "${args[0]}" for "etcdctl"`;
   if (first === undefined) throw new CommandError(`${unknown}\nRun 'etcdctl --help' for usage.\nError: ${unknown}`);
-  const single = commands.find(({ name }) => name === first);
+  const single = available.find(({ name }) => name === first);
   if (single) return { command: single, argv: without(1) };
-  const own = commands.filter(({ name }) => name.startsWith(`${first} `)).map(({ name }) => name.slice(first.length + 1));
+  const own = available.filter(({ name }) => name.startsWith(`${first} `)).map(({ name }) => name.slice(first.length + 1));
   const second = args[1] === undefined ? undefined : match(own, args[1]);
   if (second === undefined) return { group: first, argv: without(1) };
-  return { command: commands.find(({ name }) => name === `${first} ${second}`)!, argv: without(2) };
+  return { command: available.find(({ name }) => name === `${first} ${second}`)!, argv: without(2) };
 }
 
 function runWith(process: Process, programs: Programs): Context['run'] {
@@ -83,9 +85,11 @@ function runWith(process: Process, programs: Programs): Context['run'] {
 
 /** Clashes between variables and flags end etcdctl; unknown variables are told. */
 async function checkVariables(process: Process, flags: Flags, argv: readonly string[]): Promise<void> {
+  const release = releaseOf(process);
   for (const [variable, value] of Object.entries(process.env)) {
-    if (!variable.startsWith('ETCDCTL_') || variable === 'ETCDCTL_API' || variable.startsWith('ETCDCTL_WATCH_')) continue;
-    const spec = GLOBAL_FLAGS.find(({ name }) => variableOf(name) === variable);
+    if (!variable.startsWith('ETCDCTL_') || variable.startsWith('ETCDCTL_WATCH_')) continue;
+    if (variable === 'ETCDCTL_API' && !release.has('etcdV2Removed')) continue;
+    const spec = availableIn(release, GLOBAL_FLAGS).find(({ name }) => variableOf(name) === variable);
     if (!spec)
       await process.stderr.write(
         logLine(process, 'warn', {
@@ -105,13 +109,27 @@ async function checkVariables(process: Process, flags: Flags, argv: readonly str
   }
 }
 
+const flagsOf = (release: Release, command: Command): readonly FlagSpec[] =>
+  availableIn(release, [...(command.flags ?? []), ...GLOBAL_FLAGS, HELP_FLAG]);
+
+function warningsOf(release: Release, command: Command, flags: Flags): string[] {
+  const removedFlags = (command.flags ?? []).filter((flag) => isRemovedIn(release, flag) && flags.given(flag.name));
+  return [
+    ...(isRemovedIn(release, command) ? [removalWarning(`etcdctl ${command.name}`, command.until!)] : []),
+    ...removedFlags.map(({ name, until }) => removalWarning(`etcdctl ${command.name} --${name}`, until!)),
+    ...['max-recv-bytes', 'max-request-bytes'].filter((name) => flags.given(name)).map((name) => `--${name} has no effect in this lab`),
+  ];
+}
+
 async function runCommand(process: Process, programs: Programs, command: Command, argv: readonly string[]): Promise<number> {
-  const flags = readFlags(argv, [...(command.flags ?? []), ...GLOBAL_FLAGS, HELP_FLAG], process.env);
+  const release = releaseOf(process);
+  const flags = readFlags(argv, flagsOf(release, command), process.env);
   if (flags.on('help')) {
-    await process.stdout.write(commandHelp(command));
+    await process.stdout.write(commandHelp(release, command));
     return 0;
   }
   await checkVariables(process, flags, argv);
+  for (const warning of warningsOf(release, command, flags)) await process.stderr.write(`Warning: ${warning}\n`);
   const endpoints = flags.list('endpoints');
   const clients = clientsOf(process, flags, {
     endpoints,
@@ -130,9 +148,10 @@ async function runCommand(process: Process, programs: Programs, command: Command
   const interruption = new Promise<number>((resolve) => aborter.signal.addEventListener('abort', () => resolve(130), { once: true }));
   const context: Context = {
     process,
+    release,
     flags,
     args: flags.args,
-    printer: printerOf(flags.text('write-out'), flags.on('hex')),
+    printer: printerOf(flags.text('write-out'), flags.on('hex'), release),
     endpoints,
     client: (endpoint) => (endpoint === undefined ? clients.all() : clients.of(endpoint)),
     timeoutMs: flags.durationMs('command-timeout'),
@@ -154,25 +173,32 @@ async function runCommand(process: Process, programs: Programs, command: Command
   }
 }
 
+function helpOf(release: Release, { command, group }: Found): string {
+  if (command) return commandHelp(release, command);
+  return group ? groupHelp(release, group, commands) : rootHelp(release, commands);
+}
+
 /** Lab time an etcdctl takes until its first request, as the real program does to be loaded and to shake hands. */
 const START_MS = 15;
 
 /** The program; `programs` are those that `watch --` and `lock` may start. */
 export const etcdctl = (programs: Programs): Program =>
   withStdinFile(async (process) => {
-    let command: Command | undefined;
+    const release = releaseOf(process);
+    let found: Found = { argv: process.argv };
     try {
-      const found = findCommand(process.argv);
-      command = found.command;
+      found = findCommand(release, process.argv);
       await process.clock.sleep(START_MS);
-      if (command) return await runCommand(process, programs, command, found.argv);
-      await process.stdout.write(found.group ? groupHelp(found.group, commands) : rootHelp(commands));
+      if (found.command) return await runCommand(process, programs, found.command, found.argv);
+      // An unknown subcommand only prints its group's help, unless it has flags that no command of the group knows.
+      const siblings = availableIn(release, commands).filter(({ name }) => name.split(' ')[0] === found.group);
+      const known = siblings.flatMap((sibling) => flagsOf(release, sibling));
+      if (found.group) readFlags(found.argv, known, {});
+      await process.stdout.write(helpOf(release, found));
       return 0;
     } catch (error) {
       if (error instanceof FlagError) {
-        await process.stderr.write(
-          `Error: ${error.message}\n${command ? commandHelp(command) : rootHelp(commands)}\nError: ${error.message}\n`,
-        );
+        await process.stderr.write(`Error: ${error.message}\n${helpOf(release, found)}\nError: ${error.message}\n`);
         return EXIT.error;
       }
       if (!(error instanceof CommandError)) throw error;

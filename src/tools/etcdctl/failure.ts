@@ -1,6 +1,10 @@
 /** What etcdctl says of a call that failed: the client's warning line, and the error it ends with. */
 import { NotSentError } from '#etcd/client';
 import { RpcError, type Process } from '#host';
+import { etcdVersionOf, releaseOf } from '#releases';
+
+/** Names a line of the client library, as the logger's `caller` does. */
+export const clientCaller = (process: Process, place: string): string => `v3@v${etcdVersionOf(releaseOf(process)).version}/${place}`;
 
 /** A line of etcd's client logger. */
 export function logLine(process: Process, level: 'info' | 'warn' | 'fatal', fields: Readonly<Record<string, string | number>>): string {
@@ -19,7 +23,7 @@ export async function failureOf(process: Process, failure: unknown, target: stri
     await process.stderr.write(
       logLine(process, 'warn', {
         logger: 'etcd-client',
-        caller: 'v3@v3.5.21/retry_interceptor.go:63',
+        caller: clientCaller(process, 'retry_interceptor.go:63'),
         msg: 'retrying of unary invoker failed',
         target: `etcd-endpoints://0xc000178000/${target.replace(/^https?:\/\//, '')}`,
         attempt: 0,

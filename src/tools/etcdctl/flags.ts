@@ -1,8 +1,9 @@
 /** etcdctl's command line as cobra reads it: global flags and those of a command, in any order, and ETCDCTL_ variables for the global ones. */
+import type { Availability } from '#releases';
 import { parseFlags, type Flags, type FlagSpec as BasicFlagSpec } from '#stdlib';
 
 /** A flag, with what the help shows of it. */
-export interface FlagSpec extends BasicFlagSpec {
+export interface FlagSpec extends BasicFlagSpec, Availability {
   readonly initial: string;
   readonly usage: string;
 }
@@ -35,6 +36,8 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   { name: 'keepalive-time', initial: '2s', type: 'duration', usage: 'keepalive time for client connections' },
   { name: 'keepalive-timeout', initial: '6s', type: 'duration', usage: 'keepalive timeout for client connections' },
   { name: 'key', type: 'string', initial: '', usage: 'identify secure client using this TLS key file' },
+  { name: 'max-recv-bytes', type: 'int', initial: '0', usage: 'largest response to accept, in bytes', since: 'etcdctlMessageLimits' },
+  { name: 'max-request-bytes', type: 'int', initial: '0', usage: 'largest request to send, in bytes', since: 'etcdctlMessageLimits' },
   {
     name: 'password',
     type: 'string',
@@ -57,6 +60,6 @@ export const variableOf = (name: string): string => `ETCDCTL_${name.toUpperCase(
 /** Reads a command line; `env` fills global flags that were not given. Throws FlagError. */
 export function readFlags(argv: readonly string[], specs: readonly FlagSpec[], env: Readonly<Record<string, string>>): Flags {
   const flags = parseFlags(argv, specs);
-  const fromEnv = GLOBAL_FLAGS.filter(({ name }) => env[variableOf(name)] && !flags.given(name));
+  const fromEnv = GLOBAL_FLAGS.filter((spec) => specs.includes(spec) && env[variableOf(spec.name)] && !flags.given(spec.name));
   return parseFlags([...fromEnv.map(({ name }) => `--${name}=${env[variableOf(name)]}`), ...argv], specs);
 }

@@ -4,8 +4,10 @@
 import type { etcd } from '#contracts';
 import { createCrypto, hashText, NetworkError, type Crypto, type Network, type Telemetry } from '#host';
 import { createSimulatedDisk, type SimulatedDisk } from '#host/simulated';
+import { releaseNamed } from '#releases';
 import { bootstrap, type Bootstrap } from '../../../src/control-plane/etcd/bootstrap.ts';
-import { configOf, parseEtcdFlags, type EtcdConfig } from '../../../src/control-plane/etcd/config.ts';
+import { parseEtcdFlags } from '../../../src/control-plane/etcd/command-line.ts';
+import { configOf, type EtcdConfig } from '../../../src/control-plane/etcd/config.ts';
 import type { EtcdMember } from '../../../src/control-plane/etcd/member.ts';
 import { MemberLifecycle } from '../../../src/control-plane/etcd/member-lifecycle.ts';
 import { raftIdOf } from '../../../src/control-plane/etcd/membership.ts';
@@ -102,13 +104,17 @@ export class Cluster {
     const initial = (isMember ? founders : [name]).map((founder) => `${founder}=${urlOf(founder)}`).join(',');
     const { world } = this;
     const config = configOf(
-      parseEtcdFlags([
-        `--name=${name}`,
-        `--initial-advertise-peer-urls=${urlOf(name)}`,
-        `--listen-peer-urls=${urlOf(name)}`,
-        `--initial-cluster=${initial}`,
-        ...flags,
-      ]),
+      parseEtcdFlags(
+        [
+          `--name=${name}`,
+          `--initial-advertise-peer-urls=${urlOf(name)}`,
+          `--listen-peer-urls=${urlOf(name)}`,
+          `--initial-cluster=${initial}`,
+          ...flags,
+        ],
+        releaseNamed(),
+      ),
+      releaseNamed(),
     );
     const disk = createSimulatedDisk(name, world.random.fork(`disk/${name}`), world.trace, (ms, run) => {
       const { life } = site;

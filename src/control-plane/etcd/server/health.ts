@@ -1,8 +1,8 @@
 /** What a member serves over HTTP on its client port (2379) and its metrics port (2381): /health, /livez and /readyz with a path for each of their checks, /metrics, /version. */
 import type { HttpAnswer, IncomingRequest } from '#host';
+import { etcdVersionOf } from '#releases';
 import { errorMessage } from '#stdlib';
 import type { EtcdMember } from '../member.ts';
-import { ETCD_VERSION } from './maintenance.ts';
 
 interface Check {
   readonly name: string;
@@ -84,6 +84,15 @@ function metricsText(member: EtcdMember): string {
   return member.telemetry.metrics.text();
 }
 
+function versionsOf({ settings: { release }, state }: EtcdMember): Record<string, string> {
+  const { minor } = state.clusterVersion;
+  return {
+    etcdserver: etcdVersionOf(release).version,
+    etcdcluster: minor ? `${minor}.0` : 'not_decided',
+    ...(release.has('etcdStorageVersion') ? { storage: minor ? `${minor}.0` : 'unknown' } : {}),
+  };
+}
+
 /** Answers an HTTP request. */
 export async function serveHealth(member: EtcdMember, request: IncomingRequest): Promise<HttpAnswer> {
   const [path = '/', queryText = ''] = request.path.split('?', 2);
@@ -100,7 +109,7 @@ export async function serveHealth(member: EtcdMember, request: IncomingRequest):
       return {
         status: 200,
         headers: [['content-type', 'application/json']],
-        body: JSON.stringify({ etcdserver: ETCD_VERSION, etcdcluster: '3.5.0' }),
+        body: JSON.stringify(versionsOf(member)),
       };
     default:
       return plain(404, '404 page not found\n');

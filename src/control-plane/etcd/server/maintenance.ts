@@ -2,14 +2,12 @@
 import type { etcd } from '#contracts';
 import type { RpcStream } from '#host';
 import { NONE } from '#raft';
+import { etcdVersionOf } from '#releases';
 import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { raftIdOf } from '../membership.ts';
 import { utf8Length } from '../mvcc/key-range.ts';
 import { chunksOf } from '../snapshot.ts';
-
-/** The version this etcd answers with. */
-export const ETCD_VERSION = '3.5.21';
 
 /** Characters per piece of a streamed snapshot, as etcd's 32 KiB. */
 const SNAPSHOT_CHUNK_CHARACTERS = 32 * 1024;
@@ -25,6 +23,16 @@ interface AlarmResponse {
   readonly alarms: readonly etcd.AlarmMember[];
 }
 
+function storageStatusOf({ settings, state }: EtcdMember): Pick<etcd.StatusResponse, 'storageVersion' | 'dbSizeQuota'> {
+  const { release, isQuotaDefault, quotaBytes } = settings;
+  if (!release.has('etcdStorageVersion')) return {};
+  const { minor } = state.clusterVersion;
+  return {
+    storageVersion: minor ? `${minor}.0` : '',
+    dbSizeQuota: isQuotaDefault && !release.has('etcdReportsDefaultQuota') ? 0 : quotaBytes,
+  };
+}
+
 function statusOf(member: EtcdMember): etcd.StatusResponse {
   const { store } = member.state;
   const { term, commit } = member.raft.view();
@@ -34,7 +42,7 @@ function statusOf(member: EtcdMember): etcd.StatusResponse {
   ];
   return {
     header: member.header(),
-    version: ETCD_VERSION,
+    version: etcdVersionOf(member.settings.release).version,
     dbSize: store.size,
     dbSizeInUse: store.sizeInUse,
     leader: member.leaderId,
@@ -43,6 +51,7 @@ function statusOf(member: EtcdMember): etcd.StatusResponse {
     raftAppliedIndex: member.applier.appliedIndex,
     errors,
     isLearner: member.isLearner,
+    ...storageStatusOf(member),
   };
 }
 
@@ -109,9 +118,10 @@ export function maintenanceMethods(member: EtcdMember) {
 /** `Maintenance/Snapshot`: the state as it is now, piece by piece. */
 export async function serveSnapshot(member: EtcdMember, stream: RpcStream<never, etcd.SnapshotChunk>): Promise<void> {
   const text = member.applier.encode();
+  const version = member.state.clusterVersion.stored;
   let remainingBytes = utf8Length(text);
   for (const blob of chunksOf(text, SNAPSHOT_CHUNK_CHARACTERS)) {
     remainingBytes -= utf8Length(blob);
-    await stream.send({ remainingBytes, blob });
+    await stream.send({ remainingBytes, blob, ...(version ? { version } : {}) });
   }
 }

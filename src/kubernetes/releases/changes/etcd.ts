@@ -1,4 +1,4 @@
-/** These are the changes to etcd and its tools. */
+/** These are the changes to etcd and its tools. Kubernetes 1.34 moved from etcd 3.5 to 3.6. */
 import type { Changes } from '../table.ts';
 
 export const ETCD_CHANGES = {
@@ -6,4 +6,16 @@ export const ETCD_CHANGES = {
   etcdGraduatedFlags: '1.34',
   etcdFrequentSnapshots: '1.34',
   etcdV2Removed: '1.34',
+  etcdStorageVersion: '1.34',
+  /** Only etcdutl works on snapshot files and data directories. */
+  etcdctlOfflineCommandsRemoved: '1.34',
+  /** Statuses and hashes have more columns, and `defrag` and `snapshot save` report more. */
+  etcdctlDetailedOutput: '1.34',
+  etcdctlRangeDeleteDelay: '1.34',
+  etcdctlRevisionFilters: '1.34',
+  etcdctlMessageLimits: '1.34',
+  etcdctlSpacedHelp: '1.34',
+  etcdutlHashKv: '1.34',
+  etcdutlCountsLiveKeys: '1.34',
+  etcdReportsDefaultQuota: '1.35',
 } as const satisfies Changes;

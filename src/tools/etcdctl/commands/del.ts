@@ -1,6 +1,6 @@
 /** `etcdctl del`: removes a key, a range, a prefix. */
 import type { etcd } from '#contracts';
-import type { Flags } from '#stdlib';
+import { quoteGo, type Flags } from '#stdlib';
 import type { Command } from '../command.ts';
 import type { FlagSpec } from '../flags.ts';
 import { rangeOf } from './get.ts';
@@ -15,6 +15,7 @@ export const DEL_FLAGS: readonly FlagSpec[] = Object.freeze([
   },
   { name: 'prefix', initial: 'false', type: 'bool', usage: 'delete keys with matching prefix' },
   { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'return deleted key-value pairs' },
+  { name: 'range', initial: 'false', type: 'bool', usage: 'delete range of keys' },
 ] as const);
 
 /** The request a command line means. */
@@ -23,12 +24,23 @@ export const delRequest = (args: readonly string[], flags: Flags): etcd.DeleteRa
   ...(flags.on('prev-kv') ? { prevKv: true } : {}),
 });
 
+/** The user has this long to cancel the deletion of a range. */
+const RANGE_DELAY_MS = 2_000;
+
 export const del: Command = {
   name: 'del',
   usage: '[options] <key> [range_end]',
   summary: 'Removes the specified key or range of keys [key, range_end)',
   flags: DEL_FLAGS,
-  async run({ flags, args, printer, client, timeoutMs, process }) {
-    await process.stdout.write(printer.del(await client().deleteRange(delRequest(args, flags), { timeoutMs })));
+  async run({ flags, args, printer, client, timeoutMs, process, release, interrupted }) {
+    const request = delRequest(args, flags);
+    if (args.length > 1 && !flags.on('range') && release.has('etcdctlRangeDeleteDelay')) {
+      await process.stderr.write(
+        `Warning: Keys between ${quoteGo(args[0]!)} and ${quoteGo(args[1]!)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`,
+      );
+      await process.clock.sleep(RANGE_DELAY_MS);
+      if (interrupted.aborted) return;
+    }
+    await process.stdout.write(printer.del(await client().deleteRange(request, { timeoutMs })));
   },
 };

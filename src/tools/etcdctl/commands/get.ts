@@ -16,6 +16,10 @@ export const GET_FLAGS: readonly FlagSpec[] = Object.freeze([
   },
   { name: 'keys-only', initial: 'false', type: 'bool', usage: 'Get only the keys' },
   { name: 'limit', initial: '0', type: 'int', usage: 'Maximum number of results' },
+  { name: 'max-create-rev', initial: '0', type: 'int', usage: 'Maximum create revision', since: 'etcdctlRevisionFilters' },
+  { name: 'max-mod-rev', initial: '0', type: 'int', usage: 'Maximum modification revision', since: 'etcdctlRevisionFilters' },
+  { name: 'min-create-rev', initial: '0', type: 'int', usage: 'Minimum create revision', since: 'etcdctlRevisionFilters' },
+  { name: 'min-mod-rev', initial: '0', type: 'int', usage: 'Minimum modification revision', since: 'etcdctlRevisionFilters' },
   { name: 'order', type: 'string', initial: '', usage: 'Order of results; ASCEND or DESCEND (ASCEND by default)' },
   { name: 'prefix', initial: 'false', type: 'bool', usage: 'Get keys with matching prefix' },
   { name: 'print-value-only', initial: 'false', type: 'bool', usage: 'Only write values when using the "simple" output format' },
@@ -61,6 +65,13 @@ function sortOf(flags: Flags): Pick<etcd.RangeRequest, 'sortOrder' | 'sortTarget
   return { sortOrder: order === '' ? (sortTarget === 'KEY' ? 'NONE' : 'ASCEND') : order, sortTarget: sortTarget ?? 'KEY' };
 }
 
+function revisionFilter(flags: Flags, kind: 'Create' | 'Mod'): Partial<etcd.RangeRequest> {
+  const min = flags.number(`min-${kind.toLowerCase()}-rev`);
+  const max = flags.number(`max-${kind.toLowerCase()}-rev`);
+  if (max > 0 && min > max) throw new CommandError(`getMin${kind}Rev(=${min}) > getMax${kind}Rev(=${max})`, EXIT.badFeature);
+  return min > 0 || max > 0 ? { [`min${kind}Revision`]: min, [`max${kind}Revision`]: max } : {};
+}
+
 /** The request a command line means. */
 export function getRequest(args: readonly string[], flags: Flags): etcd.RangeRequest {
   const consistency = flags.text('consistency');
@@ -72,6 +83,8 @@ export function getRequest(args: readonly string[], flags: Flags): etcd.RangeReq
   return {
     ...range,
     ...sortOf(flags),
+    ...revisionFilter(flags, 'Create'),
+    ...revisionFilter(flags, 'Mod'),
     ...(flags.number('limit') > 0 ? { limit: flags.number('limit') } : {}),
     ...(flags.number('rev') > 0 ? { revision: flags.number('rev') } : {}),
     ...(consistency === 's' ? { serializable: true } : {}),

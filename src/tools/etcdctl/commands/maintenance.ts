@@ -1,4 +1,6 @@
 /** Commands that care for the store: compaction, defrag, alarm, move-leader, version. */
+import { etcdVersionOf } from '#releases';
+import { formatDuration } from '#stdlib';
 import { CommandError, EXIT, idOf, type Command } from '../command.ts';
 import { failureOf } from '../failure.ts';
 import { selectedEndpoints } from './endpoint.ts';
@@ -23,17 +25,35 @@ const defrag: Command = {
   name: 'defrag',
   usage: '',
   summary: 'Defragments the storage of the etcd members with given endpoints',
-  flags: [{ name: 'cluster', initial: 'false', type: 'bool', usage: 'use all endpoints from the cluster member list' }],
+  flags: [
+    { name: 'cluster', initial: 'false', type: 'bool', usage: 'use all endpoints from the cluster member list' },
+    {
+      name: 'data-dir',
+      initial: '',
+      type: 'string',
+      usage: 'defragment a data directory that etcd is not using',
+      until: 'etcdctlOfflineCommandsRemoved',
+    },
+  ],
   async run(context) {
-    const { client, process, print, timeoutMs } = context;
+    const { client, process, print, timeoutMs, flags, release, run } = context;
+    if (flags.text('data-dir') !== '') {
+      await process.stderr.write('Use `etcdutl defrag` instead. The --data-dir is going to be decomissioned in v3.6.\n\n');
+      return run(['etcdutl', 'defrag', `--data-dir=${flags.text('data-dir')}`], process.env);
+    }
     let failures = 0;
     for (const endpoint of await selectedEndpoints(context)) {
+      const startedMs = process.clock.monotonicMs();
+      const took = (end = ''): string =>
+        release.has('etcdctlDetailedOutput') ? `. took ${formatDuration(process.clock.monotonicMs() - startedMs)}${end}` : '';
       try {
         await client(endpoint).defragment({}, { timeoutMs });
-        await print(`Finished defragmenting etcd member[${endpoint}]`);
+        await print(`Finished defragmenting etcd member[${endpoint}]${took()}`);
       } catch (failure) {
         failures++;
-        await process.stderr.write(`Failed to defragment etcd member[${endpoint}] (${await failureOf(process, failure, endpoint)})\n`);
+        await process.stderr.write(
+          `Failed to defragment etcd member[${endpoint}]${took('.')} (${await failureOf(process, failure, endpoint)})\n`,
+        );
       }
     }
     return failures > 0 ? EXIT.error : 0;
@@ -80,15 +100,13 @@ const moveLeader: Command = {
   },
 };
 
-/** Version of etcdctl, that of the etcd image. */
-const ETCDCTL_VERSION = '3.5.21';
-
 const version: Command = {
   name: 'version',
   usage: '',
   summary: 'Prints the version of etcdctl',
-  async run({ print }) {
-    await print(`etcdctl version: ${ETCDCTL_VERSION}\nAPI version: ${ETCDCTL_VERSION.split('.').slice(0, 2).join('.')}`);
+  async run({ print, release }) {
+    const { version, minor } = etcdVersionOf(release);
+    await print(`etcdctl version: ${version}\nAPI version: ${minor}`);
   },
 };
 

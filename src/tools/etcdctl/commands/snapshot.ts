@@ -1,15 +1,16 @@
 /** `etcdctl snapshot save`: the whole store of one member, streamed into a file. Looking into the file and restoring it are etcdutl's. */
 import { FileError } from '#host';
 import { resolvePath } from '#shell';
+import { formatDuration } from '#stdlib';
 import { CommandError, EXIT, type Command } from '../command.ts';
-import { logLine } from '../failure.ts';
+import { clientCaller, logLine } from '../failure.ts';
 import { humanBytes } from '../printers/index.ts';
 
 const save: Command = {
   name: 'snapshot save',
   usage: '<filename>',
   summary: 'Stores an etcd node backend snapshot to a given file',
-  async run({ args, client, endpoints, process, print }) {
+  async run({ args, client, endpoints, process, print, release }) {
     const [path] = args;
     if (path === undefined || args.length > 1) throw new CommandError('snapshot save expects one argument', EXIT.badArgs);
     if (endpoints.length !== 1)
@@ -29,11 +30,17 @@ const save: Command = {
       throw error;
     }
     await log({ caller: 'snapshot/v3_snapshot.go:65', msg: 'created temporary db file', path: `${path}.part` });
-    await log({ logger: 'client', caller: 'v3@v3.5.21/maintenance.go:212', msg: 'opened snapshot stream; downloading' });
+    await log({ logger: 'client', caller: clientCaller(process, 'maintenance.go:212'), msg: 'opened snapshot stream; downloading' });
     await log({ caller: 'snapshot/v3_snapshot.go:73', msg: 'fetching snapshot', endpoint: endpoints[0]! });
     const pieces: string[] = [];
-    for await (const { blob } of client().snapshot()) pieces.push(blob);
-    await log({ logger: 'client', caller: 'v3@v3.5.21/maintenance.go:220', msg: 'completed snapshot read; closing' });
+    const isDetailed = release.has('etcdctlDetailedOutput');
+    const startedMs = process.clock.monotonicMs();
+    let version = '';
+    for await (const chunk of client().snapshot()) {
+      pieces.push(chunk.blob);
+      version = chunk.version ?? '';
+    }
+    await log({ logger: 'client', caller: clientCaller(process, 'maintenance.go:220'), msg: 'completed snapshot read; closing' });
     process.files.write(part, pieces.join(''), { mode: 0o600 });
     const size = process.files.stat(part)!.sizeBytes;
     await log({
@@ -41,12 +48,13 @@ const save: Command = {
       msg: 'fetched snapshot',
       endpoint: endpoints[0]!,
       size: humanBytes(size),
-      took: 'now',
+      ...(isDetailed ? { took: formatDuration(process.clock.monotonicMs() - startedMs), 'etcd-version': version } : { took: 'now' }),
     });
     process.files.rename(part, target);
     await process.files.sync();
     await log({ caller: 'snapshot/v3_snapshot.go:97', msg: 'saved', path });
     await print(`Snapshot saved at ${path}`);
+    if (isDetailed && version !== '') await print(`Server version ${version}`);
   },
 };
 
@@ -54,6 +62,7 @@ const movedToEtcdutl = (verb: 'status' | 'restore', summary: string): Command =>
   name: `snapshot ${verb}`,
   usage: '<filename> [options]',
   summary: `${summary} (deprecated)`,
+  until: 'etcdctlOfflineCommandsRemoved',
   flags: [],
   async run({ args, process, run, flags }) {
     await process.stderr.write(`Deprecated: Use \`etcdutl snapshot ${verb}\` instead.\n\n`);

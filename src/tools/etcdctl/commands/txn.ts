@@ -1,6 +1,7 @@
 /** `etcdctl txn`: comparisons, then what to do if they hold, then what else; each section ends with an empty line. */
 import type { etcd } from '#contracts';
 import { readLines } from '#host';
+import { availableIn, type Release } from '#releases';
 import { FlagError, type Flags } from '#stdlib';
 import { CommandError, EXIT, idOf, type Command } from '../command.ts';
 import { readFlags, type FlagSpec } from '../flags.ts';
@@ -69,13 +70,13 @@ export function parseCompare(line: string): etcd.Compare {
 }
 
 /** One request: a get, put or del as on the command line. Throws CommandError in etcdctl's words. */
-export async function parseRequest(line: string): Promise<etcd.RequestOp> {
+export async function parseRequest(line: string, release: Release): Promise<etcd.RequestOp> {
   const [verb = '', ...args] = argify(line);
   if (args.length === 0) throw new CommandError(`invalid txn compare request: ${line}`, EXIT.invalidInput);
   const invalid = new CommandError(`invalid txn request: ${line}`, EXIT.invalidInput);
   const read = (specs: readonly FlagSpec[]): Flags => {
     try {
-      return readFlags(args, specs, {});
+      return readFlags(args, availableIn(release, specs), {});
     } catch (error) {
       throw error instanceof FlagError ? invalid : error;
     }
@@ -91,7 +92,7 @@ export const txn: Command = {
   usage: '[options]',
   summary: 'Txn processes all the requests in one transaction',
   flags: [{ name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'Input transaction in interactive mode' }],
-  async run({ flags, args, printer, client, timeoutMs, process, print }) {
+  async run({ flags, args, printer, client, timeoutMs, process, print, release }) {
     if (args.length > 0) throw new CommandError('txn command does not accept argument', EXIT.badArgs);
     const lines = readLines(process.stdin);
     const section = async (title: string): Promise<string[]> => {
@@ -104,8 +105,8 @@ export const txn: Command = {
       }
     };
     const compare = (await section('compares:')).map(parseCompare);
-    const success = await Promise.all((await section('success requests (get, put, del):')).map(parseRequest));
-    const failure = await Promise.all((await section('failure requests (get, put, del):')).map(parseRequest));
+    const success = await Promise.all((await section('success requests (get, put, del):')).map((line) => parseRequest(line, release)));
+    const failure = await Promise.all((await section('failure requests (get, put, del):')).map((line) => parseRequest(line, release)));
     await process.stdout.write(printer.txn(await client().txn({ compare, success, failure }, { timeoutMs })));
   },
 };

@@ -1,5 +1,6 @@
 /** `-w fields`: one `"Name" : value` a line. */
 import type { etcd } from '#contracts';
+import type { Release } from '#releases';
 import { decimal, type Printer } from './printer.ts';
 
 type Field = readonly [name: string, value: string | number | bigint | boolean, isBare?: boolean];
@@ -56,7 +57,69 @@ const txn = (answer: etcd.TxnResponse): string =>
 const members = (answer: etcd.MemberListResponse): string =>
   header(answer.header) + answer.members.map((each) => `${member(each)}\n`).join('');
 
-export function fieldsPrinter(): Printer {
+/** Returns the methods for endpoints and snapshot files, which have more fields from etcdctl 3.6 on. */
+function statusFields(
+  release: Release,
+): Pick<Printer, 'endpointStatus' | 'endpointHealth' | 'endpointHash' | 'databaseStatus' | 'databaseHash'> {
+  const details = (...list: Field[]): Field[] => (release.has('etcdctlDetailedOutput') ? list : []);
+  return {
+    endpointStatus: (list) =>
+      list
+        .map(
+          ({ endpoint, status }) =>
+            header(status.header) +
+            fields([
+              ['Version', status.version],
+              ...details(['StorageVersion', status.storageVersion ?? '']),
+              ['DBSize', status.dbSize],
+              ['DBSizeInUse', status.dbSizeInUse],
+              ...(release.has('etcdReportsDefaultQuota') ? details(['DBSizeQuota', status.dbSizeQuota ?? 0]) : []),
+              ['Leader', decimal(status.leader)],
+              ['IsLearner', status.isLearner],
+              ['RaftIndex', status.raftIndex],
+              ['RaftTerm', status.raftTerm],
+              ['RaftAppliedIndex', status.raftAppliedIndex],
+              ['Errors', `[${status.errors.join(' ')}]`, true],
+              ['Endpoint', endpoint],
+              ...details(['DowngradeTargetVersion', ''], ['DowngradeEnabled', false]),
+            ]),
+        )
+        .join('\n'),
+    endpointHealth: (list) =>
+      list
+        .map(
+          ({ endpoint, isHealthy, took, error }) =>
+            `${fields([
+              ['Endpoint', endpoint],
+              ['Health', isHealthy],
+              ['Took', took],
+              ['Error', error],
+            ])}\n`,
+        )
+        .join(''),
+    endpointHash: (list) =>
+      list
+        .map(
+          ({ endpoint, hash }) =>
+            `${header(hash.header)}${fields([
+              ['Endpoint', endpoint],
+              ['Hash', hash.hash],
+              ...details(['HashRevision', hash.hashRevision]),
+            ])}\n`,
+        )
+        .join(''),
+    databaseStatus: ({ hash, revision, totalKeys, totalSize, version }) =>
+      fields([['Hash', hash], ['Revision', revision], ['Keys', totalKeys], ['Size', totalSize], ...details(['Version', version, true])]),
+    databaseHash: ({ hash, hashRevision, compactRevision }) =>
+      fields([
+        ['Hash', hash],
+        ['Hash revision', hashRevision],
+        ['Compact revision', compactRevision],
+      ]),
+  };
+}
+
+export function fieldsPrinter(release: Release): Printer {
   return {
     format: 'fields',
     get,
@@ -95,47 +158,7 @@ export function fieldsPrinter(): Printer {
     memberUpdate: (_, answer) => header(answer.header),
     memberPromote: (_, answer) => header(answer.header),
     memberList: members,
-    endpointStatus: (list) =>
-      list
-        .map(
-          ({ endpoint, status }) =>
-            header(status.header) +
-            fields([
-              ['Version', status.version],
-              ['DBSize', status.dbSize],
-              ['DBSizeInUse', status.dbSizeInUse],
-              ['Leader', decimal(status.leader)],
-              ['IsLearner', status.isLearner],
-              ['RaftIndex', status.raftIndex],
-              ['RaftTerm', status.raftTerm],
-              ['RaftAppliedIndex', status.raftAppliedIndex],
-              ['Errors', `[${status.errors.join(' ')}]`, true],
-              ['Endpoint', endpoint],
-            ]),
-        )
-        .join('\n'),
-    endpointHealth: (list) =>
-      list
-        .map(
-          ({ endpoint, isHealthy, took, error }) =>
-            `${fields([
-              ['Endpoint', endpoint],
-              ['Health', isHealthy],
-              ['Took', took],
-              ['Error', error],
-            ])}\n`,
-        )
-        .join(''),
-    endpointHash: (list) =>
-      list
-        .map(
-          ({ endpoint, hash }) =>
-            `${header(hash.header)}${fields([
-              ['Endpoint', endpoint],
-              ['Hash', hash.hash],
-            ])}\n`,
-        )
-        .join(''),
+    ...statusFields(release),
     alarm: (answer) =>
       header(answer.header) +
       answer.alarms
@@ -147,13 +170,6 @@ export function fieldsPrinter(): Printer {
             ])}\n`,
         )
         .join(''),
-    databaseStatus: ({ hash, revision, totalKeys, totalSize }) =>
-      fields([
-        ['Hash', hash],
-        ['Revision', revision],
-        ['Keys', totalKeys],
-        ['Size', totalSize],
-      ]),
     auth: (answer) => header(answer.header),
     moveLeader: () => '',
   };

@@ -1,4 +1,5 @@
 /** The output formats of etcdctl by the name `-w` takes. */
+import type { Release } from '#releases';
 import { CommandError, EXIT } from '../command.ts';
 import { fieldsPrinter } from './fields.ts';
 import { jsonPrinter } from './json.ts';
@@ -9,16 +10,16 @@ import { tablePrinter } from './table.ts';
 export { humanBytes, type EndpointHash, type EndpointHealth, type EndpointStatus } from './printer.ts';
 
 /** The printer of a format. Throws CommandError for an unknown one. */
-export function printerOf(format: string, isHex: boolean): Printer {
+export function printerOf(format: string, isHex: boolean, release: Release): Printer {
   switch (format) {
     case 'simple':
-      return simplePrinter(isHex);
+      return simplePrinter(isHex, release);
     case 'json':
-      return jsonPrinter();
+      return jsonPrinter(release);
     case 'fields':
-      return fieldsPrinter();
+      return fieldsPrinter(release);
     case 'table':
-      return tablePrinter();
+      return tablePrinter(release);
     default:
       throw new CommandError('unsupported output format', EXIT.badFeature);
   }

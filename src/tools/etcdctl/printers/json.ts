@@ -1,5 +1,6 @@
 /** `-w json`: answers as Go's encoder writes etcd's structures: ids as decimal numbers, keys and values in base64, empty fields left out. */
 import type { etcd } from '#contracts';
+import type { Release } from '#releases';
 import { encodeBase64 } from '#stdlib';
 import { decimal, type AuthField, type Printer } from './printer.ts';
 
@@ -65,7 +66,7 @@ const txnOf = ({ header, succeeded, responses }: etcd.TxnResponse): Json => ({
   responses: listOrNone(responses.map(responseOf)),
 });
 const membersOf = ({ header, members }: etcd.MemberListResponse): Json => ({ header: headerOf(header), members: members.map(memberOf) });
-const statusOf = (status: etcd.StatusResponse): Json => ({
+const statusOf = (status: etcd.StatusResponse, isDetailed: boolean): Json => ({
   header: headerOf(status.header),
   version: status.version,
   dbSize: status.dbSize,
@@ -76,6 +77,9 @@ const statusOf = (status: etcd.StatusResponse): Json => ({
   errors: listOrNone(status.errors),
   dbSizeInUse: status.dbSizeInUse,
   isLearner: orNone(status.isLearner),
+  ...(isDetailed && status.storageVersion !== undefined
+    ? { storageVersion: orNone(status.storageVersion), dbSizeQuota: orNone(status.dbSizeQuota ?? 0), downgradeInfo: {} }
+    : {}),
 });
 
 /** AlarmType numbers of rpc.proto. */
@@ -111,7 +115,8 @@ const authOf = (value: AuthField): Json => {
   );
 };
 
-export function jsonPrinter(): Printer {
+export function jsonPrinter(release: Release): Printer {
+  const isDetailed = release.has('etcdctlDetailedOutput');
   const line = (value: Json): string => `${jsonText(value)}\n`;
   return {
     format: 'json',
@@ -132,14 +137,19 @@ export function jsonPrinter(): Printer {
     memberUpdate: (_, answer) => line(membersOf(answer)),
     memberPromote: (_, answer) => line(membersOf(answer)),
     memberList: (answer) => line(membersOf(answer)),
-    endpointStatus: (list) => line(list.map(({ endpoint, status }) => ({ Endpoint: endpoint, Status: statusOf(status) }))),
+    endpointStatus: (list) => line(list.map(({ endpoint, status }) => ({ Endpoint: endpoint, Status: statusOf(status, isDetailed) }))),
     endpointHealth: (list) =>
       line(list.map(({ endpoint, isHealthy, took, error }) => ({ endpoint, health: isHealthy, took, error: orNone(error) }))),
     endpointHash: (list) =>
       line(
         list.map(({ endpoint, hash }) => ({
           Endpoint: endpoint,
-          HashKV: { header: headerOf(hash.header), hash: hash.hash, compact_revision: hash.compactRevision },
+          HashKV: {
+            header: headerOf(hash.header),
+            hash: hash.hash,
+            compact_revision: hash.compactRevision,
+            hash_revision: isDetailed ? hash.hashRevision : undefined,
+          },
         })),
       ),
     alarm: ({ header, alarms }) =>
@@ -147,7 +157,9 @@ export function jsonPrinter(): Printer {
         header: headerOf(header),
         alarms: listOrNone(alarms.map(({ memberId, alarm }) => ({ memberID: decimal(memberId), alarm: ALARM_NUMBERS[alarm] }))),
       }),
-    databaseStatus: ({ hash, revision, totalKeys, totalSize }) => line({ hash, revision, totalKey: totalKeys, totalSize }),
+    databaseStatus: ({ hash, revision, totalKeys, totalSize, version }) =>
+      line({ hash, revision, totalKey: totalKeys, totalSize, version: isDetailed ? version : undefined }),
+    databaseHash: ({ hash, hashRevision, compactRevision }) => line({ hash, hashRevision, compactRevision }),
     auth: ({ header }, _, more) =>
       line({ header: headerOf(header), ...Object.fromEntries(Object.entries(more).map(([name, value]) => [name, authOf(value)])) }),
     moveLeader: () => line({}),

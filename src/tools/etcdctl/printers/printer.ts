@@ -26,7 +26,9 @@ export interface DatabaseStatus {
   readonly revision: number;
   readonly totalKeys: number;
   readonly totalSize: number;
+  readonly version: string;
 }
+export type DatabaseHash = Omit<etcd.HashKvResponse, 'header'>;
 
 /** A field of an answer of the Auth service. */
 export type AuthField = boolean | number | readonly string[] | readonly etcd.Permission[];
@@ -54,6 +56,7 @@ export interface Printer {
   endpointHash(list: readonly EndpointHash[]): string;
   alarm(answer: Header & { readonly alarms: readonly etcd.AlarmMember[] }): string;
   databaseStatus(status: DatabaseStatus): string;
+  databaseHash(hash: DatabaseHash): string;
   moveLeader(from: string, to: string): string;
   /** Answers of auth, user and role: the sentence for `simple`, the fields beside the header for `json`. */
   auth(answer: Header, text: string, more: Readonly<Record<string, AuthField>>): string;

@@ -1,41 +1,17 @@
 /** `-w simple`: what etcdctl prints unless told otherwise. */
 import type { etcd } from '#contracts';
+import type { Release } from '#releases';
 import { id16 } from '../command.ts';
-import { humanBytes, type Printer } from './printer.ts';
+import { columnPrinter } from './columns.ts';
+import type { Printer } from './printer.ts';
 
 const hexText = (text: string): string =>
   [...new TextEncoder().encode(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
 
-const statusOf = (member: etcd.Member): string => (member.name === '' ? 'unstarted' : 'started');
-
-/** The columns of a member, as text. */
-export const memberColumns = (member: etcd.Member): string[] => [
-  member.id,
-  statusOf(member),
-  member.name,
-  member.peerUrls.join(','),
-  member.clientUrls.join(','),
-  String(member.isLearner),
-];
-
-/** The columns of an endpoint's status, as text. */
-export const statusColumns = (endpoint: string, status: etcd.StatusResponse): string[] => [
-  endpoint,
-  status.header.memberId,
-  status.version,
-  humanBytes(status.dbSize),
-  String(status.leader === status.header.memberId),
-  String(status.isLearner),
-  String(status.raftTerm),
-  String(status.raftIndex),
-  String(status.raftAppliedIndex),
-  status.errors.join(', '),
-];
-
 const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) => `${row.join(', ')}\n`).join('');
 
 /** The printer; `isHex` shows keys and values as bytes. */
-export function simplePrinter(isHex: boolean): Printer {
+export function simplePrinter(isHex: boolean, release: Release): Printer {
   const show = (text: string): string => (isHex ? hexText(text) : text);
   const pair = (kv: etcd.KeyValue, isValueOnly = false): string => `${isValueOnly ? '' : `${show(kv.key)}\n`}${show(kv.value)}\n`;
   const get = (answer: etcd.RangeResponse, isValueOnly = false): string => answer.kvs.map((kv) => pair(kv, isValueOnly)).join('');
@@ -77,18 +53,14 @@ export function simplePrinter(isHex: boolean): Printer {
     memberRemove: inCluster('removed from'),
     memberUpdate: inCluster('updated in'),
     memberPromote: inCluster('promoted in'),
-    memberList: ({ members }) => lines(members.map(memberColumns)),
-    endpointStatus: (list) => lines(list.map(({ endpoint, status }) => statusColumns(endpoint, status))),
+    ...columnPrinter(release, (_, rows) => lines(rows)),
     // Unhealthy ones go to standard error; the command sees to it.
     endpointHealth: (list) =>
       list
         .filter(({ isHealthy }) => isHealthy)
         .map(({ endpoint, took }) => `${endpoint} is healthy: successfully committed proposal: took = ${took}\n`)
         .join(''),
-    endpointHash: (list) => lines(list.map(({ endpoint, hash }) => [endpoint, String(hash.hash)])),
     alarm: ({ alarms }) => alarms.map(({ memberId, alarm }) => `memberID:${BigInt(`0x${memberId}`)} alarm:${alarm} \n`).join(''),
-    databaseStatus: ({ hash, revision, totalKeys, totalSize }) =>
-      lines([[hash.toString(16), String(revision), String(totalKeys), humanBytes(totalSize)]]),
     auth: (_, text) => text,
     moveLeader: (from, to) => `Leadership transferred from ${from} to ${to}\n`,
   };

@@ -1,7 +1,8 @@
 /** `-w table`: drawn tables for members, endpoints and snapshots; everything else has no table, as in etcdctl. */
+import type { Release } from '#releases';
 import { CommandError, EXIT } from '../command.ts';
-import { humanBytes, type Printer } from './printer.ts';
-import { memberColumns, statusColumns } from './simple.ts';
+import { columnPrinter } from './columns.ts';
+import type { Printer } from './printer.ts';
 
 const unsupported = (): never => {
   throw new CommandError('table not supported as output format', EXIT.badFeature);
@@ -21,7 +22,7 @@ function drawTable(headings: readonly string[], rows: readonly (readonly string[
   return `${rule}${line(headings, centred)}${rule}${body}${rows.length > 0 ? rule : ''}`;
 }
 
-export const tablePrinter = (): Printer => ({
+export const tablePrinter = (release: Release): Printer => ({
   format: 'table',
   get: unsupported,
   put: unsupported,
@@ -40,25 +41,10 @@ export const tablePrinter = (): Printer => ({
   alarm: unsupported,
   moveLeader: unsupported,
   auth: unsupported,
-  memberList: ({ members }) => drawTable(['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], members.map(memberColumns)),
-  endpointStatus: (list) =>
-    drawTable(
-      ['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', 'IS LEADER', 'IS LEARNER', 'RAFT TERM', 'RAFT INDEX', 'RAFT APPLIED INDEX', 'ERRORS'],
-      list.map(({ endpoint, status }) => statusColumns(endpoint, status)),
-    ),
+  ...columnPrinter(release, drawTable),
   endpointHealth: (list) =>
     drawTable(
       ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
       list.map(({ endpoint, isHealthy, took, error }) => [endpoint, String(isHealthy), took, error]),
-    ),
-  endpointHash: (list) =>
-    drawTable(
-      ['ENDPOINT', 'HASH'],
-      list.map(({ endpoint, hash }) => [endpoint, String(hash.hash)]),
-    ),
-  databaseStatus: ({ hash, revision, totalKeys, totalSize }) =>
-    drawTable(
-      ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'],
-      [[hash.toString(16), String(revision), String(totalKeys), humanBytes(totalSize)]],
     ),
 });

@@ -4,6 +4,7 @@ import { COMPONENT_FLAGS, LEADER_FLAGS, SERVING_FLAGS } from '#client';
 import { etcd } from '#etcd';
 import type { Program } from '#host';
 import { createSimulation } from '#host/simulated';
+import { releaseNamed } from '#releases';
 import { kubeScheduler, schedulerFlags } from '#scheduler';
 import { declareFlags, type FlagNames } from '#stdlib';
 import { describe, expect, it } from 'vitest';
@@ -18,7 +19,8 @@ import { controllerManagerFlags } from '../../../../src/control-plane/controller
 import { kubeletFlags } from '../../../../src/node/kubelet/flag-help.ts';
 import { CONTROLLER_MANAGER_FLAGS } from '../../../../src/control-plane/controllers/manager/flag-types.ts';
 import { controllerManager } from '../../../../src/control-plane/controllers/manager/manager.ts';
-import { configOf, parseEtcdFlags } from '../../../../src/control-plane/etcd/config.ts';
+import { parseEtcdFlags } from '../../../../src/control-plane/etcd/command-line.ts';
+import { configOf } from '../../../../src/control-plane/etcd/config.ts';
 import { KUBELET_FLAGS } from '../../../../src/node/kubelet/flag-types.ts';
 import { PROXY_FLAGS } from '../../../../src/node/kube-proxy/flag-types.ts';
 import { executablesOf } from '#containerd/oci';
@@ -95,7 +97,7 @@ describe('the command line of a Go program', () => {
   });
 
   it("gives etcd every spelling of Go's booleans, after one dash or two", () => {
-    const config = configOf(parseEtcdFlags(['-name', 'a', '--client-cert-auth=True', '-pre-vote=0']));
+    const config = configOf(parseEtcdFlags(['-name', 'a', '--client-cert-auth=True', '-pre-vote=0'], releaseNamed()), releaseNamed());
     expect(config).toMatchObject({ name: 'a', clientTls: { clientCertAuth: true }, preVote: false });
   });
 
