@@ -1,4 +1,4 @@
-/** The flags of kube-apiserver 1.33 as its help groups them: a line per flag with name, type, default and what it is for, a line ending in a colon per group. */
+/** The flags of kube-apiserver as its help groups them: a line per flag with name, type, default and what it is for, a line ending in a colon per group. */
 
 const DEFAULT_PLUGINS =
   'NamespaceLifecycle, LimitRanger, ServiceAccount, TaintNodesByCondition, PodSecurity, Priority, DefaultTolerationSeconds, DefaultStorageClass, StorageObjectInUseProtection, PersistentVolumeClaimResize, RuntimeClass, CertificateApproval, CertificateSigning, ClusterTrustBundleAttest, CertificateSubjectRestriction, DefaultIngressClass, PodTopologyLabels, MutatingAdmissionPolicy, MutatingAdmissionWebhook, ValidatingAdmissionPolicy, ValidatingAdmissionWebhook, ResourceQuota';

@@ -1,5 +1,5 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
-import { parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
+import { checkReleaseFlags, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
 import { releaseOf } from '#releases';
 import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
@@ -25,7 +25,7 @@ export interface ServerSettings {
   readonly serving: Identity;
   readonly servingFiles: ServingFiles;
   readonly bindAddress: string | undefined;
-  readonly warning: string | undefined;
+  readonly warnings: readonly string[];
   readonly etcd: {
     readonly endpoints: readonly string[];
     readonly identity: Identity | undefined;
@@ -169,7 +169,9 @@ function readEncryption({ files, random }: Process, flags: Flags): readonly Encr
 
 /** Reads the command line of a process. Throws an Error with the text the real program would end with. */
 export function readSettings(process: Process): ServerSettings {
-  const flags = parseComponentFlags('kube-apiserver', process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
+  const release = releaseOf(process);
+  const flags = parseComponentFlags('kube-apiserver', release, process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
+  const removals = checkReleaseFlags('kube-apiserver', release, flags);
   const files = new FileReader(process, flags);
   const endpoints = flags.list('etcd-servers');
   if (endpoints.length === 0) throw new Error('--etcd-servers must be specified');
@@ -204,6 +206,6 @@ export function readSettings(process: Process): ServerSettings {
       rootCas: files.certificates('kubelet-certificate-authority'),
     },
     // This comes last, when every other setting has been read.
-    warning: unusedFlagsWarning(flags),
+    warnings: removals.concat(unusedFlagsWarning(flags) ?? []),
   };
 }

@@ -121,7 +121,7 @@ export const kubeApiserver: Program = async (process) => {
   const { config } = settings;
   log('info', `external host was not specified, using ${config.advertiseAddress}`, 'options.go:249');
   log('info', `Version: ${config.release.version}`, 'server.go:147');
-  if (settings.warning) log('warning', settings.warning);
+  for (const warning of settings.warnings) log('warning', warning);
   logAdmission(log, config);
   const reportReadiness = (isReady: boolean): void => process.telemetry.report({ type: 'readiness', isReady });
   let fail: (reason: string) => void = () => undefined;

@@ -75,7 +75,7 @@ function withArguments(value: unknown, path: string, ignored: string[]): readonl
       throw new Error(
         `${here}.scoringStrategy.type: Unsupported value: ${JSON.stringify(type)}: supported values: "LeastAllocated", "MostAllocated"`,
       );
-    registry = registry.map((each) => (each.name === name ? { ...each, build: () => nodeResourcesFit(type) } : each));
+    registry = registry.map((each) => (each.name === name ? { ...each, build: (handle) => nodeResourcesFit(handle, type) } : each));
   }
   return registry;
 }
@@ -98,7 +98,7 @@ function withSwitches(registry: readonly PluginRegistration[], value: unknown, p
   const points = ['multiPoint', ...POINTS];
   const fields = fieldsAt(value, path, points, ignored);
   const switches = new Map(points.map((point) => [point, switchesAt(fields[point], `${path}.${point}`, ignored)]));
-  return registry.map(({ name, weight = 1, build }) => {
+  return registry.map(({ name, since, weight = 1, build }) => {
     const enabledAt = (point: string): Fields | undefined => switches.get(point)!.enabled.find((each) => each['name'] === name);
     const isOn = (point: string, otherwise: boolean): boolean =>
       enabledAt(point) !== undefined ||
@@ -109,6 +109,7 @@ function withSwitches(registry: readonly PluginRegistration[], value: unknown, p
     const scoring = enabledAt('score') ?? enabledAt('multiPoint');
     return {
       name,
+      since,
       weight: scoring ? Number(scoring['weight']) || 1 : weight,
       build: (handle): Plugin => ({ ...build(handle), ...Object.fromEntries(off.map((method) => [method, undefined])) }),
     };

@@ -4,6 +4,7 @@
  */
 import type { Lister, RestClient } from '#client';
 import type { Namespace, Pod, PodDisruptionBudget, ReplicaSet, Service } from '#api';
+import type { Availability, Release } from '#releases';
 import type { ClusterEvent } from './cluster-event.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Storage } from './storage.ts';
@@ -76,6 +77,7 @@ export interface QueuedPod {
 
 /** What plugins may reach of the scheduler. */
 export interface Handle {
+  readonly release: Release;
   readonly client: RestClient;
   readonly nodes: () => readonly NodeInfo[];
   readonly services: Lister<Service>;
@@ -92,7 +94,7 @@ export interface Handle {
 }
 
 /** A line of the plugin registry. */
-export interface PluginRegistration {
+export interface PluginRegistration extends Availability {
   readonly name: string;
   /** Weight of its score; default 1. */
   readonly weight?: number;

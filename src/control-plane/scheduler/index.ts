@@ -2,13 +2,14 @@
 import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, SERVING_FLAGS, withoutProgramName } from '#client';
 import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
+import { releaseOf, type Release } from '#releases';
 import { readConfiguration, type Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
 import { startScheduler } from './scheduler.ts';
 export type * from './framework.ts';
 
-const flagsOf = (argv: readonly string[]): Flags =>
-  parseComponentFlags('kube-scheduler', argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
+const flagsOf = (release: Release, argv: readonly string[]): Flags =>
+  parseComponentFlags('kube-scheduler', release, argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
 
 /** What the file of `--config` says; undefined without that flag. */
 function configurationOf(process: Process, path: string): Configuration | undefined {
@@ -26,13 +27,14 @@ function configurationOf(process: Process, path: string): Configuration | undefi
  */
 export const kubeScheduler: Program = (process) => {
   const argv = withoutProgramName('kube-scheduler', process.argv);
-  let flags = flagsOf(argv);
+  const release = releaseOf(process);
+  let flags = flagsOf(release, argv);
   let configuration: Configuration | undefined;
   try {
     configuration = configurationOf(process, flags.text('config'));
     // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
-    if (configuration) flags = flagsOf([...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);
+    if (configuration) flags = flagsOf(release, [...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);
   } catch (error) {
     klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(errorMessage(error))}`);
     return Promise.resolve(1);
@@ -43,6 +45,7 @@ export const kubeScheduler: Program = (process) => {
     lead: ({ client, clientFor, telemetry, signal }) =>
       startScheduler(
         {
+          release,
           client,
           eventClient: clientFor('scheduler'),
           clock: process.clock,

@@ -46,7 +46,10 @@ function containerRequests(container: Container, nonZero: boolean): Resources {
   return requests;
 }
 
-/** What a pod asks for: the sum of its containers and sidecars, or what an init container needs if that is more, and the overhead. */
+/**
+ * A pod requests the sum of its containers and sidecars, or what an init container needs if that is more. A pod-level request replaces
+ * that amount. The overhead comes on top.
+ */
 export function podRequests(pod: Pod, nonZero = false): Resources {
   const sum: Resources = {};
   for (const container of pod.spec?.containers ?? []) addTo(sum, containerRequests(container as Container, nonZero));
@@ -61,6 +64,7 @@ export function podRequests(pod: Pod, nonZero = false): Resources {
   }
   addTo(sum, sidecars);
   maxInto(sum, initPeak);
+  Object.assign(sum, resourcesOf(pod.spec?.resources?.requests));
   addTo(sum, resourcesOf(pod.spec?.overhead as Record<string, string> | undefined));
   return sum;
 }

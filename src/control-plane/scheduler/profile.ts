@@ -1,5 +1,6 @@
 /** A scheduling profile: the enabled plugins sorted by extension point, and how each point is run (framework runtime). */
 import type { Pod } from '#api';
+import { availableIn } from '#releases';
 import {
   MAX_NODE_SCORE,
   type CycleState,
@@ -149,7 +150,7 @@ export function createProfile(schedulerName: string, registry: readonly PluginRe
     const fuller = withNominated(pod, node, nodes);
     return (fuller && checkAlone(pod, fuller.node, fuller.nodes)) ?? checkAlone(pod, node, nodes);
   };
-  const enabled = registry.map(({ build }) => build({ ...handle, check }));
+  const enabled = availableIn(handle.release, registry).map(({ build }) => build({ ...handle, check }));
   const sorters = enabled.filter((plugin) => plugin.compare);
   if (sorters.length !== 1)
     throw new Error(`only one queue sort plugin required for profile with scheduler name "${schedulerName}", but got ${sorters.length}`);
@@ -182,13 +183,13 @@ export function createProfile(schedulerName: string, registry: readonly PluginRe
     },
     score: (state, pod, feasible, nodes) => runScores(enabled, weights, state, pod, feasible, nodes),
     async postFilter(state, pod, rejected) {
-      let message = '';
+      const messages: string[] = [];
       for (const plugin of enabled) {
         const result = await plugin.postFilter?.(state, pod, rejected);
         if (result?.nominatedNodeName) return result;
-        if (result) message = result.message;
+        if (result) messages.push(result.message);
       }
-      return { message };
+      return { message: messages.join(', ') };
     },
     reserve: (state, pod, nodeName) => firstOf((plugin) => plugin.reserve?.(state, pod, nodeName)),
     unreserve: (state, pod, nodeName) => [...enabled].reverse().forEach((plugin) => plugin.unreserve?.(state, pod, nodeName)),

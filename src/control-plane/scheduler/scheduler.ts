@@ -1,8 +1,9 @@
 /** The scheduler at work: informers feed cache and queue, one loop takes pods from the queue to nodes (kube-scheduler's eventhandlers.go and Run). */
 import type { Node, Pod } from '#api';
 import { deepEqual, objectKey } from '#apimachinery';
-import { informerFactory, resources, seriesEventRecorder, type InformerFactory, type RestClient } from '#client';
+import { informerFactory, podKnownTo, resources, seriesEventRecorder, type InformerFactory, type RestClient } from '#client';
 import type { Clock, Random, Telemetry, Checkpoint } from '#host';
+import type { Release } from '#releases';
 import { isTerminal, schedulerCache, type SchedulerCache } from './cache.ts';
 import type { ProfileConfiguration } from './configuration.ts';
 import { createNominator, type Nominator } from './nominator.ts';
@@ -14,6 +15,7 @@ import { scheduleOne, type SchedulerState } from './scheduling-cycle.ts';
 
 /** What a scheduler stands on. */
 export interface SchedulerOptions {
+  readonly release: Release;
   readonly client: RestClient;
   /** Sends the events; default `client`. */
   readonly eventClient?: RestClient;
@@ -33,6 +35,7 @@ const SECONDS_BUCKETS: readonly number[] = [
 const schedulerNameOf = (pod: Pod): string => pod.spec?.schedulerName || 'default-scheduler';
 
 function watchPods(
+  release: Release,
   informers: InformerFactory,
   schedulerNames: readonly string[],
   cache: SchedulerCache,
@@ -57,9 +60,10 @@ function watchPods(
     queue.moveOn({ resource: 'AssignedPod', action: 'Delete', object: pod });
   };
   informers.informer(resources.pods).addHandler({
-    added,
+    added: (pod) => added(podKnownTo(release, pod)),
     deleted,
-    updated(pod, old) {
+    updated(now, before) {
+      const [pod, old] = [podKnownTo(release, now), podKnownTo(release, before)];
       // Its deletion was missed, and another has its name.
       if (pod.metadata.uid !== old.metadata.uid) {
         deleted(old);
@@ -137,7 +141,7 @@ function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
 
 /** Starts scheduling until the signal aborts. Resolves when informers have synced and the loop runs. */
 export async function startScheduler(options: SchedulerOptions, signal: AbortSignal): Promise<void> {
-  const { client, clock, random, telemetry, profiles = [{ schedulerName: 'default-scheduler', plugins }] } = options;
+  const { release, client, clock, random, telemetry, profiles = [{ schedulerName: 'default-scheduler', plugins }] } = options;
   const informers = informerFactory({ client, clock, random, telemetry, trimsManagedFields: true });
   const cache = schedulerCache();
   const nominator = createNominator();
@@ -145,7 +149,7 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
   const metrics = metricsOf(telemetry);
   const currentPod = (pod: Pod): Pod | undefined => {
     const current = pods.get(objectKey(pod));
-    return current?.metadata.uid === pod.metadata.uid ? current : undefined;
+    return current && current.metadata.uid === pod.metadata.uid ? podKnownTo(release, current) : undefined;
   };
   // Profiles share cache and queue, so that they never give the same room away twice.
   const states = new Map<string, SchedulerState>();
@@ -170,6 +174,7 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
       host: options.hostname,
     });
     const profile = createProfile(schedulerName, registry, {
+      release,
       client,
       nodes: () => cache.nodes(),
       services: informers.informer(resources.services).lister,
@@ -181,10 +186,10 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
       preempted: (victim, by, nodeName) =>
         events.event(victim, by, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${by.metadata.uid ?? ''} on node ${nodeName}`),
     });
-    states.set(schedulerName, { client, clock, random, telemetry, events, cache, queue, nominator, profile, currentPod, metrics });
+    states.set(schedulerName, { release, client, clock, random, telemetry, events, cache, queue, nominator, profile, currentPod, metrics });
   }
   watchNodes(informers, cache, queue);
-  watchPods(informers, [...states.keys()], cache, queue, nominator);
+  watchPods(release, informers, [...states.keys()], cache, queue, nominator);
   informers.start(signal);
   signal.addEventListener('abort', () => queue.close(), { once: true });
   await informers.synced();

@@ -4,7 +4,7 @@
  */
 import type { Node, Pod } from '#api';
 import { formatTime } from '#apimachinery';
-import { resources, type RestClient, type SeriesEventRecorder } from '#client';
+import { observedGenerationOf, resources, type RestClient, type SeriesEventRecorder } from '#client';
 import type { Clock, Histogram, Counter, Random, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import type { SchedulerCache } from './cache.ts';
@@ -14,10 +14,12 @@ import type { Nominator } from './nominator.ts';
 import type { NodeScore, Profile } from './profile.ts';
 import type { SchedulingQueue } from './queue.ts';
 import type { decisions } from '#contracts';
+import type { Release } from '#releases';
 import { podRequests, type NodeInfo } from './node-info.ts';
 
 /** What a cycle works with. */
 export interface SchedulerState {
+  readonly release: Release;
   readonly client: RestClient;
   readonly clock: Clock;
   readonly random: Random;
@@ -96,11 +98,12 @@ async function patchCondition(
   nominatedNodeName: string | undefined,
 ): Promise<void> {
   const old = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  const observed = observedGenerationOf(scheduler.release, pod);
   const isSame = old?.status === 'False' && old.reason === reason && old.message === message;
   const isNominated = nominatedNodeName !== undefined && nominatedNodeName !== pod.status?.nominatedNodeName;
   if (isSame && !isNominated) return;
   const lastTransitionTime = old?.status === 'False' ? old.lastTransitionTime : formatTime(scheduler.clock.wallMs());
-  const condition = { type: 'PodScheduled', status: 'False', reason, message, lastProbeTime: null, lastTransitionTime };
+  const condition = { type: 'PodScheduled', ...observed, status: 'False', reason, message, lastProbeTime: null, lastTransitionTime };
   const status = { conditions: [condition], ...(isNominated ? { nominatedNodeName } : {}) };
   await scheduler.client.patch(
     resources.pods,

@@ -1,5 +1,6 @@
 /** The flags that Kubernetes' components share, with the types of their real `--help`, and how a component reads its command line. */
-import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type FlagOptions, type Flags } from '#stdlib';
+import { availableIn, checkGateNames, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
+import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 
 /** The flags of every component. */
 export const COMPONENT_FLAGS: FlagNames = Object.freeze({
@@ -33,14 +34,49 @@ export const LEADER_FLAGS: FlagNames = Object.freeze({
     leader-elect-resource-name leader-elect-resource-namespace master`,
 });
 
+/** Only some releases have these flags, so the components' own tables leave them out. */
+const CHANGED_FLAGS: readonly (Availability & { readonly components: readonly string[]; readonly flags: FlagNames })[] = [
+  { components: ['kubelet'], until: 'kubeletLegacyFlagsRemoved', flags: { bool: 'register-schedulable', string: 'cloud-config' } },
+  { components: ['kubelet'], until: 'podInfraImageFlagRemoved', flags: { string: 'pod-infra-container-image' } },
+  {
+    components: ['kube-apiserver'],
+    since: 'coordinatedLeadershipFlags',
+    flags: { duration: 'coordinated-leadership-lease-duration coordinated-leadership-renew-deadline coordinated-leadership-retry-period' },
+  },
+  {
+    components: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
+    since: 'minCompatibilityVersionFlag',
+    flags: { list: 'min-compatibility-version' },
+  },
+];
+
+const changedFlagsOf = (component: string, release: Release): (FlagSpec & Availability)[] =>
+  availableIn(release, CHANGED_FLAGS).flatMap(({ components, flags, until }) =>
+    components.includes(component) ? declareFlags(flags).map((spec) => ({ ...spec, until })) : [],
+  );
+
+/** Returns every flag that a component accepts in a release. */
+export const componentFlagSpecs = (component: string, release: Release, tables: readonly FlagNames[]): FlagSpec[] => [
+  ...[COMPONENT_FLAGS, ...tables].flatMap(declareFlags),
+  ...changedFlagsOf(component, release),
+];
+
+/** Throws an Error for a feature gate that the release lacks. Returns the warnings about removed flags and gates that still work. */
+export function checkReleaseFlags(component: string, release: Release, { entries, names }: Flags): string[] {
+  const pairs = entries.flatMap(([name, value]) => (name === 'feature-gates' ? value.split(',') : []));
+  const gates = pairs.map((pair) => pair.replace(/^kube:|=.*/g, '').trim());
+  const removed = changedFlagsOf(component, release).filter((flag) => names.includes(flag.name) && isRemovedIn(release, flag));
+  return [...removed.map(({ name, until }) => removalWarning(`The flag --${name}`, until!)), ...checkGateNames(release, gates)];
+}
+
 /** Drops the program's own name from the start of its arguments: the real images run whatever a container's `args` begin with. */
 export const withoutProgramName = (name: string, argv: readonly string[]): readonly string[] =>
   argv[0]?.split('/').at(-1) === name ? argv.slice(1) : argv;
 
 /** Reads the command line of a component that has the flags of `tables` and takes no arguments. Throws FlagError. */
-export function parseComponentFlags(name: string, argv: readonly string[], tables: readonly FlagNames[], options?: FlagOptions): Flags {
-  const specs = [COMPONENT_FLAGS, ...tables].flatMap(declareFlags);
-  const flags = parseFlags(withoutProgramName(name, argv), specs, { normalizesUnderscores: true, ...options });
+export function parseComponentFlags(name: string, release: Release, argv: readonly string[], tables: readonly FlagNames[]): Flags {
+  const specs = componentFlagSpecs(name, release, tables);
+  const flags = parseFlags(withoutProgramName(name, argv), specs, { normalizesUnderscores: true });
   if (flags.args.some((arg) => arg !== ''))
     throw new FlagError(`"${name}" does not take any arguments, got [${flags.args.map(quoteGo).join(' ')}]`);
   return flags;

@@ -3,13 +3,13 @@
  * kube-scheduler and kube-controller-manager are this and what they do while leading.
  */
 import { randomUid, type Process, type Telemetry, type Identity } from '#host';
-import { unusedFlagsWarning } from './component-flags.ts';
+import { checkReleaseFlags, unusedFlagsWarning } from './component-flags.ts';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
 import { eventRecorder } from './event-recorder.ts';
 import { klogTelemetry } from './klog.ts';
 import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.ts';
 import { leaderElect } from './leader-election.ts';
-import { releaseOf, releaseNamed } from '#releases';
+import { releaseOf, type Release } from '#releases';
 import { restClient, type RestClient } from './rest-client.ts';
 import { errorMessage, type Flags } from '#stdlib';
 
@@ -34,8 +34,8 @@ export interface LeaderComponent {
 }
 
 /** The user agent of a component. */
-export function userAgentOf(component: string, suffix = '', release = releaseNamed().version): string {
-  return `${component}/${release} (linux/amd64) kubernetes/0000000${suffix ? `/${suffix}` : ''}`;
+export function userAgentOf(component: string, { version }: Release, suffix = ''): string {
+  return `${component}/${version} (linux/amd64) kubernetes/0000000${suffix ? `/${suffix}` : ''}`;
 }
 
 const durationFlag = (flags: Flags, name: string): number | undefined => (flags.given(name) ? flags.durationMs(name) : undefined);
@@ -70,7 +70,7 @@ async function serve(process: Process, flags: Flags, component: LeaderComponent,
   const [config] = [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')].flatMap((path) =>
     path ? configAt(path) : [],
   );
-  const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name) });
+  const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, releaseOf(process)) });
   const clientCa = flags.get('client-ca-file');
   const port = flags.number('secure-port', component.port);
   if (port === 0) return;
@@ -152,6 +152,8 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
   const terminating = new AbortController();
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
+    const release = releaseOf(process);
+    for (const warning of checkReleaseFlags(component.name, release, flags)) telemetry.log('warning', warning);
     const path = flags.get('kubeconfig');
     if (!path && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
@@ -159,8 +161,8 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     const config = path ? configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
     const clientFor = (suffix: string): RestClient =>
-      restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, suffix, releaseOf(process).version) });
-    telemetry.log('info', `Starting version="${releaseOf(process).version}"`);
+      restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release, suffix) });
+    telemetry.log('info', `Starting version="${release.version}"`);
     await serve(process, flags, component, telemetry, configAt);
     const end = await elect(process, flags, component, { client: clientFor(''), telemetry, signal: terminating.signal, clientFor });
     if (end === 'released') {

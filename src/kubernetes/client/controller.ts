@@ -6,6 +6,7 @@ import type { KubeObject } from '#apimachinery';
 import { objectKey } from '#apimachinery';
 import type { Clock, Crypto, Files, Random, Telemetry, Checkpoint } from '#host';
 import { errorMessage } from '#stdlib';
+import type { Availability } from '#releases';
 import type { EventRecorder } from './event-recorder.ts';
 import type { Informer, InformerFactory } from './informer.ts';
 import type { RestClient } from './rest-client.ts';
@@ -52,7 +53,7 @@ export interface ControllerBody {
 }
 
 /** The definition of a controller: what the registry lists. */
-export interface Controller<Settings = unknown> {
+export interface Controller<Settings = unknown> extends Availability {
   /** As `--controllers` names it: `replicaset-controller`. */
   readonly name: string;
   /** Name of its service account (`replicaset-controller`); default the name, '' for the credentials of the process itself. */

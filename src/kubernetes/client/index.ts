@@ -22,6 +22,8 @@ export {
 } from './event-recorder.ts';
 export * from './controller.ts';
 export {
+  checkReleaseFlags,
+  componentFlagSpecs,
   hasFlag,
   COMPONENT_FLAGS,
   LEADER_FLAGS,
@@ -32,6 +34,7 @@ export {
 } from './component-flags.ts';
 export * from './component-server.ts';
 export * from './scheduling-requirements.ts';
+export * from './known-pod.ts';
 export * from './klog.ts';
 export * from './component.ts';
 export * from './discovery.ts';

@@ -1,4 +1,5 @@
 /** This is the table of Kubernetes releases. No other module compares versions. */
 export * from './availability.ts';
+export * from './gate-names.ts';
 export * from './release.ts';
 export * from './table.ts';

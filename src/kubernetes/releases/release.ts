@@ -57,8 +57,8 @@ export function etcdVersionOf({ images }: Release): { version: string; minor: st
 }
 
 /** A program prints this when it does something only because of `keepsRemoved`. */
-export const removalWarning = (what: string, change: Change): string =>
-  `${what} was removed with Kubernetes ${CHANGES[change]}. It still works here because this cluster names no kubernetesVersion.`;
+export const removalWarning = (what: string, change: Change | Minor): string =>
+  `${what} was removed with Kubernetes ${change in RELEASES ? change : CHANGES[change as Change]}. It still works here because this cluster names no kubernetesVersion.`;
 
 /** The lab's programs aren't built from a commit of Kubernetes, so they name none. */
 export const buildOf = ({ version, go }: Release) => ({

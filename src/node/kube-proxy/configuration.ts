@@ -22,6 +22,7 @@ export interface ProxyConfiguration {
   readonly minSyncPeriodMs: number;
   /** Rules are written at least that often. */
   readonly syncPeriodMs: number;
+  readonly featureGates: readonly string[];
   /** The fields that the file sets and the lab doesn't act on. */
   readonly ignored: readonly string[];
 }
@@ -41,6 +42,7 @@ interface ConfigurationFile extends Partial<Record<ProxyMode, ModeSection | null
   metricsBindAddress?: string;
   clientConnection?: { kubeconfig?: string } | null;
   clusterCIDR?: string;
+  featureGates?: object | null;
 }
 
 /** kubeadm writes `0s` where the default is meant. */
@@ -81,6 +83,7 @@ export function parseProxyConfiguration(text: string): ProxyConfiguration {
     metricsBindAddress: file.metricsBindAddress || '127.0.0.1:10249',
     minSyncPeriodMs: durationOr(file[mode]?.minSyncPeriod, '1s'),
     syncPeriodMs: durationOr(file[mode]?.syncPeriod, '30s'),
+    featureGates: Object.keys(file.featureGates ?? {}),
     ignored: setFields(file).filter((field) => !EFFECTIVE_FIELD.test(field)),
   };
 }

@@ -1,4 +1,4 @@
-/** The flags of kube-proxy 1.33 as `--help` lists them. `ComponentManual` describes the format. */
+/** The flags of kube-proxy as `--help` lists them. `ComponentManual` describes the format. */
 
 export const proxyFlags = `Flags:
 bind-address|ip|0.0.0.0|replaces the node's idea of its primary address

@@ -1,4 +1,4 @@
-/** The flags of kube-proxy 1.33, with the types of its real `--help`. */
+/** The flags of kube-proxy, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
 /** The flags that it does not share with other components. */

@@ -4,6 +4,7 @@
  */
 import type { Node } from '#api';
 import {
+  checkReleaseFlags,
   inClusterConfig,
   informerFactory,
   klogTelemetry,
@@ -11,6 +12,7 @@ import {
   parseComponentFlags,
   resources,
   restClient,
+  seriesEventRecorder,
   serveComponent,
   unusedFlagsWarning,
   userAgentOf,
@@ -18,7 +20,7 @@ import {
   type InformerFactory,
   type RestConfig,
 } from '#client';
-import { releaseOf } from '#releases';
+import { checkGateNames, releaseOf } from '#releases';
 import type { HttpAnswer, Process, Program, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
@@ -28,6 +30,7 @@ import { planHealthChecks, serveHealthChecks } from './service-health.ts';
 import { syncRunner } from './sync-runner.ts';
 
 const OWNER = 'kube-proxy';
+const IPVS_DEPRECATION = "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
 const SCHEDULERS: readonly string[] = ['rr', 'wrr', 'sh', 'mh'];
 const zoneOf = (node: Node | undefined): string | undefined => node?.metadata.labels?.['topology.kubernetes.io/zone'];
 const NOT_HEADLESS = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name';
@@ -127,6 +130,7 @@ function keepRules(
     const rules = planServiceRules(services.lister.list(), slicesOf, nodeName, {
       ...configuration,
       zone: zoneOf(nodes.lister.get(nodeName)),
+      followsNodeHints: releaseOf(process).has('PreferSameTrafficDistribution'),
     });
     kernel.setServiceRules(OWNER, rules);
     setHealthChecks(planHealthChecks(services.lister.list(), slicesOf, nodeName));
@@ -167,14 +171,17 @@ function watchOwnNode(informers: InformerFactory, nodeName: string, health: Heal
  */
 export const kubeProxy: Program = async (process) => {
   const telemetry = klogTelemetry(process);
-  const flags = parseComponentFlags('kube-proxy', process.argv, [PROXY_FLAGS]);
+  const release = releaseOf(process);
+  const flags = parseComponentFlags('kube-proxy', release, process.argv, [PROXY_FLAGS]);
   const terminating = new AbortController();
   const terminated = new Promise<void>((resolve) => terminating.signal.addEventListener('abort', () => resolve(), { once: true }));
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
     if (!process.kernel) throw new Error('can only be run by root: operation not permitted');
+    for (const warning of checkReleaseFlags('kube-proxy', release, flags)) telemetry.log('warning', warning);
     const file = flags.get('config');
     const configuration = parseProxyConfiguration(file ? process.files.readText(file) : 'kind: KubeProxyConfiguration');
+    for (const warning of checkGateNames(release, configuration.featureGates)) telemetry.log('warning', warning);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
     const { network, clock, files, random } = process;
     const client = restClient({
@@ -182,10 +189,16 @@ export const kubeProxy: Program = async (process) => {
       clock,
       files,
       config: restConfigOf(process, configuration),
-      userAgent: userAgentOf('kube-proxy', '', releaseOf(process).version),
+      userAgent: userAgentOf('kube-proxy', release),
     });
-    telemetry.log('info', `Server info version="${releaseOf(process).version}"`);
+    telemetry.log('info', `Server info version="${release.version}"`);
     telemetry.log('info', `Using ${configuration.mode} Proxier`);
+    if (configuration.mode === 'ipvs' && release.has('ipvsDeprecated') && !process.checkpoint.isResumed) {
+      telemetry.log('error', `"${IPVS_DEPRECATION}"`);
+      const events = seriesEventRecorder({ client, clock, telemetry, component: 'kube-proxy', host: nodeName });
+      const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } };
+      events.event(node, undefined, 'Warning', 'IPVSDeprecation', 'StartKubeProxy', IPVS_DEPRECATION);
+    }
     const warning = unusedFlagsWarning(flags);
     if (warning) telemetry.log('warning', warning);
     for (const field of configuration.ignored) telemetry.log('warning', `"${field}" in ${file} has no effect in this lab`);

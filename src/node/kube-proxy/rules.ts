@@ -4,7 +4,7 @@ import type { Backend, ServiceRule } from '#host';
 import type { ProxyConfiguration } from './configuration.ts';
 
 /** What rules depend on besides Services: the zone of the node, and kube-proxy's configuration. */
-type Settings = Partial<ProxyConfiguration> & { readonly zone?: string | undefined };
+type Settings = Partial<ProxyConfiguration> & { readonly zone?: string | undefined; readonly followsNodeHints?: boolean };
 
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 
@@ -14,6 +14,7 @@ interface PortEndpoint extends Backend {
   readonly terminating: boolean;
   readonly isLocal: boolean;
   readonly forZones: readonly string[];
+  readonly forNodes: readonly string[];
 }
 
 /** Whether kube-proxy acts on a Service: it has a virtual address and no other proxy is named. */
@@ -47,6 +48,7 @@ function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort, nodeNa
         terminating: terminating ?? false,
         isLocal: endpoint.nodeName === nodeName,
         forZones: endpoint.hints?.forZones?.map(({ name }) => name) ?? [],
+        forNodes: endpoint.hints?.forNodes?.map(({ name }) => name) ?? [],
       };
       // While slices are rewritten an endpoint may stand in two of them.
       byAddress.set(`${address}:${slicePort.port}`, found);
@@ -61,11 +63,11 @@ function usable(endpoints: readonly PortEndpoint[]): PortEndpoint[] {
   return ready.length ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating);
 }
 
-/** Hints count only where every ready endpoint has one, and one of them names this zone. */
-function hinted(endpoints: readonly PortEndpoint[], zone: string | undefined): readonly PortEndpoint[] {
-  if (!zone || !endpoints.every(({ ready, forZones }) => ready && forZones.length > 0)) return endpoints;
-  const close = endpoints.filter(({ forZones }) => forZones.includes(zone));
-  return close.length > 0 ? close : endpoints;
+/** Hints count only where every ready endpoint has one, and one of them names this zone or node. */
+function hinted(endpoints: readonly PortEndpoint[], hint: 'forZones' | 'forNodes', here: string | undefined): PortEndpoint[] | undefined {
+  if (!here || !endpoints.every((endpoint) => endpoint.ready && endpoint[hint].length > 0)) return undefined;
+  const close = endpoints.filter((endpoint) => endpoint[hint].includes(here));
+  return close.length > 0 ? close : undefined;
 }
 
 const bare = (endpoints: readonly PortEndpoint[]): Backend[] => endpoints.map(({ address, port }) => ({ address, port }));
@@ -81,7 +83,9 @@ function rulesOfPort(
   const { mode = 'iptables', scheduler = 'rr', clusterCidr } = settings;
   const spec = service.spec!;
   const all = endpointsOf(slices, port, nodeName);
-  const cluster = hinted(usable(all), settings.zone);
+  const anywhere = usable(all);
+  const onNode = settings.followsNodeHints ? hinted(anywhere, 'forNodes', nodeName) : undefined;
+  const cluster = onNode ?? hinted(anywhere, 'forZones', settings.zone) ?? anywhere;
   const local = usable(all.filter(({ isLocal }) => isLocal));
   const protocol = (port.protocol ?? 'TCP') as ServiceRule['protocol'];
   const affinityMs =

@@ -1,5 +1,6 @@
-/** The fields of KubeletConfiguration (kubelet.config.k8s.io/v1beta1, 1.33) and their types, as Go's decoder checks them. */
+/** The fields of KubeletConfiguration (kubelet.config.k8s.io/v1beta1) and their types, as Go's decoder checks them. */
 import { tryParseDuration } from '#stdlib';
+import type { Release } from '#releases';
 import { FLAG_FIELDS } from './flag-fields.ts';
 
 type FieldType = 'string' | 'bool' | 'int32' | 'int64' | 'float64' | 'duration' | 'list' | 'map';
@@ -108,8 +109,9 @@ const isUnset = (value: unknown): boolean =>
   typeof value === 'object' ? Object.values(value ?? {}).every(isUnset) : [0, '', '0', '0s'].includes(value as string);
 
 /** The real fields that the file sets and the lab doesn't act on. */
-export function ignoredFields(file: Readonly<Record<string, unknown>>): string[] {
+export function ignoredFields(file: Readonly<Record<string, unknown>>, release: Release): string[] {
   const effective = new Set([...FILE_ONLY_FIELDS, ...Object.values(FLAG_FIELDS).map(([path]) => path.split('.')[0])]);
+  if (release.has('KubeletCrashLoopBackOffMax')) effective.add('crashLoopBackOff');
   return Object.entries(file)
     .filter(([name, value]) => Object.hasOwn(FIELDS, name) && !effective.has(name) && !isUnset(value))
     .map(([name]) => name)

@@ -1,10 +1,10 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
 import { isQualifiedName, isValidLabelValue } from '#apimachinery';
-import { COMPONENT_FLAGS } from '#client';
-import { releaseNamed } from '#releases';
+import { checkReleaseFlags, componentFlagSpecs } from '#client';
+import { checkGateNames, releaseNamed, type Release } from '#releases';
 import type { cri } from '#contracts';
 import type { Files, MachineFacts } from '#host';
-import { declareFlags, errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
+import { errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { allocatableOf, thresholdsOf } from './allocatable.ts';
 import { ignoredFields, typeProblem, unknownFields } from './configuration-fields.ts';
@@ -19,8 +19,7 @@ export interface KubeletSettings {
   readonly nodeIp: string;
   /** Empty: standalone, without API server. */
   readonly kubeconfigPath: string;
-  /** `v1.33.13`, of the installed package. */
-  readonly release: string;
+  readonly release: Release;
   readonly bootstrapKubeconfigPath: string;
   readonly staticPodPath: string;
   readonly clusterDns: readonly string[];
@@ -35,6 +34,8 @@ export interface KubeletSettings {
   readonly certificatePath: string;
   readonly keyPath: string;
   readonly maxPods: number;
+  /** A container in CrashLoopBackOff waits at most this long. */
+  readonly maxRestartDelayMs: number;
   /** Kernel parameters that pods may set beside the safe ones; a `*` at the end stands for anything. */
   readonly allowedUnsafeSysctls: readonly string[];
   readonly nodeStatusUpdateFrequencyMs: number;
@@ -87,7 +88,7 @@ const OWN_LABELS =
 export const DEFAULT_RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
 
 /** Reads the configuration file. Throws an Error with the kubelet's text; a field it does not know is only told to `warn`. */
-function readConfiguration(files: Files, path: string, warn: (message: string) => void): ConfigurationFile {
+function readConfiguration(files: Files, path: string, release: Release, warn: (message: string) => void): ConfigurationFile {
   const failure = (reason: string): Error =>
     new Error(`failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${reason}`);
   if (!files.stat(path)) throw failure(`failed to read kubelet config file "${path}", error: open ${path}: no such file or directory`);
@@ -112,12 +113,26 @@ function readConfiguration(files: Files, path: string, warn: (message: string) =
   const unknown = unknownFields(file).map((name) => `unknown field "${name}"`);
   if (unknown.length)
     warn(`"Using lenient decoding as strict decoding failed" err=${JSON.stringify(`strict decoding error: ${unknown.join(', ')}`)}`);
-  for (const name of ignoredFields(file)) warn(`"${name}" in ${path} has no effect in this lab`);
+  for (const name of ignoredFields(file, release)) warn(`"${name}" in ${path} has no effect in this lab`);
   return file;
 }
 
+function maxRestartDelayOf({ crashLoopBackOff }: ConfigurationFile, release: Release): number {
+  const period = release.has('KubeletCrashLoopBackOffMax') ? crashLoopBackOff?.maxContainerRestartPeriod : undefined;
+  return parseDuration(String(period ?? '5m'));
+}
+
+/** Throws an Error with the kubelet's text for a feature gate that its release lacks. */
+function removalWarnings(release: Release, flags: Flags, file: ConfigurationFile): string[] {
+  try {
+    return [...checkReleaseFlags('kubelet', release, flags), ...checkGateNames(release, Object.keys(file['featureGates'] ?? {}))];
+  } catch (error) {
+    throw new Error(`failed to set feature gates from initial flags-based config: ${errorMessage(error)}`, { cause: error });
+  }
+}
+
 /** What validation says of values that no kubelet can work with. */
-function checkValues(file: ConfigurationFile): void {
+function checkValues(file: ConfigurationFile, release: Release): void {
   const problems: string[] = [];
   const port = (name: string, flag: string): void => {
     const value = file[name];
@@ -131,6 +146,11 @@ function checkValues(file: ConfigurationFile): void {
       problems.push(`invalid configuration: ${name} (--${flag}) ${numberOf(file[name], 0)} must not be a negative number`);
   if (numberOf(file['nodeLeaseDurationSeconds'], 0) < 0)
     problems.push('invalid configuration: nodeLeaseDurationSeconds must be greater than 0');
+  const restartSeconds = maxRestartDelayOf(file, release) / 1000;
+  if (restartSeconds < 1 || restartSeconds > 300)
+    problems.push(
+      `invalid configuration: CrashLoopBackOff.MaxContainerRestartPeriod (got: ${restartSeconds} seconds) must be set between 1s and 300s`,
+    );
   if (problems.length)
     throw new Error(
       `failed to validate kubelet configuration, error: ${problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]}, path: &TypeMeta{Kind:,APIVersion:,}`,
@@ -150,10 +170,10 @@ const textOf = (value: unknown, fallback: string): string => (typeof value === '
 const numberOf = (value: unknown, fallback: number): number => (typeof value === 'number' && value !== 0 ? value : fallback);
 
 /** Reads the command line. Throws an Error with the kubelet's text. */
-function readFlags(argv: readonly string[], warn: (message: string) => void): Flags {
+function readFlags(argv: readonly string[], release: Release, warn: (message: string) => void): Flags {
   let flags: Flags;
   try {
-    flags = parseFlags(argv, [COMPONENT_FLAGS, KUBELET_FLAGS].flatMap(declareFlags), { normalizesUnderscores: true });
+    flags = parseFlags(argv, componentFlagSpecs('kubelet', release, [KUBELET_FLAGS]), { normalizesUnderscores: true });
   } catch (error) {
     throw new Error(`failed to parse kubelet flag: ${errorMessage(error)}`, { cause: error });
   }
@@ -210,13 +230,15 @@ function nodeIpOf(flags: Flags, address: string, warn: (message: string) => void
 export function readSettings(
   argv: readonly string[],
   files: Files,
-  machine: Pick<MachineFacts, 'hostname' | 'address' | 'cpus' | 'memoryBytes' | 'storageBytes'> & { readonly release?: string },
+  machine: Pick<MachineFacts, 'hostname' | 'address' | 'cpus' | 'memoryBytes' | 'storageBytes'> & { readonly release?: Release },
   warn: (message: string) => void = () => undefined,
 ): KubeletSettings {
-  const flags = readFlags(argv, warn);
+  const { release = releaseNamed() } = machine;
+  const flags = readFlags(argv, release, warn);
   const configPath = flags.get('config');
-  const file = withFlagValues(configPath ? readConfiguration(files, configPath, warn) : FLAG_DEFAULTS, flags);
-  checkValues(file);
+  const file = withFlagValues(configPath ? readConfiguration(files, configPath, release, warn) : FLAG_DEFAULTS, flags);
+  for (const warning of removalWarnings(release, flags, file)) warn(warning);
+  checkValues(file, release);
   const cgroupDriver = textOf(file['cgroupDriver'], 'systemd');
   if (!['systemd', 'cgroupfs'].includes(cgroupDriver)) warn(`The cgroup driver "${cgroupDriver}" has no effect in this lab`);
   const thresholds = thresholdsOf(file, machine, warn);
@@ -224,7 +246,8 @@ export function readSettings(
   return {
     nodeName: (flags.get('hostname-override') ?? machine.hostname).toLowerCase(),
     nodeIp: nodeIpOf(flags, machine.address, warn),
-    release: machine.release ?? releaseNamed().version,
+    release,
+    maxRestartDelayMs: maxRestartDelayOf(file, release),
     kubeconfigPath: flags.get('kubeconfig') ?? '',
     bootstrapKubeconfigPath: flags.get('bootstrap-kubeconfig') ?? '',
     staticPodPath: textOf(file['staticPodPath'], ''),

@@ -4,6 +4,7 @@ import type { Flags } from '#stdlib';
 /** A KubeletConfiguration whose fields have been checked for their types. */
 export type ConfigurationFile = Record<string, unknown> & {
   authentication?: { x509?: { clientCAFile?: string }; anonymous?: { enabled?: boolean }; webhook?: { enabled?: boolean } };
+  crashLoopBackOff?: { maxContainerRestartPeriod?: string | number } | null;
   authorization?: { mode?: string };
 };
 

@@ -1,4 +1,4 @@
-/** The flags of the kubelet 1.33 as `--help` lists them. `ComponentManual` describes the format. */
+/** The flags of the kubelet as `--help` lists them. `ComponentManual` describes the format. */
 
 export const kubeletFlags = `Flags:
 address|ip|0.0.0.0|address to listen at (see --config)

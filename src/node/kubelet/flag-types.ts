@@ -1,4 +1,4 @@
-/** The flags of kubelet 1.33, with the types of its real `--help`. */
+/** The flags of kubelet, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
 /** The flags that it does not share with other components. */
@@ -7,7 +7,7 @@ export const KUBELET_FLAGS: FlagNames = Object.freeze({
     enable-controller-attach-detach enable-debugging-handlers enable-load-reader enable-server exit-on-lock-contention
     experimental-allocatable-ignore-eviction fail-cgroupv1 fail-swap-on kernel-memcg-notification
     local-storage-capacity-isolation log-cadvisor-usage make-iptables-util-chains protect-kernel-defaults register-node
-    register-schedulable rotate-certificates rotate-server-certificates runonce seccomp-default serialize-image-pulls
+    rotate-certificates rotate-server-certificates runonce seccomp-default serialize-image-pulls
     storage-driver-secure`,
   int: 'application-metrics-count-limit max-open-files pod-max-pids',
   int32: `container-log-max-files event-burst event-qps eviction-max-pod-grace-period healthz-port image-gc-high-threshold
@@ -22,13 +22,13 @@ export const KUBELET_FLAGS: FlagNames = Object.freeze({
   ip: 'address healthz-bind-address',
   list: 'allowed-unsafe-sysctls cluster-dns enforce-node-allocatable tls-cipher-suites',
   string: `authorization-mode boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root client-ca-file
-    cloud-config cloud-provider cluster-domain config config-dir container-hints container-log-max-size
+    cloud-provider cluster-domain config config-dir container-hints container-log-max-size
     container-runtime-endpoint containerd containerd-namespace cpu-manager-policy cpu-manager-policy-options
     event-storage-age-limit event-storage-event-limit eviction-hard eviction-minimum-reclaim eviction-soft
     eviction-soft-grace-period experimental-mounter-path hairpin-mode hostname-override
     image-credential-provider-bin-dir image-credential-provider-config image-service-endpoint kube-api-content-type
     kube-reserved kube-reserved-cgroup kubeconfig kubelet-cgroups lock-file machine-id-file manifest-url manifest-url-header
-    memory-manager-policy node-ip node-labels pod-cidr pod-infra-container-image pod-manifest-path provider-id qos-reserved
+    memory-manager-policy node-ip node-labels pod-cidr pod-manifest-path provider-id qos-reserved
     register-with-taints reserved-cpus reserved-memory resolv-conf root-dir runtime-cgroups storage-driver-db
     storage-driver-host storage-driver-password storage-driver-table storage-driver-user system-cgroups system-reserved
     system-reserved-cgroup tls-cert-file tls-min-version tls-private-key-file topology-manager-policy

@@ -52,7 +52,7 @@ async function httpGet(
   kept?.set(target, client);
   const headers: [string, string][] = [
     ['host', `${host}:${port}`],
-    ['user-agent', 'kube-probe/1.33'],
+    ['user-agent', `kube-probe/${context.settings.release.minor}`],
     ['accept', '*/*'],
     ['connection', 'close'],
   ];

@@ -5,7 +5,7 @@
 import type { Pod } from '#api';
 import { isPodTerminal, podQosClass } from '#api';
 import { hasFlag, eventRecorder, klogLine, loadKubeconfig, restClient, type EventRecorder, type RestClient } from '#client';
-import { releaseOf } from '#releases';
+import { releaseOf, type Release } from '#releases';
 import type { nodeInside } from '#contracts';
 import { NetworkError, RpcError, type Identity, type Process } from '#host';
 import { createAdmission } from './admission.ts';
@@ -39,7 +39,7 @@ const UNMOUNT_POLL_MS = 300;
 const RUNTIME_ATTEMPTS = 3;
 const RUNTIME_RETRY_MS = 500;
 
-const userAgentOf = (release: string): string => `kubelet/${release} (linux/amd64) kubernetes/60a317e`;
+const userAgentOf = ({ version }: Release): string => `kubelet/${version} (linux/amd64) kubernetes/60a317e`;
 
 const silentRecorder: EventRecorder = { event: () => undefined };
 
@@ -254,7 +254,7 @@ export const kubelet = async (process: Process, imageHooks: ImageHooks = {}): Pr
   if (!kernel) return fail(process, 'failed to run Kubelet: must be run as root');
   let settings: KubeletSettings;
   try {
-    const machine = { ...kernel.facts, hostname: process.hostname, release: releaseOf(process).version };
+    const machine = { ...kernel.facts, hostname: process.hostname, release: releaseOf(process) };
     settings = readSettings(process.argv, files, machine, (message) => void say('warning', 'server.go:290', message));
   } catch (error) {
     return fail(process, (error as Error).message);

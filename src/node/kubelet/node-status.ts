@@ -117,7 +117,7 @@ export function nodeStatusOf(
       containerRuntimeVersion: `containerd://${observation.runtimeVersion}`,
       kernelVersion: '6.8.0-60-generic',
       kubeProxyVersion: '',
-      kubeletVersion: settings.release,
+      kubeletVersion: settings.release.version,
       machineID: facts.machineId.replaceAll('-', ''),
       operatingSystem: 'linux',
       osImage: 'Debian GNU/Linux 12 (bookworm)',

@@ -1,4 +1,4 @@
-/** The flags of kube-controller-manager 1.33 as `--help` lists them. `ComponentManual` describes the format. */
+/** The flags of kube-controller-manager as `--help` lists them. `ComponentManual` describes the format. */
 import { leaderFlagHelp } from '#client';
 
 export const controllerManagerFlags = `Generic flags:

@@ -15,14 +15,16 @@ import {
 } from '#client';
 import type { Process, Program } from '#host';
 import { type Flags } from '#stdlib';
+import { availableIn, releaseOf } from '#releases';
 import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 import { AccountToken } from './account-token.ts';
 
 /** Settings of the controllers from flags. Throws FileError's text for a missing root CA. */
-function settingsOf(flags: Flags, process: Pick<Process, 'files'>): ControllerSettings {
+function settingsOf(flags: Flags, process: Process): ControllerSettings {
   const rootCaFile = flags.get('root-ca-file');
   return {
+    release: releaseOf(process),
     clusterName: flags.get('cluster-name') ?? 'kubernetes',
     rootCa: rootCaFile ? process.files.readText(rootCaFile) : '',
     allocateNodeCidrs: flags.on('allocate-node-cidrs', false),
@@ -108,13 +110,13 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
         files,
         config: { ...config, token: () => token.text },
         ...(isResumed && { beforeRequest: () => token.ready() }),
-        userAgent: userAgentOf('kube-controller-manager', `system:serviceaccount:kube-system:${account}`),
+        userAgent: userAgentOf('kube-controller-manager', settings.release, `system:serviceaccount:kube-system:${account}`),
       });
     });
     clients.set(account, made);
     return made;
   };
-  const enabled = enabledControllers(controllers, flags.list('controllers'));
+  const enabled = enabledControllers(availableIn(settings.release, controllers), flags.list('controllers'));
   await Promise.all(
     enabled.map(async (controller) => {
       const account = controller.account ?? controller.name;
@@ -148,7 +150,8 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
  */
 export function controllerManager(controllers: readonly ManagerController[]): Program {
   return (process) => {
-    const flags = parseComponentFlags('kube-controller-manager', process.argv, [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS]);
+    const tables = [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS];
+    const flags = parseComponentFlags('kube-controller-manager', releaseOf(process), process.argv, tables);
     return runLeaderComponent(process, flags, {
       name: 'kube-controller-manager',
       port: 10257,

@@ -1,8 +1,10 @@
 /** What the flags of kube-controller-manager tell its controllers. */
 import type { Controller, ControllerContext } from '#client';
+import type { Release } from '#releases';
 
 /** Settings from flags. */
 export interface ControllerSettings {
+  readonly release: Release;
   readonly clusterName: string;
   /** PEM text of `--root-ca-file`; '' without. */
   readonly rootCa: string;

@@ -1,7 +1,7 @@
 /** DefaultPreemption: where no node fits, looks for one that would if pods of lower priority were not there, and deletes those. */
 import type { Pod } from '#api';
 import { isNotFound } from '#apimachinery';
-import { resources } from '#client';
+import { observedGenerationOf, resources } from '#client';
 import { fitMessage } from '../fit-message.ts';
 import { unresolvable, type Handle, type Plugin, type PluginStatus } from '../framework.ts';
 import { bestCandidate, priorityOf, selectVictims, type Candidate } from './preemption/victims.ts';
@@ -11,6 +11,7 @@ export function defaultPreemption(handle: Handle): Plugin {
     const { name, namespace, uid } = victim.metadata;
     const condition = {
       type: 'DisruptionTarget',
+      ...observedGenerationOf(handle.release, victim),
       status: 'True',
       reason: 'PreemptionByScheduler',
       message: `${by.spec?.schedulerName ?? 'default-scheduler'}: preempting to accommodate a higher priority pod`,

@@ -2,6 +2,7 @@
 import type { PluginRegistration } from '../framework.ts';
 import { defaultBinder } from './default-binder.ts';
 import { defaultPreemption } from './default-preemption.ts';
+import { dynamicResources } from './dynamic-resources.ts';
 import { imageLocality } from './image-locality.ts';
 import { interPodAffinity } from './inter-pod-affinity.ts';
 import { nodeAffinity } from './node-affinity.ts';
@@ -25,10 +26,11 @@ export const plugins: readonly PluginRegistration[] = Object.freeze([
   { name: 'TaintToleration', weight: 3, build: taintToleration },
   { name: 'NodeAffinity', weight: 2, build: nodeAffinity },
   { name: 'NodePorts', build: nodePorts },
-  { name: 'NodeResourcesFit', weight: 1, build: () => nodeResourcesFit('LeastAllocated') },
+  { name: 'NodeResourcesFit', weight: 1, build: (handle) => nodeResourcesFit(handle, 'LeastAllocated') },
   { name: 'VolumeBinding', build: volumeBinding },
   { name: 'PodTopologySpread', weight: 2, build: podTopologySpread },
   { name: 'InterPodAffinity', weight: 2, build: interPodAffinity },
+  { name: 'DynamicResources', since: 'DynamicResourceAllocation', build: dynamicResources },
   { name: 'DefaultPreemption', build: defaultPreemption },
   { name: 'NodeResourcesBalancedAllocation', weight: 1, build: nodeResourcesBalancedAllocation },
   { name: 'ImageLocality', weight: 1, build: imageLocality },

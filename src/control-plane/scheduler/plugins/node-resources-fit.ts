@@ -1,6 +1,6 @@
 /** NodeResourcesFit: what a pod requests must be free on the node; nodes with more left score higher (LeastAllocated over cpu and memory). */
 import type { Node } from '#api';
-import { MAX_NODE_SCORE, unschedulable, type CycleState, type Plugin } from '../framework.ts';
+import { MAX_NODE_SCORE, unresolvable, unschedulable, type CycleState, type Handle, type Plugin } from '../framework.ts';
 import { podRequests, resourcesOf, type NodeInfo, type Resources } from '../node-info.ts';
 
 const NAME = 'NodeResourcesFit';
@@ -29,7 +29,7 @@ function insufficientResources(requests: Resources, node: Pick<NodeInfo, 'alloca
 const requestsOf = (state: CycleState): Resources => state.get(NAME) as Resources;
 
 /** The plugin. With MostAllocated the fuller node scores higher. */
-export function nodeResourcesFit(strategy: 'LeastAllocated' | 'MostAllocated'): Plugin {
+export function nodeResourcesFit({ release }: Handle, strategy: 'LeastAllocated' | 'MostAllocated'): Plugin {
   return {
     name: NAME,
     interests: [
@@ -49,8 +49,9 @@ export function nodeResourcesFit(strategy: 'LeastAllocated' | 'MostAllocated'): 
     },
     filter(state, _pod, node) {
       const reasons = insufficientResources(requestsOf(state), node);
-      // In 1.33, preemption looks for victims even on a node that is too small when it's empty.
-      return reasons.length > 0 ? unschedulable(...reasons) : undefined;
+      if (reasons.length === 0) return undefined;
+      const isTooSmall = Object.entries(requestsOf(state)).some(([name, wanted]) => wanted > (node.allocatable[name] ?? 0));
+      return isTooSmall && release.has('preemptionSkipsSmallNodes') ? unresolvable(...reasons) : unschedulable(...reasons);
     },
     preScore: (state, pod) => void state.set(`${NAME}/score`, podRequests(pod, true)),
     score(state, _pod, node) {

@@ -1,11 +1,11 @@
 /** TaintToleration: a pod avoids nodes with NoSchedule and NoExecute taints it does not tolerate, and those with fewer PreferNoSchedule ones score higher. */
 import type { Node, Pod } from '#api';
 import { findUntoleratedTaint, toleratesTaint } from '#client';
-import { defaultNormalizeScore, unresolvable, type Plugin } from '../framework.ts';
+import { defaultNormalizeScore, unresolvable, type Handle, type Plugin } from '../framework.ts';
 
 const HARD = ['NoSchedule', 'NoExecute'] as const;
 
-export function taintToleration(): Plugin {
+export function taintToleration({ release }: Handle): Plugin {
   return {
     name: 'TaintToleration',
     interests: [
@@ -23,6 +23,7 @@ export function taintToleration(): Plugin {
     ],
     filter(_state, pod, { node }) {
       const taint = findUntoleratedTaint(node.spec?.taints, pod.spec?.tolerations, HARD);
+      if (taint && release.has('schedulerHidesTaints')) return unresolvable('node(s) had untolerated taint(s)');
       return taint && unresolvable(`node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`);
     },
     score(_state, pod, { node }) {

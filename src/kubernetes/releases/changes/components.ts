@@ -1,4 +1,19 @@
 /** These are the changes to the components' flags and behavior. */
 import type { Changes } from '../table.ts';
 
-export const COMPONENTS_CHANGES = {} as const satisfies Changes;
+export const COMPONENTS_CHANGES = {
+  coordinatedLeadershipFlags: '1.34',
+  kubeletLegacyFlagsRemoved: '1.34',
+  /** Preemption doesn't look for victims on a node that is too small even when it's empty. */
+  preemptionSkipsSmallNodes: '1.34',
+  PreventStaticPodAPIReferences: '1.34',
+  resizeCompletedEvent: '1.34',
+  schedulerHidesTaints: '1.34',
+  containerEventsWithoutName: '1.35',
+  ipvsDeprecated: '1.35',
+  KubeletCrashLoopBackOffMax: '1.35',
+  KubeletEnsureSecretPulledImages: '1.35',
+  minCompatibilityVersionFlag: '1.35',
+  podInfraImageFlagRemoved: '1.35',
+  resizeProgressEvents: '1.35',
+} as const satisfies Changes;

@@ -1,0 +1,43 @@
+/** During an upgrade, the API server accepts pods with fields that an older kubelet, scheduler or controller doesn't act on. */
+import type { Container, Pod } from '#api';
+import type { Change, Release } from '#releases';
+
+type Spec = NonNullable<Pod['spec']>;
+
+const containersOf = ({ initContainers, containers, ephemeralContainers }: Spec): Container[] => [
+  ...(initContainers ?? []),
+  ...containers,
+  ...((ephemeralContainers ?? []) as Container[]),
+];
+
+/** Every release knows sidecars, which are init containers with the policy Always. */
+const withoutSidecars = ({ initContainers, containers }: Spec): Container[] => [
+  ...(initContainers ?? []).filter(({ restartPolicy }) => restartPolicy !== 'Always'),
+  ...containers,
+];
+
+/** Each entry has a feature gate, its field, and a function that lists the objects that can have the field. */
+const GATED_FIELDS: readonly (readonly [Change, string, (spec: Spec) => readonly object[]])[] = [
+  ['PodLevelResources', 'resources', (spec) => [spec]],
+  ['DynamicResourceAllocation', 'resourceClaims', (spec) => [spec]],
+  ['HostnameOverride', 'hostnameOverride', (spec) => [spec]],
+  ['ImageVolume', 'image', ({ volumes }) => volumes ?? []],
+  ['ContainerRestartRules', 'restartPolicy', withoutSidecars],
+  ['ContainerRestartRules', 'restartPolicyRules', containersOf],
+  ['EnvFiles', 'fileKeyRef', (spec) => containersOf(spec).flatMap(({ env }) => env?.flatMap(({ valueFrom }) => valueFrom ?? []) ?? [])],
+];
+
+/** Returns the pod without the fields whose gates are off in a component's release. Most pods have none, and aren't copied. */
+export function podKnownTo(release: Release, pod: Pod): Pod {
+  const unknown = GATED_FIELDS.filter(
+    ([gate, field, holders]) => pod.spec && !release.has(gate) && holders(pod.spec).some((holder) => Object.hasOwn(holder, field)),
+  );
+  if (unknown.length === 0) return pod;
+  const spec = structuredClone(pod.spec!);
+  for (const [, field, holders] of unknown) for (const holder of holders(spec)) Reflect.deleteProperty(holder, field);
+  return { ...pod, spec };
+}
+
+/** Returns the `observedGeneration` that a component adds to a pod's status or condition. A static pod has no generation. */
+export const observedGenerationOf = (release: Release, { metadata: { generation } }: Pod): { observedGeneration?: number } =>
+  generation && release.has('PodObservedGenerationTracking') ? { observedGeneration: generation } : {};

@@ -1,0 +1,39 @@
+/** These are the names that each release added to the components' `--feature-gates`, or removed. The lab can't switch a gate. */
+import { removalWarning, type Release } from './release.ts';
+import { MINORS, type Minor } from './table.ts';
+
+const GATE_NAMES: Partial<Record<Minor, Record<'added' | 'removed', string>>> = {
+  '1.34': {
+    added: `ClearingNominatedNodeNameAfterBinding ContainerRestartRules DRAConsumableCapacity DRADeviceBindingConditions
+      DRAExtendedResource DRASchedulerFilterTimeout DetectCacheInconsistency EnvFiles HostnameOverride
+      InPlacePodVerticalScalingExclusiveMemory KubeletPodResourcesListUseActivePods MatchLabelKeysInPodTopologySpreadSelectorMerge
+      NominatedNodeNameForExpectation PodCertificateRequest PreventStaticPodAPIReferences ProbeHostPodSecurityStandards
+      RelaxedServiceNameValidation SchedulerAsyncAPICalls SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison
+      StructuredAuthenticationConfigurationEgressSelector TokenRequestServiceAccountUIDValidation`,
+    removed: 'DevicePluginCDIDevices ElasticIndexedJob LegacySidecarContainers PodDisruptionConditions StatefulSetStartOrdinal',
+  },
+  '1.35': {
+    added: `AuthorizePodWebsocketUpgradeCreatePermission CRDObservedGenerationTracking CSIServiceAccountTokenSecrets
+      ChangeContainerStatusOnKubeletRestart CloudControllerManagerWatchBasedRoutesReconciliation ConstrainedImpersonation
+      DRADeviceTaintRules GangScheduling GenericWorkload InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling
+      MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures
+      OpportunisticBatching RestartAllContainersOnContainerExits StructuredAuthenticationConfigurationJWKSMetrics
+      TaintTolerationComparisonOperators UserNamespacesHostNetworkSupport VolumeLimitScaling`,
+    removed: `ComponentSLIs SizeMemoryBackedVolumes StrictCostEnforcementForVAP StrictCostEnforcementForWebhooks
+      UserNamespacesPodSecurityStandards`,
+  },
+};
+
+const minorThat = (verb: 'added' | 'removed', gate: string): Minor | undefined =>
+  MINORS.find((minor) => GATE_NAMES[minor]?.[verb].split(/\s+/).includes(gate));
+
+/** Throws the components' error for a gate that only other releases have. Returns the warnings about those that `keepsRemoved` keeps. */
+export function checkGateNames(release: Release, gates: readonly string[]): string[] {
+  return gates.flatMap((gate) => {
+    const [added, removed] = [minorThat('added', gate), minorThat('removed', gate)];
+    const isRemoved = removed && release.includes(removed);
+    const isTooNew = added && !release.includes(added);
+    if ((isRemoved || isTooNew) && !release.keepsRemoved) throw new Error(`unrecognized feature gate: ${gate}`);
+    return isRemoved ? removalWarning(`The feature gate ${gate}`, removed) : [];
+  });
+}
