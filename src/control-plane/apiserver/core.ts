@@ -22,6 +22,7 @@ import type {
   Checkpoint,
 } from '#host';
 import type { Regexps } from '#stdlib';
+import type { Release } from '#releases';
 import type { AdmissionChain } from './admission/chain.ts';
 import type { ServedKinds } from './apiextensions/served-kinds.ts';
 import type { Auditor } from './audit/auditor.ts';
@@ -128,6 +129,8 @@ export interface Core extends ApiServerOptions {
 /** One request on its way through the chain. */
 export interface Exchange {
   readonly info: RequestInfo;
+  /** The server's release decides which fields the body may have. */
+  readonly release: Release;
   readonly headers: HeaderPairs;
   readonly peer: Peer | undefined;
   readonly signal: AbortSignal;

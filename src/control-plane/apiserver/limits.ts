@@ -2,6 +2,7 @@
 import { decodeProtobuf } from '#api';
 import { formatJson, requestEntityTooLarge, timeout, tooManyRequests } from '#apimachinery';
 import { header, type Clock, type IncomingRequest } from '#host';
+import type { Release } from '#releases';
 import type { ApiServerConfig } from './config.ts';
 import { isProtobuf } from './media-types.ts';
 import type { ServerMetrics } from './health/server-metrics.ts';
@@ -34,10 +35,10 @@ async function readBytes(request: IncomingRequest): Promise<Uint8Array> {
 }
 
 /** Reads a body as text; protobuf becomes the JSON it stands for. Throws 413, and 400 for what is no protobuf. */
-export async function readLimitedBody(request: IncomingRequest): Promise<string> {
+export async function readLimitedBody(request: IncomingRequest, release: Release): Promise<string> {
   if (isProtobuf(header(request.headers, 'content-type'))) {
     const bytes = await readBytes(request);
-    return bytes.length === 0 ? '' : formatJson(decodeProtobuf(bytes));
+    return bytes.length === 0 ? '' : formatJson(decodeProtobuf(bytes, release));
   }
   try {
     const text = await request.text(BODY_BYTES_MAX);

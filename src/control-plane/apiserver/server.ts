@@ -100,7 +100,7 @@ function spanAttributes(request: IncomingRequest, info: RequestInfo): Record<str
 function createCore(options: ApiServerOptions): Core {
   const { etcd, clock, random, crypto, config, metrics } = options;
   const serverMetrics = createServerMetrics(metrics);
-  const caches = createWatchCaches(etcd, clock, options.checkpoint?.within(FOR_OUTAGES));
+  const caches = createWatchCaches(etcd, clock, config.release, options.checkpoint?.within(FOR_OUTAGES));
   const store = createObjectStore(
     etcd,
     clock,
@@ -108,7 +108,7 @@ function createCore(options: ApiServerOptions): Core {
     (kind) => (kind.storagePrefix === EVENTS_PREFIX ? config.eventTtlSeconds : undefined),
     (kind, kv) => caches.decode(kind, kv),
   );
-  const served = createServedKinds(caches, clock, crypto);
+  const served = createServedKinds(caches, clock, crypto, config.release);
   const rules = createRbac(caches);
   const probe = sharedProbe(clock, () => store.currentRevision());
   const health = createHealthChecks({
@@ -132,14 +132,14 @@ function createCore(options: ApiServerOptions): Core {
     caches,
     served,
     rules,
-    authorizer: createAuthorizer(config.authorizationModes, caches, rules),
+    authorizer: createAuthorizer(config.authorizationModes, caches, rules, config.release),
     verifyToken: createTokenVerifier(crypto, config.verificationKeys),
     admission: admissionFor(config),
     services: createServiceAllocator(ips, ports),
     podLimit: createPodLimit(() => caches.of(kindOf('v1', 'Pod')!)),
     health,
     serverMetrics,
-    openApi: createOpenApiDocuments(crypto, clock, served, () => descriptionsOf(options)),
+    openApi: createOpenApiDocuments(crypto, clock, config.release, served, () => descriptionsOf(options)),
     strategyContext,
     remoteResources: new Map(),
     loopbackUser: { name: 'system:apiserver', groups: ['system:masters'] },
@@ -172,6 +172,7 @@ async function runChain(
     const user = stagedAtOnce(trace, 'authorization', () => authorize(core, info, request.headers, caller, trace));
     const exchange: Exchange = {
       info,
+      release: core.config.release,
       headers: request.headers,
       peer: request.peer,
       signal: request.signal,
@@ -181,7 +182,7 @@ async function runChain(
       ...(trace ? { trace } : {}),
       wrote: (object) => (spanDetails.written = object),
       watchExpired: () => (spanDetails.isWatchExpired = true),
-      readBody: () => readLimitedBody(request),
+      readBody: () => readLimitedBody(request, core.config.release),
       chunks: () => request.chunks(),
     };
     if (isLongRunning(info)) return await dispatch(core, exchange);

@@ -1,6 +1,6 @@
 // Decoding bodies: types checked, unknown fields found, defaults filled, quantities made canonical.
 import { badRequest, parseGroupVersion, type FieldSchema, type KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { releaseNamed, type Release } from '#releases';
 import { apiVersionOf, type Kind } from './kind.ts';
 import { schemaNamed } from './schema/compile.ts';
 import { decodeBySchema } from './schema/decoding.ts';
@@ -15,7 +15,7 @@ export interface DecodeResult<T extends KubeObject = KubeObject> {
 }
 
 /** Takes a parsed body as an object of the kind. Throws badRequest with the API server's text for values of wrong type ('Pod in version "v1" cannot be handled as a Pod: json: cannot unmarshal …'). The body is untouched. `isConverted` is for the result of a strategic patch or an apply, which Kubernetes converts instead of parsing it. */
-export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, isConverted = false): DecodeResult<T> {
+export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, release?: Release, isConverted = false): DecodeResult<T> {
   const wanted = apiVersionOf(kind);
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const found = Array.isArray(body) ? 'array' : body === null ? 'null' : typeof body === 'boolean' ? 'bool' : typeof body;
@@ -27,7 +27,9 @@ export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown,
   if (typeof apiVersion === 'string' && typeof name === 'string' && name !== kind.kind) throw wrongKind(kind, apiVersion, name);
   let decoded: { value: unknown; unknownFields: string[] };
   try {
-    decoded = kind.ownSchema ? kind.ownSchema.decode(body, isConverted) : decodeBySchema(body, schemaNamed(kind.schema), isConverted);
+    decoded = kind.ownSchema
+      ? kind.ownSchema.decode(body, isConverted)
+      : decodeBySchema(body, schemaNamed(kind.schema, release), isConverted);
   } catch (error) {
     throw badRequest(
       `${kind.kind} in version "${parseGroupVersion(wanted).version}" cannot be handled as a ${kind.kind}: ${(error as Error).message}`,
@@ -51,12 +53,12 @@ function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name:
 /** Fills schema and kind defaults, in place; answers the object. */
 export function applyDefaults<T extends KubeObject>(kind: Kind<T>, object: T, release = releaseNamed()): T {
   if (kind.ownSchema) kind.ownSchema.fillDefaults(object);
-  else fillDefaults(object, schemaNamed(kind.schema));
+  else fillDefaults(object, schemaNamed(kind.schema, release));
   kind.strategy.setDefaults?.(object, release);
   return object;
 }
 
 /** The structure of a kind's objects, for strategic patches and field ownership. */
-export function fieldSchemaOf(kind: Pick<Kind, 'schema' | 'ownSchema'>): FieldSchema {
-  return kind.ownSchema?.fields ?? schemaNamed(kind.schema);
+export function fieldSchemaOf(kind: Pick<Kind, 'schema' | 'ownSchema'>, release?: Release): FieldSchema {
+  return kind.ownSchema?.fields ?? schemaNamed(kind.schema, release);
 }

@@ -14,7 +14,8 @@ export { addUsage, isInScope, missingAmounts, usageOf, usageUnder, type Usage } 
 export { nextTime, parseSchedule, type Schedule } from './batch/schedule.ts';
 export { isDefaultClass } from './storage/storageclass.ts';
 export { withDisruptionAllowed, type DisruptionStatus } from './policy/disruptions.ts';
-export { schemaNamed } from './schema/compile.ts';
+export { dropOfOtherReleases } from './schema/other-releases.ts';
+export { hasSchema, schemaNamed } from './schema/compile.ts';
 export { conversionError } from './schema/unstructured.ts';
 export type { SchemaNode } from './schema/schema-node.ts';
 export { customResourceCleanup } from './apiextensions/customresourcedefinition.ts';

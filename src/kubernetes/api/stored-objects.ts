@@ -13,7 +13,7 @@ import { dropDisabledFields, dropDisabledPodFields } from './feature-gates.ts';
 
 /** Returns a copy of a pod template in the form that the API server would give it today. */
 export function normalizedTemplate(template: PodTemplateSpec, release = releaseNamed(MINORS.at(-1))): PodTemplateSpec {
-  const schema = schemaNamed('core.v1.PodTemplateSpec');
+  const schema = schemaNamed('core.v1.PodTemplateSpec', release);
   const copy = decodeBySchema(template, schema).value as PodTemplateSpec;
   fillDefaults(copy, schema);
   if (copy.spec) defaultPodSpec(copy.spec);

@@ -4,10 +4,19 @@ import { COMPONENTS_CHANGES } from './changes/components.ts';
 import { ETCD_CHANGES } from './changes/etcd.ts';
 import { KUBEADM_CHANGES } from './changes/kubeadm.ts';
 import { KUBECTL_CHANGES } from './changes/kubectl.ts';
+import { SCHEMA_CHANGES } from './changes/schema.ts';
 import { FEATURE_GATES } from './changes/feature-gates.ts';
 import { MINORS, RELEASES, UNVERSIONED, type Minor, type ReleaseRow } from './table.ts';
 
-const CHANGES = { ...FEATURE_GATES, ...API_CHANGES, ...COMPONENTS_CHANGES, ...ETCD_CHANGES, ...KUBEADM_CHANGES, ...KUBECTL_CHANGES };
+const CHANGES = {
+  ...FEATURE_GATES,
+  ...SCHEMA_CHANGES,
+  ...API_CHANGES,
+  ...COMPONENTS_CHANGES,
+  ...ETCD_CHANGES,
+  ...KUBEADM_CHANGES,
+  ...KUBECTL_CHANGES,
+};
 export type Change = keyof typeof CHANGES;
 
 /** An image or a package sets this variable to its program's version. */

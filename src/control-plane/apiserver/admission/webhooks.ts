@@ -15,6 +15,7 @@ import {
   type StatusReason,
 } from '#apimachinery';
 import { errorMessage, type Regexps } from '#stdlib';
+import type { Release } from '#releases';
 import type { Core } from '../core.ts';
 import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from '../dynamic-admission/matching.ts';
 import { callWebhook, type WebhookAnswer } from '../dynamic-admission/webhook-call.ts';
@@ -100,7 +101,7 @@ async function invokeWebhook(
 }
 
 /** Changes the object in place as a webhook's patch says. Answers whether anything is different. */
-function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook, { patch }: WebhookAnswer): boolean {
+function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook, { patch }: WebhookAnswer, release: Release): boolean {
   if (patch.length === 0) return false;
   if (!object) throw internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`);
   let patched = deepCopy(fieldsOf(object)) as JsonObject;
@@ -117,7 +118,7 @@ function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook
       );
     }
   }
-  const made = applyDefaults(kind, decodeObject(kind, patched).object) as KubeObject;
+  const made = applyDefaults(kind, decodeObject(kind, patched, release).object, release) as KubeObject;
   if (deepEqual(made, object)) return false;
   const target = object as unknown as Record<string, unknown>;
   for (const key of Object.keys(target)) delete target[key];
@@ -137,7 +138,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
     for (const webhook of await webhooksOf(core, 'MutatingWebhookConfiguration')) {
       if (!(await isCalled(core, webhook, attributes))) continue;
       const answer = await invokeWebhook(core, webhook, attributes, true);
-      if (answer && change(attributes, webhook, answer)) lastChange = invoked.length;
+      if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
       invoked.push(webhook);
     }
     if (lastChange < 0) return;
@@ -149,7 +150,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
     for (const [at, webhook] of invoked.entries()) {
       if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !(await isCalled(core, webhook, attributes))) continue;
       const answer = await invokeWebhook(core, webhook, attributes, true);
-      if (answer && change(attributes, webhook, answer)) lastChange = invoked.length;
+      if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
     }
   },
 };

@@ -33,10 +33,16 @@ const groupPriorities: Readonly<Record<string, number>> = {
   'coordination.k8s.io': 16_500,
   'node.k8s.io': 16_300,
   'discovery.k8s.io': 16_200,
+  'resource.k8s.io': 16_200,
   'flowcontrol.apiserver.k8s.io': 16_100,
 };
 /** Priorities of versions that differ from the usual 15. */
-const versionPriorities: Readonly<Record<string, number>> = { '/v1': 1, 'autoscaling/v2': 30, 'flowcontrol.apiserver.k8s.io/v1': 21 };
+const versionPriorities: Readonly<Record<string, number>> = {
+  '/v1': 1,
+  'autoscaling/v2': 30,
+  'resource.k8s.io/v1': 21,
+  'flowcontrol.apiserver.k8s.io/v1': 21,
+};
 
 const nameOf = ({ group, version }: Pick<Kind, 'group' | 'version'>): string => `${version}.${group}`;
 

@@ -3,10 +3,11 @@
  * go with the definitions in the watch cache. Every server of a cluster follows them by itself. A definition whose spec changes is served
  * anew: its old kinds' caches end, and so do their watches (apiextensions-apiserver's crdHandler).
  */
-import { apiVersionOf, kindByGroupKind, kindsOfDefinition, type CustomResourceDefinition, type Kind } from '#api';
+import { apiVersionOf, hasSchema, kindByGroupKind, kindsOfDefinition, type CustomResourceDefinition, type Kind } from '#api';
 import { findCondition, isConditionTrue, maybeParseTime, methodNotSupported } from '#apimachinery';
 import type { Clock, Crypto } from '#host';
 import { encodeBase64 } from '#stdlib';
+import type { Release } from '#releases';
 import { builtInKinds } from '../reviews/kinds.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 
@@ -43,7 +44,7 @@ const definitionKind = kindByGroupKind('apiextensions.k8s.io', 'CustomResourceDe
 const isServed = (crd: CustomResourceDefinition): boolean => isConditionTrue(crd.status?.conditions as never, 'Established');
 
 class Registry implements ServedKinds {
-  all: readonly Kind[] = builtInKinds;
+  all: readonly Kind[];
   private byPath = new Map<string, Kind>();
   private definitions = new Map<string, Definition>();
   private readonly listeners: ((kinds: readonly Kind[]) => void)[] = [];
@@ -53,7 +54,9 @@ class Registry implements ServedKinds {
     private readonly caches: WatchCaches,
     private readonly clock: Clock,
     private readonly crypto: Crypto,
+    private readonly builtIn: readonly Kind[],
   ) {
+    this.all = builtIn;
     this.index();
   }
 
@@ -100,7 +103,7 @@ class Registry implements ServedKinds {
     const names = new Set(definitions.map(({ metadata }) => metadata.name));
     for (const name of this.definitions.keys()) if (!names.has(name)) this.definitions.delete(name);
     if (!isChanged) return;
-    this.all = [...builtInKinds, ...owners.keys()];
+    this.all = [...this.builtIn, ...owners.keys()];
     this.index();
     for (const kind of gone) this.caches.drop(kind);
     for (const listener of this.listeners) listener(this.all);
@@ -120,6 +123,7 @@ class Registry implements ServedKinds {
 }
 
 /** Makes the registry; until it has started it knows the built-in kinds. */
-export function createServedKinds(caches: WatchCaches, clock: Clock, crypto: Crypto): ServedKinds {
-  return new Registry(caches, clock, crypto);
+export function createServedKinds(caches: WatchCaches, clock: Clock, crypto: Crypto, release: Release): ServedKinds {
+  const builtIn = builtInKinds.filter(({ schema }) => hasSchema(schema, release));
+  return new Registry(caches, clock, crypto, builtIn);
 }

@@ -1,4 +1,5 @@
 /** The union of the authorizers of --authorization-mode, behind the privileged group system:masters; the first that allows decides. */
+import type { Release } from '#releases';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 import type { Attributes, Decision } from './attributes.ts';
 import { createNodeAuthorizer } from './node.ts';
@@ -32,8 +33,8 @@ export function authorizationModeErrors(modes: readonly string[], files: { reado
 }
 
 /** The authorizer of the given modes (Node, RBAC, AlwaysAllow, AlwaysDeny). Throws an Error for a mode that is unknown. */
-export function createAuthorizer(modes: readonly string[], caches: WatchCaches, rbac: RbacRules): Authorizer {
-  const node = createNodeAuthorizer(caches);
+export function createAuthorizer(modes: readonly string[], caches: WatchCaches, rbac: RbacRules, release: Release): Authorizer {
+  const node = createNodeAuthorizer(caches, release);
   const authorizers = modes.map((mode): ((attributes: Attributes) => Decision | undefined) => {
     if (mode === 'Node') return node;
     if (mode === 'RBAC') return (attributes) => rbac.authorize(attributes);

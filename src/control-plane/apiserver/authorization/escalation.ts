@@ -51,6 +51,10 @@ function covers(owned: PolicyRule, wanted: PolicyRule): boolean {
   );
 }
 
+/** Returns the parts of the wanted rules that the owned ones don't grant. */
+export const uncoveredRules = (owned: readonly PolicyRule[], wanted: readonly PolicyRule[]): PolicyRule[] =>
+  breakdown(wanted).filter((rule) => !owned.some((each) => covers(each, rule)));
+
 /** Broken-down rules with those of one resource and name put together again (CompactRules); paths stay apart. */
 function compact(rules: readonly PolicyRule[]): PolicyRule[] {
   const compacted: PolicyRule[] = [];
@@ -86,7 +90,7 @@ function missingRules(core: Core, user: User, namespace: string, wanted: readonl
     owned.push(rule);
     return false;
   });
-  return breakdown(wanted).filter((rule) => !owned.some((each) => covers(each, rule)));
+  return uncoveredRules(owned, wanted);
 }
 
 function may(core: Core, user: User, verb: string, resource: string, namespace: string, name: string): boolean {

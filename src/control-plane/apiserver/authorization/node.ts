@@ -3,10 +3,12 @@
  * else. What its pods name is read from the pod cache by node.
  */
 import { claimNamesOf, kindByGroupKind, ownImageOf, type Container, type Kind, type Pod } from '#api';
+import type { Release } from '#releases';
 import type { User } from '../authentication/user.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
 import type { Attributes, Decision } from './attributes.ts';
 import { nodeRules } from '../bootstrap/node-rules.ts';
+import { inRelease } from '../bootstrap/policy.ts';
 import { ruleAllows } from './rules.ts';
 
 const nodePrefix = 'system:node:';
@@ -86,7 +88,8 @@ const authorizeLease = (node: string, { namespace, name, verb, subresource }: At
 };
 
 /** The authorizer over the pod cache. */
-export function createNodeAuthorizer(caches: WatchCaches): (attributes: Attributes) => Decision | undefined {
+export function createNodeAuthorizer(caches: WatchCaches, release: Release): (attributes: Attributes) => Decision | undefined {
+  const rules = inRelease(release, nodeRules);
   const podKind = kindByGroupKind('', 'Pod') as Kind | undefined;
   const podsOf = (node: string): Pod[] =>
     podKind
@@ -141,6 +144,6 @@ export function createNodeAuthorizer(caches: WatchCaches): (attributes: Attribut
       }
       if (group === 'coordination.k8s.io' && resource === 'leases') return authorizeLease(node, attributes);
     }
-    return nodeRules.some((rule) => ruleAllows(rule, attributes)) ? allow : deny('');
+    return rules.some((rule) => ruleAllows(rule, attributes)) ? allow : deny('');
   };
 }

@@ -1,7 +1,7 @@
 /** The roles of the components kubeadm gives certificates to, and of add-ons every cluster has. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '#api';
 import { nodeRules } from './node-rules.ts';
-import { account, clusterBinding, clusterRole, namespacedBinding, namespacedRole, paths, rule, user } from './policy.ts';
+import { account, clusterBinding, clusterRole, namespacedBinding, namespacedRole, paths, rule, since, user } from './policy.ts';
 
 const read = 'get list watch';
 const events: PolicyRule = rule('create patch update', 'core events.k8s.io', 'events');
@@ -27,6 +27,14 @@ const schedulerRules: readonly PolicyRule[] = [
   rule(read, 'core', 'namespaces'),
   rule(read, 'storage.k8s.io', 'csidrivers'),
   rule(read, 'storage.k8s.io', 'csistoragecapacities'),
+  ...since(
+    'DynamicResourceAllocation',
+    rule(read, 'resource.k8s.io', 'deviceclasses'),
+    rule('get list patch update watch', 'resource.k8s.io', 'resourceclaims'),
+    rule('get list patch update watch', 'resource.k8s.io', 'resourceclaims/status'),
+    rule('update', 'core', 'pods/finalizers'),
+    rule(read, 'resource.k8s.io', 'resourceslices'),
+  ),
 ];
 
 const controllerManagerRules: readonly PolicyRule[] = [
@@ -46,7 +54,16 @@ const controllerManagerRules: readonly PolicyRule[] = [
 ];
 
 export const componentRoles: readonly ClusterRole[] = Object.freeze([
-  clusterRole('system:node', nodeRules),
+  // A real Node authorizer grants the rules after `nodeRules` only for objects of the node itself, which the lab's kubelet never asks for.
+  clusterRole('system:node', [
+    ...nodeRules,
+    ...since(
+      'DynamicResourceAllocation',
+      rule('get', 'resource.k8s.io', 'resourceclaims'),
+      rule('deletecollection', 'resource.k8s.io', 'resourceslices'),
+    ),
+    ...since('KubeletServiceAccountTokenForCredentialProviders', rule('get', 'core', 'serviceaccounts')),
+  ]),
   clusterRole('system:node-problem-detector', [rule('get', 'core', 'nodes'), rule('patch', 'core', 'nodes/status'), events]),
   clusterRole('system:node-proxier', [
     rule('list watch', 'core', 'endpoints services'),

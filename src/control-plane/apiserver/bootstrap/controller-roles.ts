@@ -1,12 +1,13 @@
 /** The roles of the controllers in kube-controller-manager, each bound to the controller's own service account in kube-system. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '#api';
+import type { Change } from '#releases';
 import { account, clusterBinding, clusterRole, rule } from './policy.ts';
 
 const read = 'get list watch';
 const events: PolicyRule = rule('create patch update', 'core events.k8s.io', 'events');
 
 /** Rules by service account name. */
-const rules: readonly (readonly [string, readonly PolicyRule[]])[] = [
+const rules: readonly (readonly [string, readonly PolicyRule[], since?: Change])[] = [
   [
     'attachdetach-controller',
     [
@@ -237,14 +238,36 @@ const rules: readonly (readonly [string, readonly PolicyRule[]])[] = [
     'legacy-service-account-token-cleaner',
     [rule('get', 'core', 'configmaps', 'kube-apiserver-legacy-service-account-token-tracking'), rule('delete patch', 'core', 'secrets')],
   ],
+  [
+    'resource-claim-controller',
+    [
+      rule(read, 'core', 'pods'),
+      rule('update', 'core', 'pods/finalizers'),
+      rule('create delete get list watch', 'resource.k8s.io', 'resourceclaims'),
+      rule('patch update', 'resource.k8s.io', 'resourceclaims resourceclaims/status'),
+      rule('patch update', 'core', 'pods/status'),
+      events,
+    ],
+    'DynamicResourceAllocation',
+  ],
+  [
+    'volumeattributesclass-protection-controller',
+    [
+      rule(read, 'core', 'persistentvolumeclaims'),
+      rule(read, 'core', 'persistentvolumes'),
+      rule('get list update watch', 'storage.k8s.io', 'volumeattributesclasses'),
+      events,
+    ],
+    'VolumeAttributesClass',
+  ],
 ];
 
 /** system:controller:<name> roles. */
 export const controllerRoles: readonly ClusterRole[] = Object.freeze(
-  rules.map(([name, list]) => clusterRole(`system:controller:${name}`, list)),
+  rules.map(([name, list, since]) => ({ ...clusterRole(`system:controller:${name}`, list), since })),
 );
 
 /** Their bindings. */
 export const controllerBindings: readonly ClusterRoleBinding[] = Object.freeze(
-  rules.map(([name]) => clusterBinding(`system:controller:${name}`, [account('kube-system', name)])),
+  rules.map(([name, , since]) => ({ ...clusterBinding(`system:controller:${name}`, [account('kube-system', name)]), since })),
 );

@@ -1,20 +1,28 @@
 /** Making what must be there: looked up in the cache, created through the chain's own stages, and no error when another server was faster. */
 import { applyDefaults, beforeCreate, kindOf, storageKey } from '#api';
-import { deepCopy, fieldsOf, invalidObject, isAlreadyExists, type KubeObject } from '#apimachinery';
+import { deepCopy, fieldsOf, invalidObject, isAlreadyExists, isNotFound, type KubeObject } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
+import { deleteObject } from '../registry/delete.ts';
+import { updateObject } from '../registry/update.ts';
 import { fieldWriteOf, loopbackContext, recordManagedFields } from '../registry/write-context.ts';
+import { completedPolicy } from './reconcile.ts';
 
-/** Creates an object unless it is there. Throws StatusError. */
+/** Creates an object unless it is there, and completes a role or binding that is. Throws StatusError. */
 export async function ensureObject(core: Core, object: KubeObject): Promise<void> {
   const kind = kindOf(object.apiVersion, object.kind);
   if (!kind) throw new Error(`${object.apiVersion} ${object.kind} is not registered`);
   const { name, namespace = '' } = object.metadata;
   const cache = core.caches.of(kind);
   await cache.start();
-  if (cache.get(storageKey(kind, name, namespace))) return;
+  const stored = cache.get(storageKey(kind, name, namespace))?.object;
+  if (stored) {
+    const make = (current: KubeObject = stored): KubeObject => completedPolicy(current, object) ?? deepCopy(current);
+    if (completedPolicy(stored, object)) await updateObject(core, { kind, namespace, name, make }, loopbackContext(core));
+    return;
+  }
   try {
-    await createObject(core, kind, namespace, applyDefaults(kind, deepCopy(object)), loopbackContext(core));
+    await createObject(core, kind, namespace, applyDefaults(kind, deepCopy(object), core.config.release), loopbackContext(core));
   } catch (error) {
     if (!isAlreadyExists(error)) throw error;
   }
@@ -30,7 +38,7 @@ export async function ensureReported(core: Core, object: KubeObject, manager: st
   if (cache.get(key)) return;
   const context = { ...loopbackContext(core), manager };
   const { status, ...wanted } = deepCopy(fieldsOf(object));
-  const created = applyDefaults(kind, wanted as unknown as KubeObject);
+  const created = applyDefaults(kind, wanted as unknown as KubeObject, core.config.release);
   recordManagedFields(kind, undefined, created, fieldWriteOf(kind, undefined, context));
   const errors = beforeCreate(kind, created, core.strategyContext());
   if (errors.length > 0) throw invalidObject(kind, created.metadata.name, errors);
@@ -39,6 +47,20 @@ export async function ensureReported(core: Core, object: KubeObject, manager: st
   if (status !== undefined) recordManagedFields(kind, created, withStatus, fieldWriteOf(kind, subresource, context));
   // Somebody who was faster wrote the same.
   await core.store.create(kind, key, withStatus);
+}
+
+/** Deletes a default object of an earlier release, unless an administrator took it over by changing its annotations. */
+export async function ensureRetired(core: Core, { apiVersion, kind: kindName, metadata }: KubeObject): Promise<void> {
+  const kind = kindOf(apiVersion, kindName)!;
+  const cache = core.caches.of(kind);
+  await cache.start();
+  const stored = cache.get(storageKey(kind, metadata.name))?.object.metadata;
+  if (!stored || Object.entries(metadata.annotations ?? {}).some(([key, value]) => stored.annotations?.[key] !== value)) return;
+  try {
+    await deleteObject(core, kind, '', metadata.name, { dryRun: false }, loopbackContext(core));
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+  }
 }
 
 /** Creates every object that is missing, all at once: etcd writes them in few batches. */

@@ -10,10 +10,11 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureInShares, ensureObjects, ensureReported } from './ensure.ts';
-import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, reported } from '../flowcontrol/configuration.ts';
+import { ensureInShares, ensureObjects, ensureReported, ensureRetired } from './ensure.ts';
+import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, isRetiredIn, reported } from '../flowcontrol/configuration.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
+import { inRelease } from './policy.ts';
 import { defaultServiceRange, namespaceNamed, systemNamespaces, systemPriorityClasses } from './system-objects.ts';
 import { userBindings, userRoles } from './user-roles.ts';
 import { watchFlowSchemas } from '../flowcontrol/dangling.ts';
@@ -69,7 +70,13 @@ async function ensureFlowControl(core: Core): Promise<void> {
     ...defaultPriorityLevels.map((level) => ({ ...level, status: {} })),
     ...defaultFlowSchemas.map((schema) => reported(schema, now)),
   ];
-  await Promise.all(objects.map((object) => ensureReported(core, object, CONFIGURATION_MANAGER)));
+  await Promise.all(
+    objects.map((object) =>
+      isRetiredIn(core.config.release, object.metadata.name)
+        ? ensureRetired(core, object)
+        : ensureReported(core, object, CONFIGURATION_MANAGER),
+    ),
+  );
 }
 
 function ensureServiceRange(core: Core): Promise<void> {
@@ -118,8 +125,8 @@ export function startBootstrap(core: Core): Bootstrap {
     once(
       'rbac/bootstrap-roles',
       async () => {
-        await ensureInShares(core, [...userRoles, ...componentRoles, ...controllerRoles]);
-        await ensureInShares(core, [...userBindings, ...componentBindings, ...controllerBindings]);
+        await ensureInShares(core, inRelease(core.config.release, [...userRoles, ...componentRoles, ...controllerRoles]));
+        await ensureInShares(core, inRelease(core.config.release, [...userBindings, ...componentBindings, ...controllerBindings]));
         await namespaces;
         await ensureObjects(core, [...namespacedRoles, ...namespacedBindings]);
       },

@@ -1,5 +1,6 @@
 /** What every kubelet may do beside what the Node authorizer decides by its pods (the rules of ClusterRole system:node). */
 import type { PolicyRule } from '#api';
+import { since } from './policy.ts';
 
 const rule = (verbs: string[], apiGroups: string[], resources: string[]): PolicyRule => ({ verbs, apiGroups, resources });
 
@@ -27,4 +28,5 @@ export const nodeRules: readonly PolicyRule[] = Object.freeze([
   rule(['get', 'list', 'watch'], ['storage.k8s.io'], ['csidrivers']),
   rule(['create', 'delete', 'get', 'patch', 'update'], ['storage.k8s.io'], ['csinodes']),
   rule(['get', 'list', 'watch'], ['node.k8s.io'], ['runtimeclasses']),
+  ...since('rolesCoverEventsGroup', rule(['create', 'patch', 'update'], ['events.k8s.io'], ['events'])),
 ]);

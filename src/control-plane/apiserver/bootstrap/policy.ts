@@ -1,5 +1,8 @@
 /** A short way to write the default RBAC rules, and the objects they become. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, Subject } from '#api';
+import { availableIn, type Availability, type Change, type Release } from '#releases';
+
+export const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
 const split = (text: string): string[] => (text === '' ? [] : text.split(' '));
 
@@ -7,6 +10,16 @@ const split = (text: string): string[] => (text === '' ? [] : text.split(' '));
 export function rule(verbs: string, groups: string, resources: string, names = ''): PolicyRule {
   const apiGroups = split(groups).map((group) => (group === 'core' ? '' : group));
   return { verbs: split(verbs), apiGroups, resources: split(resources), ...(names ? { resourceNames: split(names) } : {}) };
+}
+
+/** Marks rules or objects as arriving with a change. `inRelease` reads the mark. */
+export const since = <T extends object>(change: Change, ...entries: T[]): T[] => entries.map((entry) => ({ ...entry, since: change }));
+
+/** Returns the entries that a release has, each with the rules that it has there. */
+export function inRelease<T extends object>(release: Release, entries: readonly T[]): T[] {
+  return availableIn(release, entries as readonly (Availability & { rules?: PolicyRule[] })[]).map(
+    ({ since: _since, ...entry }) => (entry.rules ? { ...entry, rules: inRelease(release, entry.rules) } : entry) as T,
+  );
 }
 
 /** A rule over non-resource paths. */
@@ -21,7 +34,7 @@ const bootstrapMeta = (
   labels: Record<string, string> = {},
 ): { name: string; annotations: Record<string, string>; labels: Record<string, string> } => ({
   name,
-  annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'true' },
+  annotations: { [AUTOUPDATE]: 'true' },
   labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults', ...labels },
 });
 

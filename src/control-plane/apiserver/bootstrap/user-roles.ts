@@ -1,6 +1,6 @@
 /** The roles people get: cluster-admin, admin, edit, view and what they are gathered from; discovery and basic rights of everyone. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '#api';
-import { aggregatedRole, clusterBinding, clusterRole, group, paths, rule } from './policy.ts';
+import { aggregatedRole, clusterBinding, clusterRole, group, paths, rule, since } from './policy.ts';
 
 const write = 'create delete deletecollection patch update';
 const read = 'get list watch';
@@ -34,6 +34,8 @@ const editRules: readonly PolicyRule[] = [
   rule(write, 'policy', 'poddisruptionbudgets'),
   rule(write, 'networking.k8s.io', 'ingresses networkpolicies'),
   rule('create delete deletecollection get list patch update watch', 'coordination.k8s.io', 'leases'),
+  ...since('DynamicResourceAllocation', rule(write, 'resource.k8s.io', 'resourceclaims resourceclaimtemplates')),
+  ...since('rolesCoverEventsGroup', rule(write, 'events.k8s.io', 'events')),
 ];
 
 const viewRules: readonly PolicyRule[] = [
@@ -58,6 +60,8 @@ const viewRules: readonly PolicyRule[] = [
   rule(read, 'batch', 'cronjobs cronjobs/status jobs jobs/status'),
   rule(read, 'policy', 'poddisruptionbudgets poddisruptionbudgets/status'),
   rule(read, 'networking.k8s.io', 'ingresses ingresses/status networkpolicies'),
+  ...since('DynamicResourceAllocation', rule(read, 'resource.k8s.io', 'resourceclaims resourceclaims/status resourceclaimtemplates')),
+  ...since('rolesCoverEventsGroup', rule(read, 'events.k8s.io', 'events')),
 ];
 
 export const userRoles: readonly ClusterRole[] = Object.freeze([
@@ -65,7 +69,10 @@ export const userRoles: readonly ClusterRole[] = Object.freeze([
   clusterRole('system:discovery', [
     paths('get', '/api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/'),
   ]),
-  clusterRole('system:monitoring', [paths('get', '/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*')]),
+  clusterRole('system:monitoring', [
+    paths('get', '/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*'),
+    ...since('monitoringReadsNodeMetrics', rule('get', 'core', 'nodes/metrics')),
+  ]),
   clusterRole('system:basic-user', [
     rule('create', 'authorization.k8s.io', 'selfsubjectaccessreviews selfsubjectrulesreviews'),
     rule('create', 'authentication.k8s.io', 'selfsubjectreviews'),

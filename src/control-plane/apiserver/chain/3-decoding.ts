@@ -82,7 +82,7 @@ function reportFields(
 
 /** An object of a kind from a parsed value, defaults filled in. */
 function decodeValue(
-  exchange: Pick<Exchange, 'warnings'>,
+  exchange: Pick<Exchange, 'warnings' | 'release'>,
   kind: Kind,
   body: ParsedBody,
   validation: WriteOptions['fieldValidation'],
@@ -90,7 +90,7 @@ function decodeValue(
   const { value } = body;
   checkKind(kind, value);
   const given = typeof value === 'object' && value !== null ? { ...value, apiVersion: apiVersionOf(kind), kind: kind.kind } : value;
-  const { object, unknownFields } = decodeObject(kind, given);
+  const { object, unknownFields } = decodeObject(kind, given, exchange.release);
   reportFields(
     exchange,
     validation,
@@ -98,7 +98,7 @@ function decodeValue(
     (detail) => `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}: ${detail}`,
   );
   object.metadata ??= { name: '' };
-  return applyDefaults(kind, object);
+  return applyDefaults(kind, object, exchange.release);
 }
 
 /** The object in a request's body. */

@@ -27,6 +27,7 @@ const groupOrder: readonly string[] = [
   'coordination.k8s.io',
   'node.k8s.io',
   'discovery.k8s.io',
+  'resource.k8s.io',
   'flowcontrol.apiserver.k8s.io',
 ];
 
@@ -154,10 +155,10 @@ function aggregatedVersion(served: readonly Kind[], group: string, version: stri
 }
 
 /** The aggregated form of /api (core) or /apis. */
-export function aggregatedDiscovery(served: readonly Kind[], isCore: boolean): { readonly items: readonly object[] } {
+export function aggregatedDiscovery(served: readonly Kind[], isCore: boolean): { readonly items: readonly { metadata: object }[] } {
   const groups = isCore ? [{ name: '', versions: ['v1'] }] : servedGroups(served);
   const items = groups.map(({ name, versions }) => ({
-    metadata: { ...(name ? { name } : {}), creationTimestamp: null },
+    metadata: name ? { name } : {},
     versions: versions.map((version) => aggregatedVersion(served, name, version)),
   }));
   const head = { kind: 'APIGroupDiscoveryList', apiVersion: 'apidiscovery.k8s.io/v2', metadata: {} };

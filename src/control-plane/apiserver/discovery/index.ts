@@ -37,7 +37,10 @@ function documentAnswer(exchange: Exchange, object: object): HttpAnswer {
 
 function aggregatedAnswer(core: Core, exchange: Exchange, remote?: readonly RemoteVersion[]): HttpAnswer {
   const document = remote ? aggregatedDiscovery(core.served.all, false) : aggregatedDiscovery(core.served.all, true);
-  const body = `${JSON.stringify({ ...document, items: [...document.items, ...remoteDiscovery(remote ?? [])] })}\n`;
+  const items = [...document.items, ...remoteDiscovery(remote ?? [])];
+  if (!exchange.release.has('omitsUnsetCreationTimestamp'))
+    for (const { metadata } of items) Object.assign(metadata, { creationTimestamp: null });
+  const body = `${JSON.stringify({ ...document, items })}\n`;
   const digest = toHex(core.crypto.sha256(body)).toUpperCase();
   const etag = `"${digest}${digest}"`;
   const headers: [string, string][] = [
@@ -82,7 +85,7 @@ export function serveDiscovery(core: Core, exchange: Exchange, remote: readonly 
     return {
       status: 200,
       headers: [['content-type', 'application/json']],
-      body: JSON.stringify(versionInfo(core.config.release.version), null, 2),
+      body: JSON.stringify(versionInfo(core.config.release), null, 2),
     };
   const accept = header(exchange.headers, 'accept');
   if (path === '/api') {

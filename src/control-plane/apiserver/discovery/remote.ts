@@ -34,9 +34,9 @@ const aggregated =
   });
 
 /** In the aggregated form; a version whose server does not answer is stale. */
-export const remoteDiscovery = (remote: readonly RemoteVersion[]): object[] =>
+export const remoteDiscovery = (remote: readonly RemoteVersion[]): { metadata: object }[] =>
   groupsOf(remote).map(({ name, versions }) => ({
-    metadata: { name, creationTimestamp: null },
+    metadata: { name },
     versions: versions.map((version) => {
       const { resources } = remote.find((each) => each.group === name && each.version === version)!;
       const own = (resources ?? []).filter((resource) => !resource.name.includes('/'));

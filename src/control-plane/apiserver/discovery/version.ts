@@ -1,13 +1,15 @@
-/** What /version says of this server. */
-import { buildOf, releaseNamed } from '#releases';
+/** This is the document at /version. */
+import { buildOf, type Release } from '#releases';
 
-/** The version of a server of a patch release. */
-export const versionInfo = (release: string) => ({
-  major: '1',
-  minor: '33',
-  emulationMajor: '1',
-  emulationMinor: '33',
-  minCompatibilityMajor: '1',
-  minCompatibilityMinor: '32',
-  ...buildOf(releaseNamed(release)),
-});
+export function versionInfo(release: Release): object {
+  const [major, minor] = release.minor.split('.');
+  return {
+    major,
+    minor,
+    emulationMajor: major,
+    emulationMinor: minor,
+    minCompatibilityMajor: major,
+    minCompatibilityMinor: String(Number(minor) - 1),
+    ...buildOf(release),
+  };
+}

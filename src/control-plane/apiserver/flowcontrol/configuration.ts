@@ -3,6 +3,7 @@
  * must be there, and those suggested for a cluster's own components.
  */
 import type { FlowSchema, PriorityLevelConfiguration } from '#api';
+import { isRemovedIn, type Change, type Release } from '#releases';
 import { danglingCondition } from './dangling.ts';
 
 type Rules = NonNullable<NonNullable<FlowSchema['spec']>['rules']>;
@@ -94,6 +95,13 @@ export const defaultFlowSchemas: readonly FlowSchema[] = Object.freeze([
   schema('global-default', 'global-default', 9_900, 'ByUser', everything(everybody)),
   schema('catch-all', 'catch-all', 10_000, 'ByUser', everything(everybody)),
 ]);
+
+const RETIRED_BY: Readonly<Record<string, Change>> = {
+  'endpoint-controller': 'endpointsElectionFlowSchemasRemoved',
+  'workload-leader-election': 'endpointsElectionFlowSchemasRemoved',
+};
+
+export const isRetiredIn = (release: Release, name: string): boolean => isRemovedIn(release, { until: RETIRED_BY[name] });
 
 /** A level that serves a share of the requests at a time; the others wait in queues, or are refused where there are none. */
 function limited(

@@ -1,5 +1,5 @@
 /** What OpenAPI says of the served kinds: a document for each group version (v3), and one of everything (v2). Built when first asked for. */
-import { releaseNamed } from '#releases';
+import type { Release } from '#releases';
 import { apiVersionOf, type Kind } from '#api';
 import type { Clock, Crypto } from '#host';
 import { toHex } from '../authentication/encoding.ts';
@@ -30,8 +30,6 @@ export interface OpenApiDocuments {
   version2Protobuf(): Promise<Uint8Array>;
 }
 
-const info = { title: 'Kubernetes', version: releaseNamed().version };
-
 function groupVersionPath(group: string, version: string): string {
   return group ? `apis/${group}/${version}` : `api/${version}`;
 }
@@ -46,9 +44,11 @@ const identityOf = (kind: Kind): string =>
 export function createOpenApiDocuments(
   crypto: Crypto,
   clock: Clock,
+  release: Release,
   served: ServedKinds,
   descriptions: () => Promise<Descriptions>,
 ): OpenApiDocuments {
+  const info = { title: 'Kubernetes', version: release.version };
   const kept = new Map<string, { readonly hash: string; readonly document: Promise<EncodedDocument> }>();
   let told: Promise<Descriptions> | undefined;
   let protobuf: { readonly hash: string; readonly bytes: Promise<Uint8Array> } | undefined;
@@ -66,7 +66,7 @@ export function createOpenApiDocuments(
     const known = hashes.get(name);
     if (known) return known;
     const kinds = served.all.filter((kind) => name === 'v2' || groupVersionOf(kind) === name);
-    const digest = toHex(crypto.sha256(`${releaseNamed().version} ${name} ${kinds.map(identityOf).join()}`)).toUpperCase();
+    const digest = toHex(crypto.sha256(`${release.version} ${name} ${kinds.map(identityOf).join()}`)).toUpperCase();
     hashes.set(name, digest + digest);
     return digest + digest;
   };
@@ -82,7 +82,7 @@ export function createOpenApiDocuments(
   const groupVersionsOf = (): string[] => [...new Set(served.all.map(groupVersionOf))].sort();
   const version2 = (): Promise<EncodedDocument> =>
     encode('v2', (words) => {
-      const components = new Components('#/definitions/', words);
+      const components = new Components('#/definitions/', words, release);
       const writer = new PathWriter(components, false);
       for (const kind of served.all) writer.add(kind);
       for (const general of generalPaths(served.all)) Object.assign(writer.paths, generalPathItem(general, false));
@@ -103,7 +103,7 @@ export function createOpenApiDocuments(
       if (general) return encode(groupVersion, () => ({ openapi: '3.0.0', info, paths: generalPathItem(general, true) }));
       if (!groupVersionsOf().includes(groupVersion)) return undefined;
       return encode(groupVersion, (words) => {
-        const components = new Components('#/components/schemas/', words);
+        const components = new Components('#/components/schemas/', words, release);
         const writer = new PathWriter(components, true);
         for (const kind of served.all) if (groupVersionOf(kind) === groupVersion) writer.add(kind);
         return { openapi: '3.0.0', info, paths: writer.paths, components: { schemas: components.schemas } };

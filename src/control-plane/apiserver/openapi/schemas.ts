@@ -1,6 +1,7 @@
 /** Kinds' schemas as OpenAPI: one component per named type, with the extensions clients merge and validate by, and Kubernetes' descriptions. */
 import type { Kind, OwnSchema, SchemaNode } from '#api';
 import { schemaNamed } from '#api';
+import type { Release } from '#releases';
 
 /** What is said of types (under '') and their fields, by the short name of the type. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -75,6 +76,7 @@ export class Components {
   constructor(
     readonly root: string,
     readonly descriptions: Descriptions,
+    private readonly release: Release,
   ) {}
 
   private descriptionFields(name: string, field = ''): Fields {
@@ -154,13 +156,13 @@ export class Components {
   addKind(kind: Pick<Kind, 'schema' | 'ownSchema' | 'group' | 'version' | 'kind' | 'listKind' | 'verbs'>): Fields {
     const { ownSchema, group, version } = kind;
     const name = ownSchema ? kind.schema : fullName(kind.schema);
-    const node = ownSchema ? schemaNamed(describedLike) : schemaNamed(kind.schema);
+    const node = ownSchema ? schemaNamed(describedLike, this.release) : schemaNamed(kind.schema, this.release);
     const reference = this.reference(name, () => (ownSchema ? this.defined(ownSchema) : this.struct(node)));
     this.schemas[name]!['x-kubernetes-group-version-kind'] = [{ group, kind: kind.kind, version }];
     if (kind.verbs.includes('list')) {
       const listName = `${name}List`;
       const meta = this.reference(fullName('apis.meta.v1.ListMeta'), () =>
-        this.struct(schemaNamed('io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta')),
+        this.struct(schemaNamed('io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta', this.release)),
       );
       this.schemas[listName] = {
         required: ['items'],
@@ -179,7 +181,7 @@ export class Components {
 
   /** The type of a definition's objects: its own schema, and what every object has. */
   private defined({ openApi }: OwnSchema): Fields {
-    const common = this.struct(schemaNamed(describedLike))['properties'] as Fields;
+    const common = this.struct(schemaNamed(describedLike, this.release))['properties'] as Fields;
     const { properties, ...schema } = this.root.includes('components') ? openApi : (withoutVersion3(openApi) as Fields);
     const { apiVersion, kind, metadata } = common;
     return { ...schema, type: 'object', properties: { apiVersion, kind, metadata, ...(properties as Fields | undefined) } };
@@ -187,6 +189,6 @@ export class Components {
 
   /** A reference to a type by its full name. */
   addNamed(name: string): Fields {
-    return this.reference(name, () => this.struct(schemaNamed(name)));
+    return this.reference(name, () => this.struct(schemaNamed(name, this.release)));
   }
 }

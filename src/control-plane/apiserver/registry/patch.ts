@@ -27,6 +27,7 @@ import {
 } from '#apimachinery';
 import { header } from '#host';
 import { errorMessage } from '#stdlib';
+import type { Release } from '#releases';
 import { parseJsonBody } from '../chain/3-decoding.ts';
 import { faultsOf, strictText, type ParsedBody } from '../chain/strict-faults.ts';
 import type { Core, Exchange } from '../core.ts';
@@ -156,9 +157,9 @@ function decodingProblem(error: unknown, kind: Kind, document: unknown, isConver
 }
 
 /** The result of a server-side apply as an object of its kind, defaults filled in. Throws 500 for a bad value, as Kubernetes does. */
-export function decodeApplied(kind: Kind, merged: KubeObject): KubeObject {
+export function decodeApplied(kind: Kind, merged: KubeObject, release: Release): KubeObject {
   try {
-    return applyDefaults(kind, decodeObject(kind, merged, true).object);
+    return applyDefaults(kind, decodeObject(kind, merged, release, true).object, release);
   } catch (error) {
     const name = describeApplied(merged);
     const detail = `unable to convert unstructured object to ${name.slice(name.lastIndexOf('; ') + 2)}`;
@@ -180,14 +181,14 @@ export function decodePatched(
 ): KubeObject {
   let decoded: ReturnType<typeof decodeObject>;
   try {
-    decoded = decodeObject(kind, patched, patch.type === 'strategic');
+    decoded = decodeObject(kind, patched, exchange.release, patch.type === 'strategic');
   } catch (error) {
     throw patchError(patch, patched, decodingProblem(error, kind, patched, patch.type === 'strategic'));
   }
   const faults = [...patch.faults, ...[...decoded.unknownFields].sort()];
   if (validation === 'Strict' && faults.length > 0) throw patchError(patch, patched, strictText(faults));
   if (validation === 'Warn') for (const fault of faults) exchange.warnings.add(fault);
-  return applyDefaults(kind, decoded.object);
+  return applyDefaults(kind, decoded.object, exchange.release);
 }
 
 function checkIdentity(object: KubeObject, name: string, namespace: string): void {
@@ -245,8 +246,8 @@ async function applyObject(
       mayCreate: !subresource,
       ownsFields: true,
       make: (current) => {
-        const merged = applyConfiguration(current && deepCopy(current), deepCopy(applied), schemaOf(kind), write);
-        const object = decodeApplied(kind, merged);
+        const merged = applyConfiguration(current && deepCopy(current), deepCopy(applied), schemaOf(kind, exchange.release), write);
+        const object = decodeApplied(kind, merged, exchange.release);
         const twice = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${faults.join('\n  ')}`;
         if (faults.length > 0 && options.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${twice}`);
         if (faults.length > 0 && options.fieldValidation === 'Warn') exchange.warnings.add(twice);

@@ -3,6 +3,7 @@ import type { Kind, Subresource } from '#api';
 import { fieldSchemaOf } from '#api';
 import { recordUpdate, type FieldSchema, type FieldWrite, type KubeObject } from '#apimachinery';
 import { apiVersionOf } from '#api';
+import type { Release } from '#releases';
 import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
 
@@ -45,6 +46,6 @@ export function recordManagedFields(kind: Kind, live: KubeObject | undefined, up
 }
 
 /** The structure of a kind's objects. */
-export function schemaOf(kind: Kind): FieldSchema {
-  return fieldSchemaOf(kind);
+export function schemaOf(kind: Kind, release?: Release): FieldSchema {
+  return fieldSchemaOf(kind, release);
 }

@@ -65,7 +65,7 @@ async function readChange(
   applyConfiguration(undefined, deepCopy(applied), schemaOf(scaleKind), write);
   const change = (current: Scale): Scale => {
     const value = applyConfiguration(deepCopy(current), deepCopy(applied), schemaOf(scaleKind), write);
-    return decodeApplied(scaleKind, value) as Scale;
+    return decodeApplied(scaleKind, value, exchange.release) as Scale;
   };
   return { change, applied };
 }

@@ -7,6 +7,7 @@ import { storagePrefixOf, type Kind } from '#api';
 import type { etcd } from '#contracts';
 import { NO_CHECKPOINT, type Checkpoint, type Clock, type Stop } from '#host';
 import { resourceVersionTooLarge, tooManyRequests } from '#apimachinery';
+import type { Release } from '#releases';
 import { prefixEnd, type Etcd, type EtcdWatch } from '../store/etcd.ts';
 import { createRing, type Ring } from './ring.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
@@ -71,6 +72,7 @@ class Cache implements WatchCache {
     readonly kind: Kind,
     private readonly etcd: Etcd,
     private readonly clock: Clock,
+    private readonly release: Release,
     checkpoint: Checkpoint,
   ) {
     // Events are many, and the server decides nothing by them. Their cache resumes as it was before the first revision.
@@ -113,7 +115,7 @@ class Cache implements WatchCache {
   }
 
   private versionOf(kv: StoredValue): StoredVersion {
-    return new StoredVersion(this.kind, kv, this.watchers.size === 0 && isSeldomRead(this.kind));
+    return new StoredVersion(this.kind, kv, this.watchers.size === 0 && isSeldomRead(this.kind), this.release);
   }
 
   private replace(values: readonly StoredValue[], revision: number): void {
@@ -232,6 +234,12 @@ class Cache implements WatchCache {
 }
 
 /** A watch cache of a kind; it does nothing until started. */
-export function createWatchCache(kind: Kind, etcd: Etcd, clock: Clock, checkpoint: Checkpoint = NO_CHECKPOINT): WatchCache {
-  return new Cache(kind, etcd, clock, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
+export function createWatchCache(
+  kind: Kind,
+  etcd: Etcd,
+  clock: Clock,
+  release: Release,
+  checkpoint: Checkpoint = NO_CHECKPOINT,
+): WatchCache {
+  return new Cache(kind, etcd, clock, release, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
 }

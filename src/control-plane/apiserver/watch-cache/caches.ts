@@ -2,13 +2,14 @@
  * All watch caches of one API server: one per storage prefix, started together at start-up, or at the first request where the kind says
  * so. Those of custom resources come with the first request, too, and go with their definition.
  */
-import { kinds, type Kind } from '#api';
+import { hasSchema, kinds, type Kind } from '#api';
 import { resourceNotServed, type KubeObject } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Checkpoint, Clock } from '#host';
-import { decodeStored } from '../store/codec.ts';
+import type { Release } from '#releases';
 import type { Etcd } from '../store/etcd.ts';
 import { createWatchCache, type WatchCache } from './cache.ts';
+import { StoredVersion } from './version.ts';
 
 /** The caches by kind. */
 export interface WatchCaches {
@@ -25,7 +26,7 @@ export interface WatchCaches {
 }
 
 /** Makes the caches of every stored kind. */
-export function createWatchCaches(etcd: Etcd, clock: Clock, checkpoint?: Checkpoint): WatchCaches {
+export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, checkpoint?: Checkpoint): WatchCaches {
   const caches = new Map<Kind, WatchCache>();
   const started = new Set<WatchCache>();
   const dropped = new WeakSet<Kind>();
@@ -35,11 +36,11 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, checkpoint?: Checkpo
     return cache.start();
   };
   const add = (kind: Kind): WatchCache => {
-    const cache = createWatchCache(kind, etcd, clock, checkpoint);
+    const cache = createWatchCache(kind, etcd, clock, release, checkpoint);
     caches.set(kind, cache);
     return cache;
   };
-  for (const kind of kinds) if (kind.storagePrefix) add(kind);
+  for (const kind of kinds) if (kind.storagePrefix && hasSchema(kind.schema, release)) add(kind);
   return {
     of(kind) {
       if (dropped.has(kind)) throw resourceNotServed();
@@ -50,7 +51,9 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, checkpoint?: Checkpo
     },
     decode(kind, { key, value, modRevision }) {
       const known = caches.get(kind)?.get(key);
-      return known?.revision === modRevision && known.text === value ? known.object : decodeStored(kind, value, modRevision);
+      return known?.revision === modRevision && known.text === value
+        ? known.object
+        : new StoredVersion(kind, { key, value, modRevision }, false, release).object;
     },
     drop(kind) {
       dropped.add(kind);

@@ -2,9 +2,10 @@
  * One version of an object in a watch cache, and one change of it. A version is etcd's text: watchers get that text with the resource
  * version put in, and the past is kept as text alone.
  */
-import type { Kind } from '#api';
+import { dropOfOtherReleases, type Kind } from '#api';
 import { formatJson, type KubeObject, type WatchEventType } from '#apimachinery';
 import type { etcd } from '#contracts';
+import type { Release } from '#releases';
 import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from '../store/codec.ts';
 
 /** A version of an object; read-only for everyone. */
@@ -41,13 +42,15 @@ export class StoredVersion implements Version {
   readonly nodeName: string;
   private decoded: KubeObject | undefined;
   private encoded: string | undefined;
-  private isJson = false;
+  /** The text has been parsed, and it holds nothing that only other releases write. */
+  private isServable = false;
 
   /** Throws for a text that is no object; `isLate` puts that off until the object is asked for, if the text begins well. */
   constructor(
     private readonly kind: Kind,
     kv: StoredValue,
     isLate: boolean,
+    private readonly release: Release,
   ) {
     this.key = kv.key;
     this.revision = kv.modRevision;
@@ -57,13 +60,14 @@ export class StoredVersion implements Version {
   }
 
   get object(): Readonly<KubeObject> {
-    this.decoded ??= decodeStored(this.kind, this.text, this.revision);
-    this.isJson = true;
+    if (this.decoded) return this.decoded;
+    this.decoded = decodeStored(this.kind, this.text, this.revision);
+    this.isServable = this.kind.ownSchema !== undefined || !dropOfOtherReleases(this.kind.schema, this.decoded, this.release);
     return this.decoded;
   }
 
   json(): string {
-    return (this.encoded ??= (this.isJson ? servedText(this.kind, this.text, this.revision) : undefined) ?? formatJson(this.object));
+    return (this.encoded ??= (this.isServable ? servedText(this.kind, this.text, this.revision) : undefined) ?? formatJson(this.object));
   }
 
   /** A snapshot holds a version as etcd told it. */

@@ -5,6 +5,7 @@
  */
 import { badRequest, parseJson, type Int64 } from '#apimachinery';
 import { encodeBase64, int64Of } from '#stdlib';
+import type { Release } from '#releases';
 import type { SchemaNode } from '../schema/schema-node.ts';
 import { layoutOf, MAGIC, schemaOfKind, wireFields, type WireField } from './wire.ts';
 
@@ -114,7 +115,7 @@ function struct(bytes: Uint8Array, node: SchemaNode): Record<string, unknown> {
 }
 
 /** The object in a protobuf body, as JSON has it. Throws badRequest for a body that is none, and for kinds nobody knows. */
-export function decodeProtobuf(body: Uint8Array): Record<string, unknown> {
+export function decodeProtobuf(body: Uint8Array, release?: Release): Record<string, unknown> {
   if (MAGIC.some((byte, at) => body[at] !== byte))
     throw badRequest('provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]');
   const unknown = [...wireFields(body.subarray(MAGIC.length))];
@@ -122,5 +123,5 @@ export function decodeProtobuf(body: Uint8Array): Record<string, unknown> {
   const typeMeta = part(1);
   const apiVersion = asText(fieldOf(typeMeta, 1) ?? new Uint8Array());
   const kind = asText(fieldOf(typeMeta, 2) ?? new Uint8Array());
-  return { kind, apiVersion, ...struct(part(2), schemaOfKind(apiVersion, kind)) };
+  return { kind, apiVersion, ...struct(part(2), schemaOfKind(apiVersion, kind, release)) };
 }

@@ -1,5 +1,6 @@
 /** Protobuf's wire format: fields with their numbers, one after the other; and which number stands for which field of a Kubernetes type. */
 import { badRequest, parseGroupVersion } from '#apimachinery';
+import type { Release } from '#releases';
 import { schemaNamed } from '../schema/compile.ts';
 import type { SchemaNode } from '../schema/schema-node.ts';
 import numbers from './field-numbers.json' with { type: 'json' };
@@ -69,10 +70,10 @@ export function layoutOf(type: string): readonly LayoutEntry[] {
  * The schema of a kind by the names OpenAPI gives: rbac.authorization.k8s.io/v1 Role is rbac.v1.Role. Options and Status belong to every
  * group. Throws badRequest for a kind nobody knows.
  */
-export function schemaOfKind(apiVersion: string, kind: string): SchemaNode {
+export function schemaOfKind(apiVersion: string, kind: string, release?: Release): SchemaNode {
   const { group, version } = parseGroupVersion(apiVersion);
   for (const name of [`${group === '' ? 'core' : group.split('.')[0]!}.${version}.${kind}`, `apis.meta.v1.${kind}`]) {
-    if (layoutOf(name).length > 0) return schemaNamed(name);
+    if (layoutOf(name).length > 0) return schemaNamed(name, release);
   }
   throw badRequest(`no kind "${kind}" is registered for version "${apiVersion}" in scheme`);
 }

@@ -2,7 +2,7 @@
 import type { ListType } from '#apimachinery';
 import { MINORS, type Minor, type Release } from '#releases';
 import facts from './facts.json' with { type: 'json' };
-import { alwaysWritten, goTraitsOf } from './go-fields.ts';
+import { goTraitsOf, unsetValuesOf } from './go-fields.ts';
 import type { ScalarType, SchemaNode } from './schema-node.ts';
 
 interface SchemaFacts {
@@ -143,7 +143,7 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
       'struct',
       goTypeOf(name),
       { ...traits, isAtomic },
-      { structName: name, compile: () => fieldsNamed(name, schema) },
+      { structName: name, unsetValues: unsetValuesOf(name, release), compile: () => fieldsNamed(name, schema) },
     );
   };
 
@@ -184,7 +184,9 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
 }
 
 /** What only nodes of one type have. */
-type Parts = Partial<Pick<SchemaNode, 'scalar' | 'structName' | 'items' | 'values'>> & { compile?: () => SchemaNode['fields'] };
+type Parts = Partial<Pick<SchemaNode, 'scalar' | 'structName' | 'items' | 'values' | 'unsetValues'>> & {
+  compile?: () => SchemaNode['fields'];
+};
 
 /** One class for every type, so that the walks over objects meet nodes of one shape. */
 class CompiledNode implements SchemaNode {
@@ -226,7 +228,7 @@ class CompiledNode implements SchemaNode {
     this.patchStrategies = traits.patchStrategies;
     this.isRequired = traits.isRequired;
     this.isPointer = traits.isPointer;
-    this.unsetValues = alwaysWritten[this.structName];
+    this.unsetValues = parts.unsetValues;
   }
 
   get fields(): SchemaNode['fields'] {

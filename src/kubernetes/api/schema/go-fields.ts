@@ -1,5 +1,6 @@
 // What the published schema doesn't say about a field: whether it's a pointer in Go, and whether Go writes it when it's unset.
 // An entry is a field's name, which holds in every struct, or `Struct.field`. The group and version come first where structs share a name.
+import type { Change, Release } from '#releases';
 
 const setOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
@@ -52,7 +53,7 @@ export function goTraitsOf(struct: string, field: string): { isPointer: boolean;
 const transitionTime = { lastTransitionTime: null };
 
 /** Optional fields that Go writes even when they're unset, because they are structs or have no omitempty. */
-export const alwaysWritten: Readonly<Record<string, Readonly<Record<string, null | string | number>>>> = {
+const alwaysWritten: Readonly<Record<string, Readonly<Record<string, null | string | number>>>> = {
   'apis.meta.v1.ObjectMeta': { creationTimestamp: null },
   'apis.meta.v1.Condition': transitionTime,
   'apiextensions.v1.CustomResourceDefinitionCondition': transitionTime,
@@ -87,6 +88,20 @@ export const alwaysWritten: Readonly<Record<string, Readonly<Record<string, null
   'events.v1.Event': { eventTime: null, deprecatedFirstTimestamp: null, deprecatedLastTimestamp: null },
   'flowcontrol.v1.FlowSchemaCondition': transitionTime,
   'flowcontrol.v1.PriorityLevelConfigurationCondition': transitionTime,
+  'resource.v1.AllocatedDeviceStatus': { conditions: null },
+  'resource.v1.DeviceClaim': { requests: null },
+  'resource.v1.ResourceSliceSpec': { devices: null },
   'storage.v1.CSINodeDriver': { topologyKeys: null },
   'storage.v1.VolumeError': { time: null },
 };
+
+/** These structs have stopped writing their unset fields. */
+const omittedSince: Readonly<Record<string, Change>> = {
+  'apis.meta.v1.ObjectMeta': 'omitsUnsetCreationTimestamp',
+  'resource.v1.ResourceSliceSpec': 'omitsUnsetDevices',
+};
+
+export function unsetValuesOf(struct: string, release: Release | undefined): (typeof alwaysWritten)[string] | undefined {
+  const change = omittedSince[struct];
+  return change && release?.has(change) ? undefined : alwaysWritten[struct];
+}

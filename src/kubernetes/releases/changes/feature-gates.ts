@@ -3,6 +3,7 @@ import type { Changes } from '../table.ts';
 
 export const FEATURE_GATES = {
   DynamicResourceAllocation: '1.34',
+  KubeletServiceAccountTokenForCredentialProviders: '1.34',
   PodLevelResources: '1.34',
   PodObservedGenerationTracking: '1.34',
   PreferSameTrafficDistribution: '1.34',

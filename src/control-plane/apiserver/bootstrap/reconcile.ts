@@ -1,0 +1,20 @@
+/**
+ * A starting API server gives the default roles and bindings whatever they lack, which is how an upgrade grants new permissions.
+ * It never takes anything away, and it skips an object whose autoupdate annotation is "false".
+ */
+import type { ClusterRole, RoleBinding } from '#api';
+import { deepCopy, deepEqual, type KubeObject } from '#apimachinery';
+import { uncoveredRules } from '../authorization/escalation.ts';
+import { AUTOUPDATE } from './policy.ts';
+
+type Policy = KubeObject & Pick<ClusterRole, 'rules' | 'aggregationRule'> & Pick<RoleBinding, 'subjects'>;
+
+/** Returns a completed copy of the stored object, or undefined if it lacks nothing. */
+export function completedPolicy(stored: Policy, wanted: Policy): Policy | undefined {
+  // The aggregation controller owns the rules of an aggregated role.
+  if (stored.metadata.annotations?.[AUTOUPDATE] === 'false' || stored.aggregationRule) return undefined;
+  const rules = deepEqual(stored.rules, wanted.rules) ? [] : uncoveredRules(stored.rules ?? [], wanted.rules ?? []);
+  if (rules.length > 0) return deepCopy({ ...stored, rules: [...(stored.rules ?? []), ...rules] });
+  const subjects = (wanted.subjects ?? []).filter((subject) => !stored.subjects?.some((each) => deepEqual(each, subject)));
+  return subjects.length > 0 ? deepCopy({ ...stored, subjects: [...(stored.subjects ?? []), ...subjects] }) : undefined;
+}

@@ -1,0 +1,11 @@
+/** These are the changes to how objects are written, and to the objects that an API server creates. Kinds and fields are in the schema. */
+import type { Changes } from '../table.ts';
+
+export const SCHEMA_CHANGES = {
+  omitsUnsetCreationTimestamp: '1.34',
+  endpointsElectionFlowSchemasRemoved: '1.34',
+  monitoringReadsNodeMetrics: '1.34',
+  omitsUnsetDevices: '1.35',
+  /** The roles view, edit and system:node cover events.k8s.io. */
+  rolesCoverEventsGroup: '1.35',
+} as const satisfies Changes;
