@@ -7,7 +7,7 @@ interface Reading {
 }
 
 const HA_TOPOLOGY = ['Options for Highly Available Topology', 'setup/production-environment/tools/kubeadm/ha-topology/'] as const;
-const ETCD_FAQ = ['etcd FAQ', 'https://etcd.io/docs/v3.5/faq/'] as const;
+const ETCD_FAQ = ['etcd FAQ', 'https://etcd.io/docs/v3.6/faq/'] as const;
 
 /** By page and section. */
 // prettier-ignore
@@ -22,7 +22,7 @@ export const READING: Readonly<Record<string, Reading>> = {
   'control-plane/cloud': { lessons: ['cloud-controller'], docs: ['Cloud Controller Manager', 'concepts/architecture/cloud-controller/'] },
   'etcd/contents': { lessons: ['what-is-in-the-store', 'secrets-are-base64'], docs: ['Encrypting Confidential Data at Rest', 'tasks/administer-cluster/encrypt-data/'] },
   'etcd/raft': { lessons: ['partition-the-leader', 'slow-disk'], docs: ETCD_FAQ },
-  'etcd/election': { lessons: ['kill-the-etcd-leader', 'split-vote'], docs: ['etcd Failure Modes', 'https://etcd.io/docs/v3.5/op-guide/failures/'] },
+  'etcd/election': { lessons: ['kill-the-etcd-leader', 'split-vote'], docs: ['etcd Failure Modes', 'https://etcd.io/docs/v3.6/op-guide/failures/'] },
   'etcd/quorum': { lessons: ['lose-quorum', 'quorum-arithmetic'], docs: ETCD_FAQ },
   'etcd/operations': { lessons: ['nothing-is-overwritten', 'snapshot-and-restore'], docs: ['Operating etcd Clusters for Kubernetes', 'tasks/administer-cluster/configure-upgrade-etcd/'] },
   'availability/replicas': { lessons: ['kill-an-api-server'], docs: ['Creating Highly Available Clusters with kubeadm', 'setup/production-environment/tools/kubeadm/high-availability/'] },

@@ -116,7 +116,7 @@ describe('etcdctl and etcdutl', () => {
     await restart(cluster, 1, '1.35');
     const cases: readonly (readonly [line: string, before: RegExp, after: RegExp])[] = [
       ['etcdctl version', /3\.5\.21\nAPI version: 3\.5/, /3\.6\.6\nAPI version: 3\.6/],
-      ['etcdctl endpoint status', /3\.6\.6, \S+ kB, true/, /3\.6\.6, 3\.6\.0, \S+ kB, \S+ kB, \d+%, 2\.1 GB, true, .*, , , false\n/],
+      ['etcdctl endpoint status', /3\.6\.6, \S+ kB, true/, /3\.6\.6, 3\.6\.0, \S+ kB, \d+ B, \d+%, 2\.1 GB, true, .*, , , false\n/],
       ['etcdctl endpoint status -w table', /DB SIZE \| IS LEADER/, /STORAGE VERSION \| DB SIZE \| IN USE/],
       ['etcdctl endpoint status -w json', /InUse":\d+\}/, /"storageVersion":"3.6.0","dbSizeQuota":2147483648,"downgradeInfo":\{\}/],
       ['etcdctl endpoint status -w fields', /"3.6.6"\n"DBSize"/, /"StorageVersion" : "3.6.0"/],

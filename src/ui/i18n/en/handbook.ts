@@ -18,7 +18,7 @@ export const english = {
   kinds: { lesson: 'Lesson', task: 'Practice task' },
   noResults: 'Check the spelling, or try a shorter word.',
   unknown: 'That page doesn’t exist, so you’re seeing the handbook’s first page.',
-  made: 'This handbook was written by a language model. It describes Kubernetes 1.33.',
+  made: 'This handbook was written by a language model. It describes Kubernetes 1.35.',
   labels: {
     users: 'Users: CLI, web UI, or API client',
     rest: 'REST API',

@@ -13,7 +13,7 @@ const LINES: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'kubectl create poddisruptionbudget web --selector=app=web --min-available=1',
   ResourceQuota: 'kubectl create quota small --hard=pods=10',
   PriorityClass: 'kubectl create priorityclass high --value=1000',
-  HorizontalPodAutoscaler: 'kubectl autoscale deployment web --min=1 --max=5 --cpu-percent=80',
+  HorizontalPodAutoscaler: 'kubectl autoscale deployment web --min=1 --max=5',
   Role: 'kubectl create role reader --verb=get,list,watch --resource=pods',
   RoleBinding: 'kubectl create rolebinding reader --role=reader --serviceaccount=default:default',
 };
