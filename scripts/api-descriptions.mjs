@@ -1,9 +1,11 @@
 // Collects what Kubernetes' OpenAPI documents say of each type and field (what `kubectl explain` prints) from the comments in the
 // declarations of the package kubernetes-models, for the types that src/kubernetes/api/schema/facts.json holds. The texts are Kubernetes' (Apache-2.0).
-// Usage: node scripts/api-descriptions.mjs [src/kubernetes/api/schema/descriptions.json]
+// It only adds texts that are missing. PACKAGE is an unpacked kubernetes-models that is new enough to have them.
+// Usage: node scripts/api-descriptions.mjs [PACKAGE]
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 
-const [target = 'src/kubernetes/api/schema/descriptions.json'] = process.argv.slice(2);
+const target = 'src/kubernetes/api/schema/descriptions.json';
+const [models = 'node_modules/kubernetes-models'] = process.argv.slice(2);
 const groups = {
   core: '',
   admissionregistration: 'admissionregistration.k8s.io/',
@@ -19,6 +21,7 @@ const groups = {
   networking: 'networking.k8s.io/',
   node: 'node.k8s.io/',
   rbac: 'rbac.authorization.k8s.io/',
+  resource: 'resource.k8s.io/',
   scheduling: 'scheduling.k8s.io/',
   storage: 'storage.k8s.io/',
 };
@@ -27,7 +30,7 @@ function fileOf(name) {
   const parts = name.split('.');
   if (/^(apis|api|util|runtime|version)\./.test(name)) return `node_modules/@kubernetes-models/apimachinery/${parts.join('/')}.d.ts`;
   const [group, version, type] = parts;
-  return `node_modules/kubernetes-models/${groups[group] ?? `${group}/`}${version}/${type}.d.ts`;
+  return `${models}/${groups[group] ?? `${group}/`}${version}/${type}.d.ts`;
 }
 
 /** The text of a comment's lines. */
@@ -48,7 +51,7 @@ const typeMeta = {
 };
 
 const { schemas } = JSON.parse(readFileSync('src/kubernetes/api/schema/facts.json', 'utf8'));
-const descriptions = {};
+const descriptions = JSON.parse(readFileSync(target, 'utf8'));
 const missing = [];
 for (const [name, { f }] of Object.entries(schemas)) {
   const file = fileOf(name);
@@ -57,17 +60,14 @@ for (const [name, { f }] of Object.entries(schemas)) {
     continue;
   }
   const text = readFileSync(file, 'utf8');
-  const found = {};
+  const found = descriptions[name] ?? {};
   const type = /\/\*\*\n((?: \*(?!\/)[^\n]*\n)+) \*\/\nexport (?:interface|type|declare type) /.exec(text);
-  if (type) found[''] = textOf(type[1]);
+  if (type) found[''] ??= textOf(type[1]);
   const body = text.slice(text.indexOf('export interface'), text.indexOf('\n}', text.indexOf('export interface')));
   for (const match of body.matchAll(/\/\*\*\n((?:\s+\*(?!\/)[^\n]*\n)+)\s+\*\/\s+"([^"]+)"/g))
     if (f?.[match[2]]) found[match[2]] ??= textOf(match[1]);
   if (f?.apiVersion && f.kind && f.metadata) for (const [field, words] of Object.entries(typeMeta)) found[field] ??= words;
   if (Object.keys(found).length > 0) descriptions[name] = found;
 }
-// The package leaves out what is said of Quantity: it is kept as it was found.
-const quantity = 'api.resource.Quantity';
-if (existsSync(target)) descriptions[quantity] ??= JSON.parse(readFileSync(target, 'utf8'))[quantity];
 writeFileSync(target, `${JSON.stringify(descriptions, null, 1)}\n`);
 console.log(`${Object.keys(descriptions).length} types; without a declaration: ${missing.join(', ') || 'none'}`);

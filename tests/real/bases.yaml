@@ -1098,6 +1098,54 @@ bases:
             image: nginx:1.27
             resources: { requests: { cpu: 100m }, limits: { memory: 64Mi }, claims: [{ name: gpu, request: first }, { name: nic }] }
     status: { phase: Pending, observedGeneration: 1, resourceClaimStatuses: [{ name: nic, resourceClaimName: own-1 }] }
+  volumeattributesclass:
+    since: VolumeAttributesClass
+    object: { apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, driverName: disk.example.com, parameters: { iops: '500' } }
+  deviceclass:
+    since: DynamicResourceAllocation
+    object:
+      apiVersion: resource.k8s.io/v1
+      kind: DeviceClass
+      spec:
+        selectors: [{ cel: { expression: "cel.bind(gpu, device.attributes['example.com'], gpu.version.isGreaterThan(semver('1.0.0')))" } }]
+        config: [{ opaque: { driver: gpu.example.com, parameters: { sharing: none } } }]
+  resourceclaim:
+    since: DynamicResourceAllocation
+    weight: 3
+    object:
+      apiVersion: resource.k8s.io/v1
+      kind: ResourceClaim
+      spec:
+        devices:
+          requests:
+            - { name: gpu, exactly: { deviceClassName: gpu, selectors: [{ cel: { expression: "device.driver == 'gpu.example.com'" } }] } }
+            - { name: nic, firstAvailable: [{ name: fast, deviceClassName: nic, count: 2 }] }
+          constraints: [{ requests: [gpu, nic/fast], matchAttribute: example.com/numa }]
+          config: [{ requests: [gpu], opaque: { driver: gpu.example.com, parameters: { sharing: none } } }]
+    status:
+      allocation: { devices: { results: [{ request: gpu, driver: gpu.example.com, pool: worker-1, device: gpu-0 }] } }
+      reservedFor: [{ resource: pods, name: web, uid: web-1 }]
+      devices: [{ driver: gpu.example.com, pool: worker-1, device: gpu-0, networkData: { ips: [10.9.8.7/24] } }]
+  resourceclaimtemplate:
+    since: DynamicResourceAllocation
+    object:
+      apiVersion: resource.k8s.io/v1
+      kind: ResourceClaimTemplate
+      spec:
+        metadata: { labels: { app: web } }
+        spec: { devices: { requests: [{ name: gpu, exactly: { deviceClassName: gpu, allocationMode: All } }] } }
+  resourceslice:
+    since: DynamicResourceAllocation
+    weight: 2
+    object:
+      apiVersion: resource.k8s.io/v1
+      kind: ResourceSlice
+      spec:
+        driver: gpu.example.com
+        nodeName: worker-1
+        pool: { name: worker-1, generation: 1, resourceSliceCount: 1 }
+        devices:
+          [{ name: gpu-0, attributes: { model: { string: large }, firmware: { version: 1.2.3 } }, capacity: { memory: { value: 8Gi } } }]
   pod-restart-rules:
     since: ContainerRestartRules
     weight: 8

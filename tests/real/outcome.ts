@@ -1,4 +1,5 @@
 /** Reduces a response to what two servers can agree on, by masking what each one generates: UIDs, times, versions and addresses. */
+import { NO_DEVICES_WARNING } from '../../src/kubernetes/api/resource/device-rules.ts';
 import type { Base } from './bases.ts';
 import type { Case } from './cases.ts';
 import { isMap, valueAt, type JsonMap } from './json.ts';
@@ -111,6 +112,8 @@ export function outcomeOf(response: ApiResponse, base: Base, testCase: Case): Ou
   const sent = JSON.stringify([base.object, base.status, testCase]);
   const masks = base.object.kind === 'Service' ? [...MASKS, ...SERVICE_MASKS] : MASKS;
   const body = masked(withoutGeneratedName(response.body, sent), masks, sent) as JsonMap;
-  const warnings = response.warnings.length > 0 ? (masked(response.warnings, masks, sent) as string[]) : undefined;
+  // The lab adds this warning on purpose.
+  const texts = response.warnings.filter((text) => !text.includes(NO_DEVICES_WARNING));
+  const warnings = texts.length > 0 ? (masked(texts, masks, sent) as string[]) : undefined;
   return { code: response.code, ...(isSuccess(response) ? success(body) : refusal(body)), warnings };
 }

@@ -3,7 +3,7 @@
  * it. So a count is safe to write if it was listed after the quota was read, and the quota hasn't changed since. A count from the
  * informers may be older than the quota, and only decides whether to list.
  */
-import { addUsage, isInScope, kinds, usageOf, usageUnder, type ResourceQuota, type Usage } from '#api';
+import { addUsage, hasSchema, isInScope, kinds, usageOf, usageUnder, type ResourceQuota, type Usage } from '#api';
 import { canonicalQuantity, deepEqual, formatQuantity, isConflict, isNotFound, objectKey, type KubeObject } from '#apimachinery';
 import { defineController, resources, watchObjects, type Informer, type Watch } from '#client';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
@@ -48,8 +48,12 @@ function resourceOf(name: string): Counted {
 }
 
 /** Lists objects from etcd. A resource that isn't served has none. */
-async function listStored({ client }: ManagerContext, namespace: string, { group, plural }: Counted): Promise<readonly KubeObject[]> {
-  const kind = kinds.find((each) => each.group === group && each.plural === plural);
+async function listStored(
+  { client, settings }: ManagerContext,
+  namespace: string,
+  { group, plural }: Counted,
+): Promise<readonly KubeObject[]> {
+  const kind = kinds.find((each) => each.group === group && each.plural === plural && hasSchema(each.schema, settings.release));
   if (kind) return kind.scope === 'Namespaced' && kind.storagePrefix ? (await client.list(kind, { namespace })).items : [];
   if (!group) return [];
   const get = <T>(path: string): Promise<T | undefined> =>

@@ -2,6 +2,7 @@
 // a warning, and it leaves the claim templates of StatefulSets and ephemeral volumes alone.
 import type { KubeObject } from '#apimachinery';
 import type { Release } from '#releases';
+import { dropDisabledDeviceFields } from './resource/disabled-fields.ts';
 import type * as types from './types.ts';
 
 function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.Container, 'volumeMounts'>[]): void {
@@ -53,6 +54,10 @@ const dropByKind: Readonly<Record<string, (object: never, release: Release) => v
     for (const list of [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses])
       for (const container of list ?? []) delete container.allocatedResourcesStatus;
   },
+  DeviceClass: dropDisabledDeviceFields,
+  ResourceClaim: dropDisabledDeviceFields,
+  ResourceClaimTemplate: dropDisabledDeviceFields,
+  ResourceSlice: dropDisabledDeviceFields,
   PodTemplate: ({ template }: types.PodTemplate, release) => dropDisabledPodFields(template?.spec, release),
   ReplicationController: dropOfWorkload,
   ReplicaSet: dropOfWorkload,

@@ -20,6 +20,8 @@ export interface StrategyContext {
   randomSuffix(length: number): string;
   /** Present for a kind whose strategy has `usesRegexps`. */
   regexps?: Regexps | undefined;
+  /** Looks up the labels of the object's namespace. */
+  namespaceLabels?: () => Readonly<Record<string, string>> | undefined;
   /** Adds a Warning header, even to a refusal. */
   warn?(text: string): void;
   /** Who asks; absent for the server's own writes. */
@@ -32,7 +34,7 @@ export interface StrategyContext {
 }
 
 /** What validation may use beside the object. */
-export type ValidationContext = Pick<StrategyContext, 'release' | 'regexps'>;
+export type ValidationContext = Pick<StrategyContext, 'release' | 'regexps' | 'namespaceLabels'>;
 
 /** The deletion a client asked for. */
 export interface DeletionRequest {

@@ -44,14 +44,18 @@ import { clusterRole } from './rbac/clusterrole.ts';
 import { clusterRoleBinding } from './rbac/clusterrolebinding.ts';
 import { role } from './rbac/role.ts';
 import { roleBinding } from './rbac/rolebinding.ts';
+import { deviceClass } from './resource/deviceclass.ts';
+import { resourceClaim, resourceClaimTemplate } from './resource/resourceclaim.ts';
+import { resourceSlice } from './resource/resourceslice.ts';
 import { priorityClass } from './scheduling/priorityclass.ts';
 import { csiDriver } from './storage/csidriver.ts';
 import { csiNode } from './storage/csinode.ts';
 import { csiStorageCapacity } from './storage/csistoragecapacity.ts';
 import { storageClass } from './storage/storageclass.ts';
 import { volumeAttachment } from './storage/volumeattachment.ts';
+import { volumeAttributesClass } from './storage/volumeattributesclass.ts';
 
-/** Every kind that has REST paths of its own, in the order a teacher would choose. */
+/** Every kind that has REST paths of its own, in the order a teacher would choose. `hasSchema` says whether a release serves it. */
 export const kinds: readonly Kind[] = Object.freeze([
   namespace,
   node,
@@ -97,6 +101,11 @@ export const kinds: readonly Kind[] = Object.freeze([
   csiNode,
   csiStorageCapacity,
   volumeAttachment,
+  volumeAttributesClass,
+  deviceClass,
+  resourceClaim,
+  resourceClaimTemplate,
+  resourceSlice,
   certificateSigningRequest,
   mutatingWebhookConfiguration,
   validatingWebhookConfiguration,

@@ -2,13 +2,20 @@
  * Stage 5, validation: what the object's kind says of its meaning, after the mutating plugins had their say. Rights that a
  * write would hand on are checked first, as the real server's RBAC storage does it.
  */
-import { beforeCreate, beforeUpdate, warningsFor, type Kind, type Subresource } from '#api';
+import { beforeCreate, beforeUpdate, kindOf, storageKey, warningsFor, type Kind, type StrategyContext, type Subresource } from '#api';
 import { invalidObject, type KubeObject } from '#apimachinery';
 import type { Regexps } from '#stdlib';
 import { forbidEscalation } from '../authorization/escalation.ts';
 import type { Core } from '../core.ts';
 import type { WriteContext } from '../registry/write-context.ts';
 import { stagedAtOnce } from '../trace.ts';
+
+const namespaces = kindOf('v1', 'Namespace')!;
+
+const contextOf = (core: Core, { metadata }: KubeObject): StrategyContext => ({
+  ...core.strategyContext(),
+  namespaceLabels: () => core.caches.of(namespaces).get(storageKey(namespaces, metadata.namespace ?? ''))?.object.metadata.labels,
+});
 
 /** Drops owner references that repeat an earlier one, with a warning. */
 function dropRepeatedOwners({ metadata }: KubeObject, warnings: Set<string>): void {
@@ -37,7 +44,7 @@ export function validateNew(
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, undefined);
     dropRepeatedOwners(object, warnings);
-    const errors = beforeCreate(kind, object, { ...core.strategyContext(), user, regexps, warn: (text) => warnings.add(text) });
+    const errors = beforeCreate(kind, object, { ...contextOf(core, object), user, regexps, warn: (text) => warnings.add(text) });
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, object.metadata.name ?? '', errors);
     for (const warning of warningsFor(kind, object, core.config.release)) warnings.add(warning);
   });
@@ -56,7 +63,7 @@ export function validateChange(
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, old);
     dropRepeatedOwners(object, warnings);
-    const errors = beforeUpdate(kind, object, old, { ...core.strategyContext(), regexps }, subresource);
+    const errors = beforeUpdate(kind, object, old, { ...contextOf(core, object), regexps }, subresource);
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);
     for (const warning of warningsFor(kind, object, core.config.release, old, subresource)) warnings.add(warning);
   });

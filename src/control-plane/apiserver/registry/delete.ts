@@ -46,6 +46,11 @@ const answersObject: ReadonlySet<string> = new Set([
   'csidrivers',
   'csinodes',
   'volumeattachments',
+  'volumeattributesclasses',
+  'deviceclasses',
+  'resourceclaims',
+  'resourceclaimtemplates',
+  'resourceslices',
 ]);
 
 /** Reads DeleteOptions from body and query. Throws 400 and 422. */

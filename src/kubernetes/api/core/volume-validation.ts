@@ -11,6 +11,7 @@ import {
   validateLabels,
   type FieldError,
   type FieldPath,
+  type ObjectMeta,
 } from '#apimachinery';
 import { validateFormat, validateRequired } from '../field-rules.ts';
 import type { Volume } from '../types.ts';
@@ -104,14 +105,21 @@ function validateCsi({ driver, nodePublishSecretRef: secret }: Source<'csi'>, at
   ];
 }
 
+/** The template of a claim may have only labels and annotations. */
+export function validateTemplateMetadata(metadata: Pick<ObjectMeta, 'labels' | 'annotations'> | undefined, at: FieldPath): FieldError[] {
+  const { labels, annotations, ...others } = metadata ?? {};
+  return [
+    ...validateAnnotations(annotations, at.child('annotations')),
+    ...validateLabels(labels, at.child('labels')),
+    ...Object.entries(others).flatMap(([name, value]) => (value ? [forbiddenField(at.child(name), 'cannot be set')] : [])),
+  ];
+}
+
 function validateEphemeral({ volumeClaimTemplate: template }: Source<'ephemeral'>, at: FieldPath): FieldError[] {
   const field = at.child('volumeClaimTemplate');
   if (!template) return [required(field)];
-  const { labels, annotations, ...others } = template.metadata ?? {};
   return [
-    ...validateAnnotations(annotations, field.child('metadata', 'annotations')),
-    ...validateLabels(labels, field.child('metadata', 'labels')),
-    ...Object.entries(others).flatMap(([name, value]) => (value ? [forbiddenField(field.child('metadata', name), 'cannot be set')] : [])),
+    ...validateTemplateMetadata(template.metadata, field.child('metadata')),
     ...validateClaimSpec(template.spec, field.child('spec')),
   ];
 }

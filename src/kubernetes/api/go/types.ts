@@ -147,6 +147,23 @@ const layouts: Readonly<Record<string, string>> = {
   'apiextensions.ValidationRule': `Rule:s Message:s MessageExpression:s Reason:*s!apiextensions.FieldValueErrorReason FieldPath:s
     OptionalOldSelf:*b`,
   'apiextensions.SelectableField': 'JSONPath=jsonPath:s',
+  'resource.ResourceClaimTemplateSpec': 'ObjectMeta=metadata:v1.ObjectMeta Spec:resource.ResourceClaimSpec',
+  'resource.ResourceClaimSpec': 'Devices:resource.DeviceClaim',
+  'resource.DeviceClaim':
+    'Requests:[]resource.DeviceRequest Constraints:[]resource.DeviceConstraint Config:[]resource.DeviceClaimConfiguration',
+  'resource.DeviceRequest': 'Name:s Exactly:*resource.ExactDeviceRequest FirstAvailable:[]resource.DeviceSubRequest',
+  'resource.ExactDeviceRequest': `DeviceClassName:s Selectors:[]resource.DeviceSelector AllocationMode:s Count:i AdminAccess:*b
+    Tolerations:[]resource.DeviceToleration Capacity:*resource.CapacityRequirements`,
+  'resource.DeviceSubRequest': `Name:s DeviceClassName:s Selectors:[]resource.DeviceSelector AllocationMode:s Count:i
+    Tolerations:[]resource.DeviceToleration Capacity:*resource.CapacityRequirements`,
+  'resource.DeviceToleration': 'Key:s Operator:s Value:s Effect:s TolerationSeconds:*i',
+  'resource.DeviceSelector': 'CEL:*resource.CELDeviceSelector',
+  'resource.CELDeviceSelector': 'Expression:s',
+  'resource.DeviceConstraint': 'Requests:[]s MatchAttribute:*s DistinctAttribute:*s',
+  'resource.DeviceClaimConfiguration': 'Requests:[]s Opaque:*resource.OpaqueDeviceConfiguration',
+  'resource.OpaqueDeviceConfiguration': 'Driver:s Parameters:*runtime.RawExtension',
+  'resource.DeviceAttribute': 'IntValue=int:*i BoolValue=bool:*b StringValue=string:*s VersionValue=version:*s',
+  'resource.SharedDeviceID': 'Driver:s Pool:s Device:s ShareID:s',
   'policy.PodDisruptionBudgetSpec':
     'MinAvailable:*I Selector:*v1.LabelSelector MaxUnavailable:*I UnhealthyPodEvictionPolicy:*s!UnhealthyPodEvictionPolicyType',
 };

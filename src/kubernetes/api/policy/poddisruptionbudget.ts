@@ -8,7 +8,9 @@ import {
   path,
   required,
   validateLabelSelector,
+  type Condition,
   type FieldError,
+  type FieldPath,
   type LabelSelector,
 } from '#apimachinery';
 import { validateCountOrPercent, validateNotMoreThanAll } from '../apps/rolling-update.ts';
@@ -48,10 +50,11 @@ function isReason(text: string): string[] {
   ];
 }
 
-function validateConditions({ status }: PodDisruptionBudget): FieldError[] {
+/** Checks conditions of the type that meta/v1 defines. */
+export function validateConditions(conditions: readonly Condition[] | undefined, list: FieldPath): FieldError[] {
   const seen = new Set<string>();
-  return (status?.conditions ?? []).flatMap(({ type, status: value, observedGeneration = 0, lastTransitionTime, reason }, index) => {
-    const at = path('status', 'conditions').index(index);
+  return (conditions ?? []).flatMap(({ type, status: value, observedGeneration = 0, lastTransitionTime, reason }, index) => {
+    const at = list.index(index);
     const errors = seen.has(type) ? [duplicate(at.child('type'), type)] : [];
     seen.add(type);
     return [
@@ -78,7 +81,7 @@ export const podDisruptionBudget = defineKind<PodDisruptionBudget>({
   storageVersionHash: 'EVWiDmWqyJw=',
   subresources: [
     statusSubresource<PodDisruptionBudget>('PodDisruptionBudget', (object) => [
-      ...validateConditions(object),
+      ...validateConditions(object.status?.conditions as Condition[], path('status', 'conditions')),
       ...validateCounters(object, Object.keys(emptyStatus)),
     ]),
   ],

@@ -60,11 +60,14 @@ function checkNames(node: Expression, known: readonly string[], fail: Fail, patt
   const { name, of, parameters, at } = node;
   const isOptional = of?.type === 'name' && of.name === 'optional';
   if (of && !isOptional) visit(of);
-  const binds = of !== undefined && (macros.includes(name) || name === 'optMap' || name === 'optFlatMap');
+  const isDeclared = known.includes(`${name}()`);
+  const binds =
+    of !== undefined && (macros.includes(name) || name === 'optMap' || name === 'optFlatMap' || (isDeclared && name === 'bind'));
   const hasPattern = takesPattern(name, of !== undefined);
   const pattern = hasPattern ? parameters[of ? 0 : 1] : undefined;
   if (pattern?.type === 'literal' && typeof pattern.value === 'string') patterns.push({ name, source: pattern.value, at: pattern.at });
-  if (!binds && !isOptional && !hasPattern && !Object.hasOwn(of ? methods : globalFunctions, name) && name !== 'has') undeclared(name, at);
+  if (!binds && !isDeclared && !isOptional && !hasPattern && !Object.hasOwn(of ? methods : globalFunctions, name) && name !== 'has')
+    undeclared(name, at);
   const first = parameters[0];
   const bound = binds && first?.type === 'name' ? [first.name] : [];
   const second = parameters[1];
@@ -72,7 +75,7 @@ function checkNames(node: Expression, known: readonly string[], fail: Fail, patt
   for (const each of parameters.slice(bound.length)) visit(each, [...known, ...bound]);
 }
 
-/** Reads an expression that may use the variables `known`. Throws CelError with the compiler's text. */
+/** Reads an expression that may use the variables `known`; `name()` declares a function that can't be evaluated. Throws CelError with the compiler's text. */
 export function compileCel(text: string, known: readonly string[], regexps: Regexps): CelProgram {
   const fail = (at: number, message: string): never => {
     throw new CelError(compilerText(text, at, message));

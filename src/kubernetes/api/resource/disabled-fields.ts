@@ -1,0 +1,27 @@
+// Device taints, partitionable devices, consumable capacity, binding conditions and extended resources are behind feature gates.
+import { schemaNamed } from '../schema/compile.ts';
+import type { SchemaNode } from '../schema/schema-node.ts';
+
+const BINDING = 'bindingConditions bindingFailureConditions';
+const DISABLED: Readonly<Record<string, string>> = {
+  AllocatedDeviceStatus: 'shareID',
+  AllocationResult: 'allocationTimestamp',
+  Device: `taints consumesCounters nodeName nodeSelector allNodes allowMultipleAllocations bindsToNode ${BINDING}`,
+  DeviceCapacity: 'requestPolicy',
+  DeviceClassSpec: 'extendedResourceName',
+  DeviceConstraint: 'distinctAttribute',
+  DeviceRequestAllocationResult: `shareID consumedCapacity ${BINDING}`,
+  DeviceSubRequest: 'capacity',
+  ExactDeviceRequest: 'capacity',
+  ResourceSliceSpec: 'sharedCounters perDeviceNodeSelection',
+};
+const PACKAGE = 'resource.v1.';
+
+function drop(value: unknown, node: SchemaNode | undefined): void {
+  if (!node || typeof value !== 'object' || value === null) return;
+  for (const field of DISABLED[node.structName.replace(PACKAGE, '')]?.split(' ') ?? []) Reflect.deleteProperty(value, field);
+  for (const [name, each] of Object.entries(value)) drop(each, node.items ?? node.field(name));
+}
+
+/** Drops those fields from an object of the group resource.k8s.io, in place. */
+export const dropDisabledDeviceFields = (object: { kind: string }): void => drop(object, schemaNamed(PACKAGE + object.kind));
