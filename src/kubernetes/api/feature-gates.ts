@@ -57,7 +57,6 @@ const dropByKind: Readonly<Record<string, (object: never, release: Release) => v
   DeviceClass: dropDisabledDeviceFields,
   ResourceClaim: dropDisabledDeviceFields,
   ResourceClaimTemplate: dropDisabledDeviceFields,
-  ResourceSlice: dropDisabledDeviceFields,
   PodTemplate: ({ template }: types.PodTemplate, release) => dropDisabledPodFields(template?.spec, release),
   ReplicationController: dropOfWorkload,
   ReplicaSet: dropOfWorkload,

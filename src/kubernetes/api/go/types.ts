@@ -163,7 +163,11 @@ const layouts: Readonly<Record<string, string>> = {
   'resource.DeviceClaimConfiguration': 'Requests:[]s Opaque:*resource.OpaqueDeviceConfiguration',
   'resource.OpaqueDeviceConfiguration': 'Driver:s Parameters:*runtime.RawExtension',
   'resource.DeviceAttribute': 'IntValue=int:*i BoolValue=bool:*b StringValue=string:*s VersionValue=version:*s',
-  'resource.SharedDeviceID': 'Driver:s Pool:s Device:s ShareID:s',
+  'resource.AllocationResult': 'Devices:resource.DeviceAllocationResult NodeSelector:*NodeSelector AllocationTimestamp:*t',
+  'resource.DeviceAllocationResult': 'Results:[]resource.DeviceRequestAllocationResult Config:[]resource.DeviceAllocationConfiguration',
+  'resource.DeviceRequestAllocationResult': `Request:s Driver:s Pool:s Device:s AdminAccess:*b Tolerations:[]resource.DeviceToleration
+    BindingConditions:[]s BindingFailureConditions:[]s ShareID:*s ConsumedCapacity:R`,
+  'resource.DeviceAllocationConfiguration': 'Source:s Requests:[]s Opaque:*resource.OpaqueDeviceConfiguration',
   'policy.PodDisruptionBudgetSpec':
     'MinAvailable:*I Selector:*v1.LabelSelector MaxUnavailable:*I UnhealthyPodEvictionPolicy:*s!UnhealthyPodEvictionPolicyType',
 };

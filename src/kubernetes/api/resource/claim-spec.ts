@@ -64,7 +64,6 @@ function validateRequest(
   const errors = validateFormat(at.child('name'), name, isDns1123Label);
   const rule = 'exactly one of `exactly` or `firstAvailable` is required';
   if (!exactly && !firstAvailable) errors.push(required(at, rule));
-  if (exactly && firstAvailable) errors.push(invalid(at, null, `${rule}, but multiple fields are set`));
   const validateAlternative = (each: FieldPath, request: Added['resource.v1.DeviceSubRequest']): FieldError[] => [
     ...validateFormat(each.child('name'), request.name, isDns1123Label),
     ...validateExact(each, request, context),
@@ -73,6 +72,7 @@ function validateRequest(
     ...errors,
     ...validateList(at.child('firstAvailable'), firstAvailable, validateAlternative, { ...UNIQUE_NAMES, max: ALTERNATIVES_MAX }),
     ...(exactly ? validateExact(at.child('exactly'), exactly, context) : []),
+    ...(exactly && firstAvailable ? [invalid(at, null, `${rule}, but multiple fields are set`)] : []),
   ];
 }
 
@@ -94,7 +94,8 @@ export const validateReferences = (at: FieldPath, { requests }: { requests?: str
   validateList(at.child('requests'), requests, (each, reference) => validateReference(each, reference, spec), UNIQUE_TEXTS);
 
 function validateConstraint(at: FieldPath, constraint: Added['resource.v1.DeviceConstraint']): FieldError[] {
-  const field = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
+  const field =
+    constraint.matchAttribute !== undefined || constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
   const name = constraint[field];
   if (name === undefined) return [required(at.child(field))];
   const errors = validateAttributeName(at.child(field), name);

@@ -2,6 +2,7 @@
 import {
   deepEqual,
   forbiddenField,
+  goValue,
   immutableFieldMessage,
   invalid,
   isDns1123Label,
@@ -29,7 +30,9 @@ type DeviceStatus = Added['resource.v1.AllocatedDeviceStatus'];
 const MAX = { consumers: 256, configurations: 64, conditions: 8, addresses: 16, interfaceName: 256, hardwareAddress: 128 };
 const STATUS = path('status');
 
-const idOf = ({ driver, pool, device }: DeviceStatus): object => goSyntax('resource.SharedDeviceID', { driver, pool, device });
+/** Kubernetes interns the parts of a device's ID, so its JSON shows none of them. */
+const idOf = ({ driver, pool, device }: DeviceStatus): object =>
+  goValue([driver, pool, device].join('/'), '{"Driver":{},"Pool":{},"Device":{},"ShareID":{}}');
 const resultsOf = ({ status }: ResourceClaim) => status?.allocation?.devices?.results ?? [];
 const isAllocated = (claim: ResourceClaim, device: DeviceStatus): boolean =>
   resultsOf(claim).some((each) => deepEqual(idOf(each), idOf(device)));
@@ -75,7 +78,7 @@ function validateAllocation({ spec, status }: ResourceClaim, old: ResourceClaim)
   const at = STATUS.child('allocation');
   const allocation = status?.allocation;
   if (!allocation || (old.status?.allocation && semanticEqual(allocation, old.status.allocation))) return [];
-  if (old.status?.allocation) return [invalid(at, allocation, immutableFieldMessage)];
+  if (old.status?.allocation) return [invalid(at, goSyntax('resource.AllocationResult', allocation), immutableFieldMessage)];
   const validateEntry = (each: FieldPath, config: Added['resource.v1.DeviceAllocationConfiguration']): FieldError[] => [
     ...(config.source ? validateEnum(each.child('source'), config.source, ['FromClaim', 'FromClass']) : [required(each.child('source'))]),
     ...validateReferences(each, config, spec),

@@ -9,7 +9,6 @@ import {
   required,
   tooLong,
   tooMany,
-  typeInvalid,
   utf8Length,
   type CelType,
   type FieldError,
@@ -66,7 +65,7 @@ export function validatePoolName(at: FieldPath, name: string): FieldError[] {
 function validateIdentifier(at: FieldPath, name: string): FieldError[] {
   const rule =
     "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is '[A-Za-z_][A-Za-z0-9_]*')";
-  return [...validateLength(at, name, IDENTIFIER_MAX), ...(/^[A-Za-z_]\w*$/.test(name) ? [] : [typeInvalid(at, name, rule)])];
+  return [...validateLength(at, name, IDENTIFIER_MAX), ...(/^[A-Za-z_]\w*$/.test(name) ? [] : [invalid(at, name, rule)])];
 }
 
 /** Checks a name such as `model` or `example.com/model`. Kubernetes accepts any name with more than one slash. */

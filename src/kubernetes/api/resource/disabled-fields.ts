@@ -9,7 +9,6 @@ const DISABLED: Readonly<Record<string, string>> = {
   Device: `taints consumesCounters nodeName nodeSelector allNodes allowMultipleAllocations bindsToNode ${BINDING}`,
   DeviceCapacity: 'requestPolicy',
   DeviceClassSpec: 'extendedResourceName',
-  DeviceConstraint: 'distinctAttribute',
   DeviceRequestAllocationResult: `shareID consumedCapacity ${BINDING}`,
   DeviceSubRequest: 'capacity',
   ExactDeviceRequest: 'capacity',

@@ -6,9 +6,11 @@ import { defineKind } from '../define-kind.ts';
 import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { goSyntax } from '../go/syntax.ts';
 import type { Added } from '../schema/added-types.ts';
+import { equalAs } from '../schema/semantic-equality.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ResourceSlice } from '../types.ts';
 import { UNIQUE_NAMES, validateAttributeName, validateLength, validateList, validatePoolName, warnOnCreate } from './device-rules.ts';
+import { dropDisabledDeviceFields } from './disabled-fields.ts';
 
 const DEVICES_MAX = 128;
 const ATTRIBUTES_MAX = 32;
@@ -92,7 +94,20 @@ export const resourceSlice = defineKind<ResourceSlice>({
   schema: 'io.k8s.api.resource.v1.ResourceSlice',
   storageVersionHash: 'z6Bc9vgk6yE=',
   cachedOnDemand: true,
-  strategy: { tracksGeneration: true, validate: (object) => validateUpdate(object, object), validateUpdate, warnings: warnOnCreate },
+  strategy: {
+    prepareForCreate(slice) {
+      slice.metadata.generation = 1;
+      dropDisabledDeviceFields(slice);
+    },
+    prepareForUpdate(slice, old) {
+      // Kubernetes counts a change even if it then drops the field.
+      if (!equalAs('resource.v1.ResourceSliceSpec', slice.spec, old.spec)) slice.metadata.generation = (old.metadata.generation ?? 0) + 1;
+      dropDisabledDeviceFields(slice);
+    },
+    validate: (object) => validateUpdate(object, object),
+    validateUpdate,
+    warnings: warnOnCreate,
+  },
   selectableFields: [
     { name: 'spec.nodeName', value: ({ spec }) => spec.nodeName ?? '' },
     { name: 'spec.driver', value: ({ spec }) => spec.driver },

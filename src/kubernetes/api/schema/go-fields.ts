@@ -89,6 +89,7 @@ const alwaysWritten: Readonly<Record<string, Readonly<Record<string, null | stri
   'flowcontrol.v1.FlowSchemaCondition': transitionTime,
   'flowcontrol.v1.PriorityLevelConfigurationCondition': transitionTime,
   'resource.v1.AllocatedDeviceStatus': { conditions: null },
+  'resource.v1.DeviceCapacity': { value: '0' },
   'resource.v1.DeviceClaim': { requests: null },
   'resource.v1.ResourceSliceSpec': { devices: null },
   'storage.v1.CSINodeDriver': { topologyKeys: null },

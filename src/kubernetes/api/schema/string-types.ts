@@ -1,5 +1,5 @@
 // The names of Go's types for string fields, which decoding errors print. The published schema doesn't have them.
-// The entries were read from the errors of kube-apiserver 1.33.
+// The entries were read from the errors of kube-apiserver.
 
 const entries = `CSIDriverSpec.volumeLifecycleModes=VolumeLifecycleMode Capabilities.add=Capability Capabilities.drop=Capability
 CertificateSigningRequestSpec.usages=KeyUsage Container.imagePullPolicy=PullPolicy Container.restartPolicy=ContainerRestartPolicy
@@ -39,6 +39,8 @@ StatefulSetPersistentVolumeClaimRetentionPolicy.whenScaled=PersistentVolumeClaim
 StatefulSetUpdateStrategy.type=StatefulSetUpdateStrategyType StorageClass.volumeBindingMode=VolumeBindingMode Taint.effect=TaintEffect
 Toleration.effect=TaintEffect Toleration.operator=TolerationOperator TopologySpreadConstraint.nodeTaintsPolicy=NodeInclusionPolicy
 TopologySpreadConstraint.whenUnsatisfiable=UnsatisfiableConstraintAction ValidatingWebhook.sideEffects=SideEffectClass
+ExactDeviceRequest.allocationMode=DeviceAllocationMode DeviceSubRequest.allocationMode=DeviceAllocationMode
+DeviceConstraint.matchAttribute=FullyQualifiedName DeviceConstraint.distinctAttribute=FullyQualifiedName
 VolumeMount.recursiveReadOnly=RecursiveReadOnlyMode`;
 
 /** Returns the type of a string field, or of a list's strings, in a struct such as "core.v1.ServiceSpec": "v1.ServiceType" or "string". */

@@ -1,4 +1,3 @@
-import { kinds } from '#api';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { decodeStored } from '../../../../src/control-plane/apiserver/store/codec.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
@@ -32,7 +31,7 @@ describe('objects', () => {
   // Cached objects are shared by all requests: none may have changed one.
   afterEach(async () => {
     await settle();
-    for (const kind of kinds) {
+    for (const kind of lab.server.core.served.all) {
       if (!kind.storagePrefix) continue;
       for (const version of lab.server.core.caches.of(kind).list()) {
         expect(version.object).toEqual(decodeStored(kind, lab.etcd.value(version.key)!, version.revision));
