@@ -43,7 +43,7 @@ async function clusterReady(bridge, address) {
 }
 
 /** Serves `folder` as the options say; with `isBridged` the page's address lets real clients in. A failure is said and ends the process with 1. */
-export async function runLab({ folder, bridge, isBridged, port, query, open, headless, verbose }) {
+export async function runLab({ folder, bridge, isBridged, versions, port, query, open, headless, verbose }) {
   let browser;
   let isEnding = false;
   async function end(failure) {
@@ -57,6 +57,10 @@ export async function runLab({ folder, bridge, isBridged, port, query, open, hea
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end());
   try {
     if (open && headless) throw new Error('Choose --open or --headless: only one browser can have the bridge.');
+    // The page would only show a warning, which a script never sees.
+    const version = new URLSearchParams(query).get('kubernetesVersion');
+    if (version !== null && !versions.includes(version))
+      throw new Error(`--query: kubernetesVersion "${version}" is not one of ${versions.join(', ')}.`);
     const page = new URL((await serve(folder, bridge, port)).url);
     page.search = [query.replace(/^\?/, ''), isBridged && 'bridge'].filter(Boolean).join('&');
     if (headless) {

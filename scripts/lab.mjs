@@ -4,7 +4,7 @@
  * --headless   open the lab in a headless Chromium; prints one line `ready http://127.0.0.1:N` once the cluster is ready
  * --open       open the lab in your browser
  * --port N     where to listen (default: 5173, or the next free one)
- * --query Q    the address's parameters, for example '?controlPlanes=3&workers=2'
+ * --query Q    the address's parameters, for example '?kubernetesVersion=1.35&workers=2'
  * --folder F   a built lab to serve as it is (default: dist, built anew when it is out of date)
  * --verbose    what the page's console says, on standard error
  *
@@ -15,7 +15,7 @@ import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { needsBuild } from './freshness.mjs';
 import { labOptions, runLab } from './lab-command.mjs';
-import { loadBridge } from './load.mjs';
+import { loadBridge, loadModule } from './load.mjs';
 import { root } from './paths.mjs';
 import { isWholeBuild } from './whole-build.mjs';
 
@@ -26,4 +26,5 @@ if (!isWholeBuild(folder)) {
   console.error(`There is no finished build in ${folder}.`);
   process.exit(1);
 }
-await runLab({ ...values, folder, bridge: await loadBridge(), isBridged: true });
+const { MINORS } = await loadModule('src/kubernetes/releases/table.ts');
+await runLab({ ...values, versions: MINORS, folder, bridge: await loadBridge(), isBridged: true });

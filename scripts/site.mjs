@@ -22,7 +22,7 @@ export function readSite(text) {
   return url.href.replace(/(\/index\.html|\/)?$/, '/');
 }
 
-const oEmbedOf = ({ head, site, query, picture }) => ({
+const oEmbedOf = ({ head, site, query, picture, kubernetesVersion }) => ({
   version: '1.0',
   type: 'rich',
   title: head.title,
@@ -32,7 +32,7 @@ const oEmbedOf = ({ head, site, query, picture }) => ({
   thumbnail_width: PICTURE.width,
   thumbnail_height: PICTURE.height,
   ...FRAME,
-  html: `<iframe src="${escaped(`${site}${query}&embed&start=click`)}" title="${escaped(head.title)}" width="${FRAME.width}" height="${FRAME.height}" allow="clipboard-write; fullscreen"></iframe>`,
+  html: `<iframe src="${escaped(`${site}${query}&embed&start=click&kubernetesVersion=${kubernetesVersion}`)}" title="${escaped(head.title)}" width="${FRAME.width}" height="${FRAME.height}" allow="clipboard-write; fullscreen"></iframe>`,
 });
 
 function pageOf({ head, site, query, picture, language, path }) {
@@ -68,7 +68,7 @@ ${tags.join('\n')}
 
 /** Writes `lessons/ID/` and `lessons/ID/LANGUAGE/` into a build that will stand at `site`. Gives the number of pages. */
 export async function writeLessonPages(folder, site) {
-  const { lessonHeads } = await loadModule('src/lessons/content/library.ts');
+  const { lessonHeads, lessonOf } = await loadModule('src/lessons/content/library.ts');
   const lessons = join(root, 'src/lessons/content');
   const translated = readdirSync(lessons).filter((name) => name.length === 2 && existsSync(join(lessons, name, 'index.ts')));
   let pages = 0;
@@ -80,6 +80,7 @@ export async function writeLessonPages(folder, site) {
         site,
         language,
         path,
+        kubernetesVersion: (await lessonOf(head.id)).cluster.kubernetesVersion,
         query: `?lesson=${head.id}&lang=${language}`,
         picture: `${site}lessons/${pictureOf(head)}`,
       };

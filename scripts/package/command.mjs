@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../package.json';
+import { CURRENT, MINORS, UNVERSIONED } from '../../src/kubernetes/releases/table.ts';
 import { createBridgeServer } from '../../src/lab/bridge/server.ts';
 import { labOptions, runLab } from '../lab-command.mjs';
 
@@ -17,7 +18,8 @@ Usage:
 Options:
   --port N       where to listen on 127.0.0.1 (default: 5173 or the next free one; 0: any)
   --open         open the lab in your browser
-  --query Q      the parameters of the page's address: 'controlPlanes=3&workers=2'
+  --query Q      the parameters of the page's address: 'kubernetesVersion=${CURRENT}&workers=2'
+                 (versions: ${MINORS.join(', ')}; without one, "lab" uses ${UNVERSIONED})
   --verbose      with --headless: print what the page's console says
   -v, --version
   -h, --help`;
@@ -39,4 +41,4 @@ function readArguments() {
 const given = readArguments();
 if (given.help) console.log(usage);
 else if (given.version) console.log(version);
-else await runLab({ ...given, folder: fileURLToPath(new URL('./site', import.meta.url)), bridge: createBridgeServer() });
+else await runLab({ ...given, versions: MINORS, folder: fileURLToPath(new URL('./site', import.meta.url)), bridge: createBridgeServer() });

@@ -1,20 +1,24 @@
-/** Lists the clusters that the build ships: the page's first one, and those of the lessons. It doesn't load the simulator. */
+/** Lists the clusters that the build ships: the page's first one, those of the lessons, and the common ones of embeds without a version. It doesn't load the simulator. */
 import { createHash } from 'node:crypto';
 import { completeSpec, shapeKey, type ClusterSpec } from '#lab';
+import { CURRENT, UNVERSIONED } from '#releases';
 import { english } from '../../src/lessons/content/english.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
 import { builtInCluster } from '../../src/lessons/engine/file/cluster.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
 import { FIRST_CLUSTER } from '../../src/ui/model/first-cluster.ts';
 
+const commonShapes = (kubernetesVersion: string): ClusterSpec[] =>
+  [FIRST_CLUSTER, { controlPlanes: 1, workers: 1 }, { controlPlanes: 1, workers: 2 }].map((shape) =>
+    completeSpec({ ...shape, kubernetesVersion }),
+  );
+
 /** Returns each shape once, by its key. A lesson that names a seed boots. */
 function shapes(): Map<string, ClusterSpec> {
   const ofLessons = PATH.map((id) => builtInCluster(readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`)));
-  const specs = [FIRST_CLUSTER, ...ofLessons].filter(({ seed }) => seed === undefined);
+  const specs = [...commonShapes(CURRENT), ...ofLessons.filter(({ seed }) => seed === undefined), ...commonShapes(UNVERSIONED)];
   return new Map(specs.map((spec) => completeSpec(spec)).map((spec) => [shapeKey(spec), spec]));
 }
-
-const PLAIN_SHAPES = [1, 2].map((workers) => shapeKey(completeSpec({ controlPlanes: 1, workers })));
 
 export interface PlannedFile {
   readonly key: string;
@@ -39,14 +43,14 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
   4 * controlPlanes + workers + (topology === 'stacked' ? 0 : etcdMembers);
 
 /**
- * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The first
- * one and the plain small ones, which most lessons use, stand alone, because a second file would slow their start noticeably. So does
+ * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The
+ * common shapes of the current release stand alone, because a second file would slow their start noticeably. So does
  * the smallest of any other topology.
  */
 export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
   const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
-  const bases = clusters.filter(({ key }, at) => at === 0 || PLAIN_SHAPES.includes(key));
+  const bases = clusters.filter(({ key }) => commonShapes(CURRENT).map(shapeKey).includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
     if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);
   const files = clusters.map((cluster) => {

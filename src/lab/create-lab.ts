@@ -42,6 +42,8 @@ class RunningLab implements Lab {
   readonly storage: Lab['storage'];
   #plan: readonly PlannedMachine[];
   #isClosed = false;
+  /** The lab was opened with an explicit version. That switches off a stored cluster's `keepsRemoved`, but only for this visit. */
+  #isStrict: boolean;
   readonly #boot: ClusterBoot;
   readonly #clusters: Clusters;
   readonly #options: LabOptions;
@@ -67,13 +69,15 @@ class RunningLab implements Lab {
   );
 
   readonly #provisioning = (): Readonly<Record<string, unknown>> => {
-    const { spec, createdWallMs, machines } = this.#state.stored;
+    const { spec } = this;
+    const { createdWallMs, machines } = this.#state.stored;
     return { spec, machines: this.#plan, createdWallMs, off: Object.keys(machines).filter((name) => machines[name]!.power === 'off') };
   };
 
   constructor(options: LabOptions, stored: StoredLab) {
     const { dataCentre, store, realWallMs } = options;
     this.#options = options;
+    this.#isStrict = options.spec?.kubernetesVersion !== undefined && !options.spec.keepsRemoved;
     this.version = options.version;
     this.cluster = options.cluster;
     this.storage = options.storage;
@@ -210,7 +214,8 @@ class RunningLab implements Lab {
   }
 
   get spec(): ClusterSpec {
-    return this.#state.stored.spec;
+    const { spec } = this.#state.stored;
+    return this.#isStrict && spec.keepsRemoved ? { ...spec, keepsRemoved: false } : spec;
   }
   get ready(): Promise<void> {
     return this.#boot.ready;
@@ -268,6 +273,7 @@ class RunningLab implements Lab {
     const wanted = completeSpec(spec, buildable(this.spec));
     const wrong = whySpecInvalid(wanted);
     if (wrong.length > 0) throw new InvalidSpecError(wrong);
+    if (spec.keepsRemoved) this.#isStrict = false;
     await this.#clusters.reset(wanted, spec.seed === undefined);
   }
 

@@ -49,6 +49,7 @@ export function lessonsOf(
       course = new Course({
         classroom,
         ownText,
+        kubernetesVersion: parameters.courseVersion,
         language: document.documentElement.lang,
         storeOf: platformProgress() ?? deviceProgress,
         device: { ...deviceOf(parameters, page), after },

@@ -1,7 +1,7 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
 import type { Classroom, ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
 import { lessonParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
-import { FIRST_CLUSTER, type PageParameters, type MountedPage } from '#ui';
+import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';
 
@@ -31,7 +31,8 @@ export async function buildLab(
   return makeLab({
     workers,
     prepared,
-    spec: { ...FIRST_CLUSTER, ...parameters.spec },
+    // A SCORM package brings its own frame, which is never older than its lab.
+    spec: newClusterSpec(parameters, parent !== window && !platformProgress()),
     cluster: parameters.cluster,
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,

@@ -35,8 +35,7 @@ export { platformProgress, platformStudent } from './state/device/platform-progr
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
-export { FIRST_CLUSTER } from './model/first-cluster.ts';
-export { readParameters, type PageParameters } from './state/parameters.ts';
+export { newClusterSpec, readParameters, type PageParameters } from './state/parameters.ts';
 
 /** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
 export const ownText = async (id: string): Promise<string> => (await import('./features/course/teach/own-lessons.ts')).ownText(id);

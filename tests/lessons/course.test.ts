@@ -109,7 +109,7 @@ test("a device with little memory only downloads the next lesson's cluster", asy
   const { lab, settle, read, sites, downloaded } = await visit({}, undefined, false);
   await settle(lab.lessons.open(id));
   await read(1_000, () => downloaded.length > 0);
-  expect([downloaded, sites.length]).toEqual([[{ controlPlanes: 1, workers: 1 }], 1]);
+  expect([downloaded, sites.length]).toMatchObject([[{ controlPlanes: 1, workers: 1 }], 1]);
 });
 
 test('a lesson with variants restarts on a new cluster', async () => {

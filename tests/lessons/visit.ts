@@ -11,7 +11,14 @@ const LIMIT_MS = 60 * 60_000;
 
 /** A page load on a device. The learner's own cluster is one of pretence, those of lessons are simulated. By default, it's ephemeral. */
 export async function visit(
-  device: { storage?: FakeDevice; keepsAttempts?: boolean; link?: string; nowMs?: number; files?: Record<string, string> },
+  device: {
+    storage?: FakeDevice;
+    keepsAttempts?: boolean;
+    link?: string;
+    kubernetesVersion?: string;
+    nowMs?: number;
+    files?: Record<string, string>;
+  },
   first?: { id: string; onRefused(error: unknown): void },
   hasMemory = true,
 ) {
@@ -34,6 +41,7 @@ export async function visit(
       language: 'en',
       ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link }),
       openLab,
+      kubernetesVersion: device.kubernetesVersion,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),
       schedule: queueMicrotask,
       realWallMs: () => device.nowMs ?? 1_000,

@@ -209,6 +209,7 @@ describe('the page', () => {
     await expect
       .poll(() => page.evaluate(() => (globalThis as unknown as { asked: object }).asked))
       .toEqual({
+        kubernetesVersion: '1.33',
         topology: 'external',
         controlPlanes: 3,
         etcdMembers: 4,

@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import type { Classroom, Lab } from '#lab';
+import { CURRENT } from '#releases';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { Course, examScore } from '#lessons';
 import { prepared } from '../simulation/student.ts';
@@ -91,6 +92,7 @@ describe('an exam with tasks', () => {
     await first.solve();
     await first.wait(1000);
     const { startedMs, items } = first.exam.running!;
+    expect([...first.sites][0]!.lab.spec).toMatchObject({ kubernetesVersion: CURRENT, keepsRemoved: true });
     device.locks.clear();
 
     const second = openTab(device);
@@ -125,6 +127,8 @@ describe('an exam with tasks', () => {
     device.texts.set('running', JSON.stringify({ format: 2, exam: { kind: 'full', startedMs: device.nowMs, at: 0, items } }));
     const { exam, settle, run, start, wait, sites } = openTab(device);
     await settle(exam.resume());
+    // An exam of format 2 stays on its release, even for a task that hadn't been opened.
+    expect(await run('kubectl version')).toContain('Server Version: v1.33.');
     for (const at of [1, 2, 3, 4]) {
       start('sleep 8; echo finished > long.txt');
       await wait(1000);
@@ -239,7 +243,7 @@ describe('the architecture test', () => {
 
   test('a damaged record does not keep a new exam from starting, and resetting the progress deletes all exams', async () => {
     const device = createDevice();
-    device.texts.set('running', '{"format":3}');
+    device.texts.set('running', '{"format":4}');
     const { course, exam } = openTab(device);
     await exam.start('architecture', QUESTIONS);
     expect(exam.problem).toBe('');

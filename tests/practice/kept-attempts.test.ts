@@ -1,6 +1,7 @@
 /** Which attempt a learner gets back, and where their files go when it's discarded. */
 import { expect, test } from 'vitest';
 import { ATTEMPTS_MAX, lessonHeads, lessonOf, taskHeads, taskOf } from '#lessons';
+import { CURRENT } from '#releases';
 import { FakeDevice } from '../lessons/fake-device.ts';
 import { visit } from '../lessons/visit.ts';
 import { lessonFingerprint, taskFingerprint } from '../../src/lessons/engine/attempts/fingerprint.ts';
@@ -201,3 +202,24 @@ test('a frozen tab whose lock was stolen does not overwrite the newer work, and 
   await frozen.settle(Promise.allSettled([frozen.practice.grade()]));
   expect([frozen.practice.present, device.storage.progress().hasResults, device.storage.attemptKeys]).toEqual([undefined, false, []]);
 });
+
+test.each(['task', 'lesson'])(
+  'the attempt at a %s that was stored without a version stays on 1.33 until a link names another',
+  async (kind) => {
+    const device = createDevice();
+    async function visitWith(kubernetesVersion: string | undefined, line = '') {
+      const tab = await Object.assign(device, { kubernetesVersion }).openTab();
+      await tab.settle<unknown>(kind === 'task' ? tab.practice.resume(TASK, 1) : tab.course.resume(LESSON));
+      const seen = [tab.lab.spec.kubernetesVersion, tab.lab.spec.keepsRemoved, await tab.run(`cat a.txt; ${line}`)];
+      await tab.close();
+      return seen;
+    }
+    await visitWith('1.33', 'echo old > a.txt');
+    const { values } = device.storage;
+    for (const [key, value] of values)
+      values.set(key, JSON.parse(JSON.stringify(value).replace(/"kubernetesVersion":"1.33",|,"keepsRemoved":false/g, '')));
+    expect(await visitWith(undefined)).toEqual(['1.33', undefined, 'old']);
+    expect(await visitWith(CURRENT)).toEqual([CURRENT, false, '']);
+    expect(device.storage.recovered).toEqual(['a.txt: old']);
+  },
+);

@@ -74,7 +74,14 @@ test('a link brings files byte for byte, as they were edited, and leaves out com
   expect(work.files.filter(({ line }) => !line)).toEqual([{ path: 'large' }]);
   expect(work.commands.match(/^#/gm)).toHaveLength(3);
   const { run = '', ...shape } = Object.fromEntries(new URL(linkTo('http://localhost/lab/?cluster=a#map', work)).searchParams);
-  expect(shape).toEqual({ controlPlanes: '1', workers: '1', zones: '3', addons: 'metrics-server', ephemeral: '1' });
+  expect(shape).toEqual({
+    kubernetesVersion: '1.33',
+    controlPlanes: '1',
+    workers: '1',
+    zones: '3',
+    addons: 'metrics-server',
+    ephemeral: '1',
+  });
   for (const line of Buffer.from(run, 'base64url').toString().split('\n')) await sh(to, line);
   const look = `sha256sum 'a b/odd' bytes note; stat -c %a 'a b/odd' .`;
   expect(await sh(to, look)).toBe(await sh(from, look));

@@ -4,6 +4,7 @@ import { RELEASE_VARIABLE, releaseOf, MINORS, RELEASES } from '#releases';
 import { executablesOf } from '#containerd/oci';
 import type { Program } from '#host';
 import type { CatalogImage } from '#images';
+import { reportingVersion } from '../machines/reported-version.ts';
 import { lazyTool } from '../lazy/programs.ts';
 import { keepingStartFiles } from '../machines/start-files.ts';
 
@@ -55,7 +56,7 @@ export const kubernetesImage = (
   ...componentImage({
     repository: `registry.k8s.io/${rest.name}`,
     version,
-    program: withManual(program, rest, (process) => `Kubernetes ${releaseOf(process).version}`),
+    program: withManual(reportingVersion(program), rest, (process) => `Kubernetes ${releaseOf(process).version}`),
     path: `/usr/local/bin/${rest.name}`,
     ...rest,
   }),

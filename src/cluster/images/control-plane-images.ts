@@ -7,6 +7,7 @@ import type { Program } from '#host';
 import type { CatalogImage } from '#images';
 import { CLOUD_MANAGER_REPOSITORY } from '#provisioning';
 import { MINORS, RELEASE_VARIABLE, releaseNamed, RELEASES, UNVERSIONED } from '#releases';
+import { reportingVersion } from '../machines/reported-version.ts';
 import { lazyAddon, lazyTool } from '../lazy/programs.ts';
 import { componentImage, kubernetesImage, withShell } from './component-image.ts';
 import { nodeCatalog } from './node-images.ts';
@@ -28,7 +29,7 @@ const etcdImage = (): CatalogImage => ({
   ...componentImage({
     repository: 'registry.k8s.io/etcd',
     version: RELEASES[UNVERSIONED].images.etcd,
-    program: etcd,
+    program: reportingVersion(etcd, ({ images }) => images.etcd),
     path: '/usr/local/bin/etcd',
     sizeBytes: 58_938_593,
     cpuMillis: 20,

@@ -3,6 +3,7 @@ import { RELEASE_VARIABLE } from '#releases';
 import type { management } from '#contracts';
 import type { Program } from '#host';
 import { installedRelease } from '#node-tools';
+import { reportingVersion } from '../machines/reported-version.ts';
 import { LOCAL_UNITS, VENDOR_UNITS, type Unit } from '#systemd';
 import { cloudAddressOf } from '../machines/cloud-machines.ts';
 
@@ -44,7 +45,7 @@ const STANDALONE_DROP_IN = '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS="\n'
 export const kubeletUnit = (boot: management.BootMessage, program: Program, withApi: boolean): Unit => ({
   name: 'kubelet',
   description: 'kubelet: The Kubernetes Node Agent',
-  program,
+  program: reportingVersion(program),
   argv: [],
   restartMs: RESTART_MS,
   files: {

@@ -1,4 +1,5 @@
 /** Where a lab remembers which machines it has. */
+import { UNVERSIONED } from '#releases';
 import type { LabStore, StoredLab } from '#lab';
 
 /** The database of what the data centre itself remembers, beside those of its machines. */
@@ -22,5 +23,7 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
 /** The shape of a stored cluster, read without taking it from the tab that runs it; undefined where there is none. Rejects where storage is denied. */
 export async function storedSpec(cluster: string): Promise<StoredLab['spec'] | undefined> {
   const kept = await import('#host/browser').then(({ peekRecord }) => peekRecord(cluster, DATA_CENTRE, 'lab', 'state'));
-  return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab).spec;
+  const spec = kept === undefined ? undefined : (JSON.parse(kept) as StoredLab).spec;
+  // Importing `withVersion` would load the whole lab before the first paint.
+  return spec && { ...spec, kubernetesVersion: spec.kubernetesVersion ?? UNVERSIONED };
 }

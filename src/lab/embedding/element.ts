@@ -9,6 +9,7 @@ const TAG = 'tabernetes-lab';
 const PARAMETERS: readonly string[] = [
   ...['lesson', 'step', 'task', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
   ...[
+    'kubernetesVersion',
     'topology',
     'controlPlanes',
     'workers',

@@ -68,10 +68,11 @@ function commandOf(stored: string): string {
 }
 
 async function readShape(lab: Lab): Promise<Work['shape']> {
-  const { topology, zones, seed, addons, proxyMode, cloudProvider } = lab.spec;
+  const { kubernetesVersion, topology, zones, seed, addons, proxyMode, cloudProvider } = lab.spec;
   const roles = (await lab.machines.list()).flatMap((machine) => machine.roles);
   const count = (role: string): string => `${roles.filter((each) => each === role).length}`;
   return {
+    kubernetesVersion,
     ...(topology === 'external' ? { topology, etcdMembers: count('etcd') } : {}),
     controlPlanes: count('control-plane'),
     workers: count('worker'),

@@ -90,7 +90,9 @@ export const whySpecInvalid = (spec: ClusterSpec): string[] => [
 function whyShapeInvalid(spec: ClusterSpec): string[] {
   const wrong: string[] = [];
   if (!MINORS.some((minor) => minor === spec.kubernetesVersion))
-    wrong.push(`kubernetesVersion: ${JSON.stringify(spec.kubernetesVersion)} is not one of "${MINORS.join('", "')}"`);
+    wrong.push(`kubernetesVersion: ${JSON.stringify(spec.kubernetesVersion)} is not one of the strings "${MINORS.join('", "')}"`);
+  if (typeof (spec.keepsRemoved ?? false) !== 'boolean')
+    wrong.push(`keepsRemoved: ${JSON.stringify(spec.keepsRemoved)} is neither true nor false`);
   if (spec.topology !== 'stacked' && spec.topology !== 'external')
     wrong.push(`topology: ${JSON.stringify(spec.topology)} is neither "stacked" nor "external"`);
   if (!within(spec.controlPlanes, 1, 5)) wrong.push(`controlPlanes: ${JSON.stringify(spec.controlPlanes)} is not a number from 1 to 5`);

@@ -16,6 +16,7 @@ export type LabFact =
   | { readonly what: 'addon-failed'; readonly reason: string }
   | { readonly what: 'file-foreign' }
   | { readonly what: 'file-damaged' }
+  | { readonly what: 'file-release'; readonly found: string; readonly known: readonly string[] }
   | { readonly what: 'file-version'; readonly found: number; readonly known: number }
   | { readonly what: 'file-too-large'; readonly mebibytes: number }
   | { readonly what: 'file-unsound'; readonly part: string }
@@ -56,6 +57,8 @@ const sentences: Sentences = {
   'addon-failed': ({ reason }) => `The cluster is running, but an add-on didn't start: ${reason}`,
   'file-foreign': () => "This file isn't a saved cluster. Nothing was changed.",
   'file-damaged': () => 'This file is incomplete or damaged. Nothing was changed.',
+  'file-release': ({ found, known }) =>
+    `This cluster needs Kubernetes ${found}, and this lab has ${known.join(', ')}. Nothing was changed.`,
   'file-version': ({ found, known }) =>
     `This file is from another version of the lab. It uses format ${found}, and this lab reads format ${known}. Nothing was changed.`,
   'file-too-large': ({ mebibytes }) => `This cluster exceeds the limit of ${mebibytes} MiB for a saved cluster. Nothing was changed.`,

@@ -1,5 +1,6 @@
 /** What a saved cluster consists of, and the check of one that anybody may have written. Pure. */
 import type { management } from '#contracts';
+import { MINORS } from '#releases';
 import { checkBase64 } from '#stdlib';
 import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, withVersion, type ClusterSpec } from '../spec/cluster-spec.ts';
 import { LabError } from '../spec/facts.ts';
@@ -57,7 +58,6 @@ const number: Check = Number.isFinite;
 const machineName: Check = (value) => typeof value === 'string' && isMachineName(value);
 
 const specFields = having({
-  keepsRemoved: oneOf(true, false, undefined),
   etcdMembers: number,
   addons: listOf(text),
   proxyMode: oneOf('iptables', 'ipvs', 'nftables'),
@@ -126,6 +126,9 @@ function demand(isSound: boolean, part: string): void {
 /** The cluster in the values of a file. Throws a LabError that names the first part that no lab would have written. */
 export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster {
   const given = isObject(first) ? first : {};
+  const found = isObject(given.spec) && given.spec.kubernetesVersion;
+  if (typeof found === 'string' && !oneOf(...MINORS)(found))
+    throw new LabError({ what: 'file-release', found: found.slice(0, 20), known: MINORS });
   for (const [name, check] of Object.entries(STATE)) demand(check(given[name]), name);
   const state = Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState;
   const { plan, links } = state;

@@ -3,9 +3,11 @@
  * says so; names that nobody knows are ignored, so that links made for a later version still open.
  */
 import type { ClusterSpec } from '#lab';
+import { CURRENT, MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { LANGUAGES, type Language } from '../i18n/languages.ts';
+import { FIRST_CLUSTER } from '../model/first-cluster.ts';
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
@@ -35,8 +37,10 @@ export type Assignment = Readonly<Record<'lessons' | 'tasks', readonly string[]>
 
 /** The parameters of one visit. */
 export interface PageParameters {
-  /** Only what the address named; FIRST_CLUSTER and the lab fill in the rest. */
+  /** Only what the address named; `newClusterSpec` and the lab fill in the rest. */
   readonly spec: Partial<ClusterSpec>;
+  /** The Kubernetes version that the URL names for lessons and tasks. */
+  readonly courseVersion: string | undefined;
   /** The lesson to begin with, and its step from 1; without a step it goes on where the learner was. */
   readonly lesson: string | undefined;
   readonly step: number | undefined;
@@ -173,6 +177,25 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
   return Object.fromEntries(Object.entries(named).filter(([, value]) => value !== undefined));
 }
 
+/**
+ * The new-cluster form and share links name a version together with a topology. Like that, it then describes only the reader's own
+ * cluster. A version that is meant for the URL's lesson or task must not make that cluster count as a mismatch.
+ */
+function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, 'spec' | 'courseVersion'> {
+  const spec = readSpec(read);
+  const kubernetesVersion = read.choice('kubernetesVersion', MINORS, ({ shape }) => shape);
+  const courseVersion = embed || Object.keys(spec).length === 0 ? kubernetesVersion : undefined;
+  const isForCourseOnly = courseVersion && (read.text('lesson') ?? read.text('task')) !== null;
+  return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
+}
+
+/** Returns the spec of a new cluster. Only the plain page follows the current release, because other URLs may be older than it. */
+export function newClusterSpec({ spec, courseVersion, embed, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
+  const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
+  return { ...FIRST_CLUSTER, ...(isPlain ? { kubernetesVersion: CURRENT, keepsRemoved: true } : spec) };
+}
+
 function readPanels(read: Reader): readonly NamedPanel[] {
   const requested = [...new Set(read.list('panels'))];
   const known = requested.flatMap((name) => PANELS.filter((panel) => panel === name));
@@ -218,7 +241,7 @@ export function readParameters(search: string): PageParameters {
   const lesson = read.text('lesson');
   if (task !== null && lesson !== null) read.notices.push(() => addressTexts().taskAndLesson);
   return {
-    spec: readSpec(read),
+    ...readVersionedSpec(read, embed),
     lesson: (task === null ? lesson : null) ?? undefined,
     exam: read.flag('exam') && !embed,
     task: task === null ? undefined : { id: task, seed: read.number('seed', 0, Number.MAX_SAFE_INTEGER, ({ variant }) => variant) },

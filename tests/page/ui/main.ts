@@ -18,6 +18,7 @@ const standard = {
   proxyMode: 'iptables',
   runtime: 'containerd',
   cloudProvider: 'none',
+  kubernetesVersion: '1.33',
   extraArgs: {},
   etcd: { heartbeatMs: 100, electionMs: 1_000, quotaBytes: 1 },
   zones: 3,

@@ -136,11 +136,13 @@ export async function openFake({
   store = memoryStore(),
   realWallMs = () => 1_000_000,
   lessons,
+  spec,
   storage = 'memory',
   prepare = () => undefined,
 }: {
   store?: LabStore;
   lessons?: LessonOptions;
+  spec?: Partial<Lab['spec']>;
   storage?: Lab['storage'];
   realWallMs?: () => number;
   /** Called before the machines boot. */
@@ -149,6 +151,7 @@ export async function openFake({
   const dataCentre = fakeDataCentre();
   prepare(dataCentre);
   const lab = await createLab({
+    spec,
     dataCentre,
     store,
     ...(lessons ? { lessons } : {}),

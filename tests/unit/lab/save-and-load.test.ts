@@ -56,7 +56,8 @@ test('a bad file is refused with a sentence', async () => {
   const refused: [Blob, string][] = [
     [new Blob([]), "isn't a saved cluster"],
     [null as unknown as Blob, "isn't a saved cluster"],
-    [new Blob(['tabernetes cluster 2\n']), 'It uses format 2, and this lab reads format 1'],
+    [new Blob(['tabernetes cluster 3\n']), 'It uses format 3, and this lab reads format 2'],
+    [await edited('"1.33"', '"1.99"'), 'needs Kubernetes 1.99, and this lab has 1.33, 1.34'],
     [file.slice(0, 100), 'incomplete'],
     [file.slice(0, -1), 'incomplete'],
     [new Blob([otherChecksum]), 'damaged'],

@@ -15,6 +15,8 @@ export interface CourseOptions {
   readonly device: Device;
   /** By its HTML name. */
   readonly language: string;
+  /** The URL names this version for lessons and tasks. It wins over their own, and over that of a stored attempt. */
+  readonly kubernetesVersion?: string | undefined;
   /** A cluster that is stored nowhere. Its machines take their workers after `mayStart`. */
   openLab(spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab>;
   /** Without it, no lesson is prepared in advance. */

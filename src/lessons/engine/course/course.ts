@@ -4,6 +4,7 @@
  * reached by playing the ones before it.
  */
 import type { ClusterSnapshot, Lessons } from '#lab';
+import { withExplicitVersion } from './explicit-version.ts';
 import type { Answer } from '../outcomes.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
@@ -72,6 +73,7 @@ export class Course implements Lessons {
     const progress = (this.progress = new ProgressStore(options.storeOf, (wasReset) => this.#onProgress(wasReset)));
     const attempts = (this.attempts = new Attempts({ device, realWallMs, onChange }, progress));
     this.#openings = new LessonAttempts({
+      kubernetesVersion: options.kubernetesVersion,
       attempts,
       progress,
       keepsAttempts: device.keepsAttempts,
@@ -278,8 +280,8 @@ export class Course implements Lessons {
   }
 
   async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>, from?: ClusterSnapshot): Promise<StartedLesson> {
-    const { openLab, schedule } = this.#options;
-    const lab = await openLab(lesson.cluster, mayStart, from);
+    const { openLab, schedule, kubernetesVersion } = this.#options;
+    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from);
     const session: LessonSession = new LessonSession({
       lab,
       lesson,

@@ -1,4 +1,5 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
+import { matchesVersion } from './explicit-version.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
@@ -23,6 +24,7 @@ interface LessonSource {
   readonly attempts: Attempts;
   readonly progress: ProgressStore;
   readonly keepsAttempts: boolean;
+  readonly kubernetesVersion: string | undefined;
   lesson(id: string, seed: number): Promise<Lesson>;
   newSeed(id: string): number;
 }
@@ -95,7 +97,7 @@ export class LessonAttempts {
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
     if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) return this.replay(id, step);
-    if (lessonFingerprint(lesson) !== head.fingerprint)
+    if (lessonFingerprint(lesson) !== head.fingerprint || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: 'changed' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);

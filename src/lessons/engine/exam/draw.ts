@@ -84,11 +84,17 @@ export function weighTasks<T extends { readonly group: string; readonly of: numb
 }
 
 /** Draws the tasks, each in one of its variants. */
-export async function taskItems(kind: 'full' | 'short', practice: Pick<Practice, 'heads' | 'task'>, seed: number): Promise<ExamItem[]> {
+export async function taskItems(
+  kind: 'full' | 'short',
+  practice: Pick<Practice, 'heads' | 'task' | 'clusterOf'>,
+  seed: number,
+): Promise<ExamItem[]> {
   const random = randomFrom(seed);
   const items = drawTasks(kind, await practice.heads(), random).map(async ({ id, domain }) => {
     const variant = Math.floor(random() * 1_000_000);
-    return { id, group: domain, seed: variant, of: pointsOf(await practice.task(id, variant)) };
+    const task = await practice.task(id, variant);
+    const { kubernetesVersion, keepsRemoved } = practice.clusterOf(task);
+    return { id, group: domain, seed: variant, of: pointsOf(task), kubernetesVersion, keepsRemoved };
   });
   return weighTasks(await Promise.all(items));
 }

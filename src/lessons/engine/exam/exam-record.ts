@@ -24,6 +24,9 @@ export interface ExamItem {
   readonly isBegun?: boolean;
   /** It chooses a task's variant. */
   readonly seed: number;
+  /** A task keeps the version that it was drawn with. Before format 3 it had none. */
+  readonly kubernetesVersion?: string | undefined;
+  readonly keepsRemoved?: boolean | undefined;
   /** A task that wasn't visited, or couldn't be graded, has none. */
   readonly grade?: Grade;
   /** A question's right choice, and the learner's. */
@@ -82,8 +85,8 @@ const isGrade = (value: unknown): boolean =>
 
 function isItem(value: unknown): boolean {
   if (!isRecord(value) || (value.grade !== undefined && !isGrade(value.grade))) return false;
-  const { id, group, answer = '', choice = '', weight, seed, of, points = 0 } = value;
-  const hasTexts = [id, group, answer, choice].every((text) => typeof text === 'string');
+  const { id, group, answer = '', choice = '', kubernetesVersion = '', weight, seed, of, points = 0 } = value;
+  const hasTexts = [id, group, answer, choice, kubernetesVersion].every((text) => typeof text === 'string');
   return hasTexts && isAmount(weight) && isAmount(seed) && isAmount(of) && isAmount(points) && of > 0 && points <= of;
 }
 

@@ -11,8 +11,8 @@ import { questionItems, taskItems, type ExamQuestion } from './draw.ts';
 import { deadlineOf, isExamRecord, type ExamItem, type ExamKind, type ExamRecord } from './exam-record.ts';
 import { TaskClusters, type ClusterOptions } from './task-clusters.ts';
 
-/** Format 1 had the same record, but one for the whole site, and kept its clusters in a database of their own. */
-const FORMAT = 2;
+/** In format 2, tasks had no Kubernetes version. Format 1 also had one record for the whole site, and a database for its clusters. */
+const FORMAT = 3;
 /** A single long timer would be late after the device has slept. */
 const CLOCK_EVERY_MS = 1_000;
 
@@ -24,7 +24,7 @@ interface ExamOptions extends ClusterOptions {
 
 function examIn(text: string | null): ExamRecord | undefined {
   const stored: unknown = JSON.parse(text ?? `{"format":${FORMAT}}`);
-  if (!isRecord(stored) || ![1, FORMAT].includes(stored.format as number) || (stored.exam !== undefined && !isExamRecord(stored.exam)))
+  if (!isRecord(stored) || ![1, 2, FORMAT].includes(stored.format as number) || (stored.exam !== undefined && !isExamRecord(stored.exam)))
     throw new Error(`the saved exam doesn't have format ${FORMAT}`);
   return stored.exam;
 }

@@ -3,10 +3,12 @@
  * task that is busy when the learner leaves it is also parked: its cluster stays in memory, with its clock stopped.
  */
 import { homeFilesIn } from '#lab';
+import { UNVERSIONED } from '#releases';
 import { ignoreFailure } from '#stdlib';
 import { isExamKey, snapshotIn } from '../attempts/attempt-store.ts';
 import type { Attempts } from '../attempts/attempts.ts';
 import type { Device } from '../attempts/device.ts';
+import type { Task } from '../file/task.ts';
 import type { Grade } from '../practice/grade.ts';
 import { TaskLeft, type Practice, type StoredTask } from '../practice/practice.ts';
 import type { Baseline } from '../practice/task-session.ts';
@@ -62,10 +64,10 @@ export class TaskClusters {
   async open(exam: ExamRecord): Promise<void> {
     const { practice, onChange } = this.options;
     const { at } = exam;
-    const { id, seed, isBegun } = exam.items[at]!;
+    const { seed, isBegun } = exam.items[at]!;
     const request = ++this.#requests;
     await this.#detach();
-    const [task, [read]] = await Promise.all([practice.task(id, seed), Promise.allSettled([this.#read(exam, at)])]);
+    const [task, [read]] = await Promise.all([this.#task(exam, at), Promise.allSettled([this.#read(exam, at)])]);
     if (request !== this.#requests) return;
     // If storage fails, the work may still be there, and a new cluster would overwrite it.
     if (read.status === 'rejected' && isBegun) throw read.reason;
@@ -110,9 +112,9 @@ export class TaskClusters {
 
   /** A task that was never visited needs no cluster, and has no grade. */
   async grade(exam: ExamRecord, at: number): Promise<Grade | undefined> {
-    const { id, seed, isBegun } = exam.items[at]!;
+    const { seed, isBegun } = exam.items[at]!;
     if (!isBegun) return undefined;
-    const [task, from] = await Promise.all([this.options.practice.task(id, seed), this.#read(exam, at)]);
+    const [task, from] = await Promise.all([this.#task(exam, at), this.#read(exam, at)]);
     if (!from) throw new Error("its cluster is no longer in the browser's storage");
     return this.options.practice.gradeSaved(task, seed, from);
   }
@@ -168,6 +170,12 @@ export class TaskClusters {
       session.close();
       session.lab.close({ isReplaced: true });
     }
+  }
+
+  async #task(exam: ExamRecord, at: number): Promise<Task> {
+    const { id, seed, kubernetesVersion = UNVERSIONED, keepsRemoved = false } = exam.items[at]!;
+    const task = await this.options.practice.task(id, seed);
+    return { ...task, cluster: { ...task.cluster, kubernetesVersion, keepsRemoved } };
   }
 
   async #read(exam: ExamRecord, at: number): Promise<StoredTask | undefined> {

@@ -4,6 +4,7 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
+import { matchesVersion, withExplicitVersion } from '../course/explicit-version.ts';
 import { blocksText } from '../file/plain-text.ts';
 import { readTask } from '../file/read-task.ts';
 import type { Task, TaskHead } from '../file/task.ts';
@@ -108,6 +109,10 @@ export class Practice implements Tasks {
     return task;
   }
 
+  clusterOf(task: Task): Task['cluster'] {
+    return withExplicitVersion(task.cluster, this.options.kubernetesVersion);
+  }
+
   /** Reads the open task again in the course's language. */
   async translate(): Promise<void> {
     const [present, language] = [this.#present, this.host.language()];
@@ -146,7 +151,8 @@ export class Practice implements Tasks {
       const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
       if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[unless]) {
         const task = await this.task(id, from.head.seed);
-        return [task, from.head.seed, taskFingerprint(task) === from.head.fingerprint ? { from } : { loss: 'changed' }];
+        const isSame = taskFingerprint(task) === from.head.fingerprint && matchesVersion(from.snapshot, this.options.kubernetesVersion);
+        return [task, from.head.seed, isSame ? { from } : { loss: 'changed' }];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
@@ -187,7 +193,8 @@ export class Practice implements Tasks {
     const { examKey, from, parked } = beginning;
     if (!isLatest()) throw new TaskLeft();
     let onWorkersFree = (): void => undefined;
-    const lab = parked?.lab ?? (await openLab(task.cluster, new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
+    const lab =
+      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
     await this.host.attempts.current?.save();
     if (!isLatest()) {
       if (!parked) lab.close({ isReplaced: true });
@@ -252,7 +259,7 @@ export class Practice implements Tasks {
 
   /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
   async gradeSaved(task: Task, seed: number, { snapshot, state }: StoredTask): Promise<Grade> {
-    const lab = await this.options.openLab(task.cluster, undefined, snapshot);
+    const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot);
     const session = new TaskSession(lab, task, seed, state.baseline);
     try {
       await session.setUp();

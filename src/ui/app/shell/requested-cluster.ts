@@ -1,5 +1,6 @@
 /** Which stored cluster an address means. One of another shape is left as it is, and the one asked for gets a name beside it. */
 import type { ClusterSpec, Lab } from '#lab';
+import { UNVERSIONED } from '#releases';
 import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
@@ -24,9 +25,10 @@ function differences(requested: Shape, stored: ClusterSpec): (keyof Shape)[] {
 }
 
 /** `default`, `default-1cp-2w`, `default-1cp-2w-2` …: the same address comes to the same names. */
-function* namesFor(cluster: string, { topology, controlPlanes, workers }: Shape): Generator<string> {
-  const marks = [topology, controlPlanes && `${controlPlanes}cp`, workers !== undefined && `${workers}w`].filter(Boolean);
-  const stem = [cluster.slice(0, STEM_MAX), ...marks].join('-');
+function* namesFor(cluster: string, { kubernetesVersion, topology, controlPlanes, workers }: Shape): Generator<string> {
+  const version = kubernetesVersion && `v${kubernetesVersion.replace('.', '-')}`;
+  const marks = [version, topology, controlPlanes && `${controlPlanes}cp`, workers !== undefined && `${workers}w`].filter(Boolean);
+  const stem = [cluster.slice(0, STEM_MAX - (version?.length ?? 0)), ...marks].join('-');
   yield cluster;
   if (marks.length > 0) yield stem;
   for (let number = 2; number <= NAMES_MAX; number++) yield `${stem}-${number}`;
@@ -34,6 +36,10 @@ function* namesFor(cluster: string, { topology, controlPlanes, workers }: Shape)
 
 /** The host of a frame gives it the same address again, so the shape that the reader made of it is remembered here. */
 const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
+
+/** A shape that was remembered before specs had a version still gives the same text. */
+const reshapedText = ({ kubernetesVersion, ...shape }: ClusterSpec): string =>
+  JSON.stringify(kubernetesVersion === UNVERSIONED ? shape : { ...shape, kubernetesVersion });
 
 /** The first name whose cluster is as asked, or that is free. Says so where that is not the name in the address. */
 export async function chooseCluster(
@@ -46,7 +52,7 @@ export async function chooseCluster(
     // Opening it fails in the same way, and that is said.
     if (read.status === 'rejected') return { name, isFresh: false };
     const stored = read.value;
-    if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [JSON.stringify(stored)])) continue;
+    if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [reshapedText(stored)])) continue;
     if (name !== cluster) {
       addressBar.setQuery({ cluster: name });
       if (!embed || !stored) lab.notify(() => addressTexts().otherShape(cluster, name));
@@ -59,8 +65,11 @@ export async function chooseCluster(
 async function noteShape({ parameters: { cluster, spec, embed }, addressBar }: Views, storedSpec: StoredSpec): Promise<void> {
   const stored = await storedSpec(cluster);
   if (!stored) return;
-  if ((embed || parent !== window) && differences(spec, stored).length > 0) keepChoice(reshapedKey(cluster, spec), JSON.stringify(stored));
-  const changed = differences(readParameters(location.search).spec, stored).map((name) => [name, stored[name]] as const);
+  if ((embed || parent !== window) && differences(spec, stored).length > 0) keepChoice(reshapedKey(cluster, spec), reshapedText(stored));
+  const inUrl = readParameters(location.search);
+  // A version that lessons would follow too is removed instead, or they would all move to this cluster's.
+  const values = inUrl.courseVersion ? { ...stored, kubernetesVersion: undefined } : stored;
+  const changed = differences(inUrl.spec, stored).map((name) => [name, values[name]] as const);
   if (changed.length > 0) addressBar.replaceQuery(specAddress(location.search, Object.fromEntries(changed)));
 }
 

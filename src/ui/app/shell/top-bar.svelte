@@ -2,6 +2,7 @@
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
+  import { simulatedText } from '../../model/versions.ts';
   import AppearanceMenu from './appearance-menu.svelte';
   import Lazy from '../../components/lazy.svelte';
   import StatusLine from './status-line.svelte';
@@ -11,8 +12,9 @@
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
-  const { router, learning, parameters, startup } = getViews();
+  const { lab, router, learning, parameters, startup } = getViews();
   const texts = $derived(frameTexts().head);
+  const simulated = $derived(simulatedText(lab.versions));
 </script>
 
 <header class="flex-row" data-pane>
@@ -22,10 +24,10 @@
     <StatusLine />
     {#if !learning.session && parameters.cluster !== 'default'}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
     {#if !startup.elsewhere}
-      <Button variant="link" class="simulated" onclick={() => router.go('help')}>{texts.simulated}</Button>
+      <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>
     {/if}
 
-    <Button variant="quiet" class="help" aria-label={frameTexts().views.help} title={texts.simulated} onclick={() => router.go('help')}
+    <Button variant="quiet" class="help" aria-label={frameTexts().views.help} title={simulated} onclick={() => router.go('help')}
       ><Icon name="CircleQuestionMark" /></Button
     >
     <Button variant="quiet" class="settings" disabled={startup.elsewhere !== undefined} onclick={() => router.open('cluster')}

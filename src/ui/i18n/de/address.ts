@@ -22,7 +22,7 @@ export const address: Catalogue['address'] = {
   taskAndLesson: 'Die URL nennt eine Aufgabe und eine Lektion. Das Lab öffnet die Aufgabe.',
   noPanel: (names, there) => `panels=${names} in der URL nennt eine unbekannte Ansicht. Es gibt ${there}.`,
   otherShape: (kept, opened) =>
-    `Die Topologie in der URL passt nicht zu deinem gespeicherten Cluster „${kept}“, deshalb hat das Lab „${opened}“ geöffnet. „${kept}“ bleibt unverändert.`,
+    `Die Topologie oder Version in der URL passt nicht zu deinem gespeicherten Cluster „${kept}“, deshalb hat das Lab „${opened}“ geöffnet. „${kept}“ bleibt unverändert.`,
   noName: (cluster) => `Zu viele Cluster sind nach „${cluster}“ benannt. Wähle mit cluster=… in der URL einen anderen Namen.`,
   notRun: (cluster) =>
     `Die Befehle in der URL wurden nicht ausgeführt, weil der Cluster „${cluster}“ schon benutzt wurde. Mit einem neuen Namen (cluster=…) bekommst du einen frischen.`,

@@ -26,7 +26,8 @@ export const frame: Catalogue['frame'] = {
     elsewhere: 'In einem anderen Tab geöffnet',
     readonly: 'schreibgeschützt',
     wholeLab: 'Das ganze Lab öffnen',
-    simulated: 'Simuliertes Kubernetes 1.33',
+    simulated: 'Simuliertes Kubernetes',
+    mixed: (versions) => `${versions} (gemischt)`,
   },
   lessons: {
     start: 'Lektion 1 starten',

@@ -38,6 +38,8 @@ const sentences: Sentences = {
   'addon-failed': ({ reason }) => `Der Cluster läuft, aber ein Add-on ist nicht gestartet: ${reason}`,
   'file-foreign': () => 'Diese Datei ist kein gespeicherter Cluster. Nichts wurde geändert.',
   'file-damaged': () => 'Diese Datei ist unvollständig oder beschädigt. Nichts wurde geändert.',
+  'file-release': ({ found, known }) =>
+    `Dieser Cluster braucht Kubernetes ${found}, dieses Lab hat ${known.join(', ')}. Nichts wurde geändert.`,
   'file-version': ({ found, known }) =>
     `Diese Datei stammt aus einer anderen Version des Labs: Sie hat Format ${found}, dieses Lab liest Format ${known}. Nichts wurde geändert.`,
   'file-too-large': ({ mebibytes }) =>

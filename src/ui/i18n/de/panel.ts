@@ -178,6 +178,7 @@ export const panel: Catalogue['panel'] = {
     another: 'Neuer Cluster',
   },
   newCluster: {
+    version: 'Kubernetes-Version',
     proxyMode: 'kube-proxy-Modus',
     cloud: 'Cloud',
     noCloud: 'keine',

@@ -23,7 +23,7 @@ export const english = {
   taskAndLesson: 'The URL names both a task and a lesson. Opening the task.',
   noPanel: (names: string, there: string) => `panels=${names} in the URL names an unknown panel. The panels are ${there}.`,
   otherShape: (kept: string, opened: string) =>
-    `The URL’s topology doesn’t match your stored cluster “${kept}”, so the lab opened “${opened}” instead. “${kept}” is unchanged.`,
+    `The URL’s topology or version doesn’t match your stored cluster “${kept}”, so the lab opened “${opened}” instead. “${kept}” is unchanged.`,
   noName: (cluster: string) => `Too many clusters are named after “${cluster}”. Choose another name with cluster=… in the URL.`,
   notRun: (cluster: string) =>
     `The commands in the URL didn’t run, because the cluster “${cluster}” has been used before. For a fresh cluster, set a new name with cluster=….`,

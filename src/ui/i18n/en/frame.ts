@@ -26,7 +26,8 @@ export const english = {
     elsewhere: 'Open in another tab',
     readonly: 'read-only',
     wholeLab: 'Open the full lab',
-    simulated: 'Simulated Kubernetes 1.33',
+    simulated: 'Simulated Kubernetes',
+    mixed: (versions: string) => `${versions} (mixed)`,
   },
   lessons: {
     start: 'Start lesson 1',

@@ -181,6 +181,7 @@ export const english = {
     another: 'New cluster',
   },
   newCluster: {
+    version: 'Kubernetes version',
     proxyMode: 'kube-proxy mode',
     cloud: 'Cloud',
     noCloud: 'none',

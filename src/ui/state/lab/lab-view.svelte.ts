@@ -12,6 +12,8 @@ import { isTraffic } from '../../model/trace/span-fields.ts';
 import { differsOnlyInFigures, healthyBackends, readyNodeNames } from '../../model/cluster-summary.ts';
 import { happenings, isMarked, type Fact } from '../../model/happenings.ts';
 import { errorText, needsNotice } from '../../model/lab-errors.ts';
+import { clusterVersions } from '../../model/versions.ts';
+import { steady } from '../updates/steady.ts';
 import type { ShownPage } from '../undo/undo.svelte.ts';
 import { ActivityLog } from './activity-log.svelte.ts';
 import { BootStatus } from './boot-status.svelte.ts';
@@ -71,6 +73,7 @@ export class LabView {
   readonly #subscriptions: (() => void)[] = [];
 
   readonly machines = this.machineList.items;
+  readonly versions = $derived.by(steady(() => clusterVersions(this.machines.values())));
   readonly pods = this.#lists.pods;
   readonly nodes = this.#lists.nodes;
   readonly leases = this.#lists.leases;

@@ -1,4 +1,5 @@
 /** Two clusters on one clock: two shapes with the same faults, or two copies of a snapshot. The reader's own is paused while they run. */
+import { releaseNamed } from '#releases';
 import type { OpenAside } from '../../../state/context.ts';
 import { compareTexts } from '../../../i18n/en/compare.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
@@ -75,7 +76,10 @@ export class Comparison {
       this.#ownRate = this.#own.lab?.time.rate ?? 0;
       await this.#own.lab?.time.setRate(0);
       const from = fork && (await this.#own.lab?.snapshots.read(fork.snapshot.id));
-      const labs = await open(fork ? [{}, {}] : this.shapes, from);
+      const { spec, versions } = this.#own;
+      const kubernetesVersion = releaseNamed(versions.cluster.at(-1) ?? spec?.kubernetesVersion).minor;
+      const specs = this.shapes.map((shape) => ({ ...shape, kubernetesVersion, keepsRemoved: spec?.keepsRemoved ?? false }));
+      const labs = await open(fork ? [{}, {}] : specs, from);
       if (generation !== this.#generation) return labs.forEach((lab) => lab.close());
       this.sides = labs.map((lab) => new Side(lab));
       await Promise.all(this.sides.map((side) => (fork ? side.lab.ready : side.settle())));

@@ -9,6 +9,7 @@
   import HopBadge from './hop-badge.svelte';
   import SlimLabel from './slim-label.svelte';
   import { componentDisplay } from './component-display.ts';
+  import VersionTag from './version-tag.svelte';
   import Icon from '../../../components/icon.svelte';
 
   interface Props {
@@ -45,12 +46,14 @@
 >
   <HopBadge at="{machine.name}/{name}" />
   {#if isSlim}
-    <SlimLabel name={shortName(name)} machine={machine.name} mark={acts ? 'CircleDot' : style.mark} label={componentLabel(shown)} />
+    <SlimLabel component={name} machine={machine.name} mark={acts ? 'CircleDot' : style.mark} label={componentLabel(shown)} />
   {:else}
-    <span
-      >{hasLongNames && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span class="visually-hidden"
-        >{texts.on(machine.name)}</span
-      ></span
+    <span class="name"
+      ><span class="truncated"
+        >{hasLongNames && !lab.versions.labels && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span
+          class="visually-hidden">{texts.on(machine.name)}</span
+        ></span
+      ><VersionTag machine={machine.name} component={name} /></span
     >
     <small class="fine-print"
       ><span
@@ -68,9 +71,9 @@
     min-width: 0;
     min-height: 26px;
   }
-  .component > span {
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .name {
+    display: flex;
+    min-width: 0;
   }
   :global(.slim) .component {
     min-height: 0;

@@ -11,6 +11,7 @@
   import LogCells from './log-cells.svelte';
   import SlimLabel from './slim-label.svelte';
   import { componentDisplay } from './component-display.ts';
+  import VersionTag from './version-tag.svelte';
   import Icon from '../../../components/icon.svelte';
 
   interface Props {
@@ -52,10 +53,14 @@
 >
   <HopBadge at="{machine.name}/etcd" />
   {#if isSlim}
-    <SlimLabel name="etcd" machine={machine.name} {mark} label={shown.facts?.isFsyncOff ? `${label}, ${texts.unsafe}` : label} />
+    <SlimLabel component="etcd" machine={machine.name} {mark} label={shown.facts?.isFsyncOff ? `${label}, ${texts.unsafe}` : label} />
   {:else}
     <span class="line">
-      <span><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span> <Icon name={mark} /> {label}</span>
+      <span
+        ><b>etcd</b><span class="visually-hidden">{texts.on(machine.name)}</span><VersionTag machine={machine.name} component="etcd" />
+        <Icon name={mark} />
+        {label}</span
+      >
       {#if shown.facts?.isFsyncOff}<span class="unsafe" title={texts.unsafeMeans}>{texts.unsafe}</span>
       {:else if progress}<small class="fine-print truncated"
           >{progress.role === 'leader' ? texts.term(progress.term) : progress.label}</small

@@ -42,6 +42,7 @@ export interface RowNeeds {
   readonly podLines: (linePx: number, detail: Detail) => number;
   /** A narrow card names its fault on a line of its own. */
   readonly hasFault?: boolean;
+  readonly hasVersions?: boolean;
 }
 
 /** How a row is drawn. */
@@ -92,6 +93,8 @@ export const WIDE_CARD_PX = 204;
 /** From this width on, a slim card has the scheduler and the controller manager side by side. */
 export const PAIRED_PX = 176;
 const TWO_AGENTS_PX = 140;
+/** A version takes this much beside a name. */
+const VERSION_PX = 44;
 const SLIM_MIN_PX = 88;
 const CARD_MAX_PX = 340;
 /** Roomy cards need this much spare height. */
@@ -107,7 +110,10 @@ const isPlaneRow = ({ hasPlane, hasEtcd }: RowNeeds): boolean => hasPlane || has
 const footPx = ({ width, hasFoot }: Size, { legend }: Detail): number => (hasFoot || (legend && width >= PHONE_PX) ? LEGEND_PX : 0);
 
 /** How many lines the kubelet, containerd and kube-proxy take in a card of this width. */
-export const agentLines = (widthPx: number): number => (widthPx >= WIDE_CARD_PX ? 1 : widthPx >= TWO_AGENTS_PX ? 2 : 3);
+export function agentLines(widthPx: number, hasVersions = false): number {
+  const versionPx = hasVersions ? VERSION_PX : 0;
+  return widthPx >= WIDE_CARD_PX + 2 * versionPx ? 1 : widthPx >= TWO_AGENTS_PX + versionPx ? 2 : 3;
+}
 
 /** The width of a line of pods in a card. */
 export const podLinePx = ({ form, widthPx }: Pick<RowLayout, 'form' | 'widthPx'>): number => widthPx - PARTS[form].sides;
@@ -117,7 +123,7 @@ const partsOf = (form: RowLayout['form'], { isDense }: Step): typeof PARTS.card 
 function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, step: Step): number {
   const px = partsOf(form, step);
   // A machine that only hosts etcd has no kube-proxy.
-  const agents = Math.max(1, agentLines(widthPx) - (row.hasEtcd && !row.hasPlane ? 1 : 0));
+  const agents = Math.max(1, agentLines(widthPx, row.hasVersions) - (row.hasEtcd && !row.hasPlane ? 1 : 0));
   const loops = Math.ceil((row.hasCloud ? 3 : 2) / (widthPx >= PAIRED_PX ? 2 : 1));
   return (
     px.frame +

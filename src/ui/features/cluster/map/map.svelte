@@ -49,7 +49,7 @@
   const tagOf = (machine: MachineInfo): MachineTag =>
     machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
   const countLines = $derived(createLineCounter(groups));
-  const needs = $derived(rowNeeds(rows, lab.spec?.topology, countLines, tagOf));
+  const needs = $derived(rowNeeds(rows, lab.spec?.topology, countLines, tagOf, lab.versions.labels !== undefined));
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
   const size = $derived({ width: widthPx, height: heightPx, hasFoot });
   const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));

@@ -8,17 +8,23 @@
   import HopBadge from './hop-badge.svelte';
   import { agentLines } from './layout.ts';
   import Note from './note.svelte';
+  import VersionTag from './version-tag.svelte';
   import Icon from '../../../components/icon.svelte';
 
   const { machine, hasNotes, width }: { machine: MachineInfo; hasNotes: boolean; width: number } = $props();
-  const { router, trace } = getViews();
+  const { lab, router, trace } = getViews();
   const texts = $derived(mapTexts());
+  const hasVersions = $derived(lab.versions.labels !== undefined);
   const node = $derived(machine.name);
   const isWorker = $derived(machine.roles.includes('worker'));
   const isNode = $derived(isWorker || machine.roles.includes('control-plane'));
 </script>
 
-<div class="agents lines-{agentLines(width)}" class:off={machine.state === 'off' || machine.state === 'down'}>
+<div
+  class="agents lines-{agentLines(width, hasVersions)}"
+  class:versions={hasVersions}
+  class:off={machine.state === 'off' || machine.state === 'down'}
+>
   <Note isShown={hasNotes && isNode} text={isWorker ? texts.notes.agentsAgain : texts.notes.agents} />
   {#each ['kubelet', 'containerd', ...(isNode ? ['kube-proxy'] : [])] as name (name)}
     {@const { style } = componentDisplay(machine, name)}
@@ -35,9 +41,9 @@
       data-component={name}
       aria-pressed={isSame(router.selection, selection)}
       onclick={() => router.select(selection)}
-      ><span class="mark" aria-hidden="true"><Icon name={style.mark} /></span>{name}<span class="visually-hidden"
-        >{texts.parts.on(node)} {style.label}</span
-      ><HopBadge at="{node}/{name}" /></button
+      ><span class="mark" aria-hidden="true"><Icon name={style.mark} /></span><span class:truncated={hasVersions}>{name}</span><span
+        class="visually-hidden">{texts.parts.on(node)} {style.label}</span
+      ><VersionTag machine={node} component={name} /><HopBadge at="{node}/{name}" /></button
     >
   {/each}
 </div>
@@ -74,6 +80,10 @@
     color: var(--ink);
     letter-spacing: -0.02em;
     text-align: left;
+  }
+  .versions button {
+    display: flex;
+    min-width: 0;
   }
   .mark:not(:empty) {
     margin-right: 2px;

@@ -11,6 +11,7 @@ export function rowNeeds(
   topology: ClusterSpec['topology'] | undefined,
   countLines: LineCounter,
   tagOf: (machine: MachineInfo) => MachineTag,
+  hasVersions: boolean,
 ): RowNeeds[] {
   return rows.map(({ role, machines }) => ({
     machines: machines.length,
@@ -18,6 +19,7 @@ export function rowNeeds(
     ...(role === 'control-plane' && machines[0]?.isInCloud && { hasCloud: true }),
     hasEtcd: role === 'etcd' || (role === 'control-plane' && topology !== 'external'),
     hasFault: machines.some((machine) => isUrgent(tagOf(machine))),
+    hasVersions,
     podLines: (linePx, detail) => Math.max(...machines.map(({ name }) => countLines(name, linePx, detail))),
   }));
 }

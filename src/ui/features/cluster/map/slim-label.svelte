@@ -1,14 +1,21 @@
 <!-- A component's name and state in a slim card. The word for the state is only seen if it fits, and the mark always is. -->
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
+  import { shortName } from '../../../model/state-styles.ts';
   import type { IconName } from '../../../components/icons.ts';
+  import VersionTag from './version-tag.svelte';
   import Icon from '../../../components/icon.svelte';
 
-  const { name, machine, mark, label }: { name: string; machine: string; mark: IconName | ''; label: string } = $props();
+  const { component, machine, mark, label }: { component: string; machine: string; mark: IconName | ''; label: string } = $props();
 </script>
 
 <span class="label wrapping-row">
-  <span class="name truncated">{name}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span>
+  <span class="name"
+    ><span class="truncated">{shortName(component)}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span><VersionTag
+      {machine}
+      {component}
+    /></span
+  >
   <Icon name={mark} />
   <span class="soft">{label}</span>
 </span>
@@ -29,6 +36,7 @@
     line-height: 18px;
   }
   .name {
+    display: flex;
     max-width: calc(100% - 14px);
     margin-right: auto;
   }

@@ -26,7 +26,7 @@
   import { COMPONENT_SCENES } from '../scenes/lazy-scenes.ts';
 
   /** These facts appear elsewhere in the panel, or are of no use to a reader. */
-  const HIDDEN_FACTS = ['leader', 'raft', 'isFsyncOff', 'memberId'];
+  const HIDDEN_FACTS = ['version', 'leader', 'raft', 'isFsyncOff', 'memberId'];
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, router } = getViews();
@@ -45,6 +45,8 @@
   const facts = $derived([
     [words.facts.state, component ? componentLabel(component) : words.component.notStarted(look.label)],
     [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
+    // etcd's own details name its version.
+    [words.facts.version, name === 'etcd' ? undefined : component?.facts?.version?.toString()],
     [words.facts.role, raft ? roleLabel(raft.role) : undefined],
     [words.facts.term, raft?.term],
     [words.facts.entries, raft ? `${groupedNumber(raft.commit)} / ${groupedNumber(raft.applied)}` : undefined],

@@ -1,6 +1,7 @@
 <!-- A form for another cluster in place of this one. It asks once more before it deletes anything. -->
 <script lang="ts">
   import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
+  import { MINORS } from '#releases';
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
   import { specAddress } from '../../../state/parameters.ts';
@@ -16,6 +17,7 @@
   const words = $derived(panelTexts().newCluster);
   // svelte-ignore state_referenced_locally (the form begins with the present cluster, and is made anew for another)
   const wanted = $state({
+    kubernetesVersion: present.kubernetesVersion,
     topology: present.topology,
     controlPlanes: present.controlPlanes,
     etcdMembers: present.etcdMembers,
@@ -54,6 +56,12 @@
 </script>
 
 <form onsubmit={confirm}>
+  <label
+    >{words.version}
+    <select class="control" required bind:value={wanted.kubernetesVersion}
+      >{#each MINORS as minor (minor)}<option value={minor}>{minor}</option>{/each}</select
+    ></label
+  >
   <label
     >{words.topology}
     <select class="control" bind:value={wanted.topology}

@@ -22,6 +22,7 @@
   const facts = $derived(
     spec && quorum && machines
       ? ([
+          ['Kubernetes', lab.versions.cluster.join(', ') || undefined],
           [words.facts.topology, words.cluster[spec.topology]],
           [words.facts.machines, `${machines.all}: ${machines.parts}`],
           [words.facts.members, quorum.members],

@@ -6,10 +6,14 @@
   import Icon from '../../../components/icon.svelte';
   import { urlWith } from '../../../state/parameters.ts';
 
-  const { addressBar } = getViews();
+  const { addressBar, lab, learning } = getViews();
   // There `run` would act on whatever cluster the reader has.
   const DROPPED = { readonly: undefined, embed: undefined, panels: undefined, start: undefined, run: undefined };
-  const { href } = $derived(urlWith(addressBar.href, { ...DROPPED, lang: activeLanguage() }));
+  // Without `embed`, a new cluster would get the current release. Beside a field of the topology, the version doesn't apply to lessons.
+  const version = $derived(
+    lab.spec && !lab.spec.keepsRemoved && !learning.session && { kubernetesVersion: lab.spec.kubernetesVersion, workers: lab.spec.workers },
+  );
+  const { href } = $derived(urlWith(addressBar.href, { ...DROPPED, ...version, lang: activeLanguage() }));
 </script>
 
 <a class="link" {href} target="_blank" rel="noopener">{frameTexts().head.wholeLab} <Icon name="ExternalLink" /></a>

@@ -2,6 +2,7 @@
 
 /** Parameters that would make another cluster of it, or act on it. */
 const OF_ONE_CLUSTER = [
+  'kubernetesVersion',
   'topology',
   'controlPlanes',
   'workers',

@@ -1,0 +1,11 @@
+/** A component reports its version when it starts, so the page knows it even while no API server answers. */
+import type { Program } from '#host';
+import { releaseOf, type Release } from '#releases';
+
+/** The fact `version` gets the numbers of the tag, such as `1.34.3`. */
+export const reportingVersion =
+  (program: Program, tagOf = ({ version }: Release): string => version): Program =>
+  (process) => {
+    process.telemetry.facts({ version: tagOf(releaseOf(process)).replace(/^v|-\d+$/g, '') });
+    return program(process);
+  };

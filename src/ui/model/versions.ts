@@ -1,0 +1,58 @@
+/** Works out which versions the header and the map show. They come from the components, so they follow an upgrade. */
+import type { MachineInfo } from '#lab';
+import { frameTexts } from '../i18n/en/frame.ts';
+import { stateStyle } from './state-styles.ts';
+
+interface VersionLabel {
+  readonly version: string;
+  readonly text: string;
+  /** Other components are still on an older version. */
+  readonly isAhead: boolean;
+}
+
+export interface ClusterVersions {
+  /** These are the API servers' versions, oldest first. */
+  readonly cluster: readonly string[];
+  /** The keys are `machine/component`. There are labels only while versions differ. */
+  readonly labels?: Readonly<Record<string, VersionLabel>>;
+}
+
+const minorOf = (version: string): string => version.replace(/\.\d+$/, '');
+const sortKey = (version: string): string => version.replace(/\d+/g, (digits) => digits.padStart(4, '0'));
+
+const distinct = (parts: readonly { version: string }[]): string[] =>
+  [...new Set(parts.map(({ version }) => version))].sort((one, other) => (sortKey(one) < sortKey(other) ? -1 : 1));
+
+/** Leaves out the patch, unless it's needed to tell two versions apart. */
+const shortened = (version: string, all: readonly string[]): string =>
+  new Set(all.map(minorOf)).size === all.length ? minorOf(version) : version;
+
+export function clusterVersions(machines: Iterable<MachineInfo>): ClusterVersions {
+  const parts = [...machines].flatMap((machine) =>
+    machine.components.flatMap(({ name, state, facts }) =>
+      typeof facts?.version === 'string' ? { key: `${machine.name}/${name}`, name, state, version: facts.version } : [],
+    ),
+  );
+  const etcd = distinct(parts.filter(({ name }) => name === 'etcd'));
+  const kubernetes = distinct(parts.filter(({ name }) => name !== 'etcd'));
+  const servers = parts.filter(({ name }) => name === 'kube-apiserver');
+  const serving = servers.filter(({ state }) => stateStyle(state).tone === 'serving');
+  // While every control plane node is off, the newest of the other components is the best evidence.
+  const cluster = servers.length > 0 ? distinct(serving.length > 0 ? serving : servers) : kubernetes.slice(-1);
+  if (etcd.length <= 1 && kubernetes.length <= 1) return { cluster };
+  const labels = parts.map(({ key, name, version }) => {
+    const all = name === 'etcd' ? etcd : kubernetes;
+    return [
+      key,
+      { version, text: name === 'etcd' ? version : shortened(version, all), isAhead: all.length > 1 && version === all.at(-1) },
+    ] as const;
+  });
+  return { cluster, labels: Object.fromEntries(labels) };
+}
+
+/** Returns the header's text, such as "Simulated Kubernetes 1.35". */
+export function simulatedText({ cluster }: ClusterVersions): string {
+  const { simulated, mixed } = frameTexts().head;
+  const versions = cluster.map((version) => shortened(version, cluster)).join(' / ');
+  return `${simulated} ${cluster.length > 1 ? mixed(versions) : versions}`.trim();
+}
