@@ -11,6 +11,7 @@ export {
   encodeBase64Url,
 } from './base64.ts';
 export { byteLength, concatBytes, isSameData } from './bytes.ts';
+export { diffTexts, hunksOf, unifiedDiff, type Edit, type Hunk } from './diff-lines.ts';
 export { formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
 export { errorMessage, ignoreFailure } from './errors.ts';

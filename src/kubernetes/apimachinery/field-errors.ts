@@ -22,6 +22,8 @@ export interface FieldError {
   /** Path in Kubernetes' notation: spec.containers[0].image, metadata.labels[app]. */
   field: string;
   message: string;
+  /** Releases that print values as JSON use this message, if it's a different one. */
+  jsonMessage?: string;
 }
 
 /** A path to a field; immutable, printed by toString. */
@@ -57,18 +59,27 @@ export function path(...names: string[]): FieldPath {
 /** A value that Kubernetes prints in Go's notation, given ready-made: goValue('[]string{"a"}'). */
 export interface GoValue {
   readonly go: string;
+  readonly json: string;
 }
 /** Wraps text that is to appear unquoted as the bad value in a message. */
-export function goValue(go: string): GoValue {
-  return { go };
+export function goValue(go: string, json = go): GoValue {
+  return { go, json };
 }
+/** A name that Go's notation prints without quotes. */
+export const goName = (name: string): GoValue => goValue(name, marshalJson(name));
+
+/** Go's encoder escapes the characters that are special in HTML. */
+export const marshalJson = (value: unknown, indent?: number): string =>
+  formatJson(value ?? null, indent).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
+
+const isGoValue = (value: unknown): value is GoValue => typeof value === 'object' && value !== null && 'go' in value && 'json' in value;
 
 /** How the API server prints a bad value in an error message. */
 export function formatBadValue(value: unknown): string {
   if (value === null || value === undefined) return '"null"';
   if (typeof value === 'string') return quoteGo(value);
   if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'bigint') return String(value);
-  if (typeof value === 'object' && 'go' in value && typeof (value as GoValue).go === 'string') return (value as GoValue).go;
+  if (isGoValue(value)) return value.go;
   if (Array.isArray(value) && value.every((item) => typeof item === 'string')) {
     return `[]string{${value.map((item) => quoteGo(item as string)).join(', ')}}`;
   }
@@ -86,13 +97,20 @@ export function formatGoStringMap(map: Record<string, string>): string {
 type Path = FieldPath | string;
 const withDetail = (base: string, detail: string): string => (detail ? `${base}: ${detail}` : base);
 
+function withValue(reason: FieldErrorReason, field: Path, title: string, value: unknown, detail = ''): FieldError {
+  const go = formatBadValue(value);
+  const json = typeof value === 'string' ? go : isGoValue(value) ? value.json : marshalJson(value);
+  const error = { reason, field: String(field), message: withDetail(`${title}: ${go}`, detail) };
+  return json === go ? error : { ...error, jsonMessage: withDetail(`${title}: ${json}`, detail) };
+}
+
 /** "Required value[: detail]". */
 export function required(field: Path, detail = ''): FieldError {
   return { reason: 'FieldValueRequired', field: String(field), message: withDetail('Required value', detail) };
 }
 /** "Invalid value: VALUE: detail". */
 export function invalid(field: Path, value: unknown, detail: string): FieldError {
-  return { reason: 'FieldValueInvalid', field: String(field), message: withDetail(`Invalid value: ${formatBadValue(value)}`, detail) };
+  return withValue('FieldValueInvalid', field, 'Invalid value', value, detail);
 }
 /** "Invalid value: detail", where the value itself says nothing. */
 export function invalidWithoutValue(field: Path, detail: string): FieldError {
@@ -101,23 +119,19 @@ export function invalidWithoutValue(field: Path, detail: string): FieldError {
 /** 'Unsupported value: "X": supported values: "A", "B"'; the values are printed in the order given (Kubernetes sorts most of its sets). */
 export function notSupported(field: Path, value: unknown, supported: readonly string[]): FieldError {
   const detail = supported.length ? `supported values: ${supported.map(quoteGo).join(', ')}` : '';
-  return {
-    reason: 'FieldValueNotSupported',
-    field: String(field),
-    message: withDetail(`Unsupported value: ${formatBadValue(value)}`, detail),
-  };
+  return withValue('FieldValueNotSupported', field, 'Unsupported value', value, detail);
 }
 /** "Duplicate value: VALUE". */
 export function duplicate(field: Path, value: unknown): FieldError {
-  return { reason: 'FieldValueDuplicate', field: String(field), message: `Duplicate value: ${formatBadValue(value)}` };
+  return withValue('FieldValueDuplicate', field, 'Duplicate value', value);
 }
 /** "Forbidden: detail". */
 export function forbiddenField(field: Path, detail: string): FieldError {
   return { reason: 'FieldValueForbidden', field: String(field), message: withDetail('Forbidden', detail) };
 }
 /** "Not found: VALUE". */
-export function notFoundField(field: Path, value: unknown): FieldError {
-  return { reason: 'FieldValueNotFound', field: String(field), message: `Not found: ${formatBadValue(value)}` };
+export function notFoundField(field: Path, value: unknown, detail = ''): FieldError {
+  return withValue('FieldValueNotFound', field, 'Not found', value, detail);
 }
 /** "Too long: may not be more than N bytes". */
 export function tooLong(field: Path, maxBytes: number): FieldError {
@@ -132,7 +146,7 @@ export function tooMany(field: Path, actual: number, max: number): FieldError {
 }
 /** "Invalid value: VALUE: detail" with the reason of a wrong type. */
 export function typeInvalid(field: Path, value: unknown, detail: string): FieldError {
-  return { reason: 'FieldValueTypeInvalid', field: String(field), message: withDetail(`Invalid value: ${formatBadValue(value)}`, detail) };
+  return withValue('FieldValueTypeInvalid', field, 'Invalid value', value, detail);
 }
 /** "Internal error: detail". */
 export function internalField(field: Path, detail: string): FieldError {

@@ -20,6 +20,7 @@ import { persistentVolumeClaimResize } from './persistent-volume-claim-resize.ts
 import { createAdmissionChain, type AdmissionPlugin } from './plugin.ts';
 import { podNodeSelector } from './pod-node-selector.ts';
 import { podSecurity } from './pod-security.ts';
+import { podTopologyLabels } from './pod-topology-labels.ts';
 import { priorityAdmission } from './priority.ts';
 import { resourceQuotaAdmission } from './resource-quota.ts';
 import { runtimeClassAdmission } from './runtime-class.ts';
@@ -55,6 +56,7 @@ const admissionPlugins: readonly AdmissionPlugin[] = Object.freeze([
   certificateSubjectRestriction,
   defaultIngressClass,
   denyServiceExternalIps,
+  podTopologyLabels,
   mutatingWebhooks,
   validatingAdmissionPolicyAdmission,
   validatingWebhooks,
@@ -70,7 +72,6 @@ const withoutEffect: readonly string[] = Object.freeze([
   'MutatingAdmissionPolicy',
   'OwnerReferencesPermissionEnforcement',
   'PodTolerationRestriction',
-  'PodTopologyLabels',
 ]);
 
 /** What is wrong with --enable-admission-plugins and --disable-admission-plugins, in the real server's words. */
@@ -91,8 +92,8 @@ export const idleAdmission = ({ enabledAdmission }: ApiServerConfig): string[] =
   enabledAdmission.filter((name) => withoutEffect.includes(name));
 
 /** The chain the flags ask for. */
-export function admissionFor({ enabledAdmission, disabledAdmission }: ApiServerConfig): AdmissionChain<Core> {
-  const isOn = ({ name, isOnByDefault }: AdmissionPlugin): boolean =>
-    !disabledAdmission.includes(name) && (isOnByDefault || enabledAdmission.includes(name));
+export function admissionFor({ release, enabledAdmission, disabledAdmission }: ApiServerConfig): AdmissionChain<Core> {
+  const isOn = ({ name, isOnByDefault, since }: AdmissionPlugin): boolean =>
+    (!since || release.has(since)) && !disabledAdmission.includes(name) && (isOnByDefault || enabledAdmission.includes(name));
   return createAdmissionChain(admissionPlugins.filter(isOn));
 }

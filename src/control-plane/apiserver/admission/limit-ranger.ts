@@ -1,6 +1,6 @@
 /** LimitRanger: containers get the defaults of the namespace's LimitRanges, and no container, pod or claim passes their limits. */
-import { kindByGroupKind, type Container, type LimitRange, type PersistentVolumeClaim, type Pod } from '#api';
-import { addQuantity, compareQuantity, formatQuantity, parseQuantity, quantityValue, type Quantity } from '#apimachinery';
+import { kindByGroupKind, podTotals, type Container, type LimitRange, type PersistentVolumeClaim, type Pod } from '#api';
+import { compareQuantity, formatQuantity, parseQuantity, quantityValue, type Quantity } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
@@ -83,25 +83,8 @@ function violations(item: Item, requests: Amounts, limits: Amounts): string[] {
   ];
 }
 
-const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
-
-/** What a pod uses at most: its containers and sidecars together, or one of its init containers. */
 function totalOf({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
-  const inits = spec?.initContainers ?? [];
-  const total: Record<string, Quantity> = {};
-  const visit = (containers: readonly Container[], join: (a: Quantity, b: Quantity) => Quantity): void => {
-    for (const { resources } of containers)
-      for (const [name, amount] of Object.entries((resources?.[field] ?? {}) as Amounts)) {
-        const quantity = parseQuantity(amount);
-        total[name] = total[name] ? join(total[name], quantity) : quantity;
-      }
-  };
-  visit([...(spec?.containers ?? []), ...inits.filter(isSidecar)], addQuantity);
-  visit(
-    inits.filter((container) => !isSidecar(container)),
-    (a, b) => (compareQuantity(a, b) < 0 ? b : a),
-  );
-  return Object.fromEntries(Object.entries(total).map(([name, amount]) => [name, formatQuantity(amount)]));
+  return Object.fromEntries(Object.entries(podTotals(spec, field)).map(([name, amount]) => [name, formatQuantity(amount)]));
 }
 
 function judge(attributes: AdmissionAttributes, all: readonly string[]): void {

@@ -1,5 +1,6 @@
 /** What an admission plugin is, and the chain that runs them: first every one that may change the object, later every one that may only refuse. */
 import { forbidden, type StatusError, deepCopy, deepEqual } from '#apimachinery';
+import type { Change } from '#releases';
 import type { Core } from '../core.ts';
 import type { AdmissionAttributes, AdmissionChain } from './chain.ts';
 import { changesBetween } from './changes.ts';
@@ -11,6 +12,8 @@ export interface AdmissionPlugin {
   readonly name: string;
   /** Whether it runs unless --disable-admission-plugins names it; the others have to be enabled. */
   readonly isOnByDefault: boolean;
+  /** Releases without this feature gate accept the plugin's name, but don't run it. */
+  readonly since?: Change;
   /** Changes the object in place, or throws. */
   admit?(attributes: AdmissionAttributes, core: Core): Promise<void>;
   /** Throws where the object may not be stored. */

@@ -23,8 +23,14 @@ function labelsOf(core: Core, namespace: string): Record<string, string> {
   return core.caches.of(namespaces).get(storageKey(namespaces, namespace))?.object.metadata.labels ?? {};
 }
 
-function warn(attributes: AdmissionAttributes, level: LevelVersion, spec: PodSpec, annotations: Record<string, string> = {}): void {
-  const found = violations(level, spec, annotations);
+function warn(
+  core: Core,
+  attributes: AdmissionAttributes,
+  level: LevelVersion,
+  spec: PodSpec,
+  annotations: Record<string, string> = {},
+): void {
+  const found = violations(core.config.release, level, spec, annotations);
   if (found.length > 0) attributes.warnings.add(`would violate PodSecurity "${levelText(level)}": ${detailText(found)}`);
 }
 
@@ -33,16 +39,16 @@ function judgePod(core: Core, attributes: AdmissionAttributes): void {
   const { policy } = policyOf(labelsOf(core, attributes.namespace));
   const { annotations = {} } = pod.metadata;
   if (!pod.spec) return;
-  const found = violations(policy.enforce, pod.spec, annotations);
+  const found = violations(core.config.release, policy.enforce, pod.spec, annotations);
   if (found.length > 0) throw refuse(attributes, `violates PodSecurity "${levelText(policy.enforce)}": ${detailText(found)}`);
-  warn(attributes, policy.warn, pod.spec, annotations);
+  warn(core, attributes, policy.warn, pod.spec, annotations);
 }
 
 function judgeWorkload(core: Core, attributes: AdmissionAttributes): void {
   const { template, spec } = attributes.object as unknown as WithTemplate;
   const found = template ?? spec?.template ?? spec?.jobTemplate?.spec?.template;
   const { policy } = policyOf(labelsOf(core, attributes.namespace));
-  if (found?.spec) warn(attributes, policy.warn, found.spec, (found.metadata?.annotations ?? {}) as Record<string, string>);
+  if (found?.spec) warn(core, attributes, policy.warn, found.spec, (found.metadata?.annotations ?? {}) as Record<string, string>);
 }
 
 /** Texts about the pods of a namespace that a new standard would refuse. */
@@ -51,7 +57,7 @@ function existingPods(core: Core, name: string, level: LevelVersion): string[] {
   for (const { object } of core.caches.of(pods).list({ namespace: name })) {
     const { spec, metadata } = object as Pod;
     const reason = spec
-      ? violations(level, spec, metadata.annotations)
+      ? violations(core.config.release, level, spec, metadata.annotations)
           .map((each) => each.reason)
           .join(', ')
       : '';

@@ -74,6 +74,19 @@ function hostPorts(spec: PodSpec): Finding {
   return { reason: 'hostPort', detail: `${named(containers)} ${use} ${plural('hostPort', 'hostPorts', ports.length)} ${ports.join(', ')}` };
 }
 
+function probeHosts(spec: PodSpec): Finding {
+  const hostsOf = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): string[] =>
+    [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
+      .flatMap((handler) => [handler?.httpGet?.host ?? '', handler?.tcpSocket?.host ?? ''])
+      .filter(Boolean);
+  const containers = sorted(containersWhere(spec, (container) => hostsOf(container).length > 0));
+  if (containers.length === 0) return undefined;
+  const hosts = sorted(allContainers(spec).flatMap(hostsOf));
+  const reason = 'probe or lifecycle host';
+  const use = plural('uses', 'use', containers.length);
+  return { reason, detail: `${named(containers)} ${use} ${plural(reason, `${reason}s`, hosts.length)} ${quoted(hosts)}` };
+}
+
 function privileged(spec: PodSpec): Finding {
   const containers = containersWhere(spec, ({ securityContext }) => securityContext?.privileged === true);
   return containers.length > 0
@@ -81,7 +94,7 @@ function privileged(spec: PodSpec): Finding {
     : undefined;
 }
 
-function procMount(spec: PodSpec): Finding {
+export function procMount(spec: PodSpec): Finding {
   const isBad = ({ securityContext }: Container): boolean => !['Default', undefined].includes(securityContext?.procMount);
   const containers = containersWhere(spec, isBad);
   if (containers.length === 0) return undefined;
@@ -142,8 +155,9 @@ export const baselineChecks: readonly PodCheck[] = Object.freeze([
   { id: 'hostNamespaces', run: hostNamespaces },
   { id: 'hostPathVolumes', run: hostPathVolumes },
   { id: 'hostPorts', run: hostPorts },
+  { id: 'hostProbesAndHostLifecycle', run: probeHosts, since: 'podSecurityChecksProbeHosts' },
   { id: 'privileged', run: privileged },
-  { id: 'procMount', run: procMount },
+  { id: 'procMount', run: procMount, trustsUserNamespace: true },
   { id: 'seLinuxOptions', run: seLinux },
   { id: 'seccompProfile_baseline', run: seccomp },
   { id: 'sysctls', run: sysctls },

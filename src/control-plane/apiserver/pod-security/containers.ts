@@ -1,5 +1,6 @@
 /** How the Pod Security Standards walk a pod and name what they found (pod-security-admission policy/helpers, visitor). */
 import type { Container, PodSpec } from '#api';
+import type { Change } from '#releases';
 
 /** What a check found: undefined when all is well. */
 export type Finding = { readonly reason: string; readonly detail: string } | undefined;
@@ -7,6 +8,11 @@ export type Finding = { readonly reason: string; readonly detail: string } | und
 /** A check of one standard. */
 export interface PodCheck {
   readonly id: string;
+  readonly since?: Change;
+  /** This check takes the place of that check of the baseline. */
+  readonly overrides?: string;
+  /** Newer versions of the standard skip this check for a pod with its own user namespace. */
+  readonly trustsUserNamespace?: true;
   run(spec: PodSpec, annotations: Readonly<Record<string, string>>): Finding;
 }
 

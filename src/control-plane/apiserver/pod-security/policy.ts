@@ -1,9 +1,10 @@
 /** The policy of a namespace, from its labels, and what a pod violates of it (pod-security-admission api, policy/registry). */
 import { invalid, path, type FieldError } from '#apimachinery';
 import type { PodSpec } from '#api';
+import { releaseNamed, type Change, type Release } from '#releases';
 import { baselineChecks } from './baseline.ts';
 import type { Finding, PodCheck } from './containers.ts';
-import { overriddenChecks, restrictedChecks } from './restricted.ts';
+import { restrictedChecks } from './restricted.ts';
 
 /** The standards, the freest first. */
 export const levels = ['privileged', 'baseline', 'restricted'] as const;
@@ -40,18 +41,25 @@ export function policyOf(labels: Readonly<Record<string, string>> = {}): { polic
   return { policy: { enforce, warn }, errors };
 }
 
-function checksOf(level: Level): readonly PodCheck[] {
+function checksOf(release: Release, { level, version }: LevelVersion, spec: PodSpec): readonly PodCheck[] {
   if (level === 'privileged') return [];
-  return level === 'baseline' ? baselineChecks : [...baselineChecks.filter(({ id }) => !overriddenChecks.has(id)), ...restrictedChecks];
+  // A namespace can pin an older version of the standard, but not a newer one than the API server has.
+  const has = (change: Change): boolean => release.has(change) && (version === 'latest' || releaseNamed(version).has(change));
+  const isTrusted = spec.hostUsers === false && has('podSecurityTrustsUserNamespaces');
+  const checks = [...baselineChecks, ...(level === 'restricted' ? restrictedChecks : [])].filter(({ since }) => !since || has(since));
+  return checks.filter(
+    ({ id, trustsUserNamespace }) => !(isTrusted && trustsUserNamespace) && !checks.some(({ overrides }) => overrides === id),
+  );
 }
 
 /** What a pod violates of a standard, in the order of its checks. */
 export function violations(
-  { level }: LevelVersion,
+  release: Release,
+  level: LevelVersion,
   spec: PodSpec,
   annotations: Readonly<Record<string, string>> = {},
 ): readonly NonNullable<Finding>[] {
-  return checksOf(level)
+  return checksOf(release, level, spec)
     .map((check) => check.run(spec, annotations))
     .filter((finding): finding is NonNullable<Finding> => finding !== undefined);
 }

@@ -1,6 +1,6 @@
 /** The restricted standard: what hardened pods say of themselves, beside everything the baseline forbids. */
 import type { Container, PodSpec } from '#api';
-import { settersOf } from './baseline.ts';
+import { procMount, settersOf } from './baseline.ts';
 import { allContainers, containersWhere, named, plural, quoted, sorted, type Finding, type PodCheck } from './containers.ts';
 
 const allowedVolumes: ReadonlySet<string> = new Set([
@@ -95,12 +95,10 @@ function seccomp(spec: PodSpec): Finding {
 /** The checks that the restricted standard adds. */
 export const restrictedChecks: readonly PodCheck[] = Object.freeze([
   { id: 'allowPrivilegeEscalation', run: allowPrivilegeEscalation },
-  { id: 'capabilities_restricted', run: capabilities },
-  { id: 'restrictedVolumes', run: restrictedVolumes },
-  { id: 'runAsNonRoot', run: runAsNonRoot },
-  { id: 'runAsUser', run: runAsUser },
-  { id: 'seccompProfile_restricted', run: seccomp },
+  { id: 'capabilities_restricted', run: capabilities, overrides: 'capabilities_baseline' },
+  { id: 'procMount_restricted', run: procMount, overrides: 'procMount', since: 'podSecurityTrustsUserNamespaces' },
+  { id: 'restrictedVolumes', run: restrictedVolumes, overrides: 'hostPathVolumes' },
+  { id: 'runAsNonRoot', run: runAsNonRoot, trustsUserNamespace: true },
+  { id: 'runAsUser', run: runAsUser, trustsUserNamespace: true },
+  { id: 'seccompProfile_restricted', run: seccomp, overrides: 'seccompProfile_baseline' },
 ]);
-
-/** Checks of the baseline that one of these takes the place of. */
-export const overriddenChecks: ReadonlySet<string> = new Set(['capabilities_baseline', 'hostPathVolumes', 'seccompProfile_baseline']);

@@ -1,5 +1,6 @@
 /** The query of lists and watches (meta/v1 ListOptions), checked with Kubernetes' texts. */
 import { badRequest, forbiddenField, invalid, invalidObject, notSupported, type FieldError } from '#apimachinery';
+import type { Release } from '#releases';
 import { isSet, type RequestInfo } from '../request-info.ts';
 
 export interface ListOptions {
@@ -11,6 +12,7 @@ export interface ListOptions {
   readonly continueToken: string;
   readonly timeoutSeconds: number | undefined;
   readonly allowWatchBookmarks: boolean;
+  readonly sendInitialEvents: boolean | undefined;
 }
 
 function readNumber(info: RequestInfo, name: string): number | undefined {
@@ -20,16 +22,19 @@ function readNumber(info: RequestInfo, name: string): number | undefined {
   return Number(text);
 }
 
-function check(info: RequestInfo, options: ListOptions, isWatch: boolean): void {
+function check(options: ListOptions, isWatch: boolean, release: Release): void {
   const errors: FieldError[] = [];
   const { resourceVersion, resourceVersionMatch, continueToken } = options;
-  if (isWatch && info.query.get('sendInitialEvents') !== null) {
-    errors.push(
-      forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled'),
-    );
+  if (isWatch && options.sendInitialEvents !== undefined) {
+    if (!release.has('WatchList'))
+      errors.push(
+        forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled'),
+      );
+    else if (resourceVersionMatch !== 'NotOlderThan')
+      errors.push(forbiddenField('resourceVersionMatch', 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'));
   } else if (isWatch && resourceVersionMatch) {
     errors.push(forbiddenField('resourceVersionMatch', 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided'));
-  } else if (info.query.get('sendInitialEvents') !== null) {
+  } else if (options.sendInitialEvents !== undefined) {
     errors.push(forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for list'));
   } else if (resourceVersionMatch) {
     if (!resourceVersion)
@@ -45,7 +50,7 @@ function check(info: RequestInfo, options: ListOptions, isWatch: boolean): void 
 }
 
 /** Reads the options. Throws 400 and 422. */
-export function listOptionsOf(info: RequestInfo, isWatch: boolean): ListOptions {
+export function listOptionsOf(info: RequestInfo, isWatch: boolean, release: Release): ListOptions {
   const options: ListOptions = {
     resourceVersion: info.query.get('resourceVersion') ?? '',
     resourceVersionMatch: info.query.get('resourceVersionMatch') ?? '',
@@ -53,8 +58,9 @@ export function listOptionsOf(info: RequestInfo, isWatch: boolean): ListOptions 
     continueToken: info.query.get('continue') ?? '',
     timeoutSeconds: readNumber(info, 'timeoutSeconds'),
     allowWatchBookmarks: isSet(info.query, 'allowWatchBookmarks'),
+    sendInitialEvents: info.query.has('sendInitialEvents') ? isSet(info.query, 'sendInitialEvents') : undefined,
   };
-  check(info, options, isWatch);
+  check(options, isWatch, release);
   const { resourceVersion } = options;
   if (resourceVersion !== '' && !/^\d+$/.test(resourceVersion)) {
     const error = invalid('resourceVersion', resourceVersion, `strconv.ParseUint: parsing "${resourceVersion}": invalid syntax`);

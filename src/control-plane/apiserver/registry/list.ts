@@ -117,7 +117,7 @@ async function exactly(core: Core, kind: Kind, selection: Selection, options: Li
 /** Serves a list. Throws StatusError. */
 export async function listObjects(core: Core, exchange: Exchange, kind: Kind): Promise<ListResult> {
   const selection = selectionOf(kind, exchange.info);
-  const options = listOptionsOf(exchange.info, false);
+  const options = listOptionsOf(exchange.info, false, core.config.release);
   const { resourceVersion, resourceVersionMatch, limit } = options;
   if (options.continueToken) return continued(core, kind, selection, options);
   if (resourceVersion === '0') return listFromCache(core, kind, selection, 0);

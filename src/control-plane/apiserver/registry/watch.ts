@@ -103,13 +103,13 @@ class WatchStream implements Watcher {
     this.signal();
   }
 
-  bookmark(): void {
+  bookmark(annotations?: Record<string, string>): void {
     // Up to here the cache has shown everything, whether or not any of it was for this watcher.
     const revision = Math.max(this.seen, this.cache.revision);
     const object = {
       kind: this.kind.kind,
       apiVersion: apiVersionOf(this.kind),
-      metadata: { resourceVersion: String(revision), creationTimestamp: null },
+      metadata: { resourceVersion: String(revision), creationTimestamp: null, annotations },
     };
     if (this.render) this.push(this.render('BOOKMARK', object as unknown as KubeObject, this.isFirst));
     else this.push(`{"type":"BOOKMARK","object":${formatJson(object)}}\n`);
@@ -166,13 +166,13 @@ function timeoutOf(core: Core, options: ListOptions): number {
 /** Serves a watch. Throws StatusError for options that cannot be; a version that is too old is said in the stream. */
 export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, render?: EventRenderer): Promise<HttpAnswer> {
   const selection = selectionOf(kind, exchange.info);
-  const options = listOptionsOf(exchange.info, true);
+  const options = listOptionsOf(exchange.info, true, core.config.release);
   const cache = core.caches.of(kind);
-  const { resourceVersion } = options;
-  const isFromNow = resourceVersion === '' || resourceVersion === '0';
-  await cache.waitFor(resourceVersion === '' ? await core.store.currentRevision() : 0);
+  const { resourceVersion, sendInitialEvents } = options;
+  const isFromNow = sendInitialEvents || resourceVersion === '' || resourceVersion === '0';
+  await cache.waitFor(resourceVersion === '' ? await core.store.currentRevision() : sendInitialEvents ? Number(resourceVersion) : 0);
   const from = isFromNow ? cache.revision : Number(resourceVersion);
-  const past = isFromNow ? initialChanges(core, kind, selection) : cache.since(from);
+  const past = isFromNow && sendInitialEvents !== false ? initialChanges(core, kind, selection) : cache.since(from);
   if (!past) {
     exchange.watchExpired?.();
     return answer(errorLine(expired(`too old resource version: ${resourceVersion} (${cache.floor})`)));
@@ -183,6 +183,7 @@ export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, r
     else stream.onChange(change);
   }
   if (isFromNow) stream.onProgress(from);
+  if (sendInitialEvents && options.allowWatchBookmarks) stream.bookmark({ 'k8s.io/initial-events-end': 'true' });
   cache.addWatcher(stream);
   core.serverMetrics.watchBegan(kind);
   stream.arm(timeoutOf(core, options), options.allowWatchBookmarks);

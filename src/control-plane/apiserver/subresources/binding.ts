@@ -13,6 +13,7 @@ import {
   type FieldError,
   type KubeObject,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import type { AdmissionAttributes } from '../admission/plugin.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
@@ -37,7 +38,7 @@ function checkBinding(binding: Binding): void {
   if (errors.length > 0) throw failure(500, '', formatFieldErrors(errors));
 }
 
-function bind(pod: Pod, binding: Binding, nowMs: number): Pod {
+function bind(pod: Pod, binding: Binding, nowMs: number, release: Release): Pod {
   const resource = { group: '', resource: 'pods/binding' };
   const { name } = pod.metadata;
   if (pod.metadata.deletionTimestamp) throw conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`);
@@ -45,6 +46,9 @@ function bind(pod: Pod, binding: Binding, nowMs: number): Pod {
   if (pod.spec?.schedulingGates?.length) throw conflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`);
   pod.spec = { ...pod.spec!, nodeName: binding.target!.name! };
   if (binding.metadata.annotations) pod.metadata.annotations = { ...pod.metadata.annotations, ...binding.metadata.annotations };
+  if (binding.metadata.labels && release.has('PodTopologyLabelsAdmission'))
+    pod.metadata.labels = { ...pod.metadata.labels, ...binding.metadata.labels };
+  if (release.has('ClearingNominatedNodeNameAfterBinding')) delete pod.status?.nominatedNodeName;
   const condition = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: formatTime(nowMs) };
   const conditions = setCondition(
     pod.status?.conditions as { type: string; status: string }[] | undefined,
@@ -86,7 +90,7 @@ export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): 
     // The scheduler means the pod it saw, not another one of the same name.
     if (uid && uid !== current.object.metadata.uid) throw uidConflict(kind, podName, key, uid, current.object.metadata.uid);
     if (resourceVersion && resourceVersion !== String(current.modRevision)) throw conflict({ group: '', resource: 'pods' }, podName);
-    const pod = bind(draftOf(current.object) as Pod, binding, exchange.nowMs);
+    const pod = bind(draftOf(current.object) as Pod, binding, exchange.nowMs, core.config.release);
     return options.dryRun ? { keep: true } : { put: pod };
   };
   const known = core.caches.of(kind).get(key);

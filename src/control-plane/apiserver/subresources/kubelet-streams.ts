@@ -1,11 +1,13 @@
 /** log, exec, attach and portforward: found by the pod, spoken to the kubelet of its node, passed through as it comes. */
 import { kindByGroupKind, storageKey, type Kind, type Node, type Pod, type Subresource } from '#api';
-import { badRequest, failure, notFound, serviceUnavailable, type StatusError, type StatusReason } from '#apimachinery';
+import { badRequest, failure, forbidden, notFound, serviceUnavailable, type StatusError, type StatusReason } from '#apimachinery';
 import { header, type Duplex, type HeaderPairs, type HttpAnswer, type HttpRequest, type HttpResponse } from '#host';
 import { errorMessage } from '#stdlib';
+import { removalWarning } from '#releases';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
 import { chooseProtocol, chooseReaderProtocol, internalErrorMessage, isTranslated, readAs, adaptProtocol } from './channel-protocols.ts';
+import { attributesOf } from '../authorization/attributes.ts';
 
 const KUBELET_PORT = 10250;
 
@@ -163,9 +165,20 @@ export async function pump(client: Duplex, kubelet: Duplex): Promise<void> {
 
 const kubeletPaths: Readonly<Record<string, string>> = { exec: 'exec', attach: 'attach', portforward: 'portForward' };
 
+/** A WebSocket starts with a GET, so older releases let a user who may only read run commands. */
+function requireCreate({ config: { release }, authorizer }: Core, { info, user, warnings }: Exchange): void {
+  const change = 'AuthorizePodWebsocketUpgradeCreatePermission';
+  if (info.verb === 'create' || !release.has(change)) return;
+  const { allowed, reason } = authorizer.authorize(attributesOf({ ...info, verb: 'create' }, user));
+  if (allowed) return;
+  if (!release.keepsRemoved) throw forbidden({ group: '', resource: 'pods' }, info.name, reason ?? '');
+  warnings.add(removalWarning(`Access to pods/${info.subresource} without the verb create`, change));
+}
+
 /** Serves exec, attach and portforward: the kubelet's 101 becomes ours, channel messages pass through in the client's form. */
 export async function serveExec(core: Core, exchange: Exchange, kind: Kind, subresource: Subresource): Promise<HttpAnswer> {
   const { info, headers } = exchange;
+  requireCreate(core, exchange);
   const pod = await podOf(core, exchange, kind);
   const nodeName = nodeNameOf(pod);
   const { namespace = '', name } = pod.metadata;

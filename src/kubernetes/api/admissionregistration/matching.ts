@@ -111,7 +111,8 @@ export function validateRule(rule: Rule, at: FieldPath): FieldError[] {
     const values = rule[field] ?? [];
     if (values.length === 0) return [required(at.child(field))];
     if (values.length === 1 || !values.includes('*')) return [];
-    const shown = field === 'operations' ? goValue(`[]admissionregistration.OperationType{"${values.join('", "')}"}`) : values;
+    const shown =
+      field === 'operations' ? goValue(`[]admissionregistration.OperationType{"${values.join('", "')}"}`, JSON.stringify(values)) : values;
     return [invalid(at.child(field), shown, `if '*' is present, must not specify other ${noun}`)];
   };
   return [

@@ -149,7 +149,10 @@ function validateActions(actions: readonly string[], at: FieldPath): FieldError[
   if (!actions.includes('Deny') || !actions.includes('Warn')) return errors;
   const message =
     'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
-  return [...errors, invalid(at, goValue(`[]admissionregistration.ValidationAction{"${actions.join('", "')}"}`), message)];
+  return [
+    ...errors,
+    invalid(at, goValue(`[]admissionregistration.ValidationAction{"${actions.join('", "')}"}`, JSON.stringify(actions)), message),
+  ];
 }
 
 /** Everything wrong with a binding, ObjectMeta aside. */

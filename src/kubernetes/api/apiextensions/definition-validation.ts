@@ -209,7 +209,7 @@ function validateConversion(conversion: Spec['conversion']): FieldError[] {
 function validateStoredVersions({ spec: { versions }, status }: CustomResourceDefinition): FieldError[] {
   const at = path('status', 'storedVersions');
   const stored = status?.storedVersions ?? [];
-  if (stored.length === 0) return [invalid(at, goValue('[]string(nil)'), 'must have at least one stored version')];
+  if (stored.length === 0) return [invalid(at, goValue('[]string(nil)', 'null'), 'must have at least one stored version')];
 
   const errors = stored.flatMap((name, index) =>
     versions.some((version) => version.name === name)

@@ -10,6 +10,7 @@ import type { DaemonSet } from '../types.ts';
 import { countOrPercent, invalidCount, validateCountOrPercent, validateNotMoreThanAll } from './rolling-update.ts';
 import { validateDaemonTemplate, validateNotNegative, validateSelectorUnchanged, workloadColumns, type Workload } from './workload.ts';
 import { validateCollisionCount, validateCounters } from './status-validation.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 
@@ -56,9 +57,9 @@ function validateStrategy(object: DaemonSet): FieldError[] {
   return errors;
 }
 
-function validate(object: DaemonSet): FieldError[] {
+function validate(object: DaemonSet, { release }: ValidationContext): FieldError[] {
   return [
-    ...validateDaemonTemplate(object as Workload),
+    ...validateDaemonTemplate(object as Workload, release),
     ...validateNotNegative(object.spec?.minReadySeconds, spec.child('minReadySeconds')),
     ...validateStrategy(object),
     ...validateNotNegative(object.spec?.revisionHistoryLimit, spec.child('revisionHistoryLimit')),
@@ -108,7 +109,10 @@ export const daemonSet = defineKind<DaemonSet>({
       setTemplateGeneration(object, generation + (equalAs('core.v1.PodTemplateSpec', object.spec?.template, old.spec?.template) ? 0 : 1));
     },
     validate,
-    validateUpdate: (object, old) => [...validate(object), ...validateSelectorUnchanged(object as Workload, old as Workload)],
+    validateUpdate: (object, old, context) => [
+      ...validate(object, context),
+      ...validateSelectorUnchanged(object as Workload, old as Workload),
+    ],
   },
   columns: [
     nameColumn(),

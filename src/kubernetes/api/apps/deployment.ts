@@ -26,6 +26,7 @@ import {
   type Workload,
 } from './workload.ts';
 import { replicaStatusValidation } from './status-validation.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 
@@ -73,10 +74,10 @@ function validateStrategy(object: Deployment): FieldError[] {
   return validateRollingUpdate(rollingUpdate);
 }
 
-function validate(object: Deployment): FieldError[] {
+function validate(object: Deployment, { release }: ValidationContext): FieldError[] {
   const { replicas, minReadySeconds, revisionHistoryLimit, progressDeadlineSeconds } = object.spec ?? {};
   const errors = validateNotNegative(replicas, spec.child('replicas'));
-  errors.push(...validateSelectorAndTemplate(object as Workload), ...validateStrategy(object));
+  errors.push(...validateSelectorAndTemplate(object as Workload, release), ...validateStrategy(object));
   errors.push(
     ...validateNotNegative(minReadySeconds, spec.child('minReadySeconds')),
     ...validateNotNegative(revisionHistoryLimit, spec.child('revisionHistoryLimit')),
@@ -112,7 +113,10 @@ export const deployment = defineKind<Deployment>({
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
     validate,
-    validateUpdate: (object, old) => [...validate(object), ...validateSelectorUnchanged(object as Workload, old as Workload)],
+    validateUpdate: (object, old, context) => [
+      ...validate(object, context),
+      ...validateSelectorUnchanged(object as Workload, old as Workload),
+    ],
   },
   columns: [
     nameColumn(),

@@ -14,13 +14,14 @@ import {
   type Workload,
 } from './workload.ts';
 import { replicaStatusValidation } from './status-validation.ts';
+import type { ValidationContext } from '../kind.ts';
 
-function validate(object: ReplicaSet): FieldError[] {
+function validate(object: ReplicaSet, { release }: ValidationContext): FieldError[] {
   const { replicas, minReadySeconds } = object.spec ?? {};
   return [
     ...validateNotNegative(replicas, path('spec', 'replicas')),
     ...validateNotNegative(minReadySeconds, path('spec', 'minReadySeconds')),
-    ...validateSelectorAndTemplate(object as Workload),
+    ...validateSelectorAndTemplate(object as Workload, release),
   ];
 }
 
@@ -50,7 +51,10 @@ export const replicaSet = defineKind<ReplicaSet>({
     },
     prepareForUpdate: keepOldStatus,
     validate,
-    validateUpdate: (object, old) => [...validate(object), ...validateSelectorUnchanged(object as Workload, old as Workload)],
+    validateUpdate: (object, old, context) => [
+      ...validate(object, context),
+      ...validateSelectorUnchanged(object as Workload, old as Workload),
+    ],
   },
   columns: [
     nameColumn(),

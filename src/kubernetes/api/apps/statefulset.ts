@@ -7,9 +7,11 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import { equalAs } from '../schema/semantic-equality.ts';
 import type { StatefulSet } from '../types.ts';
-import { scaleSubresource, validateNotNegative, validateSelectorAndMetadata, workloadColumns, type Workload } from './workload.ts';
+import { scaleSubresource, validateNotNegative, validateStatefulTemplate, workloadColumns, type Workload } from './workload.ts';
 import { replicaStatusValidation } from './status-validation.ts';
 import { validateFormat } from '../field-rules.ts';
+import type { ValidationContext } from '../kind.ts';
+import { validateClaimSpec } from '../core/persistentvolumeclaim.ts';
 
 const spec = path('spec');
 /** What an update may change, in the words and order of the message. */
@@ -63,7 +65,19 @@ function validateUpdateStrategy({ updateStrategy = {} }: Partial<StatefulSetSpec
   return validateNotNegative(rollingUpdate?.partition, at.child('rollingUpdate', 'partition'));
 }
 
-function validate(object: StatefulSet, isNew: boolean): FieldError[] {
+/** The controller gives each pod a host name, a subdomain and a volume for each claim template. */
+function withClaimVolumes(object: StatefulSet): Workload {
+  const { selector, template, volumeClaimTemplates = [] } = object.spec ?? {};
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
+  const volumes = [
+    ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...(template?.spec?.volumes ?? []).filter(({ name }) => !names.has(name)),
+  ];
+  const pod = { containers: [], ...template?.spec, hostname: undefined, subdomain: undefined, volumes };
+  return { ...object, spec: { selector, template: { ...template, spec: pod } } } as Workload;
+}
+
+function validate(object: StatefulSet, isNew: boolean, { release }: ValidationContext): FieldError[] {
   const target: Partial<StatefulSetSpec> = object.spec ?? {};
   const { podManagementPolicy = '', replicas, minReadySeconds, ordinals, persistentVolumeClaimRetentionPolicy: retention } = target;
   const errors: FieldError[] = [];
@@ -75,18 +89,20 @@ function validate(object: StatefulSet, isNew: boolean): FieldError[] {
     if (value !== 'Retain' && value !== 'Delete')
       errors.push(notSupported(spec.child('persistentVolumeClaimRetentionPolicy', name), value, ['Retain', 'Delete']));
   }
+  const claims = (isNew && release.has('validatesStatefulSetTemplates') && target.volumeClaimTemplates) || [];
   return [
     ...errors,
+    ...claims.flatMap((claim, index) => validateClaimSpec(claim.spec, spec.child('volumeClaimTemplates').index(index).child('spec'))),
     ...validateNotNegative(replicas, spec.child('replicas')),
     ...validateNotNegative(minReadySeconds, spec.child('minReadySeconds')),
     ...validateNotNegative(ordinals?.start, spec.child('ordinals.start')),
     ...validateFormat(spec.child('serviceName'), (isNew && target.serviceName) || undefined, isDns1123Label),
-    ...validateSelectorAndMetadata(object as Workload),
+    ...validateStatefulTemplate(withClaimVolumes(object), release),
   ];
 }
 
-function validateUpdate(object: StatefulSet, old: StatefulSet): FieldError[] {
-  const errors = validate(object, false);
+function validateUpdate(object: StatefulSet, old: StatefulSet, context: ValidationContext): FieldError[] {
+  const errors = validate(object, false, context);
   const allowed = deepCopy(object.spec ?? {}) as Record<string, unknown>;
   for (const field of mutable) {
     const value = old.spec?.[field];
@@ -127,7 +143,7 @@ export const statefulSet = defineKind<StatefulSet>({
       object.status = { replicas: 0, availableReplicas: 0 };
     },
     prepareForUpdate: keepOldStatus,
-    validate: (object) => validate(object, true),
+    validate: (object, context) => validate(object, true, context),
     validateUpdate,
   },
   columns: [

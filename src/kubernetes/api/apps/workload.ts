@@ -19,6 +19,7 @@ import {
   type KubeObject,
   type LabelSelector,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { validatePodSpec } from '../core/pod-validation.ts';
 import { goSyntax } from '../go/syntax.ts';
 import type { Column, ScaleAccess, Subresource } from '../kind.ts';
@@ -40,12 +41,12 @@ const spec = path('spec');
 export const notNegative = 'must be greater than or equal to 0';
 
 /** Metadata and spec of a pod template. */
-export function validateTemplate(template: PodTemplateSpec, at: FieldPath): FieldError[] {
+export function validateTemplate(template: PodTemplateSpec, at: FieldPath, release: Release): FieldError[] {
   const errors = [
     ...validateLabels(template.metadata?.labels, at.child('labels')),
     ...validateAnnotations(template.metadata?.annotations, at.child('annotations')),
     ...validatePodAnnotations(template.metadata?.annotations, template.spec ?? { containers: [] }, at.child('annotations')),
-    ...validatePodSpec(template.spec ?? { containers: [] }, at.child('spec')),
+    ...validatePodSpec(template.spec ?? { containers: [] }, at.child('spec'), release),
   ];
   if (template.spec?.ephemeralContainers?.length)
     errors.push(forbiddenField(at.child('spec', 'ephemeralContainers'), 'ephemeral containers not allowed in pod template'));
@@ -86,7 +87,7 @@ export function validateLasting(template: PodTemplateSpec | undefined, noun: str
 }
 
 /** Selector and template of Deployments and ReplicaSets. */
-export function validateSelectorAndTemplate(object: Workload): FieldError[] {
+export function validateSelectorAndTemplate(object: Workload, release: Release): FieldError[] {
   const { selector, template = {} as PodTemplateSpec } = object.spec ?? {};
   const errors = validateSelector(selector, 'deployment');
   // A selector that cannot be read: what it would be held against is not looked at.
@@ -94,16 +95,18 @@ export function validateSelectorAndTemplate(object: Workload): FieldError[] {
   return [
     ...errors,
     ...validateSelected({ ...object.spec, template }),
-    ...validateTemplate(template, spec.child('template')),
+    ...validateTemplate(template, spec.child('template'), release),
     ...validateLasting(template, 'ReplicaSet'),
   ];
 }
 
-/** Selector and template of StatefulSets: the template's spec is judged when a pod is made of it. */
-export function validateSelectorAndMetadata(object: Workload): FieldError[] {
+/** Selector and template of StatefulSets. Older releases check the template's spec only when a pod is made of it. */
+export function validateStatefulTemplate(object: Workload, release: Release): FieldError[] {
   const { selector, template } = object.spec ?? {};
   const errors = validateSelector(selector, 'statefulset');
   if (hasInvalidTerms(selector)) errors.push(invalid(spec.child('selector'), shown(selector), ''));
+  else if (release.has('validatesStatefulSetTemplates'))
+    errors.push(...validateSelected(object.spec ?? {}), ...validateTemplate(template ?? {}, spec.child('template'), release));
   else {
     errors.push(
       ...validateSelected(object.spec ?? {}),
@@ -120,13 +123,13 @@ export function validateSelectorAndMetadata(object: Workload): FieldError[] {
 }
 
 /** Selector and template of DaemonSets. */
-export function validateDaemonTemplate(object: Workload): FieldError[] {
+export function validateDaemonTemplate(object: Workload, release: Release): FieldError[] {
   const { selector, template = {} as PodTemplateSpec } = object.spec ?? {};
   const errors = validateLabelSelector(selector, spec.child('selector'));
   if (!hasInvalidTerms(selector)) errors.push(...validateSelected({ ...object.spec, template }));
   if (selector && !Object.keys(selector.matchLabels ?? {}).length && !selector.matchExpressions?.length)
     errors.push(invalid(spec.child('selector'), shown(selector), 'empty selector is invalid for daemonset'));
-  return [...errors, ...validateTemplate(template, spec.child('template')), ...validateLasting(template, 'DaemonSet')];
+  return [...errors, ...validateTemplate(template, spec.child('template'), release), ...validateLasting(template, 'DaemonSet')];
 }
 
 /** The selector never changes. */

@@ -1,6 +1,6 @@
 // spec.behavior of HorizontalPodAutoscalers: how fast they may scale. What a client leaves open is what holds without one
 // (apis/autoscaling/v2 defaults.go, validateBehavior).
-import { deepCopy, invalid, notSupported, required, type FieldError, type FieldPath } from '#apimachinery';
+import { deepCopy, invalid, notSupported, quantityValue, required, type FieldError, type FieldPath } from '#apimachinery';
 import type { HorizontalPodAutoscaler } from '../types.ts';
 
 type Spec = NonNullable<HorizontalPodAutoscaler['spec']>;
@@ -27,7 +27,7 @@ export function defaultBehavior({ behavior }: Spec): void {
 const longestWindowSeconds = 3600;
 const longestPeriodSeconds = 1800;
 
-function validateRules({ stabilizationWindowSeconds: window, selectPolicy, policies = [] }: Rules, at: FieldPath): FieldError[] {
+function validateRules({ stabilizationWindowSeconds: window, selectPolicy, policies = [], tolerance }: Rules, at: FieldPath): FieldError[] {
   const errors: FieldError[] = [];
   const field = at.child('stabilizationWindowSeconds');
   if (window !== undefined && window < 0) errors.push(invalid(field, window, 'must be greater than or equal to zero'));
@@ -45,6 +45,8 @@ function validateRules({ stabilizationWindowSeconds: window, selectPolicy, polic
     if (periodSeconds > longestPeriodSeconds)
       errors.push(invalid(policy.child('periodSeconds'), periodSeconds, `must be less than or equal to ${longestPeriodSeconds}`));
   }
+  if (tolerance !== undefined && quantityValue(tolerance) < 0)
+    errors.push(invalid(at.child('tolerance'), tolerance, 'must be greater than or equal to 0'));
   return errors;
 }
 

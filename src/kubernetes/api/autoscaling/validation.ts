@@ -15,6 +15,7 @@ import { validateContainerResourceName } from '../core/resource-names.ts';
 import { goSyntax } from '../go/syntax.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget } from '../types.ts';
 import { validateBehavior } from './scaling-behavior.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 const sources = ['object', 'external', 'pods', 'resource', 'containerResource'] as const;
@@ -98,8 +99,24 @@ function validateMetric(metric: MetricSpec, at: FieldPath): FieldError[] {
   return [...errors, ...others.map((source) => forbiddenField(at.child(source), 'must populate the given metric source only'))];
 }
 
+function validateApiVersions({ scaleTargetRef, metrics = [] }: NonNullable<HorizontalPodAutoscaler['spec']>): FieldError[] {
+  const check = (at: FieldPath, needsGroup: boolean, apiVersion = ''): FieldError[] => {
+    if (apiVersion.split('/').length > 2)
+      return [invalid(at.child('apiVersion'), apiVersion, `unexpected GroupVersion string: ${apiVersion}`)];
+    return needsGroup && apiVersion.indexOf('/') < 1
+      ? [invalid(at.child('apiVersion'), apiVersion, 'apiVersion must specify API group')]
+      : [];
+  };
+  return [
+    ...check(spec.child('scaleTargetRef'), scaleTargetRef?.kind !== 'ReplicationController', scaleTargetRef?.apiVersion),
+    ...metrics.flatMap(({ object }, index) =>
+      check(spec.child('metrics').index(index).child('object', 'describedObject'), false, object?.describedObject?.apiVersion),
+    ),
+  ];
+}
+
 /** Everything wrong with an autoscaler. */
-export function validateAutoscaler(object: HorizontalPodAutoscaler): FieldError[] {
+export function validateAutoscaler(object: HorizontalPodAutoscaler, { release }: ValidationContext): FieldError[] {
   const target = object.spec ?? { maxReplicas: 0, scaleTargetRef: { kind: '', name: '' } };
   const { minReplicas, maxReplicas = 0, scaleTargetRef, metrics = [] } = target;
   const errors: FieldError[] = [];
@@ -111,6 +128,7 @@ export function validateAutoscaler(object: HorizontalPodAutoscaler): FieldError[
   return [
     ...errors,
     ...validateReference(scaleTargetRef, spec.child('scaleTargetRef')),
+    ...(release.has('validatesScaleTargetGroup') ? validateApiVersions(target) : []),
     ...metrics.flatMap((metric, index) => validateMetric(metric, spec.child('metrics').index(index))),
     ...validateBehavior(target, spec.child('behavior')),
     ...(minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External')

@@ -1,6 +1,7 @@
 // CronJob: Jobs made on a schedule (registry/batch/cronjob).
 import { ageOf, formatLabelSelector, invalid, notSupported, path, required, type FieldError } from '#apimachinery';
 import { timeZoneNamed } from '#stdlib';
+import type { Release } from '#releases';
 import { validateNotNegative } from '../apps/workload.ts';
 import { defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';
@@ -11,6 +12,7 @@ import type { CronJob, Job } from '../types.ts';
 import { defaultFailurePolicy } from './job.ts';
 import { validateJobTemplate } from './job-validation.ts';
 import { parseSchedule } from './schedule.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 /** A CronJob's Jobs get a suffix of eleven characters. */
@@ -50,17 +52,17 @@ function validateTimeZone(timeZone: string | undefined): FieldError[] {
   return timeZoneNamed(timeZone) ? [] : [invalid(at, timeZone, `unknown time zone ${timeZone}`)];
 }
 
-function validateTemplate(template: CronJobSpec['jobTemplate']): FieldError[] {
+function validateTemplate(template: CronJobSpec['jobTemplate'], release: Release): FieldError[] {
   const at = spec.child('jobTemplate', 'spec');
   const target = template.spec ?? { template: {} };
-  const errors = validateJobTemplate(target, at);
+  const errors = validateJobTemplate(target, at, release);
   if (target.selector)
     errors.push(invalid(at.child('selector'), goSyntax('*v1.LabelSelector', target.selector), '`selector` will be auto-generated'));
   if (target.manualSelector) errors.push(notSupported(at.child('manualSelector'), true, ['nil', 'false']));
   return errors;
 }
 
-function validateSpec(target: CronJobSpec, old?: CronJobSpec): FieldError[] {
+function validateSpec(target: CronJobSpec, release: Release, old?: CronJobSpec): FieldError[] {
   const { schedule, timeZone, concurrencyPolicy, startingDeadlineSeconds, jobTemplate } = target;
   const policies = ['Allow', 'Forbid', 'Replace'];
   const errors = [
@@ -70,15 +72,15 @@ function validateSpec(target: CronJobSpec, old?: CronJobSpec): FieldError[] {
   ];
   if (concurrencyPolicy && !policies.includes(concurrencyPolicy))
     errors.push(notSupported(spec.child('concurrencyPolicy'), concurrencyPolicy, policies));
-  errors.push(...validateTemplate(jobTemplate ?? {}));
+  errors.push(...validateTemplate(jobTemplate ?? {}, release));
   for (const name of ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit'] as const)
     errors.push(...validateNotNegative(target[name], spec.child(name)));
   return errors;
 }
 
-function validate(object: CronJob): FieldError[] {
+function validate(object: CronJob, { release }: ValidationContext): FieldError[] {
   const { name } = object.metadata;
-  const errors = validateSpec(object.spec ?? ({} as CronJobSpec));
+  const errors = validateSpec(object.spec ?? ({} as CronJobSpec), release);
   if (name.length > maxNameLength) errors.push(invalid(path('metadata', 'name'), name, `must be no more than ${maxNameLength} characters`));
   return errors;
 }
@@ -103,7 +105,7 @@ export const cronJob = defineKind<CronJob>({
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
     validate,
-    validateUpdate: (object, old) => validateSpec(object.spec ?? ({} as CronJobSpec), old.spec),
+    validateUpdate: (object, old, { release }) => validateSpec(object.spec ?? ({} as CronJobSpec), release, old.spec),
   },
   columns: [
     nameColumn(),

@@ -70,7 +70,7 @@ function validateEnd({ status = {} }: Job, old: Job): FieldError[] {
     errors.push(
       invalid(
         at.child('completionTime'),
-        goValue(completionTime.replace('T', ' ').replace('Z', ' +0000 UTC')),
+        goValue(completionTime.replace('T', ' ').replace('Z', ' +0000 UTC'), `"${completionTime}"`),
         'cannot set completionTime when there is no Complete=True condition',
       ),
     );

@@ -1,6 +1,5 @@
 // What Jobs and the templates of CronJobs must be (pkg/apis/batch/validation).
 import {
-  goValue,
   immutableFieldMessage,
   invalid,
   isDns1123Label,
@@ -15,6 +14,7 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { validateNotNegative, validateTemplate } from '../apps/workload.ts';
 import { goPodTemplate } from '../core/pod-difference.ts';
 import { goSyntax } from '../go/syntax.ts';
@@ -23,6 +23,7 @@ import type { Job } from '../types.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 import { validateSuccessPolicy } from './success-policy.ts';
 import { validateFormat } from '../field-rules.ts';
+import type { ValidationContext } from '../kind.ts';
 
 type JobSpec = NonNullable<Job['spec']>;
 
@@ -95,7 +96,7 @@ function validateManagedBy(managedBy: string | undefined, at: FieldPath): FieldE
 }
 
 /** Everything but the selector, which a CronJob's template has not. */
-export function validateJobTemplate(target: JobSpec, at: FieldPath): FieldError[] {
+export function validateJobTemplate(target: JobSpec, at: FieldPath, release: Release): FieldError[] {
   const { parallelism, completions, activeDeadlineSeconds, backoffLimit, ttlSecondsAfterFinished, backoffLimitPerIndex, maxFailedIndexes } =
     target;
   const counts = { parallelism, completions, activeDeadlineSeconds, backoffLimit, ttlSecondsAfterFinished, backoffLimitPerIndex };
@@ -108,13 +109,13 @@ export function validateJobTemplate(target: JobSpec, at: FieldPath): FieldError[
     ...validateManagedBy(target.managedBy, at.child('managedBy')),
     ...validateMode(target, at),
     ...validatePolicies(target, at),
-    ...validateTemplate(target.template, at.child('template')),
+    ...validateTemplate(target.template, at.child('template'), release),
     ...validateRestartPolicy(target, at.child('template', 'spec', 'restartPolicy')),
   ];
 }
 
-function validateSpec(target: JobSpec): FieldError[] {
-  const errors = validateJobTemplate(target, spec);
+function validateSpec(target: JobSpec, release: Release): FieldError[] {
+  const errors = validateJobTemplate(target, spec, release);
   const { selector, template } = target;
   if (!selector) errors.push(required(spec.child('selector')));
   const labels = template.metadata?.labels as Record<string, string> | undefined;
@@ -149,9 +150,9 @@ function validateGeneratedSelector(object: Job): FieldError[] {
 }
 
 /** Everything wrong with a new job. */
-export function validateJob(object: Job): FieldError[] {
+export function validateJob(object: Job, { release }: ValidationContext): FieldError[] {
   const target = object.spec ?? { template: {} };
-  const errors = [...validateGeneratedSelector(object), ...validateSpec(target)];
+  const errors = [...validateGeneratedSelector(object), ...validateSpec(target, release)];
   if (target.completionMode === 'Indexed' && target.completions) {
     const { name } = object.metadata;
     const longest = `${name}-${target.completions - 1}`;
@@ -165,7 +166,7 @@ export function validateJob(object: Job): FieldError[] {
 function validateCompletions(target: JobSpec, old: JobSpec): FieldError[] {
   if (target.completions === old.completions) return [];
   const field = spec.child('completions');
-  if (target.completionMode !== 'Indexed') return [invalid(field, target.completions ?? goValue('"null"'), immutableFieldMessage)];
+  if (target.completionMode !== 'Indexed') return [invalid(field, target.completions, immutableFieldMessage)];
   return target.completions === undefined || target.completions === target.parallelism
     ? []
     : [invalid(field, target.completions, 'can only be modified in tandem with spec.parallelism')];
@@ -194,10 +195,10 @@ const immutable = [
 ] as const;
 
 /** Everything wrong with a changed job. */
-export function validateJobUpdate(object: Job, old: Job): FieldError[] {
+export function validateJobUpdate(object: Job, old: Job, context: ValidationContext): FieldError[] {
   const [target, before] = [object.spec, old.spec];
-  if (!target || !before) return validateJob(object);
-  const errors = [...validateJob(object), ...validateCompletions(target, before)];
+  if (!target || !before) return validateJob(object, context);
+  const errors = [...validateJob(object, context), ...validateCompletions(target, before)];
   if (!semanticEqual(target.selector, before.selector))
     errors.push(invalid(spec.child('selector'), goSyntax('*v1.LabelSelector', target.selector), immutableFieldMessage));
   const template = before.suspend && !old.status?.startTime ? withSchedulingOf(before.template, target.template) : before.template;

@@ -25,5 +25,5 @@ export function pemBlocks(base64: string | undefined): PemBlock[] {
 /** The bytes of a field as Go prints a []byte. */
 export function goBytes(base64: string | undefined): GoValue {
   const bytes = Array.from(decodeBase64(base64 ?? ''), (byte) => `0x${byte.toString(16)}`);
-  return goValue(base64 ? `[]byte{${bytes.join(', ')}}` : '[]byte(nil)');
+  return goValue(base64 ? `[]byte{${bytes.join(', ')}}` : '[]byte(nil)', JSON.stringify(base64 || null));
 }

@@ -2,7 +2,7 @@
 import {
   duplicate,
   forbiddenField,
-  goValue,
+  goName,
   invalid,
   isDns1123Label,
   isValidPortName,
@@ -10,23 +10,29 @@ import {
   notFoundField,
   notSupported,
   required,
+  tooLong,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { validateEnum } from '../field-rules.ts';
-import type { Container, ContainerPort, EphemeralContainer, Volume } from '../types.ts';
+import type { Container, ContainerPort, EphemeralContainer, PodSpec, Volume } from '../types.ts';
 import { validateHandler, validateProbes } from './probe-validation.ts';
 import { validateResources } from './resource-validation.ts';
 import { validateEnv } from './env-validation.ts';
 import { validateDevices, validateMounts } from './mount-validation.ts';
 import { validateSecurityContext } from './security-validation.ts';
+import { validateClaimUses } from './resource-claim-validation.ts';
 
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
+const RESTART_RULES_MAX = 20;
+const EXIT_CODES_MAX = 255;
 const ephemeralForbidden = [
   'ports',
   'resizePolicy',
   'restartPolicy',
+  'restartPolicyRules',
   'livenessProbe',
   'readinessProbe',
   'startupProbe',
@@ -40,6 +46,8 @@ export interface PodContext {
   readonly gracePeriodSeconds: number;
   readonly restartPolicy: string | undefined;
   readonly hostUsers: boolean;
+  readonly claims: PodSpec['resourceClaims'];
+  readonly release: Release;
 }
 
 function validatePorts(ports: readonly ContainerPort[], at: FieldPath): FieldError[] {
@@ -68,10 +76,10 @@ function validatePorts(ports: readonly ContainerPort[], at: FieldPath): FieldErr
 function validateResizePolicy(policies: Container['resizePolicy'], pod: PodContext, at: FieldPath): FieldError[] {
   const names = new Set<string>();
   return (policies ?? []).flatMap(({ resourceName, restartPolicy }, index) => {
-    const errors = names.has(resourceName) ? [duplicate(at.index(index), goValue(resourceName))] : [];
+    const errors = names.has(resourceName) ? [duplicate(at.index(index), goName(resourceName))] : [];
     names.add(resourceName);
     if (!resourceName) errors.push(required(at));
-    else if (resourceName !== 'cpu' && resourceName !== 'memory') errors.push(notSupported(at, goValue(resourceName), ['cpu', 'memory']));
+    else if (resourceName !== 'cpu' && resourceName !== 'memory') errors.push(notSupported(at, goName(resourceName), ['cpu', 'memory']));
     errors.push(...(restartPolicy ? validateEnum(at, restartPolicy, ['NotRequired', 'RestartContainer']) : [required(at)]));
     if (pod.restartPolicy === 'Never' && restartPolicy !== 'NotRequired')
       errors.push(invalid(at, restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
@@ -97,6 +105,7 @@ function validateCommon(container: Container | EphemeralContainer, pod: PodConte
   else if (!pullPolicies.includes(container.imagePullPolicy))
     errors.push(notSupported(at.child('imagePullPolicy'), container.imagePullPolicy, pullPolicies));
   errors.push(...validateResources(container.resources, at.child('resources')));
+  errors.push(...validateClaimUses(container.resources, pod.claims, at.child('resources')));
   errors.push(...validateResizePolicy(container.resizePolicy, pod, at.child('resizePolicy')));
   errors.push(...validateSecurityContext(container.securityContext, pod.hostUsers, at.child('securityContext')));
   return errors;
@@ -107,6 +116,22 @@ function validateLifecycle(container: Container, gracePeriodSeconds: number, at:
   const errors: FieldError[] = [];
   if (postStart) errors.push(...validateHandler(postStart, at.child('lifecycle', 'postStart'), gracePeriodSeconds));
   if (preStop) errors.push(...validateHandler(preStop, at.child('lifecycle', 'preStop'), gracePeriodSeconds));
+  return errors;
+}
+
+function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }: Container, at: FieldPath): FieldError[] {
+  const errors = validateEnum(at.child('restartPolicy'), restartPolicy, ['Always', 'Never', 'OnFailure']);
+  if (restartPolicy === undefined && rules.length > 0)
+    errors.push(required(at.child('restartPolicy'), 'must specify restartPolicy when restart rules are used'));
+  const list = at.child('restartPolicyRules');
+  if (rules.length > RESTART_RULES_MAX) errors.push(tooLong(list, RESTART_RULES_MAX));
+  rules.forEach(({ action = '', exitCodes }, index) => {
+    const field = list.index(index).child('exitCodes');
+    errors.push(...validateEnum(list.index(index).child('action'), action, ['Restart']));
+    if (!exitCodes) errors.push(required(field, 'must be specified'));
+    else errors.push(...validateEnum(field.child('operator'), exitCodes.operator ?? '', ['In', 'NotIn']));
+    if ((exitCodes?.values?.length ?? 0) > EXIT_CODES_MAX) errors.push(tooLong(field.child('values'), EXIT_CODES_MAX));
+  });
   return errors;
 }
 
@@ -122,7 +147,8 @@ export function validateContainers(containers: readonly Container[], pod: PodCon
     names.add(container.name);
     errors.push(...validateLifecycle(container, pod.gracePeriodSeconds, field));
     errors.push(...validateProbes(container, pod.gracePeriodSeconds, field));
-    if (container.restartPolicy !== undefined)
+    if (pod.release.has('ContainerRestartRules')) errors.push(...validateRestartRules(container, field));
+    else if (container.restartPolicy !== undefined)
       errors.push(forbiddenField(field.child('restartPolicy'), 'may not be set for non-init containers'));
   });
   return [...errors, ...hostPortConflicts(containers, at)];
@@ -140,11 +166,14 @@ export function validateInitContainers(
   containers.forEach((container, index) => {
     const field = at.index(index);
     errors.push(...validateCommon(container, pod, field));
-    if (container.restartPolicy !== undefined && container.restartPolicy !== 'Always')
+    if (pod.release.has('ContainerRestartRules')) errors.push(...validateRestartRules(container, field));
+    else if (container.restartPolicy !== undefined && container.restartPolicy !== 'Always')
       errors.push(notSupported(field.child('restartPolicy'), container.restartPolicy, ['Always']));
     if (names.has(container.name)) errors.push(duplicate(field.child('name'), container.name));
     names.add(container.name);
     if (container.restartPolicy === 'Always') {
+      if (container.restartPolicyRules)
+        errors.push(forbiddenField(field.child('restartPolicyRules'), 'restartPolicyRules are not allowed for sidecar containers'));
       errors.push(
         ...validateLifecycle(container, pod.gracePeriodSeconds, field),
         ...validateProbes(container, pod.gracePeriodSeconds, field),

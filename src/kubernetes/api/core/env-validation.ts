@@ -2,16 +2,19 @@
 import {
   invalid,
   isConfigMapKey,
+  isDns1123Label,
   isDns1123Subdomain,
   isQualifiedName,
   isRelaxedEnvVarName,
+  notFoundField,
   notSupported,
   required,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
 import { validateFormat, validateRequired } from '../field-rules.ts';
-import type { Container, EnvVar } from '../types.ts';
+import type { Container, EnvVar, PodSpec } from '../types.ts';
+import { containersOf } from './placed-container.ts';
 
 type EnvSource = Required<NonNullable<EnvVar['valueFrom']>>;
 
@@ -74,16 +77,39 @@ function validateKeyRef({ name = '', key }: EnvSource['secretKeyRef'], at: Field
   return [...validateFormat(at.child('name'), name, isDns1123Subdomain), ...validateRequired(at.child('key'), key, isConfigMapKey)];
 }
 
+function validateFileKeyRef({ key, volumeName, path }: EnvSource['fileKeyRef'], at: FieldPath): FieldError[] {
+  return [
+    ...validateRequired(at.child('key'), key, isRelaxedEnvVarName),
+    ...validateRequired(at.child('volumeName'), volumeName, isDns1123Label),
+    ...validateRequired(at.child('path'), path, () => (path.split('/').includes('..') ? ["must not contain '..'"] : [])),
+  ];
+}
+
+/** A file of variables must be in an emptyDir volume of the pod. */
+export function validateEnvFileVolumes(spec: PodSpec, at: FieldPath): FieldError[] {
+  return containersOf(spec, at).flatMap((placed) =>
+    (placed.container.env ?? []).flatMap(({ valueFrom }, index) => {
+      if (!valueFrom?.fileKeyRef) return [];
+      const { volumeName } = valueFrom.fileKeyRef;
+      const field = placed.at.child('env').index(index).child('valueFrom', 'fileKeyRef', 'volumeName');
+      const volume = spec.volumes?.findLast(({ name }) => name === volumeName);
+      if (!volume) return [notFoundField(field, volumeName)];
+      return volume.emptyDir ? [] : [invalid(field, volumeName, 'referenced volume must be of type emptyDir')];
+    }),
+  );
+}
+
 function validateEnvSource(variable: EnvVar, at: FieldPath): FieldError[] {
   const { valueFrom } = variable;
   if (!valueFrom) return [];
   const errors: FieldError[] = [];
-  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = valueFrom;
+  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = valueFrom;
   if (fieldRef) errors.push(...validateFieldRef(fieldRef, at.child('fieldRef'), envFieldPaths));
   if (resourceFieldRef) errors.push(...validateResourceFieldRef(resourceFieldRef, at.child('resourceFieldRef')));
   if (configMapKeyRef) errors.push(...validateKeyRef(configMapKeyRef, at.child('configMapKeyRef')));
   if (secretKeyRef) errors.push(...validateKeyRef(secretKeyRef, at.child('secretKeyRef')));
-  const count = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef].filter(Boolean).length;
+  if (fileKeyRef) errors.push(...validateFileKeyRef(fileKeyRef, at.child('fileKeyRef')));
+  const count = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef].filter(Boolean).length;
   if (count === 0) errors.push(invalid(at, '', 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`'));
   else if (variable.value) errors.push(invalid(at, '', 'may not be specified when `value` is not empty'));
   else if (count > 1) errors.push(invalid(at, '', 'may not have more than one field specified at a time'));

@@ -129,6 +129,13 @@ function validateNodeAffinity({ nodeAffinity }: Spec): FieldError[] {
     : [required(field, 'must specify required node constraints')];
 }
 
+function validateAttributesClass({ volumeAttributesClassName: name, csi }: Spec): FieldError[] {
+  if (name === undefined) return [];
+  const field = at.child('volumeAttributesClassName');
+  const errors = name ? validateFormat(field, name, isDns1123Subdomain) : [required(field, 'an empty string is disallowed')];
+  return csi ? errors : [...errors, required(at.child('csi'), 'has to be specified when using volumeAttributesClassName')];
+}
+
 /** Returns everything that is wrong with a volume. */
 export function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
   const policy = at.child('persistentVolumeReclaimPolicy');
@@ -142,6 +149,7 @@ export function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
     ...(recyclesRoot ? [forbiddenField(policy, "may not be 'recycle' for a hostPath mount of '/'")] : []),
     ...validateFormat(at.child('storageClassName'), spec.storageClassName || undefined, isDns1123Subdomain),
     ...validateEnum(at.child('volumeMode'), spec.volumeMode, volumeModes),
+    ...validateAttributesClass(spec),
   ];
 }
 
@@ -158,5 +166,7 @@ export function validateVolumeUpdate(object: PersistentVolume, old: PersistentVo
     const detail = 'field is immutable, except for updating from beta label to GA';
     errors.push(invalid(path('nodeAffinity'), goSyntax('*VolumeNodeAffinity', now.nodeAffinity), detail));
   }
+  if (before.volumeAttributesClassName && now.volumeAttributesClassName === undefined)
+    errors.push(forbiddenField(at.child('volumeAttributesClassName'), 'update from non-nil value to nil is forbidden'));
   return errors;
 }

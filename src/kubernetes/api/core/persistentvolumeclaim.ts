@@ -28,8 +28,10 @@ import { defaultClaimSpec } from './pod-defaults.ts';
 import { validateAmount } from './resource-names.ts';
 import { claimWarnings } from './storage-warnings.ts';
 import { claimSpecDifference } from './pod-difference.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
+const attributesClass = spec.child('volumeAttributesClassName');
 const resizeStatuses = [
   'ControllerResizeInProgress',
   'ControllerResizeInfeasible',
@@ -58,25 +60,43 @@ export function validateClaimSpec(claim: PersistentVolumeClaimSpec | undefined, 
   ];
 }
 
-function validateUpdate(object: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
-  const errors = validateClaimSpec(object.spec, spec);
+function validate(object: PersistentVolumeClaim): FieldError[] {
+  return [
+    ...validateClaimSpec(object.spec, spec),
+    ...validateFormat(attributesClass, object.spec?.volumeAttributesClassName || undefined, isDns1123Subdomain),
+  ];
+}
+
+/** A claim can give up its class of attributes only as long as none has been applied. */
+function validateClassChange(name: string | undefined, old: PersistentVolumeClaim): FieldError[] {
+  if (name || name === old.spec?.volumeAttributesClassName || old.status?.currentVolumeAttributesClassName === undefined) return [];
+  const value = name === undefined ? 'nil' : 'empty string';
+  return [forbiddenField(attributesClass, `update to ${value} is forbidden when status.currentVolumeAttributesClassName is not nil`)];
+}
+
+function validateUpdate(object: PersistentVolumeClaim, old: PersistentVolumeClaim, { release }: ValidationContext): FieldError[] {
+  const errors = validate(object);
   const [now, before] = [deepCopy(object.spec ?? {}), deepCopy(old.spec ?? {})];
   normalizeDataSources(before, before);
   // The binder names the volume, a resize asks for more, a class of attributes may be exchanged.
   if (!before.volumeName) delete now.volumeName;
   if (old.status?.phase === 'Bound' && now.resources?.requests && before.resources?.requests)
     now.resources.requests['storage'] = before.resources.requests['storage']!;
-  now.volumeAttributesClassName = before.volumeAttributesClassName;
+  if (old.status?.phase === 'Bound') now.volumeAttributesClassName = before.volumeAttributesClassName;
   // A claim without a class may get the default one later.
   if (before.storageClassName === undefined) now.storageClassName = undefined;
   if (!equalAs('core.v1.PersistentVolumeClaimSpec', now, before))
-    errors.push(forbiddenField(spec, `${immutableText}\n${claimSpecDifference(before, now)}`));
+    errors.push(forbiddenField(spec, `${immutableText}\n${claimSpecDifference(before, now, release)}`));
   const [wanted, was, capacity] = [object.spec?.resources?.requests, old.spec?.resources?.requests, old.status?.capacity].map(
     (amounts) => maybeParseQuantity(amounts?.['storage'])?.nanos ?? 0n,
   ) as [bigint, bigint, bigint];
   if (wanted < was && wanted <= capacity)
     errors.push(forbiddenField(spec.child('resources', 'requests', 'storage'), 'field can not be less than status.capacity'));
-  return [...errors, ...validateImmutable(path('volumeMode'), object.spec?.volumeMode, old.spec?.volumeMode)];
+  return [
+    ...errors,
+    ...validateImmutable(path('volumeMode'), object.spec?.volumeMode, old.spec?.volumeMode),
+    ...validateClassChange(object.spec?.volumeAttributesClassName, old),
+  ];
 }
 
 function validateStatus({ status = {} }: PersistentVolumeClaim): FieldError[] {
@@ -134,7 +154,7 @@ export const persistentVolumeClaim = defineKind<PersistentVolumeClaim>({
       keepOldStatus(object, old);
       normalizeDataSources(object.spec, old.spec);
     },
-    validate: (object) => validateClaimSpec(object.spec, spec),
+    validate,
     validateUpdate,
   },
   columns: [

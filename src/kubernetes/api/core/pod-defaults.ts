@@ -1,5 +1,6 @@
 // Defaults of pods and pod templates (apis/core/v1 defaults.go): values the published schema does not state.
 import type { Container, EphemeralContainer, LifecycleHandler, PersistentVolumeClaimSpec, Pod, PodSpec, Probe, Volume } from '../types.ts';
+import { defaultPodResources } from './pod-resources.ts';
 
 const defaultMode = 0o644;
 const volumeSourceFields: ReadonlySet<string> = new Set(['name']);
@@ -67,6 +68,7 @@ function defaultVolume(volume: Volume): void {
     volume.downwardAPI.defaultMode ??= defaultMode;
     for (const item of volume.downwardAPI.items ?? []) if (item.fieldRef) item.fieldRef.apiVersion ||= 'v1';
   }
+  if (volume.image) volume.image.pullPolicy ||= defaultPullPolicy(volume.image.reference ?? '');
   if (volume.hostPath) volume.hostPath.type ??= '';
   defaultClaimSpec(volume.ephemeral?.volumeClaimTemplate?.spec);
   if (!volume.projected) return;
@@ -113,6 +115,7 @@ export function defaultPod(pod: Pod): void {
     requestsFromLimits(container);
     if (spec.hostNetwork) for (const port of container.ports ?? []) if (port.containerPort) port.hostPort ||= port.containerPort;
   }
+  defaultPodResources(spec);
   defaultPodIps(pod.status);
   spec.enableServiceLinks ??= true;
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;

@@ -1,14 +1,15 @@
 // The quality-of-service class of a pod (apis/core/v1/helper/qos).
 import { compareQuantity, maybeParseQuantity } from '#apimachinery';
 import type { Pod, PodSpec } from '../types.ts';
+import { hasPodResources } from './pod-resources.ts';
 
 const counted = ['cpu', 'memory'] as const;
 
-/** Guaranteed, Burstable or BestEffort, by cpu and memory of all containers. */
+/** Guaranteed, Burstable or BestEffort, by cpu and memory of the pod itself, or else of all containers. */
 export function podQosClass(spec: PodSpec | undefined): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   let hasAny = false;
   let isGuaranteed = true;
-  for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
+  for (const container of spec && hasPodResources(spec) ? [spec] : [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
     for (const name of counted) {
       const request = maybeParseQuantity(container.resources?.requests?.[name]);
       const limit = maybeParseQuantity(container.resources?.limits?.[name]);

@@ -1,17 +1,19 @@
 // The resize subresource of pods, which changes the CPU and memory of containers in place (validation.ValidatePodResize).
 import { compareQuantity, forbiddenField, invalid, parseQuantity, path, type FieldError, type FieldPath } from '#apimachinery';
-import type { SubresourceStrategy } from '../kind.ts';
+import type { Release } from '#releases';
+import type { SubresourceStrategy, ValidationContext } from '../kind.ts';
 import { equalAs } from '../schema/semantic-equality.ts';
 import { keepOld, keepOldStatus } from '../status-subresource.ts';
 import type { Container, Pod } from '../types.ts';
 import { podQosClass } from './pod-qos.ts';
 import { mirrorAnnotation } from './pod-annotations.ts';
 import { validatePod } from './pod-validation.ts';
+import { hasPodResources } from './pod-resources.ts';
 
 const spec = path('spec');
 const lists = ['containers', 'initContainers'] as const;
 
-function validateContainer(container: Container, old: Container, at: FieldPath): FieldError[] {
+function validateContainer(container: Container, old: Container, at: FieldPath, release: Release): FieldError[] {
   const errors: FieldError[] = [];
   for (const side of ['requests', 'limits'] as const) {
     if (Object.keys(old.resources?.[side] ?? {}).some((name) => container.resources?.[side]?.[name] === undefined))
@@ -21,7 +23,7 @@ function validateContainer(container: Container, old: Container, at: FieldPath):
     ({ resourceName, restartPolicy }) => resourceName === 'memory' && restartPolicy === 'RestartContainer',
   );
   const [limit, oldLimit] = [container, old].map(({ resources }) => resources?.limits?.['memory']);
-  if (restarts || limit === undefined) return errors;
+  if (restarts || limit === undefined || release.has('allowsLowerMemoryLimit')) return errors;
   if (oldLimit !== undefined && compareQuantity(parseQuantity(limit), parseQuantity(oldLimit)) >= 0) return errors;
   const change = oldLimit === undefined ? 'added' : 'decreased';
   return [
@@ -39,9 +41,10 @@ function withoutCpuAndMemory(container: Container, old: Container): Container {
   return { ...container, resources: { limits: others('limits'), requests: others('requests') } };
 }
 
-function validateUpdate(pod: Pod, old: Pod): FieldError[] {
+function validateUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
+  if (hasPodResources(old.spec)) return [forbiddenField(path(''), 'pods with pod-level resources cannot be resized')];
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined) return [forbiddenField(path(''), 'static pods cannot be resized')];
-  const errors = validatePod(pod);
+  const errors = validatePod(pod, release);
   if (podQosClass(pod.spec) !== podQosClass(old.spec))
     errors.push(invalid(spec, pod.status?.qosClass ?? '', 'Pod QOS Class may not change as a result of resizing'));
   // A kubelet that can resize reports the resources of each running container.
@@ -53,7 +56,7 @@ function validateUpdate(pod: Pod, old: Pod): FieldError[] {
       if (!before || equalAs('core.v1.Container', container, before)) return;
       if (list === 'initContainers' && before.restartPolicy !== 'Always')
         errors.push(forbiddenField(spec, 'resources for non-sidecar init containers are immutable'));
-      else errors.push(...validateContainer(container, before, spec.child(list).index(index).child('resources')));
+      else errors.push(...validateContainer(container, before, spec.child(list).index(index).child('resources'), release));
       if (!equalAs('core.v1.Container', withoutCpuAndMemory(container, before), withoutCpuAndMemory(before, before)))
         errors.push(forbiddenField(spec, 'only cpu and memory resources are mutable'));
     });

@@ -6,6 +6,7 @@ import { podSpecDifference } from './pod-difference.ts';
 import { validatePod } from './pod-validation.ts';
 import { goSyntax } from '../go/syntax.ts';
 import { validateAnnotationChange } from './pod-annotations.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 const maxInt32 = 2_147_483_647;
@@ -106,10 +107,10 @@ function withoutAllowedChanges(now: PodSpec, before: PodSpec): PodSpec {
 }
 
 /** Everything wrong with a pod's update through the main resource. */
-export function validatePodUpdate(pod: Pod, old: Pod): FieldError[] {
+export function validatePodUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
   const now = pod.spec ?? { containers: [] };
   const before = old.spec ?? { containers: [] };
-  const errors = [...validatePod(pod), ...validateAnnotationChange(pod, old)];
+  const errors = [...validatePod(pod, release), ...validateAnnotationChange(pod, old)];
   // Kubernetes stops at added or removed containers, and at a deadline that is out of range.
   for (const name of ['containers', 'initContainers'] as const) {
     errors.push(...checkImages(now[name] ?? [], before[name] ?? [], name));
@@ -122,13 +123,15 @@ export function validatePodUpdate(pod: Pod, old: Pod): FieldError[] {
   if (before.schedulingGates?.length) errors.push(...checkNarrowing(now, before));
   const munged = withoutAllowedChanges(now, before);
   if (!equalAs('core.v1.PodSpec', munged, before)) {
-    errors.push(forbiddenField(spec, `pod updates may not change fields other than ${updatable}\n${podSpecDifference(before, munged)}`));
+    errors.push(
+      forbiddenField(spec, `pod updates may not change fields other than ${updatable}\n${podSpecDifference(before, munged, release)}`),
+    );
   }
   return errors;
 }
 
 /** Ephemeral containers can be added, never changed or removed. */
-export function validateEphemeralContainersUpdate(pod: Pod, old: Pod): FieldError[] {
+export function validateEphemeralContainersUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
   const now = pod.spec?.ephemeralContainers ?? [];
   const at = spec.child('ephemeralContainers');
   const errors: FieldError[] = [];
@@ -138,5 +141,5 @@ export function validateEphemeralContainersUpdate(pod: Pod, old: Pod): FieldErro
     else if (!equalAs('core.v1.EphemeralContainer', found, before))
       errors.push(forbiddenField(at, `existing ephemeral containers ${JSON.stringify(before.name)} may not be changed\n`));
   }
-  return [...validatePod(pod), ...errors];
+  return [...validatePod(pod, release), ...errors];
 }

@@ -9,10 +9,12 @@ import {
   isQualifiedName,
   path,
   required,
+  tooLong,
   validateLabels,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { isLegacyIp } from '../address-rules.ts';
 import { validateEnum, validateFormat } from '../field-rules.ts';
 import { goSyntax } from '../go/syntax.ts';
@@ -21,15 +23,18 @@ import { validateContainers, validateEphemeralContainers, validateInitContainers
 import { validateAffinity, validateTolerations, validateTopologySpread } from './scheduling-validation.ts';
 import { validateVolumes } from './volume-validation.ts';
 import { containersOf } from './placed-container.ts';
-import { validateResources } from './resource-validation.ts';
+import { validatePodResources, validateResources } from './resource-validation.ts';
 import { validateHostProcess, validateOs, validatePodSecurity } from './security-validation.ts';
 import { validateAppArmorAgreement, validatePodAnnotations } from './pod-annotations.ts';
+import { validatePodClaims } from './resource-claim-validation.ts';
+import { validateEnvFileVolumes } from './env-validation.ts';
 
 const restartPolicies = ['Always', 'OnFailure', 'Never'];
 const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 const maxInt32 = 2_147_483_647;
 const maxNameservers = 3;
 const maxSearches = 32;
+const maxHostnameLength = 64;
 
 /** A search domain may end in a dot, and its labels may start with an underscore. */
 function validateSearch(domain: string, at: FieldPath): FieldError[] {
@@ -88,18 +93,44 @@ function validateHostAliases({ hostAliases = [] }: PodSpec, at: FieldPath): Fiel
   ]);
 }
 
+function refuseDevices(spec: PodSpec, at: FieldPath): FieldError[] {
+  return containersOf(spec, at).flatMap((placed) =>
+    placed.container.volumeDevices ? [forbiddenField(placed.at.child('volumeDevices'), 'when `hostUsers` is false')] : [],
+  );
+}
+
+function validateHostnameOverride(spec: PodSpec, at: FieldPath): FieldError[] {
+  const { hostnameOverride: name } = spec;
+  if (name === undefined) return [];
+  const conflicts = (['setHostnameAsFQDN', 'hostNetwork'] as const).filter((field) => spec[field]);
+  return [
+    ...conflicts.map((field) => forbiddenField(at, `may not be specified when ${field} is true`)),
+    ...(name.length > maxHostnameLength ? [tooLong(at, maxHostnameLength)] : []),
+    ...validateFormat(at, name, isDns1123Subdomain),
+  ];
+}
+
 /** Everything wrong with a pod spec; `at` is "spec" or "spec.template.spec". A template has no `podName`. */
-export function validatePodSpec(spec: PodSpec, at: FieldPath, podName?: string): FieldError[] {
+export function validatePodSpec(spec: PodSpec, at: FieldPath, release: Release, podName?: string): FieldError[] {
   const { containers = [], initContainers = [], ephemeralContainers = [], restartPolicy } = spec;
   const { errors, valid: volumes } = validateVolumes(spec.volumes ?? [], at.child('volumes'), podName);
-  const pod = { volumes, restartPolicy, gracePeriodSeconds: spec.terminationGracePeriodSeconds ?? 0, hostUsers: spec.hostUsers ?? true };
+  const pod = {
+    volumes,
+    restartPolicy,
+    gracePeriodSeconds: spec.terminationGracePeriodSeconds ?? 0,
+    hostUsers: spec.hostUsers ?? true,
+    claims: spec.resourceClaims,
+    release,
+  };
   const oneOf = (name: 'restartPolicy' | 'dnsPolicy' | 'preemptionPolicy', supported: readonly string[]): FieldError[] =>
     spec[name] ? validateEnum(at.child(name), spec[name], supported) : [required(at.child(name))];
   return [
     ...errors,
+    ...validatePodClaims(spec, at.child('resourceClaims')),
     ...validateContainers(containers, pod, at.child('containers')),
     ...validateInitContainers(initContainers, containers, pod, at.child('initContainers')),
     ...validateEphemeralContainers(ephemeralContainers, [...containers, ...initContainers], pod, at.child('ephemeralContainers')),
+    ...validatePodResources(spec, at.child('resources')),
     ...(spec.hostNetwork ? validateHostPorts(containers, at.child('containers')) : []),
     ...oneOf('restartPolicy', restartPolicies),
     ...oneOf('dnsPolicy', dnsPolicies),
@@ -108,8 +139,10 @@ export function validatePodSpec(spec: PodSpec, at: FieldPath, podName?: string):
     ...validateAffinity(spec.affinity, at.child('affinity')),
     ...validateDnsConfig(spec, at.child('dnsConfig')),
     ...validateGates(spec, at),
-    ...validateTopologySpread(spec.topologySpreadConstraints ?? [], at.child('topologySpreadConstraints')),
+    ...validateTopologySpread(spec.topologySpreadConstraints ?? [], at.child('topologySpreadConstraints'), release),
     ...validateHostProcess(spec, at),
+    ...(release.has('refusesDevicesInUserNamespaces') && !pod.hostUsers ? refuseDevices(spec, at) : []),
+    ...validateHostnameOverride(spec, at.child('hostnameOverride')),
     ...validateFormat(at.child('serviceAccountName'), spec.serviceAccountName || undefined, isDns1123Subdomain),
     ...validateFormat(at.child('nodeName'), spec.nodeName || undefined, isDns1123Subdomain),
     ...validateFormat(at.child('activeDeadlineSeconds'), spec.activeDeadlineSeconds, (seconds) => isInRange(seconds, 1, maxInt32)),
@@ -122,15 +155,19 @@ export function validatePodSpec(spec: PodSpec, at: FieldPath, podName?: string):
     ...(spec.preemptionPolicy === undefined ? [] : oneOf('preemptionPolicy', ['PreemptLowerPriority', 'Never'])),
     ...(spec.overhead ? validateResources({ limits: spec.overhead }, at.child('overhead')) : []),
     ...validateOs(spec, at),
+    ...validateEnvFileVolumes(spec, at),
   ];
 }
 
 /** Everything wrong with a pod, ObjectMeta aside; on create ephemeral containers are not allowed. */
-export function validatePod(pod: Pod, onCreate = false): FieldError[] {
+export function validatePod(pod: Pod, release: Release, onCreate = false): FieldError[] {
   const spec = pod.spec ?? { containers: [] };
   const at = path('spec');
   const { name, annotations } = pod.metadata;
-  const errors = [...validatePodAnnotations(annotations, spec, path('metadata', 'annotations')), ...validatePodSpec(spec, at, name)];
+  const errors = [
+    ...validatePodAnnotations(annotations, spec, path('metadata', 'annotations')),
+    ...validatePodSpec(spec, at, release, name),
+  ];
   // A template may have such an image, but its pods are refused.
   for (const { container, at: place } of containersOf(spec, at)) {
     const { image = '' } = container;

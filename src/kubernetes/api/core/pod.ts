@@ -1,7 +1,18 @@
 // Pod: containers that live and die together on one node (registry/core/pod: strategy, subresources, selectable fields).
-import { deepCopy, formatTime, invalid, isDns1123Subdomain, isQualifiedName, path, type FieldError, type FieldPath } from '#apimachinery';
+import {
+  deepCopy,
+  forbiddenField,
+  formatTime,
+  invalid,
+  isDns1123Subdomain,
+  isQualifiedName,
+  path,
+  type FieldError,
+  type FieldPath,
+} from '#apimachinery';
+import type { Release } from '#releases';
 import { defineKind } from '../define-kind.ts';
-import type { StrategyContext, Subresource, SubresourceStrategy } from '../kind.ts';
+import type { StrategyContext, Subresource, SubresourceStrategy, ValidationContext } from '../kind.ts';
 import { keepOld, keepOldStatus, readWriteVerbs, statusSubresource } from '../status-subresource.ts';
 import type { Pod } from '../types.ts';
 import { podColumns, podRowConditions } from './pod-columns.ts';
@@ -14,27 +25,27 @@ import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { ipFamilyOf, isLegacyIp } from '../address-rules.ts';
 import { resizeStrategy } from './pod-resize.ts';
 import { syncAppArmor } from './pod-annotations.ts';
+import { validateClaimStatuses } from './resource-claim-validation.ts';
 
-/** Turns the matchLabelKeys and mismatchLabelKeys of affinity terms into requirements on the pod's own label values. */
-function mergeLabelKeys({ spec, metadata }: Pod): void {
-  for (const affinity of [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity]) {
-    const preferred = affinity?.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podAffinityTerm) ?? [];
-    for (const { labelSelector, matchLabelKeys, mismatchLabelKeys } of [
-      ...preferred,
-      ...(affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-    ]) {
-      for (const [operator, keys = []] of Object.entries({ In: matchLabelKeys, NotIn: mismatchLabelKeys })) {
-        for (const key of keys) {
-          const value = metadata.labels?.[key];
-          if (labelSelector && value !== undefined) (labelSelector.matchExpressions ??= []).push({ key, operator, values: [value] });
-        }
+/** Turns the matchLabelKeys and mismatchLabelKeys of affinities and spread constraints into requirements on the pod's own label values. */
+function mergeLabelKeys({ spec, metadata }: Pod, release: Release): void {
+  const terms = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].flatMap((affinity) => [
+    ...(affinity?.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podAffinityTerm) ?? []),
+    ...(affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+  ]);
+  if (release.has('MatchLabelKeysInPodTopologySpreadSelectorMerge')) terms.push(...(spec?.topologySpreadConstraints ?? []));
+  for (const { labelSelector, matchLabelKeys, mismatchLabelKeys } of terms) {
+    for (const [operator, keys = []] of Object.entries({ In: matchLabelKeys, NotIn: mismatchLabelKeys })) {
+      for (const key of keys) {
+        const value = metadata.labels?.[key];
+        if (labelSelector && value !== undefined) (labelSelector.matchExpressions ??= []).push({ key, operator, values: [value] });
       }
     }
   }
 }
 
 function prepareForCreate(pod: Pod, context: StrategyContext): void {
-  mergeLabelKeys(pod);
+  mergeLabelKeys(pod, context.release);
   syncAppArmor(pod, context);
   pod.status = { phase: 'Pending', qosClass: podQosClass(pod.spec) };
   if (!pod.spec?.schedulingGates?.length) return;
@@ -67,11 +78,22 @@ function validateFamilies(addresses: readonly { ip: string }[] | undefined, at: 
   return isDualStack ? [] : [invalid(at, addresses, 'may specify no more than one IP for each IP family')];
 }
 
-function validateStatus({ status = {} }: Pod, old: Pod): FieldError[] {
+const validateObserved = (at: FieldPath, generation = 0): FieldError[] =>
+  generation < 0 ? [invalid(at.child('observedGeneration'), generation, 'must be a non-negative integer')] : [];
+
+function validateStatus(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
+  const { status = {} } = pod;
   const at = path('status');
   const errors = validateFormat(at.child('nominatedNodeName'), status.nominatedNodeName, isDns1123Subdomain);
-  status.conditions?.forEach(({ type }, index) =>
-    errors.push(...validateFormat(at.child('conditions').index(index).child('Type'), type, isQualifiedName)),
+  const isNominated = status.nominatedNodeName && status.nominatedNodeName !== old.status?.nominatedNodeName;
+  if (isNominated && old.spec?.nodeName && release.has('ClearingNominatedNodeNameAfterBinding'))
+    errors.push(forbiddenField(at.child('nominatedNodeName'), 'may not be set on pods that are already bound to a node'));
+  errors.push(...validateObserved(at, status.observedGeneration), ...validateClaimStatuses(pod, at.child('resourceClaimStatuses')));
+  status.conditions?.forEach(({ type, observedGeneration }, index) =>
+    errors.push(
+      ...validateObserved(at.child('conditions').index(index), observedGeneration),
+      ...validateFormat(at.child('conditions').index(index).child('Type'), type, isQualifiedName),
+    ),
   );
   status.podIPs?.forEach(({ ip }, index) => errors.push(...validateFormat(at.child('podIPs').index(index), ip, isLegacyIp)));
   errors.push(
@@ -86,6 +108,15 @@ function validateStatus({ status = {} }: Pod, old: Pod): FieldError[] {
   return errors;
 }
 
+/** An older kubelet doesn't know these fields, and its updates must not erase them. */
+function keepObservedGenerations({ status }: Pod, old: Pod): void {
+  if (status && old.status?.observedGeneration) status.observedGeneration ??= old.status.observedGeneration;
+  for (const condition of status?.conditions ?? []) {
+    const before = old.status?.conditions?.find(({ type }) => type === condition.type)?.observedGeneration;
+    if (before) condition.observedGeneration ??= before;
+  }
+}
+
 const statusRules = statusSubresource<Pod>('Pod', validateStatus, ['ownerReferences']);
 const status: Subresource<Pod> = {
   ...statusRules,
@@ -94,6 +125,7 @@ const status: Subresource<Pod> = {
     prepareForUpdate(pod, old, context) {
       statusRules.strategy!.prepareForUpdate(pod, old, context);
       if (old.status?.qosClass) (pod.status ??= {}).qosClass ??= old.status.qosClass;
+      keepObservedGenerations(pod, old);
     },
   },
 };
@@ -127,7 +159,7 @@ export const pod = defineKind<Pod>({
     setDefaults: defaultPod,
     prepareForCreate,
     prepareForUpdate: keepOldStatus,
-    validate: (object) => validatePod(object, true),
+    validate: (object, { release }) => validatePod(object, release, true),
     validateUpdate: validatePodUpdate,
     warnings: podWarnings,
     gracePeriodSeconds,

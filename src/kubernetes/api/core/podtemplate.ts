@@ -5,8 +5,10 @@ import { defineKind } from '../define-kind.ts';
 import { nameColumn, textColumn } from '../tables.ts';
 import type { PodTemplate, PodTemplateSpec } from '../types.ts';
 import { defaultPodSpec } from './pod-defaults.ts';
+import type { ValidationContext } from '../kind.ts';
 
-const validate = (object: PodTemplate): FieldError[] => validateTemplate((object.template ?? {}) as PodTemplateSpec, path('template'));
+const validate = (object: PodTemplate, { release }: ValidationContext): FieldError[] =>
+  validateTemplate((object.template ?? {}) as PodTemplateSpec, path('template'), release);
 const containers = (object: PodTemplate) => object.template?.spec?.containers ?? [];
 
 /** The kind PodTemplate. */
@@ -24,7 +26,7 @@ export const podTemplate = defineKind<PodTemplate>({
       if (object.template?.spec) defaultPodSpec(object.template.spec);
     },
     validate,
-    validateUpdate: validate,
+    validateUpdate: (object, _old, context) => validate(object, context),
   },
   columns: [
     nameColumn(),

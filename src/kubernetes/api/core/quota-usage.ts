@@ -1,14 +1,7 @@
 // What an object costs a ResourceQuota: counts by kind, and for pods, claims and Services their amounts (quota/v1/evaluator). Pure.
-import {
-  addQuantity,
-  compareQuantity,
-  parseQuantity,
-  quantityFromUnits,
-  zeroQuantity,
-  type KubeObject,
-  type Quantity,
-} from '#apimachinery';
-import type { Container, PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../types.ts';
+import { addQuantity, parseQuantity, quantityFromUnits, zeroQuantity, type KubeObject, type Quantity } from '#apimachinery';
+import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../types.ts';
+import { hasPodResources, podTotals } from './pod-resources.ts';
 
 /** Amounts by the name a quota gives them: `pods`, `requests.cpu`, `count/deployments.apps`. */
 export type Usage = Readonly<Record<string, Quantity>>;
@@ -25,7 +18,6 @@ const counted: ReadonlySet<string> = new Set([
 ]);
 
 const one = quantityFromUnits(1);
-type Amounts = Readonly<Record<string, string | number>> | undefined;
 
 /** The sum of two usages. */
 export function addUsage(a: Usage, b: Usage): Usage {
@@ -34,35 +26,11 @@ export function addUsage(a: Usage, b: Usage): Usage {
   return sum;
 }
 
-const largest = (a: Usage, b: Usage): Usage => {
-  const out: Record<string, Quantity> = { ...a };
-  for (const [name, amount] of Object.entries(b)) if (!out[name] || compareQuantity(amount, out[name]) > 0) out[name] = amount;
-  return out;
-};
-
-function containerUsage({ resources }: Container): Usage {
-  const usage: Record<string, Quantity> = {};
-  const take = (prefix: string, amounts: Amounts): void => {
-    for (const [name, amount] of Object.entries(amounts ?? {})) usage[`${prefix}.${name}`] = parseQuantity(amount);
-  };
-  take('requests', resources?.requests as Amounts);
-  take('limits', resources?.limits as Amounts);
-  return usage;
-}
-
-/**
- * Requests and limits of a pod: its containers and sidecars together, or its largest init container with the sidecars that start before
- * it. `cpu` and `memory` are its requests.
- */
+/** These are a pod's requests and limits. `cpu` and `memory` are its requests. */
 function podUsage({ spec }: Pod): Usage {
-  let sidecars: Usage = {};
-  let starting: Usage = {};
-  for (const container of spec?.initContainers ?? []) {
-    const running = addUsage(sidecars, containerUsage(container));
-    if (container.restartPolicy === 'Always') sidecars = running;
-    starting = largest(starting, running);
-  }
-  const usage = largest((spec?.containers ?? []).map(containerUsage).reduce(addUsage, sidecars), starting);
+  const usage: Record<string, Quantity> = {};
+  for (const side of ['requests', 'limits'] as const)
+    for (const [name, amount] of Object.entries(podTotals(spec, side))) usage[`${side}.${name}`] = amount;
   const short: Record<string, Quantity> = {};
   for (const name of ['cpu', 'memory', 'ephemeral-storage']) if (usage[`requests.${name}`]) short[name] = usage[`requests.${name}`]!;
   return { ...usage, ...short };
@@ -97,15 +65,34 @@ export function usageOf(group: string, plural: string, object: KubeObject): Usag
 }
 
 const isBestEffort = ({ spec }: Pod): boolean =>
+  !hasPodResources(spec) &&
   [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].every(
     ({ resources }) => Object.keys(resources?.requests ?? {}).length + Object.keys(resources?.limits ?? {}).length === 0,
   );
 
-/** Whether a quota's scopes take in an object; a quota with scopes is for pods only. */
+function matchesClass(operator: string, values: readonly string[] = [], name = ''): boolean {
+  if (operator === 'Exists') return name !== '';
+  if (operator === 'DoesNotExist') return name === '';
+  return (operator === 'In') === values.includes(name);
+}
+
+/** Whether a quota's scopes take in an object; one scope is for claims, and the others are for pods. */
 export function isInScope({ spec }: ResourceQuota, group: string, plural: string, object: KubeObject): boolean {
   const expressions = spec?.scopeSelector?.matchExpressions ?? [];
   const scopes = [...(spec?.scopes ?? []).map((scopeName) => ({ scopeName, operator: 'Exists', values: [] as string[] })), ...expressions];
   if (scopes.length === 0) return true;
+  if (group === '' && plural === 'persistentvolumeclaims') {
+    const { spec: claim, status } = object as PersistentVolumeClaim;
+    const classes = [
+      claim?.volumeAttributesClassName,
+      status?.currentVolumeAttributesClassName,
+      status?.modifyVolumeStatus?.targetVolumeAttributesClassName,
+    ].filter(Boolean);
+    return scopes.every(
+      ({ scopeName, operator, values }) =>
+        scopeName === 'VolumeAttributesClass' && (classes.length ? classes : ['']).some((name) => matchesClass(operator, values, name)),
+    );
+  }
   if (group !== '' || plural !== 'pods') return false;
   const pod = object as Pod;
   return scopes.every(({ scopeName, operator, values = [] }) => {
@@ -113,11 +100,7 @@ export function isInScope({ spec }: ResourceQuota, group: string, plural: string
     if (scopeName === 'NotBestEffort') return !isBestEffort(pod);
     if (scopeName === 'Terminating') return pod.spec?.activeDeadlineSeconds !== undefined;
     if (scopeName === 'NotTerminating') return pod.spec?.activeDeadlineSeconds === undefined;
-    if (scopeName !== 'PriorityClass') return false;
-    const name = pod.spec?.priorityClassName ?? '';
-    if (operator === 'Exists') return name !== '';
-    if (operator === 'DoesNotExist') return name === '';
-    return (operator === 'In') === values.includes(name);
+    return scopeName === 'PriorityClass' && matchesClass(operator, values, pod.spec?.priorityClassName);
   });
 }
 
@@ -128,14 +111,15 @@ export function usageUnder(quota: ResourceQuota, usage: Usage): Usage {
 
 /** Containers that name no amount a quota limits: `limits.cpu for: web`. */
 export function missingAmounts(quota: ResourceQuota, pod: Pod): string[] {
+  if (hasPodResources(pod.spec)) return [];
   const computing = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
   return Object.keys(quota.spec?.hard ?? {})
     .filter((name) => computing.includes(name))
     .sort()
     .flatMap((name) => {
-      const full = name.includes('.') ? name : `requests.${name}`;
+      const side = name.startsWith('limits.') ? 'limits' : 'requests';
       const without = (pod.spec?.containers ?? [])
-        .filter((container) => !containerUsage(container)[full])
+        .filter(({ resources }) => resources?.[side]?.[name.replace(`${side}.`, '')] === undefined)
         .map(({ name: container }) => container);
       return without.length > 0 ? [`${name} for: ${without.join(',')}`] : [];
     });

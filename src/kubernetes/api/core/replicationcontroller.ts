@@ -1,5 +1,5 @@
 // ReplicationController: the older form of a ReplicaSet, with a plain map as selector (registry/core/replicationcontroller).
-import { formatGoStringMap, goValue, invalid, path, required, selectorFromMap, type FieldError } from '#apimachinery';
+import { invalid, path, required, selectorFromMap, type FieldError } from '#apimachinery';
 import { validateLasting, validateNotNegative, validateTemplate } from '../apps/workload.ts';
 import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, readWriteVerbs, statusSubresource } from '../status-subresource.ts';
@@ -7,6 +7,7 @@ import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import type { PodTemplateSpec, ReplicationController } from '../types.ts';
 import { defaultPodSpec } from './pod-defaults.ts';
 import { replicaStatusValidation } from '../apps/status-validation.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 
@@ -20,7 +21,7 @@ function setDefaults(object: ReplicationController): void {
   if (target.template?.spec) defaultPodSpec(target.template.spec);
 }
 
-function validate(object: ReplicationController): FieldError[] {
+function validate(object: ReplicationController, { release }: ValidationContext): FieldError[] {
   const { replicas, minReadySeconds, selector = {}, template } = object.spec ?? {};
   const errors = [...validateNotNegative(minReadySeconds, spec.child('minReadySeconds'))];
   if (Object.keys(selector).length === 0) errors.push(required(spec.child('selector')));
@@ -28,14 +29,8 @@ function validate(object: ReplicationController): FieldError[] {
   if (!template) return [...errors, required(spec.child('template'))];
   const labels = template.metadata?.labels ?? {};
   if (Object.keys(selector).length > 0 && !selectorFromMap(selector).matches(labels))
-    errors.push(
-      invalid(
-        spec.child('template', 'metadata', 'labels'),
-        goValue(formatGoStringMap(labels)),
-        '`selector` does not match template `labels`',
-      ),
-    );
-  errors.push(...validateTemplate(template as PodTemplateSpec, spec.child('template')));
+    errors.push(invalid(spec.child('template', 'metadata', 'labels'), labels, '`selector` does not match template `labels`'));
+  errors.push(...validateTemplate(template as PodTemplateSpec, spec.child('template'), release));
   return [...errors, ...validateLasting(template as PodTemplateSpec, 'ReplicationController')];
 }
 
@@ -82,7 +77,7 @@ export const replicationController = defineKind<ReplicationController>({
     },
     prepareForUpdate: keepOldStatus,
     validate,
-    validateUpdate: validate,
+    validateUpdate: (object, _old, context) => validate(object, context),
   },
   columns: [
     nameColumn(),

@@ -1,5 +1,5 @@
 // Names of resources and which amounts they take (pkg/apis/core/helper, validateResourceName, ValidateResourceQuantityValue).
-import { goValue, invalid, isQualifiedName, maybeParseQuantity, type FieldError, type FieldPath } from '#apimachinery';
+import { goName, invalid, isQualifiedName, maybeParseQuantity, type FieldError, type FieldPath } from '#apimachinery';
 import { goSyntax } from '../go/syntax.ts';
 
 const compute: readonly string[] = ['cpu', 'memory', 'ephemeral-storage'];
@@ -40,19 +40,17 @@ export const allowsOvercommit = (name: string): boolean => isNative(name) && !is
 
 /** What every name of a resource must be. */
 export function validateResourceName(name: string, at: FieldPath): FieldError[] {
-  const problems = isQualifiedName(name).map((message) => invalid(at, goValue(name), message));
+  const problems = isQualifiedName(name).map((message) => invalid(at, goName(name), message));
   if (problems.length || name.includes('/') || quotaNames.has(name) || name === 'storage' || isQuotaHugePages(name)) return problems;
-  return [invalid(at, goValue(name), 'must be a standard resource type or fully qualified')];
+  return [invalid(at, goName(name), 'must be a standard resource type or fully qualified')];
 }
 
 /** A resource of a container. */
 export function validateContainerResourceName(name: string, at: FieldPath): FieldError[] {
   const errors = validateResourceName(name, at);
   if (!name.includes('/')) {
-    if (!compute.includes(name) && !isHugePages(name))
-      errors.push(invalid(at, goValue(name), 'must be a standard resource for containers'));
-  } else if (!isNative(name) && !isExtended(name))
-    errors.push(invalid(at, goValue(name), "doesn't follow extended resource name standard"));
+    if (!compute.includes(name) && !isHugePages(name)) errors.push(invalid(at, goName(name), 'must be a standard resource for containers'));
+  } else if (!isNative(name) && !isExtended(name)) errors.push(invalid(at, goName(name), "doesn't follow extended resource name standard"));
   return errors;
 }
 
@@ -60,7 +58,7 @@ export function validateContainerResourceName(name: string, at: FieldPath): Fiel
 export function validateQuotaResourceName(name: string, at: FieldPath): FieldError[] {
   const errors = validateResourceName(name, at);
   if (!name.includes('/') && !quotaNames.has(name) && !isQuotaHugePages(name))
-    errors.push(invalid(at, goValue(name), 'must be a standard resource for quota'));
+    errors.push(invalid(at, goName(name), 'must be a standard resource for quota'));
   return errors;
 }
 

@@ -2,16 +2,20 @@
 import {
   compareQuantity,
   forbiddenField,
+  formatQuantity,
   invalid,
   maybeParseQuantity,
+  notSupported,
   parseQuantity,
   quantityValue,
   required,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
-import type { ResourceRequirements } from '../types.ts';
-import { allowsOvercommit, isHugePages, validateAmount, validateContainerResourceName } from './resource-names.ts';
+import type { PodSpec, ResourceRequirements } from '../types.ts';
+import { allowsOvercommit, isHugePages, validateAmount, validateContainerResourceName, validateResourceName } from './resource-names.ts';
+import { containerTotals, isPodLevelResource } from './pod-resources.ts';
+import { validateClaimUses } from './resource-claim-validation.ts';
 
 /** Huge pages come whole. */
 function validatePages(name: string, amount: string | number, at: FieldPath): FieldError[] {
@@ -21,21 +25,21 @@ function validatePages(name: string, amount: string | number, at: FieldPath): Fi
   return [invalid(at, String(amount), `${amount} is not positive integer multiple of ${name}`)];
 }
 
-function validateEntry(name: string, amount: string | number, at: FieldPath): FieldError[] {
-  return [...validateContainerResourceName(name, at), ...validateAmount(name, amount, at)];
-}
-
 /** Requests and limits of one container: names, no negative amounts, no request above its limit. */
-export function validateResources(resources: ResourceRequirements | undefined, at: FieldPath): FieldError[] {
+export function validateResources(
+  resources: ResourceRequirements | undefined,
+  at: FieldPath,
+  validateName = validateContainerResourceName,
+): FieldError[] {
   const errors: FieldError[] = [];
   const { limits = {}, requests = {} } = resources ?? {};
   for (const [name, amount] of Object.entries(limits)) {
     const field = at.child('limits').key(name);
-    errors.push(...validateEntry(name, amount, field), ...validatePages(name, amount, field));
+    errors.push(...validateName(name, field), ...validateAmount(name, amount, field), ...validatePages(name, amount, field));
   }
   for (const [name, amount] of Object.entries(requests)) {
     const field = at.child('requests').key(name);
-    errors.push(...validateEntry(name, amount, field));
+    errors.push(...validateName(name, field), ...validateAmount(name, amount, field));
     const limit = limits[name];
     const order = limit === undefined ? 0 : compareQuantity(parseQuantity(amount), parseQuantity(limit));
     if (limit === undefined && !allowsOvercommit(name))
@@ -49,5 +53,36 @@ export function validateResources(resources: ResourceRequirements | undefined, a
   const names = [...Object.keys(limits), ...Object.keys(requests)];
   if (names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory'))
     errors.push(forbiddenField(at, 'HugePages require cpu or memory'));
+  return errors;
+}
+
+function validatePodResourceName(name: string, at: FieldPath): FieldError[] {
+  const errors = validateResourceName(name, at);
+  return errors.length > 0 || isPodLevelResource(name) ? errors : [notSupported(at, name, ['cpu', 'hugepages-', 'memory'])];
+}
+
+/** Checks a pod's own requests and limits, which must leave room for its containers. */
+export function validatePodResources(spec: PodSpec, at: FieldPath): FieldError[] {
+  const { resources, containers = [] } = spec;
+  if (!resources) return [];
+  if (spec.os?.name === 'windows') return [forbiddenField(at, 'may not be set for a windows pod')];
+  const errors = resources.claims ? [forbiddenField(at.child('claims'), 'claims may not be set for Resources at pod-level')] : [];
+  errors.push(...validateResources(resources, at, validatePodResourceName), ...validateClaimUses(resources, spec.resourceClaims, at));
+  for (const side of ['requests', 'limits'] as const) {
+    for (const [name, total] of Object.entries(containerTotals(spec, side))) {
+      const own = side === 'requests' || isHugePages(name) ? resources[side]?.[name] : undefined;
+      if (own === undefined || compareQuantity(total, parseQuantity(own)) <= 0) continue;
+      const detail = `must be greater than or equal to aggregate container ${side} of ${formatQuantity(total)}`;
+      errors.push(invalid(at.child(side).key(name), own, detail));
+    }
+  }
+  containers.forEach((container, index) => {
+    for (const [name, limit] of Object.entries(container.resources?.limits ?? {})) {
+      const own = resources.limits?.[name];
+      if (own === undefined || compareQuantity(parseQuantity(limit), parseQuantity(own)) <= 0) continue;
+      const field = at.child('containers').index(index).key(name).child('limits');
+      errors.push(invalid(field, limit, `must be less than or equal to pod limits of ${own}`));
+    }
+  });
   return errors;
 }

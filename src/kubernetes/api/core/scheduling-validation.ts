@@ -14,6 +14,7 @@ import {
   type FieldPath,
   type LabelSelector,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import type { Affinity, NodeSelector, NodeSelectorTerm, PodSpec, Toleration } from '../types.ts';
 import { validateEnum, validateFormat } from '../field-rules.ts';
 
@@ -178,7 +179,11 @@ export function validateAffinity(affinity: Affinity | undefined, at: FieldPath):
 }
 
 /** spec.topologySpreadConstraints. */
-export function validateTopologySpread(constraints: NonNullable<PodSpec['topologySpreadConstraints']>, at: FieldPath): FieldError[] {
+export function validateTopologySpread(
+  constraints: NonNullable<PodSpec['topologySpreadConstraints']>,
+  at: FieldPath,
+  release: Release,
+): FieldError[] {
   return constraints.flatMap((constraint, index) => {
     const field = at.index(index);
     const errors: FieldError[] = [];
@@ -201,8 +206,15 @@ export function validateTopologySpread(constraints: NonNullable<PodSpec['topolog
     const selector = constraint.labelSelector as LabelSelector | undefined;
     errors.push(...validateLabelKeys(matchLabelKeys, selector, field.child('matchLabelKeys')));
     matchLabelKeys.forEach((key, position) => {
-      if (selectorKeys(selector).includes(key))
-        errors.push(invalid(field.child('matchLabelKeys').index(position), key, 'exists in both matchLabelKeys and labelSelector'));
+      const isMerged = release.has('MatchLabelKeysInPodTopologySpreadSelectorMerge');
+      if (selectorKeys(selector).filter((each) => each === key).length > (isMerged ? 1 : 0))
+        errors.push(
+          invalid(
+            (isMerged ? field : field.child('matchLabelKeys')).index(position),
+            key,
+            'exists in both matchLabelKeys and labelSelector',
+          ),
+        );
     });
     return [...errors, ...validateLabelSelector(selector, field.child('labelSelector'))];
   });

@@ -2,7 +2,6 @@
 import {
   duplicate,
   forbiddenField,
-  goValue,
   invalid,
   isDns1123Label,
   isDns1123Subdomain,
@@ -15,12 +14,14 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
-import { quoteGo } from '#stdlib';
+import type { Release } from '#releases';
 import { ipFamilyOf, isLegacyCidr, isLegacyIp, isLoadBalancerHostname, isRoutableIp, portProtocols } from '../address-rules.ts';
 import { validateEnum, validateFormat, validateRequired } from '../field-rules.ts';
 import type { Service, ServicePort } from '../types.ts';
 import { validateAddressChange, validateAddresses, validateNoAddresses } from './service-addresses.ts';
 import { isExternallyAccessible, needsHealthCheckPort } from './service-type-change.ts';
+import { goSyntax } from '../go/syntax.ts';
+import type { ValidationContext } from '../kind.ts';
 
 type Spec = NonNullable<Service['spec']>;
 
@@ -58,8 +59,7 @@ function validatePortNumbers({ ports = [], type }: Spec): FieldError[] {
       forbidden.push(forbiddenField(field.child('nodePort'), "may not be used when `type` is 'ClusterIP'"));
     if (nodePort && seen.has(`node ${protocol}/${nodePort}`)) repeatedNodePorts.push(duplicate(field.child('nodePort'), nodePort));
     if (seen.has(`${protocol}/${port}`)) {
-      const shown = `core.ServicePort{Name:"", Protocol:${quoteGo(protocol)}, AppProtocol:(*string)(nil), Port:${port}, TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:""}, NodePort:0}`;
-      repeatedPorts.push(duplicate(field, goValue(shown)));
+      repeatedPorts.push(duplicate(field, goSyntax('ServicePort', { protocol, port })));
     }
     seen.add(`${protocol}/${port}`).add(`node ${protocol}/${nodePort ?? 0}`);
   });
@@ -117,11 +117,12 @@ function validateTraffic(spec: Spec): FieldError[] {
     const detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
     errors.push(invalid(at.child('healthCheckNodePort'), healthCheckNodePort, detail));
   } else errors.push(...validateFormat(at.child('healthCheckNodePort'), healthCheckNodePort || undefined, isValidPortNumber));
-  return [
-    ...errors,
-    ...validateEnum(at.child('internalTrafficPolicy'), spec.internalTrafficPolicy, trafficPolicies),
-    ...validateEnum(at.child('trafficDistribution'), spec.trafficDistribution, ['PreferClose']),
-  ];
+  return [...errors, ...validateEnum(at.child('internalTrafficPolicy'), spec.internalTrafficPolicy, trafficPolicies)];
+}
+
+function validateDistribution({ spec }: Service, release: Release): FieldError[] {
+  const newer = release.has('PreferSameTrafficDistribution') ? ['PreferSameZone', 'PreferSameNode'] : [];
+  return validateEnum(at.child('trafficDistribution'), spec?.trafficDistribution, ['PreferClose', ...newer]);
 }
 
 function validateFields(service: Service): FieldError[] {
@@ -145,13 +146,13 @@ function validateFields(service: Service): FieldError[] {
 }
 
 /** Returns everything that is wrong with a Service. */
-export function validateService(service: Service): FieldError[] {
+export function validateService(service: Service, { release }: ValidationContext): FieldError[] {
   const errors = validateAddresses(service.spec ?? {});
-  return errors.length ? errors : validateFields(service);
+  return errors.length ? errors : [...validateFields(service), ...validateDistribution(service, release)];
 }
 
 /** Returns everything that is wrong with a change to a Service. */
-export function validateServiceUpdate(service: Service, old: Service): FieldError[] {
+export function validateServiceUpdate(service: Service, old: Service, { release }: ValidationContext): FieldError[] {
   const [now, before] = [service.spec ?? {}, old.spec ?? {}];
   const errors = validateAddresses(now);
   if (errors.length) return errors;
@@ -160,7 +161,7 @@ export function validateServiceUpdate(service: Service, old: Service): FieldErro
     errors.push(invalid(at.child('loadBalancerClass'), now.loadBalancerClass, 'may not change once set'));
   if (needsHealthCheckPort(now) && needsHealthCheckPort(before) && now.healthCheckNodePort !== before.healthCheckNodePort)
     errors.push(forbiddenField(at.child('healthCheckNodePort'), 'field is immutable'));
-  return [...errors, ...validateFields(service)];
+  return [...errors, ...validateFields(service), ...validateDistribution(service, release)];
 }
 
 /** Returns everything that is wrong with the status of a Service. */

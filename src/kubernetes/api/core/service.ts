@@ -4,6 +4,7 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Service } from '../types.ts';
 import { isDns1035Label, path, selectorFromMap } from '#apimachinery';
+import type { Release } from '#releases';
 import { cidrWarnings, ipWarnings } from '../address-rules.ts';
 import { completeAddresses } from './service-addresses.ts';
 import { dropFieldsOfOldType, isExternallyAccessible, keepNodePorts } from './service-type-change.ts';
@@ -52,13 +53,20 @@ function portsOf(object: Service): string {
 
 const oldHints = 'service.kubernetes.io/topology-aware-hints';
 
-function warnings({ metadata, spec }: Service): string[] {
+function headlessWarnings({ clusterIP, loadBalancerIP, externalIPs, sessionAffinity }: Service['spec'] = {}): string[] {
+  if (clusterIP !== 'None') return [];
+  const ignored = Object.entries({ loadBalancerIP, externalIPs, SessionAffinity: sessionAffinity !== 'None' });
+  return ignored.flatMap(([name, isSet]) => (isSet ? [`spec.${name} is ignored for headless services`] : []));
+}
+
+function warnings({ metadata, spec }: Service, _old: Service | undefined, release: Release): string[] {
   const isExternal = spec?.type === 'ExternalName';
   return [
     ...(metadata.annotations?.[oldHints] === undefined
       ? []
       : [`annotation ${oldHints} is deprecated, please use service.kubernetes.io/topology-mode instead`]),
     ...(spec?.clusterIPs ?? []).flatMap((address, index) => ipWarnings(path('spec', 'clusterIPs').index(index), address)),
+    ...(release.has('warnsOfHeadlessServiceFields') ? headlessWarnings(spec) : []),
     ...(spec?.externalIPs ?? []).flatMap((address, index) => ipWarnings(path('spec', 'externalIPs').index(index), address)),
     ...ipWarnings(path('spec', 'loadBalancerIP'), spec?.loadBalancerIP),
     ...(spec?.loadBalancerSourceRanges ?? []).flatMap((range, index) =>
@@ -66,6 +74,9 @@ function warnings({ metadata, spec }: Service): string[] {
     ),
     ...(isExternal && spec.externalIPs?.length ? ['spec.externalIPs is ignored when spec.type is "ExternalName"'] : []),
     ...(!isExternal && spec?.externalName ? ['spec.externalName is ignored when spec.type is not "ExternalName"'] : []),
+    ...(spec?.trafficDistribution === 'PreferClose' && release.has('deprecatesPreferClose')
+      ? ['spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"']
+      : []),
   ];
 }
 

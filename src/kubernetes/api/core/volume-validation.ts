@@ -13,7 +13,7 @@ import {
   type FieldPath,
   type ObjectMeta,
 } from '#apimachinery';
-import { validateFormat, validateRequired } from '../field-rules.ts';
+import { validateEnum, validateFormat, validateRequired } from '../field-rules.ts';
 import type { Volume } from '../types.ts';
 import { validateFieldRef, validateResourceFieldRef } from './env-validation.ts';
 import { validateLocalPath } from './mount-validation.ts';
@@ -124,7 +124,7 @@ function validateEphemeral({ volumeClaimTemplate: template }: Source<'ephemeral'
   ];
 }
 
-const sourceChecks: Omit<SourceChecks, 'image'> = {
+const sourceChecks: SourceChecks = {
   ...sharedSourceChecks,
   emptyDir: ({ sizeLimit }, at) =>
     (maybeParseQuantity(sizeLimit)?.nanos ?? 0n) < 0n
@@ -149,13 +149,14 @@ const sourceChecks: Omit<SourceChecks, 'image'> = {
   projected: validateProjected,
   csi: validateCsi,
   ephemeral: validateEphemeral,
+  image: ({ pullPolicy }, at) => validateEnum(at.child('pullPolicy'), pullPolicy, ['Always', 'IfNotPresent', 'Never']),
 };
 type SourceName = keyof typeof sourceChecks;
 /** The order decides which source is blamed when a volume has several. */
 const sourceNames =
   `emptyDir hostPath gitRepo gcePersistentDisk awsElasticBlockStore secret nfs iscsi glusterfs flocker persistentVolumeClaim rbd
 cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk storageos
-projected scaleIO csi ephemeral`.split(/\s/) as SourceName[];
+projected scaleIO csi ephemeral image`.split(/\s/) as SourceName[];
 
 /** The API server spells these names differently, one of them with a typo, when it refuses a second source. */
 const refusedAs: Partial<Record<SourceName, string>> = { downwardAPI: 'downwarAPI', cephfs: 'cephFS' };
@@ -183,6 +184,10 @@ export function validateVolumes(volumes: readonly Volume[], at: FieldPath, podNa
   volumes.forEach((volume, index) => {
     const field = at.index(index);
     const own = [
+      // A template may leave the image open.
+      ...(podName !== undefined && sourceNames.find((name) => volume[name]) === 'image'
+        ? validateRequired(field.child('image', 'reference'), volume.image?.reference)
+        : []),
       ...validateSource(volume, field),
       ...validateClaimName(volume, podName, field),
       ...validateRequired(field.child('name'), volume.name, isDns1123Label),

@@ -3,6 +3,7 @@ import { formatGoStringMap, goValue, maybeParseQuantity, maybeParseTime, type Go
 import { quoteGo } from '#stdlib';
 import { fieldValue } from './comparison.ts';
 import { goFields, goTypeName } from './types.ts';
+import { goJson } from './json.ts';
 
 /** An address as a pointer inside a struct is printed: of no use to a reader, and made of what it points to so that a replay prints the same. */
 function address(value: unknown): string {
@@ -66,5 +67,5 @@ function syntax(type: string, value: unknown): string {
 /** A value as the bad value of an error; `type` as types.ts names it. A pointer at the top is followed, as errors do. */
 export function goSyntax(type: string, value: unknown): GoValue {
   const isNilPointer = type.startsWith('*') && (value === undefined || value === null);
-  return goValue(isNilPointer ? '"null"' : syntax(type.replace(/^\*/, ''), value));
+  return goValue(isNilPointer ? '"null"' : syntax(type.replace(/^\*/, ''), value), goJson(type, value));
 }

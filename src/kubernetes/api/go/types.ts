@@ -11,7 +11,8 @@ export interface GoField {
 /**
  * Types by name: `s` text, `b` boolean, `i` int64, `i32` int32, `q` Quantity, `t` Time, `m` map[string]string, `R` ResourceList, `I` IntOrString,
  * `*X` a pointer, `[]X` a slice, `s!Name` a named text, any other word a struct of this table, of the package core unless it names another. A
- * field that begins with ^ is embedded; `=` gives the name in JSON where it is another.
+ * field that begins with ^ is embedded; `=` gives the name in JSON where it is another. A field that begins with + arrived after
+ * errors stopped using Go's notation, so only their JSON has it.
  */
 const layouts: Readonly<Record<string, string>> = {
   PodTemplateSpec: 'ObjectMeta=metadata:v1.ObjectMeta Spec:PodSpec',
@@ -20,20 +21,26 @@ const layouts: Readonly<Record<string, string>> = {
   'v1.OwnerReference': 'APIVersion:s Kind:s Name:s UID:s Controller:*b BlockOwnerDeletion:*b',
   PodSpec: `Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer RestartPolicy:s
     TerminationGracePeriodSeconds:*i ActiveDeadlineSeconds:*i DNSPolicy:s NodeSelector:m ServiceAccountName:s AutomountServiceAccountToken:*b
-    NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:*b
+    NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:*b +HostnameOverride:*s
     Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias PriorityClassName:s Priority:*i32 PreemptionPolicy:*s!PreemptionPolicy
     DNSConfig:*PodDNSConfig ReadinessGates:[]PodReadinessGate RuntimeClassName:*s Overhead:R EnableServiceLinks:*b
     TopologySpreadConstraints:[]TopologySpreadConstraint OS:*PodOS SchedulingGates:[]PodSchedulingGate ResourceClaims:[]PodResourceClaim
     Resources:*ResourceRequirements`,
   Container: `Name:s Image:s Command:[]s Args:[]s WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFromSource Env:[]EnvVar
-    Resources:ResourceRequirements ResizePolicy:[]ContainerResizePolicy RestartPolicy:*s!ContainerRestartPolicy VolumeMounts:[]VolumeMount VolumeDevices:[]VolumeDevice
+    Resources:ResourceRequirements ResizePolicy:[]ContainerResizePolicy RestartPolicy:*s!ContainerRestartPolicy
+    +RestartPolicyRules:[]ContainerRestartRule VolumeMounts:[]VolumeMount VolumeDevices:[]VolumeDevice
     LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s TerminationMessagePolicy:s
     ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b TTY:b`,
   EphemeralContainer: '^EphemeralContainerCommon:Container TargetContainerName:s',
+  FileKeySelector: 'VolumeName:s Path:s Key:s Optional:*b',
+  ContainerRestartRule: 'Action:s ExitCodes:*ContainerRestartRuleOnExitCodes',
+  ContainerRestartRuleOnExitCodes: 'Operator:s Values:[]i32',
+  ImageVolumeSource: 'Reference:s PullPolicy:s',
+  ServicePort: 'Name:s Protocol:s AppProtocol:*s Port:i TargetPort:I NodePort:i',
   ContainerPort: 'Name:s HostPort:i ContainerPort:i Protocol:s HostIP:s',
   EnvVar: 'Name:s Value:s ValueFrom:*EnvVarSource',
   EnvVarSource:
-    'FieldRef:*ObjectFieldSelector ResourceFieldRef:*ResourceFieldSelector ConfigMapKeyRef:*ConfigMapKeySelector SecretKeyRef:*SecretKeySelector',
+    'FieldRef:*ObjectFieldSelector ResourceFieldRef:*ResourceFieldSelector ConfigMapKeyRef:*ConfigMapKeySelector SecretKeyRef:*SecretKeySelector +FileKeyRef:*FileKeySelector',
   ObjectFieldSelector: 'APIVersion:s FieldPath:s',
   ResourceFieldSelector: 'ContainerName:s Resource:s Divisor:q',
   ConfigMapKeySelector: '^LocalObjectReference:LocalObjectReference Key:s Optional:*b',
@@ -92,7 +99,7 @@ const layouts: Readonly<Record<string, string>> = {
   KeyToPath: 'Key:s Path:s Mode:*i32',
   ProjectedVolumeSource: 'Sources:[]VolumeProjection DefaultMode:*i32',
   VolumeProjection: `Secret:*SecretProjection DownwardAPI:*DownwardAPIProjection ConfigMap:*ConfigMapProjection
-    ServiceAccountToken:*ServiceAccountTokenProjection`,
+    ServiceAccountToken:*ServiceAccountTokenProjection +ClusterTrustBundle:*s +PodCertificate:*s`,
   SecretProjection: '^LocalObjectReference:LocalObjectReference Items:[]KeyToPath Optional:*b',
   DownwardAPIProjection: 'Items:[]DownwardAPIVolumeFile',
   ConfigMapProjection: '^LocalObjectReference:LocalObjectReference Items:[]KeyToPath Optional:*b',
@@ -134,6 +141,9 @@ const layouts: Readonly<Record<string, string>> = {
   'apps.DaemonSetUpdateStrategy': 'Type:s RollingUpdate:*apps.RollingUpdateDaemonSet',
   'apps.StatefulSetUpdateStrategy': 'Type:s RollingUpdate:*apps.RollingUpdateStatefulSetStrategy',
   'apps.RollingUpdateStatefulSetStrategy': 'Partition:i MaxUnavailable:*I',
+  'apps.RollingUpdateDeployment': 'MaxUnavailable:I MaxSurge:I',
+  'apps.RollingUpdateDaemonSet': 'MaxUnavailable:I MaxSurge:I',
+  'batch.PodFailurePolicyOnExitCodesRequirement': 'ContainerName:*s Operator:s Values:[]i32',
   'batch.PodFailurePolicy': 'Rules:[]batch.PodFailurePolicyRule',
   'batch.PodFailurePolicyRule': `Action:s OnExitCodes:*batch.PodFailurePolicyOnExitCodesRequirement
     OnPodConditions:[]batch.PodFailurePolicyOnPodConditionsPattern`,
@@ -186,13 +196,16 @@ function jsonName(name: string): string {
   return name.slice(0, lowered).toLowerCase() + name.slice(lowered);
 }
 
+export const hasLayout = (struct: string): boolean => struct in layouts;
+
 /** The fields of a struct; none of kinds of volumes that are not told apart. Throws for a name that is none. */
-export function goFields(struct: string): readonly GoField[] {
+export function goFields(struct: string, isForJson = false): readonly GoField[] {
   const layout = layouts[struct];
   if (layout === undefined && struct.endsWith('VolumeSource')) return [];
   if (layout === undefined) throw new Error(`the Go types do not hold ${struct}`);
-  return layout.split(/\s+/).map((text) => {
-    const [names = '', type = ''] = text.split(':');
+  const fields = layout.split(/\s+/).filter((text) => isForJson || !text.startsWith('+'));
+  return fields.map((text) => {
+    const [names = '', type = ''] = text.replace('+', '').split(':');
     const [name = '', json = jsonName(name)] = names.split('=');
     return name.startsWith('^') ? { name: name.slice(1), type, json: '' } : { name, type, json };
   });

@@ -84,7 +84,7 @@ function validate(object: Ingress): FieldError[] {
   const { rules = [], defaultBackend, tls = [], ingressClassName } = object.spec ?? {};
   const errors: FieldError[] = [];
   if (rules.length === 0 && !defaultBackend)
-    errors.push(invalid(spec, goValue('[]networking.IngressRule(nil)'), 'either `defaultBackend` or `rules` must be specified'));
+    errors.push(invalid(spec, goValue('[]networking.IngressRule(nil)', 'null'), 'either `defaultBackend` or `rules` must be specified'));
   if (defaultBackend) errors.push(...validateBackend(defaultBackend, spec.child('defaultBackend')));
   rules.forEach((rule, index) => {
     const at = spec.child('rules').index(index);

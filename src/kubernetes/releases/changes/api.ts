@@ -1,4 +1,20 @@
 /** These are the changes to the API. */
 import type { Changes } from '../table.ts';
 
-export const API_CHANGES = {} as const satisfies Changes;
+export const API_CHANGES = {
+  /** Errors print values and differences as JSON instead of in Go's notation. */
+  printsValuesAsJson: '1.34',
+  /** Many errors no longer repeat their field or their reason. */
+  shortensFieldErrors: '1.34',
+  validatesStatefulSetTemplates: '1.34',
+  validatesScaleTargetGroup: '1.34',
+  allowsLowerMemoryLimit: '1.34',
+  refusesDevicesInUserNamespaces: '1.34',
+  warnsOfHeadlessServiceFields: '1.34',
+  warnsOfUnknownFormats: '1.34',
+  podSecurityChecksProbeHosts: '1.34',
+  podSecurityTrustsUserNamespaces: '1.35',
+  rewordsLabelErrors: '1.35',
+  showsValueOfBrokenRule: '1.35',
+  deprecatesPreferClose: '1.35',
+} as const satisfies Changes;

@@ -1,8 +1,8 @@
 /** diff: files or directories line by line; normal and unified (-u, -U N) form, -q, -N, -r, -i, -w, -b, -B is left out. */
 import { type Process } from '#host';
+import { diffTexts, hunksOf, unifiedDiff, type Edit, type Hunk } from '#stdlib';
 import { applet, UsageError, wholeNumber, type GivenOptions } from '../applet.ts';
 import { readText } from '../input.ts';
-import { diffTexts, hunksOf, unifiedDiff, type Edit, type Hunk } from '../diff-lines.ts';
 import { baseName, joinPath, resolvePath } from '../paths.ts';
 
 const DEFAULT_CONTEXT = 3;

@@ -1,0 +1,47 @@
+// A pod's own requests and limits (`spec.resources`) take the place of the totals of its containers.
+import { addQuantity, compareQuantity, formatQuantity, parseQuantity, type Quantity } from '#apimachinery';
+import type { Container, PodSpec } from '../types.ts';
+
+type Side = 'requests' | 'limits';
+type Amounts = Record<string, Quantity>;
+
+export const isPodLevelResource = (name: string): boolean => name === 'cpu' || name === 'memory' || name.startsWith('hugepages-');
+
+export const hasPodResources = (spec: PodSpec | undefined): boolean =>
+  Object.keys({ ...spec?.resources?.requests, ...spec?.resources?.limits }).some(isPodLevelResource);
+
+const amountsOf = ({ resources }: Pick<Container, 'resources'>, side: Side): Amounts =>
+  Object.fromEntries(Object.entries(resources?.[side] ?? {}).map(([name, amount]) => [name, parseQuantity(amount)]));
+
+function combined(a: Amounts, b: Amounts, join = addQuantity): Amounts {
+  return { ...a, ...Object.fromEntries(Object.entries(b).map(([name, amount]) => [name, a[name] ? join(a[name], amount) : amount])) };
+}
+const larger = (a: Quantity, b: Quantity): Quantity => (compareQuantity(b, a) > 0 ? b : a);
+
+/** A pod needs its containers and sidecars together, or its largest init container with the sidecars that start before it. */
+export function containerTotals({ containers = [], initContainers = [] }: PodSpec, side: Side): Amounts {
+  let sidecars: Amounts = {};
+  let starting: Amounts = {};
+  for (const container of initContainers) {
+    const running = combined(sidecars, amountsOf(container, side));
+    if (container.restartPolicy === 'Always') sidecars = running;
+    starting = combined(starting, running, larger);
+  }
+  const running = containers.reduce((sum, container) => combined(sum, amountsOf(container, side)), sidecars);
+  return combined(running, starting, larger);
+}
+
+export const podTotals = (spec: PodSpec | undefined, side: Side): Amounts =>
+  spec ? { ...containerTotals(spec, side), ...amountsOf(spec, side) } : {};
+
+/** A pod with limits requests what its containers request, or else its limit. Its limits for huge pages come from its containers. */
+export function defaultPodResources(spec: PodSpec): void {
+  const { resources } = spec;
+  if (!resources?.limits && !resources?.requests) return;
+  for (const [name, total] of Object.entries(containerTotals(spec, 'limits')))
+    if (name.startsWith('hugepages-') && !resources.requests?.[name]) (resources.limits ??= {})[name] ??= formatQuantity(total);
+  if (!resources.limits) return;
+  for (const [name, total] of Object.entries(containerTotals(spec, 'requests')))
+    if (name === 'cpu' || name === 'memory') (resources.requests ??= {})[name] ??= formatQuantity(total);
+  for (const [name, limit] of Object.entries(resources.limits)) if (isPodLevelResource(name)) (resources.requests ??= {})[name] ??= limit;
+}

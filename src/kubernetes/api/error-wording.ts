@@ -1,0 +1,33 @@
+// Validation words its errors as the oldest release does. This table turns them into the words of later releases, so that a rule needs to
+// know its release only if the rule itself changed.
+import type { FieldError } from '#apimachinery';
+import type { Change, Release } from '#releases';
+
+/** A rewording with a `field` applies only to the errors of matching fields. */
+type Rewording = readonly [before: string | RegExp, after: string, field?: RegExp];
+
+const REWORDINGS: Partial<Record<Change, readonly Rewording[]>> = {
+  shortensFieldErrors: [
+    [/: (kind|name|uid) must not be empty$/, ': must not be empty', /ownerReferences/],
+    [/: must be set$/, '', /conditions/],
+  ],
+  rewordsLabelErrors: [
+    [': a qualified name must consist', ': a valid label key must consist'],
+    [/(part must be no more than \d+) characters$/, '$1 bytes'],
+    [/than 63 characters$/, 'than 63 bytes', /([lL]abels|[sS]elector|values(\[\d+])+)$/],
+  ],
+  EnvFiles: [['`configMapKeyRef` or `secretKeyRef`', '`configMapKeyRef`, `secretKeyRef` or `fileKeyRef`']],
+};
+
+export function inWordsOf(release: Release, errors: readonly FieldError[]): FieldError[] {
+  if (errors.length === 0) return [];
+  const rewordings = Object.entries(REWORDINGS).flatMap(([change, list]) => (release.has(change as Change) ? list : []));
+  return errors.map(({ reason, field, message, jsonMessage = message }) => ({
+    reason,
+    field,
+    message: rewordings.reduce(
+      (text, [before, after, only]) => (!only || only.test(field) ? text.replace(before, after) : text),
+      release.has('printsValuesAsJson') ? jsonMessage : message,
+    ),
+  }));
+}

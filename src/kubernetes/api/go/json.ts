@@ -1,0 +1,33 @@
+// Newer releases print bad values and differences as the JSON of Kubernetes' internal types. Those types have no JSON tags, so every
+// field appears, under its name in Go.
+import { marshalJson } from '#apimachinery';
+import { unifiedDiff } from '#stdlib';
+import { fieldValue } from './comparison.ts';
+import { goFields, hasLayout } from './types.ts';
+
+const ZEROS: Readonly<Record<string, unknown>> = { s: '', b: false, i: 0, i32: 0, I: 0, q: '0' };
+
+function entriesOf(struct: string, value: unknown): [string, unknown][] {
+  return goFields(struct, true).flatMap(({ name, type, json }): [string, unknown][] => {
+    const field = fieldValue(value, json);
+    // The types of meta/v1 do have tags.
+    if (struct.startsWith('v1.')) return field === undefined || field === null ? [] : [[json, internalValue(type, field)]];
+    return json === '' || name === 'ObjectMeta' ? entriesOf(type, field) : [[name, internalValue(type, field)]];
+  });
+}
+
+/** A struct that types.ts doesn't describe keeps its published form. */
+function internalValue(type: string, value: unknown): unknown {
+  if (hasLayout(type)) return Object.fromEntries(entriesOf(type, value));
+  if (value === undefined || value === null) return ZEROS[type.split('!')[0]!] ?? null;
+  if (type.startsWith('*')) return internalValue(type.slice(1), value);
+  if (type.startsWith('[]')) return (value as unknown[]).map((item) => internalValue(type.slice(2), item));
+  return type === 'm' || type === 'R' ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
+}
+
+export const goJson = (type: string, value: unknown, indent?: number): string => marshalJson(internalValue(type, value), indent);
+
+/** Returns a unified diff without the two lines that name files. */
+export function jsonDifference(type: string, before: unknown, after: unknown): string {
+  return unifiedDiff(`${goJson(type, before, 1)}\n`, `${goJson(type, after, 1)}\n`, { from: '', to: '' }).replace(/^[^@]*/, '');
+}
