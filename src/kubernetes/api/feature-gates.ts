@@ -1,13 +1,22 @@
 // Drops the fields whose feature gates are off by default in a release. As in Kubernetes, this happens after admission and without
-// a warning, and it leaves the claim templates of StatefulSets and ephemeral volumes alone.
+// a warning, and it leaves the claim templates of StatefulSets and ephemeral volumes alone. An object that already uses a feature keeps
+// it, because a newer API server may have stored it during an upgrade.
 import type { KubeObject } from '#apimachinery';
-import type { Release } from '#releases';
+import type { Change, Release } from '#releases';
 import { dropDisabledDeviceFields } from './resource/disabled-fields.ts';
 import type * as types from './types.ts';
 
-function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.Container, 'volumeMounts'>[]): void {
-  const names = new Set(spec.volumes?.filter(({ image }) => image).map(({ name }) => name));
-  spec.volumes = spec.volumes?.filter(({ image }) => !image);
+/** No release of the lab turns this field's gate on. */
+const OFF = undefined;
+
+/** Visits one gated field, and returns whether it was dropped. */
+type Drop = <T extends object>(gate: Change | typeof OFF, holder: T | undefined, field: keyof T) => boolean;
+
+function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.Container, 'volumeMounts'>[], drop: Drop): void {
+  const dropped = new Set(spec.volumes?.filter((volume) => drop('ImageVolume', volume, 'image')));
+  if (dropped.size === 0) return;
+  const names = new Set([...dropped].map(({ name }) => name));
+  spec.volumes = spec.volumes?.filter((volume) => !dropped.has(volume));
   if (!spec.volumes?.length) delete spec.volumes;
   for (const container of containers) {
     container.volumeMounts = container.volumeMounts?.filter(({ name }) => !names.has(name));
@@ -15,87 +24,104 @@ function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.C
   }
 }
 
-/** Drops the disabled fields of a pod's or a template's spec, in place. */
-export function dropDisabledPodFields(spec: types.PodSpec | undefined, release: Release): void {
+function dropOfPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
   if (!spec) return;
-  if (!release.has('PodLevelResources')) delete spec.resources;
-  if (!release.has('DynamicResourceAllocation')) delete spec.resourceClaims;
-  if (!release.has('HostnameOverride')) delete spec.hostnameOverride;
+  drop('PodLevelResources', spec, 'resources');
+  drop('DynamicResourceAllocation', spec, 'resourceClaims');
+  drop('HostnameOverride', spec, 'hostnameOverride');
+  drop(OFF, spec, 'workloadRef');
   const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? []), ...(spec.ephemeralContainers ?? [])];
   for (const container of containers) {
-    if (!release.has('DynamicResourceAllocation')) delete container.resources?.claims;
-    if (!release.has('EnvFiles')) for (const { valueFrom } of container.env ?? []) delete valueFrom?.fileKeyRef;
-    if (!release.has('ContainerRestartRules')) delete container.restartPolicyRules;
-    if (container.lifecycle?.stopSignal === undefined) continue;
-    delete container.lifecycle.stopSignal;
-    if (!container.lifecycle.postStart && !container.lifecycle.preStop) delete container.lifecycle;
+    const { resources, env = [], lifecycle } = container;
+    drop('DynamicResourceAllocation', resources, 'claims');
+    drop('ContainerRestartRules', container, 'restartPolicyRules');
+    for (const { valueFrom } of env) drop('EnvFiles', valueFrom, 'fileKeyRef');
+    if (drop(OFF, lifecycle, 'stopSignal') && !lifecycle?.postStart && !lifecycle?.preStop) delete container.lifecycle;
   }
-  for (const { projected } of spec.volumes ?? []) {
-    for (const source of projected?.sources ?? []) {
-      delete source.clusterTrustBundle;
-      delete source.podCertificate;
-    }
+  for (const source of spec.volumes?.flatMap(({ projected }) => projected?.sources ?? []) ?? []) {
+    drop(OFF, source, 'clusterTrustBundle');
+    drop(OFF, source, 'podCertificate');
   }
-  if (!release.has('ImageVolume') && spec.volumes?.some(({ image }) => image)) dropImageVolumes(spec, containers);
+  dropImageVolumes(spec, containers, drop);
 }
 
-function dropOfWorkload({ spec, status }: types.ReplicaSet, release: Release): void {
-  dropDisabledPodFields(spec?.template?.spec, release);
-  if (!release.has('DeploymentReplicaSetTerminatingReplicas')) delete status?.terminatingReplicas;
+function dropOfWorkload({ spec, status }: types.ReplicaSet, drop: Drop): void {
+  dropOfPodSpec(spec?.template?.spec, drop);
+  drop('DeploymentReplicaSetTerminatingReplicas', status, 'terminatingReplicas');
 }
 
-const dropByKind: Readonly<Record<string, (object: never, release: Release) => void>> = {
-  Pod({ spec, status = {} }: types.Pod, release) {
-    dropDisabledPodFields(spec, release);
-    delete status.extendedResourceClaimStatus;
-    if (!release.has('DynamicResourceAllocation')) delete status.resourceClaimStatuses;
-    if (!release.has('PodObservedGenerationTracking'))
-      for (const holder of [status, ...(status.conditions ?? [])]) delete holder.observedGeneration;
+const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> = {
+  Pod({ spec, status = {} }: types.Pod, drop) {
+    dropOfPodSpec(spec, drop);
+    for (const field of ['extendedResourceClaimStatus', 'resources', 'allocatedResources'] as const) drop(OFF, status, field);
+    drop('DynamicResourceAllocation', status, 'resourceClaimStatuses');
+    for (const holder of [status, ...(status.conditions ?? [])]) drop('PodObservedGenerationTracking', holder, 'observedGeneration');
     for (const list of [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses])
-      for (const container of list ?? []) delete container.allocatedResourcesStatus;
+      for (const container of list ?? []) drop(OFF, container, 'allocatedResourcesStatus');
   },
   DeviceClass: dropDisabledDeviceFields,
   ResourceClaim: dropDisabledDeviceFields,
   ResourceClaimTemplate: dropDisabledDeviceFields,
-  PodTemplate: ({ template }: types.PodTemplate, release) => dropDisabledPodFields(template?.spec, release),
+  PodTemplate: ({ template }: types.PodTemplate, drop) => dropOfPodSpec(template?.spec, drop),
   ReplicationController: dropOfWorkload,
   ReplicaSet: dropOfWorkload,
   Deployment: dropOfWorkload,
   DaemonSet: dropOfWorkload,
   Job: dropOfWorkload,
-  CronJob: ({ spec }: types.CronJob, release) => dropDisabledPodFields(spec?.jobTemplate.spec?.template.spec, release),
-  StatefulSet({ spec }: types.StatefulSet, release) {
-    dropDisabledPodFields(spec?.template.spec, release);
-    delete spec?.updateStrategy?.rollingUpdate?.maxUnavailable;
+  CronJob: ({ spec }: types.CronJob, drop) => dropOfPodSpec(spec?.jobTemplate.spec?.template.spec, drop),
+  StatefulSet({ spec }: types.StatefulSet, drop) {
+    dropOfPodSpec(spec?.template.spec, drop);
+    drop(OFF, spec?.updateStrategy?.rollingUpdate, 'maxUnavailable');
   },
-  PersistentVolumeClaim({ spec, status }: types.PersistentVolumeClaim, release) {
-    if (spec?.dataSourceRef?.namespace) delete spec.dataSourceRef;
-    if (release.has('VolumeAttributesClass')) return;
-    delete spec?.volumeAttributesClassName;
-    delete status?.currentVolumeAttributesClassName;
-    delete status?.modifyVolumeStatus;
+  PersistentVolumeClaim({ spec, status }: types.PersistentVolumeClaim, drop) {
+    if (spec?.dataSourceRef?.namespace) drop(OFF, spec, 'dataSourceRef');
+    drop('VolumeAttributesClass', spec, 'volumeAttributesClassName');
+    drop('VolumeAttributesClass', status, 'currentVolumeAttributesClassName');
+    drop('VolumeAttributesClass', status, 'modifyVolumeStatus');
   },
-  PersistentVolume({ spec }: types.PersistentVolume, release) {
-    if (!release.has('VolumeAttributesClass')) delete spec?.volumeAttributesClassName;
+  PersistentVolume: ({ spec }: types.PersistentVolume, drop) => drop('VolumeAttributesClass', spec, 'volumeAttributesClassName'),
+  HorizontalPodAutoscaler({ spec }: types.HorizontalPodAutoscaler, drop) {
+    for (const rules of [spec?.behavior?.scaleUp, spec?.behavior?.scaleDown]) drop('HPAConfigurableTolerance', rules, 'tolerance');
   },
-  HorizontalPodAutoscaler({ spec }: types.HorizontalPodAutoscaler, release) {
-    if (release.has('HPAConfigurableTolerance')) return;
-    delete spec?.behavior?.scaleUp?.tolerance;
-    delete spec?.behavior?.scaleDown?.tolerance;
+  Node({ status }: types.Node, drop) {
+    drop(OFF, status, 'config');
+    drop(OFF, status, 'declaredFeatures');
   },
-  Node: ({ status }: types.Node) => delete status?.config,
-  Lease({ spec }: types.Lease) {
-    delete spec?.strategy;
-    delete spec?.preferredHolder;
+  Lease({ spec }: types.Lease, drop) {
+    drop(OFF, spec, 'strategy');
+    drop(OFF, spec, 'preferredHolder');
   },
-  CSIDriver: ({ spec }: types.CSIDriver) => delete spec.nodeAllocatableUpdatePeriodSeconds,
-  VolumeAttachment({ status }: types.VolumeAttachment) {
-    delete status?.attachError?.errorCode;
-    delete status?.detachError?.errorCode;
+  CSIDriver: ({ spec }: types.CSIDriver, drop) => drop('MutableCSINodeAllocatableCount', spec, 'nodeAllocatableUpdatePeriodSeconds'),
+  VolumeAttachment({ status }: types.VolumeAttachment, drop) {
+    for (const error of [status?.attachError, status?.detachError]) drop('MutableCSINodeAllocatableCount', error, 'errorCode');
+  },
+  CustomResourceDefinition({ status }: types.CustomResourceDefinition, drop) {
+    for (const holder of [status, ...(status?.conditions ?? [])]) drop(OFF, holder, 'observedGeneration');
   },
 };
 
+const dropUnless =
+  (isOn: (gate: Change) => boolean): Drop =>
+  (gate, holder, field) =>
+    holder?.[field] !== undefined && !(gate && isOn(gate)) && delete holder[field];
+
+function gatesUsedBy(kindName: string, object: KubeObject): Set<Change> {
+  const used = new Set<Change>();
+  dropByKind[kindName]?.(object as never, (gate, holder, field) => {
+    if (gate && holder?.[field] !== undefined) used.add(gate);
+    return false;
+  });
+  return used;
+}
+
+/** Drops the disabled fields of a pod's or a template's spec, in place. */
+export function dropDisabledPodFields(spec: types.PodSpec | undefined, release: Release): void {
+  dropOfPodSpec(spec, dropUnless(release.has));
+}
+
 /** Drops the disabled fields of an object of a built-in kind, in place. */
-export function dropDisabledFields(kindName: string, object: KubeObject, release: Release): void {
-  dropByKind[kindName]?.(object as never, release);
+export function dropDisabledFields(kindName: string, object: KubeObject, release: Release, old?: KubeObject): void {
+  let used: Set<Change> | undefined;
+  const isOn = (gate: Change): boolean => release.has(gate) || (old !== undefined && (used ??= gatesUsedBy(kindName, old)).has(gate));
+  dropByKind[kindName]?.(object as never, dropUnless(isOn));
 }

@@ -11,7 +11,7 @@ import { fillDefaults } from './schema/defaulting.ts';
 import type { PodTemplateSpec } from './types.ts';
 import { dropDisabledFields, dropDisabledPodFields } from './feature-gates.ts';
 
-/** Returns a copy of a pod template in the form that the API server would give it today. */
+/** Returns a copy of a pod template in the form that a release's API server would give it. The newest release keeps the most. */
 export function normalizedTemplate(template: PodTemplateSpec, release = releaseNamed(MINORS.at(-1))): PodTemplateSpec {
   const schema = schemaNamed('core.v1.PodTemplateSpec', release);
   const copy = decodeBySchema(template, schema).value as PodTemplateSpec;
@@ -24,10 +24,10 @@ export function normalizedTemplate(template: PodTemplateSpec, release = releaseN
 type Workload = KubeObject & { spec?: { template?: PodTemplateSpec } };
 
 /** Puts the stored template back if only its form differs, because a revision is identified by the hash of the template's text. */
-export function keepStoredTemplate({ spec }: Workload, old: Workload, release: Release): void {
+export function keepStoredTemplate({ spec }: Workload, old: Workload): void {
   const stored = old.spec?.template;
-  if (!spec || !stored || deepEqual(spec.template, stored)) return;
-  if (deepEqual(spec.template, normalizedTemplate(stored, release))) spec.template = structuredClone(stored);
+  if (!spec?.template || !stored || deepEqual(spec.template, stored)) return;
+  if (deepEqual(normalizedTemplate(spec.template), normalizedTemplate(stored))) spec.template = structuredClone(stored);
 }
 
 /** Validates a refused update again, with both objects in today's form, and leaves out the errors that the stored object already has. */
@@ -41,7 +41,7 @@ export function errorsOfChange<T extends KubeObject>(
   const normalized = (value: T): T => {
     if (kind.ownSchema) return value;
     const copy = applyDefaults(kind, decodeBySchema(value, schemaNamed(kind.schema)).value as T, release);
-    dropDisabledFields(kind.kind, copy, release);
+    dropDisabledFields(kind.kind, copy, release, old);
     return copy;
   };
   const stored = normalized(old);

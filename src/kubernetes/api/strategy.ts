@@ -63,8 +63,8 @@ export function beforeUpdate<T extends KubeObject>(
   for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) putBack(metadata, kept, key);
   if (kept.generateName && !metadata.generateName) metadata.generateName = kept.generateName;
   const { strategy } = subresource ?? {};
-  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
-  if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old, context.release);
+  if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, old);
+  if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
   if (kind.strategy.tracksGeneration && changesDesiredState(kind, object, old, subresource)) {

@@ -6,6 +6,7 @@ import type { Core, Exchange, ObjectReply } from '../core.ts';
 import { objectReply } from '../core.ts';
 import type { ListResult } from './list.ts';
 import { versionOf } from '../watch-cache/version.ts';
+import { unstoredMetadata } from '../unstored-metadata.ts';
 
 /** Where scheduler and controller manager serve their health on this host. */
 const ports: Readonly<Record<string, number>> = { scheduler: 10_259, 'controller-manager': 10_257 };
@@ -39,7 +40,7 @@ const objectOf = async (core: Core, name: string): Promise<KubeObject> =>
   ({
     kind: 'ComponentStatus',
     apiVersion: 'v1',
-    metadata: { name, creationTimestamp: null },
+    metadata: { name, ...unstoredMetadata(core) },
     conditions: [await conditionOf(core, name)],
   }) as unknown as KubeObject;
 

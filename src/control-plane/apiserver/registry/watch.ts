@@ -11,6 +11,7 @@ import { eventLine, lostBy, type Change } from '../watch-cache/version.ts';
 import { WATCHER_BACKLOG_MAX, type Watcher } from '../watch-cache/watchers.ts';
 import { listOptionsOf, type ListOptions } from './list-options.ts';
 import { selectionOf, type Selection } from './selection.ts';
+import { unstoredMetadata } from '../unstored-metadata.ts';
 
 /** How often a watcher that asked for bookmarks gets one. */
 const BOOKMARK_PERIOD_MS = 60_000;
@@ -109,7 +110,7 @@ class WatchStream implements Watcher {
     const object = {
       kind: this.kind.kind,
       apiVersion: apiVersionOf(this.kind),
-      metadata: { resourceVersion: String(revision), creationTimestamp: null, annotations },
+      metadata: { resourceVersion: String(revision), ...unstoredMetadata(this.core), annotations },
     };
     if (this.render) this.push(this.render('BOOKMARK', object as unknown as KubeObject, this.isFirst));
     else this.push(`{"type":"BOOKMARK","object":${formatJson(object)}}\n`);

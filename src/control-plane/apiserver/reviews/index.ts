@@ -13,6 +13,7 @@ import { rulesReview } from './rules-review.ts';
 import { checkAccessReview, type AccessSpec } from './access-review.ts';
 import { placeInNamespace } from '../registry/create.ts';
 import { recordOf } from '../authorization/record.ts';
+import { unstoredMetadata } from '../unstored-metadata.ts';
 
 interface Review {
   kind: string;
@@ -109,7 +110,6 @@ export async function serveReview(core: Core, exchange: Exchange, kind: Kind): P
     );
   }
   const { kind: name, apiVersion, metadata, ...rest } = body as unknown as Review;
-  // Questions are never stored: their creationTimestamp stays null, as a real server prints it.
-  const shown = { ...metadata, name: metadata['name'] || undefined, creationTimestamp: null };
+  const shown = { ...metadata, name: metadata['name'] || undefined, ...unstoredMetadata(core) };
   return { status: 201, object: answerReview(core, exchange, kind, { kind: name, apiVersion, metadata: shown, ...rest }) };
 }

@@ -1,6 +1,7 @@
 /** SelfSubjectRulesReview: what a user may do in a namespace, as rules (kubectl auth can-i --list). */
 import { badRequest } from '#apimachinery';
 import type { Core, Exchange } from '../core.ts';
+import { unstoredMetadata } from '../unstored-metadata.ts';
 
 interface RulesReview {
   kind: string;
@@ -29,5 +30,5 @@ export function rulesReview(core: Core, exchange: Exchange, review: RulesReview)
     if (rule.nonResourceURLs?.length) nonResourceRules.push({ verbs: rule.verbs, nonResourceURLs: rule.nonResourceURLs });
     return false;
   });
-  return { ...review, metadata: { creationTimestamp: null }, spec: {}, status: { resourceRules, nonResourceRules, incomplete: false } };
+  return { ...review, metadata: unstoredMetadata(core), spec: {}, status: { resourceRules, nonResourceRules, incomplete: false } };
 }

@@ -134,7 +134,7 @@ export class DeploymentActions {
         const existing = await this.context.client.get(resources.replicasets, planned.metadata.name, planned.metadata.namespace);
         if (
           controllerOf(existing)?.uid === deployment.metadata.uid &&
-          equalIgnoringHash(existing.spec!.template as never, deployment.spec!.template as never)
+          equalIgnoringHash(existing.spec!.template as never, deployment.spec!.template as never, deployment.status?.collisionCount)
         )
           return existing;
         const collisionCount = (deployment.status?.collisionCount ?? 0) + 1;

@@ -24,7 +24,11 @@ export const revisionOf = (replicaset: ReplicaSet): Int64 => maybeParseInt64(rep
 /** The ReplicaSet with the Deployment's present template, the oldest if several have it. */
 export function findNewReplicaSet(deployment: Deployment, replicasets: readonly ReplicaSet[]): ReplicaSet | undefined {
   return byAge(replicasets).find((replicaset) =>
-    equalIgnoringHash(replicaset.spec?.template as PodTemplateSpec, deployment.spec!.template as PodTemplateSpec),
+    equalIgnoringHash(
+      replicaset.spec?.template as PodTemplateSpec,
+      deployment.spec!.template as PodTemplateSpec,
+      deployment.status?.collisionCount,
+    ),
   );
 }
 

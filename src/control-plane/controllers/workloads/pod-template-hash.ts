@@ -2,6 +2,7 @@
 import { deepEqual, formatJson } from '#apimachinery';
 import { normalizedTemplate, type PodTemplateSpec } from '#api';
 import { NAME_ALPHABET } from '#host';
+import { releaseNamed, type Release } from '#releases';
 
 /** JSON with sorted fields and without empty ones, so that equal templates have equal texts. */
 function canonical(value: unknown): unknown {
@@ -28,11 +29,16 @@ export function podTemplateHash(template: PodTemplateSpec, collisionCount?: numb
   return safeEncode(fnv1a(new TextEncoder().encode(text)));
 }
 
-/** Whether two templates are equal when the label `pod-template-hash` is not looked at. */
-export function equalIgnoringHash(a: PodTemplateSpec, b: PodTemplateSpec): boolean {
-  const bare = (template: PodTemplateSpec): PodTemplateSpec => {
+/**
+ * Whether a ReplicaSet's template `a` is a Deployment's template `b`, apart from the label `pod-template-hash`. An API server with a
+ * feature turned off drops its fields from a new ReplicaSet, and then only the hash shows which template it was made of.
+ */
+export function equalIgnoringHash(a: PodTemplateSpec, b: PodTemplateSpec, collisionCount?: number | null): boolean {
+  const bare = (template: PodTemplateSpec, release?: Release): PodTemplateSpec => {
     const { 'pod-template-hash': _hash, ...labels } = (template.metadata?.labels ?? {}) as Record<string, string>;
-    return normalizedTemplate({ ...template, metadata: { ...template.metadata, labels } });
+    return normalizedTemplate({ ...template, metadata: { ...template.metadata, labels } }, release);
   };
-  return deepEqual(bare(a), bare(b));
+  if (deepEqual(bare(a), bare(b))) return true;
+  const isMadeOfIt = a.metadata?.labels?.['pod-template-hash'] === podTemplateHash(b, collisionCount);
+  return isMadeOfIt && deepEqual(bare(a, releaseNamed()), bare(b, releaseNamed()));
 }

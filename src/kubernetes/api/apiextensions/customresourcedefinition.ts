@@ -1,10 +1,13 @@
 // CustomResourceDefinition: a kind made by users (apiextensions-apiserver registry/customresourcedefinition).
 import { formatTime, setCondition, type KubeObject } from '#apimachinery';
+import type { Release } from '#releases';
 import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { nameColumn } from '../tables.ts';
 import type { CustomResourceDefinition } from '../types.ts';
 import { validateDefinition, validateDefinitionUpdate } from './definition-validation.ts';
+import { unknownFormats } from './value-formats.ts';
+import type { JsonSchema } from './json-schema.ts';
 
 /** Holds a definition back until its objects are gone. */
 export const customResourceCleanup = 'customresourcecleanup.apiextensions.k8s.io';
@@ -46,8 +49,16 @@ function prepareForDelete(object: CustomResourceDefinition, nowMs: number): void
   object.status = { ...object.status, conditions: setCondition(object.status?.conditions, terminating, formatTime(nowMs)) };
 }
 
-function warningsOf({ spec: { conversion } }: CustomResourceDefinition): string[] {
-  return conversion?.strategy === 'Webhook' ? ['spec.conversion: this lab calls no conversion webhooks'] : [];
+function warningsOf(object: CustomResourceDefinition, old: CustomResourceDefinition | undefined, release: Release): string[] {
+  const warnings = object.spec.conversion?.strategy === 'Webhook' ? ['spec.conversion: this lab calls no conversion webhooks'] : [];
+  if (!release.has('warnsOfUnknownFormats')) return warnings;
+  const [now = [], before = []] = [object, old].map((each) =>
+    each?.spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema as JsonSchema | undefined)),
+  );
+  return [
+    ...warnings,
+    ...now.filter((format) => !before.includes(format)).map((format) => `unrecognized format ${JSON.stringify(format)}`),
+  ];
 }
 
 /** The kind CustomResourceDefinition. */

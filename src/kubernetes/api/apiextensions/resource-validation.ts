@@ -83,7 +83,7 @@ export function validateResource(rules: ResourceRules, object: KubeObject, conte
   const errors = [...validateFields(rules, object, context, old), ...validateScale(object, rules), ...validateListTypes(now, schema)];
   // A missing name keeps the rules from running, too.
   const known = object.metadata.name ? errors : [required('metadata.name')];
-  return [...errors, ...validateByRules(now, schema, known, context.regexps, old && visibleToRules(old))];
+  return [...errors, ...validateByRules(now, schema, known, context, old && visibleToRules(old))];
 }
 
 /** Warns about new finalizers that could collide with those of another program. */

@@ -2,6 +2,7 @@
 import { isValidCidr, isValidIp } from '#apimachinery';
 import { tryParseDuration } from '#stdlib';
 import { isLegacyIp } from '../address-rules.ts';
+import type { JsonSchema } from './json-schema.ts';
 
 const anyUuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i;
 const randomUuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$/i;
@@ -47,4 +48,16 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
 /** Whether a text has a format. */
 export function hasFormat(text: string, format: string): boolean {
   return checks[format]?.(text) ?? true;
+}
+
+/** Kubernetes also knows these formats, which the lab doesn't check. */
+const UNCHECKED = 'creditcard isbn isbn10 isbn13 password rgbcolor ssn k8sshortname k8slongname'.split(' ');
+
+/** Lists the formats of a schema's strings that Kubernetes doesn't know. */
+export function unknownFormats(schema: JsonSchema | boolean | undefined): string[] {
+  if (!schema || schema === true) return [];
+  const { type, format = '', items, properties, additionalProperties } = schema;
+  const name = format.replaceAll('-', '');
+  const own = type === 'string' && format && !Object.hasOwn(checks, name) && !UNCHECKED.includes(name) ? [format] : [];
+  return [...own, ...[items, ...Object.values(properties ?? {}), additionalProperties].flatMap(unknownFormats)];
 }

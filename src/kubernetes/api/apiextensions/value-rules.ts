@@ -7,6 +7,7 @@ import {
   duplicate,
   forbiddenField,
   invalid,
+  invalidWithoutValue,
   notSupported,
   required,
   type CelType,
@@ -14,8 +15,10 @@ import {
   type FieldPath,
 } from '#apimachinery';
 import type { Regexps } from '#stdlib';
+import type { Release } from '#releases';
 import { goSyntax } from '../go/syntax.ts';
 import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule } from './json-schema.ts';
+import type { ValidationContext } from '../kind.ts';
 
 const NAMES = ['self', 'oldSelf'] as const;
 const comparesVersions = ({ rule, messageExpression = '' }: ValidationRule): boolean => /\boldSelf\b/.test(`${rule} ${messageExpression}`);
@@ -26,22 +29,24 @@ interface Subject {
   readonly old: unknown;
   readonly path: string;
   readonly regexps: Regexps;
+  readonly release: Release;
 }
 
 function messageOf({ message, rule }: ValidationRule): string {
   return message || `failed rule: ${rule.trim()}`;
 }
 
-function errorOf(rule: ValidationRule, at: string, type: string, message: string): FieldError {
+function errorOf(rule: ValidationRule, at: string, shown: unknown, message: string): FieldError {
   const field = `${at}${rule.fieldPath ?? ''}`.replace(/^\./, '') || '<nil>';
   if (rule.reason === 'FieldValueForbidden') return forbiddenField(field, message);
   if (rule.reason === 'FieldValueRequired') return required(field, message);
-  if (rule.reason === 'FieldValueDuplicate') return duplicate(field, type);
-  return invalid(field, type, message);
+  if (rule.reason === 'FieldValueDuplicate')
+    return typeof shown === 'object' ? { reason: rule.reason, field, message: 'Duplicate value' } : duplicate(field, shown);
+  return typeof shown === 'object' ? invalidWithoutValue(field, message) : invalid(field, shown, message);
 }
 
 /** Holds a value against one rule. */
-function judge(rule: ValidationRule, { value, old, path, regexps }: Subject, type: string): FieldError[] {
+function judge(rule: ValidationRule, { value, old, path, regexps, release }: Subject, type: string): FieldError[] {
   const previous = rule.optionalOldSelf ? celOptional(old) : old;
   if (comparesVersions(rule) && previous === undefined) return [];
   const evaluate = (expression: string): unknown =>
@@ -53,7 +58,7 @@ function judge(rule: ValidationRule, { value, old, path, regexps }: Subject, typ
       errorOf(
         rule,
         path,
-        type,
+        release.has('showsValueOfBrokenRule') ? value : type,
         typeof evaluatedMessage === 'string' && evaluatedMessage.trim() ? evaluatedMessage.trim() : messageOf(rule),
       ),
     ];
@@ -105,7 +110,7 @@ export function validateByRules(
   value: object,
   schema: JsonSchema,
   others: readonly FieldError[],
-  regexps: Regexps | undefined,
+  { regexps, release }: ValidationContext,
   old?: object,
 ): FieldError[] {
   if (!hasRules(schema)) return [];
@@ -117,7 +122,7 @@ export function validateByRules(
         'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
       ),
     ];
-  return broken({ value, old, path: '', regexps: regexps! }, schema);
+  return broken({ value, old, path: '', regexps: regexps!, release }, schema);
 }
 
 const CEL_TYPES: Readonly<Record<string, string>> = { boolean: 'bool', integer: 'int', number: 'double', array: 'list', object: 'map' };

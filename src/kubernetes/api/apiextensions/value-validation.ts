@@ -6,6 +6,7 @@ import {
   formatBadValue,
   goValue,
   invalid,
+  marshalJson,
   notSupported,
   required,
   tooLong,
@@ -219,6 +220,7 @@ const goMap = (value: Record<string, unknown>): unknown =>
     `map[string]interface {}{${Object.entries(value)
       .map(([key, each]) => `"${key}":${formatBadValue(each)}`)
       .join(', ')}}`,
+    marshalJson(value),
   );
 
 /** Elements of sets and of lists with keys that come twice. */

@@ -1,7 +1,7 @@
 // CSIDriver: how the cluster is to treat a storage driver (registry/storage/csidriver).
 import { duplicate, invalid, path, type FieldError } from '#apimachinery';
 import { defineKind } from '../define-kind.ts';
-import { validateEnum, validateImmutable } from '../field-rules.ts';
+import { validateEnum, validateFormat, validateImmutable } from '../field-rules.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Column } from '../kind.ts';
 import type { CSIDriver } from '../types.ts';
@@ -16,6 +16,7 @@ const flag = (name: string, description: string, value: (object: CSIDriver) => b
 });
 
 const at = path('spec');
+const minUpdateSeconds = 10;
 const minTokenSeconds = 600;
 const maxTokenSeconds = 2 ** 32;
 
@@ -34,6 +35,12 @@ function validateTokenRequests({ tokenRequests = [] }: CSIDriver['spec']): Field
 function validate({ spec }: CSIDriver): FieldError[] {
   return [
     ...validateEnum(at.child('fsGroupPolicy'), spec.fsGroupPolicy, ['File', 'None', 'ReadWriteOnceWithFSType']),
+    ...validateFormat(at.child('nodeAllocatableUpdatePeriodSeconds'), spec.nodeAllocatableUpdatePeriodSeconds, (seconds) =>
+      seconds < minUpdateSeconds ? [`must be greater than or equal to ${minUpdateSeconds} seconds`] : [],
+    ),
+    ...validateFormat(at.child('serviceAccountTokenInSecrets'), spec.serviceAccountTokenInSecrets, () =>
+      spec.tokenRequests ? [] : ['serviceAccountTokenInSecrets is set but no tokenRequests are specified'],
+    ),
     ...validateTokenRequests(spec),
     ...(spec.volumeLifecycleModes ?? []).flatMap((mode) =>
       validateEnum(at.child('volumeLifecycleModes'), mode, ['Persistent', 'Ephemeral']),

@@ -5,6 +5,7 @@ import { defineKind } from '../define-kind.ts';
 import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { ageColumn, integerColumn, nameColumn } from '../tables.ts';
 import type { CSINode } from '../types.ts';
+import type { ValidationContext } from '../kind.ts';
 
 type Driver = CSINode['spec']['drivers'][number];
 
@@ -40,9 +41,13 @@ function validate(object: CSINode): FieldError[] {
 }
 
 /** Drivers come and go, but an entry doesn't change. */
-function validateUpdate(object: CSINode, old: CSINode): FieldError[] {
+function validateUpdate(object: CSINode, old: CSINode, { release }: ValidationContext): FieldError[] {
+  const fixed = (driver: Driver): Driver => (release.has('MutableCSINodeAllocatableCount') ? { ...driver, allocatable: {} } : driver);
   const stored = new Map(driversOf(old).map((driver) => [driver.name, driver]));
-  return [...validate(object), ...driversOf(object).flatMap((driver) => validateImmutable(at, driver, stored.get(driver.name) ?? driver))];
+  return [
+    ...validate(object),
+    ...driversOf(object).flatMap((driver) => validateImmutable(at, fixed(driver), fixed(stored.get(driver.name) ?? driver))),
+  ];
 }
 
 /** The kind CSINode. */
