@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { listDifferences, readDifferences, replaySample } from './sample.ts';
 
-test('the lab responds like the real API server, except in the listed cases', async () => {
-  const results = await replaySample('1.33');
+test.each(['1.33', '1.34'] as const)('the lab responds like the real API server %s, except in the listed cases', async (version) => {
+  const results = await replaySample(version);
   expect(results.length).toBeGreaterThan(500);
-  const hint = '`npm run test:real -- --replay` shows the differences, and `--update` rewrites their list';
-  expect(listDifferences(results), hint).toEqual(readDifferences('1.33'));
+  const hint = '`npm run test:real -- --version X.Y --replay` shows the differences, and `--update` rewrites their list';
+  expect(listDifferences(results), hint).toEqual(readDifferences(version));
 });

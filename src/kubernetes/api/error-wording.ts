@@ -10,6 +10,12 @@ const REWORDINGS: Partial<Record<Change, readonly Rewording[]>> = {
   shortensFieldErrors: [
     [/: (kind|name|uid) must not be empty$/, ': must not be empty', /ownerReferences/],
     [/: must be set$/, '', /conditions/],
+    [/^Required value: (kind|name|service name|service namespace|schemas) (is|are) required$/, 'Required value'],
+    [/: cannot be empty$/, '', /os\.name$/],
+    [/: (message|fieldPath) must /, ': must ', /x-kubernetes-validations/],
+    ['name is not a valid CEL identifier', 'must be a valid CEL identifier'],
+    ['`pod.Spec.HostUsers`', '`hostUsers`'],
+    [/\[a-z0-9]\(\[-a-z0-9]/g, '_?[a-z0-9]([-_a-z0-9]', /dnsConfig\.searches/],
   ],
   rewordsLabelErrors: [
     [': a qualified name must consist', ': a valid label key must consist'],

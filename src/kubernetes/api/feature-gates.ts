@@ -9,8 +9,8 @@ import type * as types from './types.ts';
 /** No release of the lab turns this field's gate on. */
 const OFF = undefined;
 
-/** Visits one gated field, and returns whether it was dropped. */
-type Drop = <T extends object>(gate: Change | typeof OFF, holder: T | undefined, field: keyof T) => boolean;
+/** Visits one gated field, and returns whether it was dropped. Before the change `since`, validation refuses the field instead. */
+type Drop = <T extends object>(gate: Change | typeof OFF, holder: T | undefined, field: keyof T, since?: Change) => boolean;
 
 function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.Container, 'volumeMounts'>[], drop: Drop): void {
   const dropped = new Set(spec.volumes?.filter((volume) => drop('ImageVolume', volume, 'image')));
@@ -35,6 +35,8 @@ function dropOfPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
     const { resources, env = [], lifecycle } = container;
     drop('DynamicResourceAllocation', resources, 'claims');
     drop('ContainerRestartRules', container, 'restartPolicyRules');
+    const isSidecar = container.restartPolicy === 'Always' && spec.initContainers?.includes(container);
+    if (!isSidecar) drop('ContainerRestartRules', container, 'restartPolicy', 'dropsContainerRestartPolicy');
     for (const { valueFrom } of env) drop('EnvFiles', valueFrom, 'fileKeyRef');
     if (drop(OFF, lifecycle, 'stopSignal') && !lifecycle?.postStart && !lifecycle?.preStop) delete container.lifecycle;
   }
@@ -102,8 +104,8 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
 
 const dropUnless =
   (isOn: (gate: Change) => boolean): Drop =>
-  (gate, holder, field) =>
-    holder?.[field] !== undefined && !(gate && isOn(gate)) && delete holder[field];
+  (gate, holder, field, since) =>
+    holder?.[field] !== undefined && !(gate && isOn(gate)) && (!since || isOn(since)) && delete holder[field];
 
 function gatesUsedBy(kindName: string, object: KubeObject): Set<Change> {
   const used = new Set<Change>();

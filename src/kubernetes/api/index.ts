@@ -7,6 +7,7 @@ export { decodeProtobuf } from './protobuf/decoding.ts';
 export { encodeProtobuf } from './protobuf/encoding.ts';
 export * from './strategy.ts';
 export { normalizedTemplate } from './stored-objects.ts';
+export { inWordsOf } from './error-wording.ts';
 export { tableOf } from './tables.ts';
 export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
 export { podTotals } from './core/pod-resources.ts';

@@ -122,8 +122,8 @@ export function notSupported(field: Path, value: unknown, supported: readonly st
   return withValue('FieldValueNotSupported', field, 'Unsupported value', value, detail);
 }
 /** "Duplicate value: VALUE". */
-export function duplicate(field: Path, value: unknown): FieldError {
-  return withValue('FieldValueDuplicate', field, 'Duplicate value', value);
+export function duplicate(field: Path, value: unknown, detail = ''): FieldError {
+  return withValue('FieldValueDuplicate', field, 'Duplicate value', value, detail);
 }
 /** "Forbidden: detail". */
 export function forbiddenField(field: Path, detail: string): FieldError {

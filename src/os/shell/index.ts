@@ -10,7 +10,6 @@ export { type Completer } from './completion.ts';
 export { linesOf, readBytes } from './input.ts';
 export { COMMAND_MARKS } from './command-marks.ts';
 export { runInteractive } from './interactive.ts';
-export { unifiedDiff } from '#stdlib';
 export { loadGzip } from './programs/files/compression.ts';
 export { GzipError } from './gzip-format.ts';
 export { isBeyondLab, NO_INTERNET, pageResponse, type Outside, type Page } from './outside.ts';

@@ -1,5 +1,7 @@
 /** Validation of SubjectAccessReview and its local and self variants (apis/authorization/validation). */
 import { goValue, invalid, invalidObject, path, required, validateLabelSelector, type FieldError, type LabelSelector } from '#apimachinery';
+import type { Release } from '#releases';
+import { inWordsOf } from '#api';
 
 interface SelectorAttributes {
   rawSelector?: string;
@@ -43,7 +45,7 @@ function validateSelector(name: 'fieldSelector' | 'labelSelector', selector: Sel
 }
 
 /** Throws 422 with everything that is wrong with a review. */
-export function checkAccessReview(kind: string, metadata: Readonly<Record<string, unknown>>, spec: AccessSpec): void {
+export function checkAccessReview(release: Release, kind: string, metadata: Readonly<Record<string, unknown>>, spec: AccessSpec): void {
   const { resourceAttributes, nonResourceAttributes } = spec;
   const isLocal = kind === 'LocalSubjectAccessReview';
   const errors: FieldError[] = [];
@@ -65,5 +67,5 @@ export function checkAccessReview(kind: string, metadata: Readonly<Record<string
     refuse('spec.resourceAttributes.namespace', resourceAttributes.namespace ?? '', 'must match metadata.namespace');
   if (isLocal && nonResourceAttributes) refuse('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request');
   // Kubernetes has lost the name of the kind by then.
-  if (errors.length > 0) throw invalidObject({ group: 'authorization.k8s.io', kind: '' }, '', errors);
+  if (errors.length > 0) throw invalidObject({ group: 'authorization.k8s.io', kind: '' }, '', inWordsOf(release, errors));
 }

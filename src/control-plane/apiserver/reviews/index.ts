@@ -45,7 +45,7 @@ function questionOf(spec: AccessSpec, user: User): Attributes {
 function accessReview(core: Core, exchange: Exchange, kind: Kind, review: Review): Review {
   const spec = (review.spec ?? {}) as AccessSpec;
   const isSelf = kind.kind === 'SelfSubjectAccessReview';
-  checkAccessReview(kind.kind, review.metadata, spec);
+  checkAccessReview(core.config.release, kind.kind, review.metadata, spec);
   const other: User = {
     name: spec.user ?? '',
     groups: spec.groups ?? [],

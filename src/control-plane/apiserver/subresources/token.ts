@@ -105,6 +105,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   checkExpiration(seconds);
   const account = await readStored(core, 'ServiceAccount', namespace, name);
   if (!account) throw notFound({ group: '', resource: 'serviceaccounts' }, name);
+  if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(metadata, account.metadata);
   if (!config.signingKey) throw badRequest('this server has no key to sign tokens with');
   const bound = await boundTo(core, namespace, name, request.spec?.boundObjectRef);
   const audiences = request.spec?.audiences?.length ? request.spec.audiences : config.audiences;
@@ -133,6 +134,14 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
     status: { token: signToken(core.crypto, config.signingKey, claims), expirationTimestamp: formatTime((nowSeconds + seconds) * 1000) },
   };
   return { status: 201, object };
+}
+
+/** A request that names a UID is meant for that very service account, and not for a later one of the same name. */
+function matchUid(request: TokenRequest['metadata'], { name, uid }: TokenRequest['metadata']): void {
+  request.uid ||= uid;
+  if (request.uid === uid) return;
+  const detail = `the UID in the token request (${request.uid}) does not match the UID of the service account (${uid})`;
+  throw conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail);
 }
 
 function recorded(request: TokenRequest, exchange: Exchange, manager: string): TokenRequest['metadata'] {

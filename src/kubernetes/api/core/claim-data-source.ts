@@ -1,5 +1,5 @@
 // The two fields that name what a claim's volume is filled from. The server keeps them equal (api/persistentvolumeclaim/util.go).
-import { invalid, isDns1123Label, isDns1123Subdomain, required, type FieldError, type FieldPath } from '#apimachinery';
+import { goValue, invalid, isDns1123Label, isDns1123Subdomain, required, type FieldError, type FieldPath } from '#apimachinery';
 import { validateFormat } from '../field-rules.ts';
 import type { PersistentVolumeClaimSpec } from '../types.ts';
 
@@ -38,6 +38,6 @@ export function validateDataSources({ dataSource, dataSourceRef }: PersistentVol
     dataSourceRef &&
     (['apiGroup', 'kind', 'name'] as const).some((field) => (dataSource[field] ?? null) !== (dataSourceRef[field] ?? null))
   )
-    errors.push(invalid(at, 'dataSource', 'must match dataSourceRef'));
+    errors.push(invalid(at, goValue('"dataSource"', '{}'), 'must match dataSourceRef'));
   return errors;
 }

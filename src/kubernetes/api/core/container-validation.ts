@@ -166,14 +166,20 @@ export function validateInitContainers(
   containers.forEach((container, index) => {
     const field = at.index(index);
     errors.push(...validateCommon(container, pod, field));
-    if (pod.release.has('ContainerRestartRules')) errors.push(...validateRestartRules(container, field));
+    if (container.restartPolicy !== undefined && pod.release.has('ContainerRestartRules'))
+      errors.push(...validateRestartRules(container, field));
     else if (container.restartPolicy !== undefined && container.restartPolicy !== 'Always')
       errors.push(notSupported(field.child('restartPolicy'), container.restartPolicy, ['Always']));
     if (names.has(container.name)) errors.push(duplicate(field.child('name'), container.name));
     names.add(container.name);
     if (container.restartPolicy === 'Always') {
       if (container.restartPolicyRules)
-        errors.push(forbiddenField(field.child('restartPolicyRules'), 'restartPolicyRules are not allowed for sidecar containers'));
+        errors.push(
+          forbiddenField(
+            field.child('restartPolicyRules'),
+            'restartPolicyRules are not allowed for init containers with restart policy Always',
+          ),
+        );
       errors.push(
         ...validateLifecycle(container, pod.gracePeriodSeconds, field),
         ...validateProbes(container, pod.gracePeriodSeconds, field),

@@ -18,6 +18,7 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Node } from '../types.ts';
 import { validateAmount } from './resource-names.ts';
+import { goSyntax } from '../go/syntax.ts';
 
 const roleLabelPrefix = 'node-role.kubernetes.io/';
 const roleLabel = 'kubernetes.io/role';
@@ -55,11 +56,7 @@ function validateTaints(node: Node): FieldError[] {
     if (!taint.effect) errors.push(required(at.child('effect')));
     else if (!taintEffects.includes(taint.effect)) errors.push(notSupported(at.child('effect'), taint.effect, taintEffects));
     const identity = `${taint.key}:${taint.effect}`;
-    if (seen.has(identity))
-      errors.push({
-        ...duplicate(at, taint),
-        message: `Duplicate value: ${JSON.stringify(taint)}: taints must be unique by key and effect pair`,
-      });
+    if (seen.has(identity)) errors.push(duplicate(at, goSyntax('Taint', taint), 'taints must be unique by key and effect pair'));
     seen.add(identity);
   });
   return errors;

@@ -99,14 +99,14 @@ function validateUpdate(object: PersistentVolumeClaim, old: PersistentVolumeClai
   ];
 }
 
-function validateStatus({ status = {} }: PersistentVolumeClaim): FieldError[] {
+function validateStatus({ status = {} }: PersistentVolumeClaim, _old: PersistentVolumeClaim, { release }: ValidationContext): FieldError[] {
   const at = path('status');
   const validateName = (name: string, field: FieldPath): FieldError[] => {
     const errors = validateFormat(field, name, isQualifiedName);
     const isNative = !name.includes('/') || name.includes('kubernetes.io/');
     return errors.length === 0 && isNative && name !== 'storage' ? [notSupported(field, name, ['storage'])] : errors;
   };
-  const statuses = at.child('allocatedResourceStatus');
+  const statuses = at.child(release.has('namesAllocatedResourceStatuses') ? 'allocatedResourceStatuses' : 'allocatedResourceStatus');
   return [
     ...Object.entries(status.capacity ?? {}).flatMap(([name, amount]) => validateAmount('storage', amount, at.child('capacity').key(name))),
     ...Object.entries(status.allocatedResourceStatuses ?? {}).flatMap(([name, value]) => [

@@ -28,15 +28,15 @@ function annotationOf({ type, localhostProfile }: Profile): string | undefined {
   return type === 'RuntimeDefault' ? 'runtime/default' : type === 'Unconfined' ? 'unconfined' : undefined;
 }
 
-/** Gives each container of a new pod its AppArmor profile both as a field and as an annotation, in place. */
-export function syncAppArmor({ metadata, spec }: Pod, context: Pick<StrategyContext, 'warn'>): void {
+/** Gives each container of a new pod its AppArmor profile as a field, in place. Older releases also add the annotation. */
+export function syncAppArmor({ metadata, spec }: Pod, context: Pick<StrategyContext, 'warn' | 'release'>): void {
   if (!spec || spec.os?.name === 'windows') return;
   const ofPod = spec.securityContext?.appArmorProfile;
   for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
     const key = appArmorPrefix + container.name;
     const [annotated, own] = [metadata.annotations?.[key], container.securityContext?.appArmorProfile];
     const [profile, field] = [own ?? ofPod, annotated === undefined ? undefined : profileOf(annotated)];
-    const annotation = annotated === undefined && profile && annotationOf(profile);
+    const annotation = annotated === undefined && profile && !context.release.has('omitsAppArmorAnnotations') && annotationOf(profile);
     if (annotated !== undefined && !own && !(field && deepEqual(field, ofPod)))
       context.warn?.(`metadata.annotations[${key}]: ${useAppArmorField}`);
     if (annotation) metadata.annotations = { ...metadata.annotations, [key]: annotation };

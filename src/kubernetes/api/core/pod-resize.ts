@@ -42,7 +42,7 @@ function withoutCpuAndMemory(container: Container, old: Container): Container {
 }
 
 function validateUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
-  if (hasPodResources(old.spec)) return [forbiddenField(path(''), 'pods with pod-level resources cannot be resized')];
+  if (hasPodResources(old.spec)) return [forbiddenField('[]', 'pods with pod-level resources cannot be resized')];
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined) return [forbiddenField(path(''), 'static pods cannot be resized')];
   const errors = validatePod(pod, release);
   if (podQosClass(pod.spec) !== podQosClass(old.spec))

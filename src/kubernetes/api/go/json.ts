@@ -21,6 +21,7 @@ function internalValue(type: string, value: unknown): unknown {
   if (hasLayout(type)) return Object.fromEntries(entriesOf(type, value));
   if (value === undefined || value === null) return ZEROS[type.split('!')[0]!] ?? null;
   if (type.startsWith('*')) return internalValue(type.slice(1), value);
+  if (Array.isArray(value) && value.length === 0) return null;
   if (type.startsWith('[]')) return (value as unknown[]).map((item) => internalValue(type.slice(2), item));
   return type === 'm' || type === 'R' ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
 }

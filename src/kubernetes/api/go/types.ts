@@ -11,8 +11,7 @@ export interface GoField {
 /**
  * Types by name: `s` text, `b` boolean, `i` int64, `i32` int32, `q` Quantity, `t` Time, `m` map[string]string, `R` ResourceList, `I` IntOrString,
  * `*X` a pointer, `[]X` a slice, `s!Name` a named text, any other word a struct of this table, of the package core unless it names another. A
- * field that begins with ^ is embedded; `=` gives the name in JSON where it is another. A field that begins with + arrived after
- * errors stopped using Go's notation, so only their JSON has it.
+ * field that begins with ^ is embedded; `=` gives the name in JSON where it is another. A field that begins with + is printed only in JSON.
  */
 const layouts: Readonly<Record<string, string>> = {
   PodTemplateSpec: 'ObjectMeta=metadata:v1.ObjectMeta Spec:PodSpec',
@@ -21,11 +20,11 @@ const layouts: Readonly<Record<string, string>> = {
   'v1.OwnerReference': 'APIVersion:s Kind:s Name:s UID:s Controller:*b BlockOwnerDeletion:*b',
   PodSpec: `Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer RestartPolicy:s
     TerminationGracePeriodSeconds:*i ActiveDeadlineSeconds:*i DNSPolicy:s NodeSelector:m ServiceAccountName:s AutomountServiceAccountToken:*b
-    NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:*b +HostnameOverride:*s
+    NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:*b
     Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias PriorityClassName:s Priority:*i32 PreemptionPolicy:*s!PreemptionPolicy
     DNSConfig:*PodDNSConfig ReadinessGates:[]PodReadinessGate RuntimeClassName:*s Overhead:R EnableServiceLinks:*b
     TopologySpreadConstraints:[]TopologySpreadConstraint OS:*PodOS SchedulingGates:[]PodSchedulingGate ResourceClaims:[]PodResourceClaim
-    Resources:*ResourceRequirements`,
+    Resources:*ResourceRequirements +HostnameOverride:*s`,
   Container: `Name:s Image:s Command:[]s Args:[]s WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFromSource Env:[]EnvVar
     Resources:ResourceRequirements ResizePolicy:[]ContainerResizePolicy RestartPolicy:*s!ContainerRestartPolicy
     +RestartPolicyRules:[]ContainerRestartRule VolumeMounts:[]VolumeMount VolumeDevices:[]VolumeDevice
@@ -35,6 +34,10 @@ const layouts: Readonly<Record<string, string>> = {
   FileKeySelector: 'VolumeName:s Path:s Key:s Optional:*b',
   ContainerRestartRule: 'Action:s ExitCodes:*ContainerRestartRuleOnExitCodes',
   ContainerRestartRuleOnExitCodes: 'Operator:s Values:[]i32',
+  EphemeralVolumeSource: '+VolumeClaimTemplate:*PersistentVolumeClaimTemplate',
+  PersistentVolumeClaimTemplate: 'ObjectMeta=metadata:v1.ObjectMeta Spec:PersistentVolumeClaimSpec',
+  Taint: 'Key:s Value:s Effect:s TimeAdded:*t',
+  'rbac.RoleRef': 'APIGroup:s Kind:s Name:s',
   ImageVolumeSource: 'Reference:s PullPolicy:s',
   ServicePort: 'Name:s Protocol:s AppProtocol:*s Port:i TargetPort:I NodePort:i',
   ContainerPort: 'Name:s HostPort:i ContainerPort:i Protocol:s HostIP:s',

@@ -16,6 +16,7 @@ import {
 import type { Column } from '../kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ClusterRole, PolicyRule, RoleRef, Subject } from '../types.ts';
+import { goSyntax } from '../go/syntax.ts';
 
 /** The group of the RBAC kinds. */
 export const rbacGroup = 'rbac.authorization.k8s.io';
@@ -76,7 +77,7 @@ export function validateBindingUpdate(binding: AnyBinding, old: AnyBinding, name
   const errors = validateBinding(binding, namespaced);
   if (!semanticEqual(binding.roleRef, old.roleRef)) {
     const { apiGroup, kind, name } = binding.roleRef;
-    const shown = { go: `rbac.RoleRef{APIGroup:"${apiGroup}", Kind:"${kind}", Name:"${name}"}` };
+    const shown = goSyntax('rbac.RoleRef', { apiGroup, kind, name });
     errors.push(invalid(path('roleRef'), shown, 'cannot change roleRef'));
   }
   return errors;

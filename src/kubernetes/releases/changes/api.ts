@@ -8,6 +8,10 @@ export const API_CHANGES = {
   shortensFieldErrors: '1.34',
   validatesStatefulSetTemplates: '1.34',
   validatesScaleTargetGroup: '1.34',
+  /** A container's `restartPolicy` is dropped instead of refused while ContainerRestartRules is off. */
+  dropsContainerRestartPolicy: '1.34',
+  omitsAppArmorAnnotations: '1.34',
+  namesAllocatedResourceStatuses: '1.34',
   allowsLowerMemoryLimit: '1.34',
   refusesDevicesInUserNamespaces: '1.34',
   warnsOfHeadlessServiceFields: '1.34',

@@ -5,6 +5,7 @@ export const FEATURE_GATES = {
   DynamicResourceAllocation: '1.34',
   KubeletServiceAccountTokenForCredentialProviders: '1.34',
   MatchLabelKeysInPodTopologySpreadSelectorMerge: '1.34',
+  TokenRequestServiceAccountUIDValidation: '1.34',
   WatchList: '1.34',
   PodLevelResources: '1.34',
   PodObservedGenerationTracking: '1.34',

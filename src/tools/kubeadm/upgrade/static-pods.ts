@@ -2,8 +2,7 @@
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { Process } from '#host';
-import { unifiedDiff } from '#shell';
-import { formatDuration } from '#stdlib';
+import { formatDuration, unifiedDiff } from '#stdlib';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';

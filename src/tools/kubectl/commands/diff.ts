@@ -1,8 +1,8 @@
 /** kubectl diff: what apply would change, as the unified difference of the live and the merged object. Exit code 1 where they differ. */
 import { StatusError, type KubeObject } from '#apimachinery';
 import { klogLine } from '#client';
-import { unifiedDiff } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
+import { unifiedDiff } from '#stdlib';
 import { defineFlag, fieldManagerFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound, pathOf } from '../discovery.ts';

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { path } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
+import { releaseNamed } from '#releases';
 import type { JsonSchema } from '../../../../src/kubernetes/api/apiextensions/json-schema.ts';
 import { validateSchema } from '../../../../src/kubernetes/api/apiextensions/schema-rules.ts';
 import { validateByRules } from '../../../../src/kubernetes/api/apiextensions/value-rules.ts';
@@ -46,7 +47,9 @@ const schema = {
 } as unknown as JsonSchema;
 const resource = (spec: object, name = 'a'): object => ({ metadata: { name }, spec: { min: 1, max: 2, ...spec } });
 const shown = (value: object, old?: object): string[] =>
-  validateByRules(value, schema, [], createRegexps(), old).map(({ field, message }) => `${field}: ${message}`);
+  validateByRules(value, schema, [], { release: releaseNamed(), regexps: createRegexps() }, old).map(
+    ({ field, message }) => `${field}: ${message}`,
+  );
 
 describe('rules of a definition', () => {
   test('hold new objects against what they say of them', () => {
@@ -72,7 +75,7 @@ describe('rules of a definition', () => {
 
   test('wait until the schema itself is met', () => {
     const others = [{ reason: 'FieldValueRequired', field: 'spec.min', message: 'Required value' }] as const;
-    expect(validateByRules(resource({ min: 3 }), schema, others, createRegexps())).toMatchObject([
+    expect(validateByRules(resource({ min: 3 }), schema, others, { release: releaseNamed(), regexps: createRegexps() })).toMatchObject([
       { field: '<nil>', message: expect.stringMatching(/^Invalid value: "null": some validation rules were not checked/) as string },
     ]);
   });

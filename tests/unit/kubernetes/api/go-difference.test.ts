@@ -1,6 +1,7 @@
 /** Differences as recorded of a real server: changed fields, their neighbours, and how many more there are. */
 import { describe, expect, it } from 'vitest';
 import type { PodSpec } from '#api';
+import { releaseNamed } from '#releases';
 import {
   claimSpecDifference as claimDifference,
   podSpecDifference as podDifference,
@@ -8,8 +9,8 @@ import {
 
 /** The blanks of these texts are of the kind that does not break. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
-const podSpecDifference = (before: PodSpec, now: PodSpec): string => plain(podDifference(before, now));
-const claimSpecDifference = (before: object, now: object): string => plain(claimDifference(before, now));
+const podSpecDifference = (before: PodSpec, now: PodSpec): string => plain(podDifference(before, now, releaseNamed()));
+const claimSpecDifference = (before: object, now: object): string => plain(claimDifference(before, now, releaseNamed()));
 
 const volume = {
   name: 'kube-api-access-lc5fp',

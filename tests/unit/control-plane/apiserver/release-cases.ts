@@ -1,0 +1,137 @@
+/** These requests get a different answer from a release on. An answer is its status code, its message or object, and its warning. */
+import type { Ask } from './lab/server.ts';
+
+const inNamespace = (plural: string, namespace = 'plain', root = '/api/v1'): string => `${root}/namespaces/${namespace}/${plural}`;
+export const PODS = inNamespace('pods');
+const RBAC = '/apis/rbac.authorization.k8s.io/v1';
+const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+const ENFORCE = 'pod-security.kubernetes.io/enforce';
+const labels = { app: 'web' };
+
+export const create = (path: string, name: string, fields: object = {}, own: object = labels): Ask => ({
+  method: 'POST',
+  path,
+  body: { metadata: { name, labels: own }, ...fields },
+});
+export const patch = (path: string, body: object): Ask => ({
+  method: 'PATCH',
+  path,
+  body,
+  headers: { 'content-type': 'application/strategic-merge-patch+json' },
+});
+const podSpec = (spec = {}, container = {}): object => ({ containers: [{ name: 'web', image: 'nginx', ...container }], ...spec });
+export const pod = (spec = {}, container = {}, namespace?: string): Ask =>
+  create(inNamespace('pods', namespace), 'web', { spec: podSpec(spec, container) });
+export const workload = (plural: string, container = {}, matchLabels = labels): Ask =>
+  create(inNamespace(plural, 'plain', '/apis/apps/v1'), 'web', {
+    spec: { selector: { matchLabels }, template: { metadata: { labels }, spec: podSpec({}, container) } },
+  });
+const service = (spec: object): Ask => create(inNamespace('services'), 'web', { spec: { ports: [{ port: 80 }], ...spec } });
+const autoscaler = (apiVersion: string, behavior?: object): Ask =>
+  create(inNamespace('horizontalpodautoscalers', 'plain', '/apis/autoscaling/v2'), 'web', {
+    spec: { maxReplicas: 2, scaleTargetRef: { apiVersion, kind: 'Deployment', name: 'web' }, behavior },
+  });
+const limits = (memory: string): object => ({ resources: { limits: { cpu: '1', memory } } });
+const claim = (volumeAttributesClassName: string): Ask =>
+  create(inNamespace('persistentvolumeclaims'), 'data', {
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, volumeAttributesClassName },
+  });
+const quota = (namespace: string, name: string, amount: string, scopeSelector?: object): Ask[] => [
+  create(inNamespace('resourcequotas', namespace), 'all', { spec: { hard: { [name]: amount }, scopeSelector } }),
+  patch(inNamespace('resourcequotas/all/status', namespace), { status: { hard: { [name]: amount }, used: { [name]: '0' } } }),
+];
+function definition(plural: string, kind: string, size: object): Ask {
+  const schema = { openAPIV3Schema: { type: 'object', properties: { size } } };
+  const versions = [{ name: 'v1', served: true, storage: true, schema }];
+  return create(DEFINITIONS, `${plural}.example.com`, {
+    spec: { group: 'example.com', scope: 'Cluster', names: { plural, kind }, versions },
+  });
+}
+
+const NAMESPACES = {
+  plain: {},
+  counted: {},
+  limited: {},
+  guarded: { [ENFORCE]: 'baseline' },
+  pinned: { [ENFORCE]: 'baseline', [`${ENFORCE}-version`]: 'v1.33' },
+};
+
+export const SETUP: readonly Ask[] = [
+  definition('shirts', 'Shirt', { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self < 5' }] }),
+  ...Object.entries(NAMESPACES).flatMap(([name, own]) => [
+    create('/api/v1/namespaces', name, {}, own),
+    create(inNamespace('serviceaccounts', name), 'default'),
+  ]),
+  create('/api/v1/nodes', 'one', {}, { 'topology.kubernetes.io/zone': 'east' }),
+  create(PODS, 'sized', { spec: podSpec({}, { resources: { requests: { memory: '1Mi' }, limits: { memory: '2Gi' } } }) }),
+  create(PODS, 'shared', { spec: podSpec(limits('1Gi')) }),
+  ...quota('counted', 'limits.memory', '1Gi'),
+  ...quota('plain', 'requests.storage', '1Mi', {
+    matchExpressions: [{ scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] }],
+  }),
+  create(inNamespace('limitranges', 'limited'), 'all', { spec: { limits: [{ type: 'Pod', max: { memory: '1Gi' } }] } }),
+  create(`${RBAC}/clusterroles`, 'reader', { rules: [{ apiGroups: [''], resources: ['pods/exec'], verbs: ['get'] }] }),
+  create(`${RBAC}/clusterrolebindings`, 'reader', {
+    roleRef: { kind: 'ClusterRole', name: 'reader' },
+    subjects: [{ kind: 'User', name: 'reader' }],
+  }),
+];
+
+const spread = { maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector: {}, matchLabelKeys: ['app'] };
+const restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [42] } }];
+const sidecar = { name: 'side', image: 'nginx', restartPolicy: 'Always', restartPolicyRules };
+const env = [{ name: 'A', valueFrom: { fileKeyRef: { volumeName: 'data', path: 'a.env', key: 'A' } } }];
+const volume = (source: object): object => ({ volumes: [{ name: 'data', ...source }] });
+const devices = { volumeDevices: [{ name: 'data', devicePath: '/dev/data' }] };
+const resized = { spec: { containers: [{ name: 'web', ...limits('1Gi') }] } };
+const token = create(inNamespace('serviceaccounts/default/token'), '', { metadata: { uid: 'other' }, spec: {} });
+const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
+
+export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: Ask, answer: string | RegExp][]> = {
+  '1.34': [
+    ['values as JSON', workload('deployments', {}, { app: 'other' }), 'Invalid value: {"app":"web"}'],
+    ['differences as JSON', patch(`${PODS}/sized`, { spec: { hostname: 'a' } }), '- "Hostname": "",\n+ "Hostname": "a",'],
+    [
+      "a pod's default requests",
+      pod(limits('1Gi'), { resources: { requests: { cpu: '100m' } } }),
+      '"requests":{"cpu":"100m","memory":"1Gi"}',
+    ],
+    ["a pod's QoS class", pod(limits('1Gi')), '"qosClass":"Guaranteed"'],
+    ["a container above its pod's limit", pod(limits('1Gi'), limits('2Gi')), 'must be less than or equal to pod limits of 1Gi'],
+    ["a pod's limit in a quota", pod(limits('2Gi'), {}, 'counted'), 'requested: limits.memory=2Gi'],
+    ["a pod's limit in a LimitRange", pod(limits('2Gi'), {}, 'limited'), 'per Pod is 1Gi, but limit is 2Gi'],
+    ['no resize with pod-level resources', patch(`${PODS}/shared/resize`, resized), 'pod-level resources cannot be resized'],
+    ['a lower memory limit', patch(`${PODS}/sized/resize`, resized), /^200/],
+    ['observedGeneration', patch(`${PODS}/sized/status`, { status: { observedGeneration: 1 } }), '"observedGeneration":1'],
+    ['resource claims', pod({}, { resources: { claims: [{ name: 'gpu' }] } }), 'pod.spec.resourceClaims which is empty'],
+    ['matchLabelKeys', pod({ topologySpreadConstraints: [spread] }), '{"key":"app","operator":"In","values":["web"]}'],
+    ['a dropped restart policy', pod({}, { restartPolicy: 'Never' }), /^201(?!.*"Never")/],
+    ['no AppArmor annotation', pod({ securityContext: { appArmorProfile: { type: 'Unconfined' } } }), /^201(?!.*apparmor\.security)/],
+    ['devices', pod({ hostUsers: false, ...volume({ persistentVolumeClaim: { claimName: 'a' } }) }, devices), 'when `hostUsers` is false'],
+    ["a probe's host", pod({}, { livenessProbe: { tcpSocket: { host: 'a', port: 80 } } }, 'guarded'), 'uses probe or lifecycle host "a"'],
+    ["a StatefulSet's template", workload('statefulsets', { image: '' }), 'containers[0].image: Required value'],
+    ["an autoscaler's target", autoscaler('v1'), 'apiVersion must specify API group'],
+    ['PreferSameNode', service({ trafficDistribution: 'PreferSameNode' }), /^201/],
+    ['a headless Service', service({ clusterIP: 'None', sessionAffinity: 'ClientIP' }), 'ignored for headless services'],
+    ['a class of attributes', claim('silver'), '"volumeAttributesClassName":"silver"'],
+    ['a quota for a class of attributes', claim('gold'), 'exceeded quota'],
+    ['an unknown format', definition('hats', 'Hat', { type: 'string', format: 'inch' }), 'unrecognized format'],
+    ["a token request's UID", token, /^409 Operation cannot be fulfilled on TokenRequest.authentication.k8s.io "default": the UID/],
+  ],
+  '1.35': [
+    ['restart rules', pod({}, { restartPolicy: 'Never', restartPolicyRules }), '"values":[42]'],
+    ['restart rules without a policy', pod({}, { restartPolicyRules }), 'must specify restartPolicy'],
+    ['restart rules of a sidecar', pod({ initContainers: [sidecar] }), 'not allowed for init containers with restart policy Always'],
+    ['fileKeyRef', pod(volume({ emptyDir: {} }), { env }), '"key":"A","optional":false'],
+    ["a fileKeyRef's volume", pod(volume({ configMap: { name: 'a' } }), { env }), 'must be of type emptyDir'],
+    ['hostnameOverride', pod({ hostnameOverride: 'a', hostNetwork: true }), 'may not be specified when hostNetwork is true'],
+    ['image volumes', pod(volume({ image: { reference: 'nginx' } })), '"pullPolicy":"Always"'],
+    ['a tolerance', autoscaler('apps/v1', { scaleUp: { tolerance: '0.05' } }), '"tolerance":"50m"'],
+    ['a negative tolerance', autoscaler('apps/v1', { scaleUp: { tolerance: '-1' } }), '"-1": must be greater than or equal to 0'],
+    ['topology labels', pod({ nodeName: 'one' }), '"topology.kubernetes.io/zone":"east"'],
+    ['user namespaces', pod({ hostUsers: false }, { securityContext: { procMount: 'Unmasked' } }, 'guarded'), /^201/],
+    ['PreferClose', service({ trafficDistribution: 'PreferClose' }), 'is deprecated'],
+    ['label keys', pod({ nodeSelector: { 'a/b/c': 'd' } }), 'a valid label key must'],
+    ["a broken rule's value", shirt, 'Invalid value: 7'],
+  ],
+};
