@@ -6,8 +6,8 @@ import type { Program } from '#host';
 import { kubeadmWith } from '#kubeadm';
 import { completeKubectl, kubectl } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
-import { nodeTools, packaged, ssh, sudo } from '#node-tools';
-import { download, genericPrograms, manWith, shell, waitingEdit, yq, type Programs } from '#shell';
+import { installedRelease, nodeTools, packaged, packageRepositoryPage, ssh, sudo } from '#node-tools';
+import { curlWith, download, genericPrograms, manWith, shell, waitingEdit, wgetWith, yq, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
 import { nodeHint } from './missing-commands.ts';
 
@@ -42,9 +42,17 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   programs.set('download', download);
   programs.set('yq', yq);
   programs.set('man', manWith(programs));
-  programs.set('etcdctl', etcdctl(programs));
+  programs.set('pager', programs.get('less')!);
+  programs.set('curl', curlWith(packageRepositoryPage));
+  programs.set('wget', wgetWith(packageRepositoryPage));
+  // Debian's etcd-client is too old, so etcd's tools follow the release of kubectl.
+  programs.set('etcdctl', packaged('kubectl', etcdctl(programs)));
+  if (programs.has('etcdutl')) programs.set('etcdutl', packaged('kubectl', programs.get('etcdutl')!));
   programs.set('benchmark', benchmark);
-  programs.set('kubeadm', packaged('kubeadm', kubeadmWith(node.services)));
+  programs.set(
+    'kubeadm',
+    packaged('kubeadm', kubeadmWith(node.services, { kubeletVersion: (files) => installedRelease(files, 'kubelet') })),
+  );
   programs.set('kubectl', packaged('kubectl', kubectl));
   programs.set('k', packaged('kubectl', kubectl));
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));

@@ -4,7 +4,7 @@ import type { workstation } from '#contracts';
 import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
 import { completeKubectl, examplePage, kubectl, kustomize } from '#kubectl';
-import { commonTools, ssh, sudo } from '#node-tools';
+import { commonTools, packageRepositoryPage, ssh, sudo } from '#node-tools';
 import {
   curlWith,
   download,
@@ -22,10 +22,12 @@ import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { chartRepositoryPage, completeHelm, helm } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
+import { addPackageTools } from './workstation-packages.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
 
-const heldPage: Outside = async (process, url) => (await chartRepositoryPage(process, url)) ?? examplePage(process, url);
+const heldPage: Outside = async (process, url) =>
+  (await chartRepositoryPage(process, url)) ?? (await packageRepositoryPage(process, url)) ?? examplePage(process, url);
 
 /** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = (request) => (request.words[0] === 'helm' ? completeHelm : completeKubectl)(request);
@@ -57,6 +59,7 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   programs.set('man', manWith(programs));
   programs.set('ssh', ssh);
   programs.set('etcdutl', etcdSnapshotTool);
+  addPackageTools(programs);
   programs.set('sudo', sudo(programs));
   for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: workstationCompleter }));
   return programs;

@@ -1,7 +1,9 @@
 /** What a machine that was added to a running cluster does by itself at its first boot: `kubeadm join`, or for an etcd host joining the members. */
 import type { management } from '#contracts';
 import type { Process, Program } from '#host';
+import { installedRelease, packaged, switchPackages } from '#node-tools';
 import type { PlannedCluster, Provisioning } from '#provisioning';
+import { releaseNamed } from '#releases';
 import { errorMessage } from '#stdlib';
 import type { ServiceManager, Unit } from '#systemd';
 import { lazyTool } from '../lazy/programs.ts';
@@ -21,12 +23,20 @@ const unlessJoined =
   (process) =>
     process.files.stat(MARKER) ? Promise.resolve(0) : join(process);
 
+/** A machine comes with the version that its cluster was created with. After an upgrade, it installs the current one, and the unit retries. */
+function matchCluster({ files }: Process, version: string): void {
+  const release = releaseNamed(version);
+  if (installedRelease(files, 'kubeadm') === release.version) return;
+  switchPackages(files, release);
+  throw new Error(`the cluster runs ${version}, so this machine has installed those packages and will join with them`);
+}
+
 const joinCommand =
   (argv: readonly string[], units: ServiceManager): Program =>
   async (process) => {
     const said = { write: (chunk: Uint8Array | string) => process.stderr.write(chunk), close: () => undefined };
     const child = process.spawn(
-      lazyTool(({ kubeadmWith }) => kubeadmWith(units)),
+      lazyTool(({ kubeadmWith }) => packaged('kubeadm', kubeadmWith(units, { onDiscovery: (version) => matchCluster(process, version) }))),
       { name: 'kubeadm', argv, stdout: said, stderr: said, privileged: true },
     );
     const { code } = await child.exit;

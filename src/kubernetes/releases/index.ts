@@ -3,3 +3,4 @@ export * from './availability.ts';
 export * from './gate-names.ts';
 export * from './release.ts';
 export * from './table.ts';
+export * from './versions.ts';

@@ -37,7 +37,7 @@ export const RELEASES = {
   '1.35': {
     patch: 6,
     newestPatch: 7,
-    go: 'go1.25.5',
+    go: 'go1.25.11',
     cniPlugins: '1.8.0',
     coreDnsBuild: 'go1.25.2, 1db4568',
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },

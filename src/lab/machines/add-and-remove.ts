@@ -44,7 +44,7 @@ function untilVoting(events: Events, name: string): Promise<void> {
 }
 
 /** The line in a machine's journal with which its join gives up on etcd. */
-const ETCD_FAILURE = /^kubeadm-join: (error execution phase [\w/-]*etcd.*)/;
+const ETCD_FAILURE = /^kubeadm-join: (?:error: )?(error execution phase [\w/-]*etcd.*)/;
 
 /** Waits for `joined`, but rejects once the machine reports that etcd won't take its member, which only an administrator can change. */
 function unlessEtcdFails(events: Events, name: string, joined: Promise<unknown>): Promise<unknown> {

@@ -2,6 +2,7 @@
 import { StatusError } from '#apimachinery';
 import { loadKubeconfig, RequestError, restClient, type RestClient } from '#client';
 import type { Process } from '#host';
+import { releaseOf } from '#releases';
 import { resolvePath } from '#shell';
 import type { Flags } from '#stdlib';
 import { CommandError } from './command-error.ts';
@@ -18,10 +19,20 @@ export function kubeconfigPath({ files, cwd, env }: Process, flags: Flags, fallb
   return resolvePath(cwd, flags.get('kubeconfig') || (files.stat(fallback) ? fallback : env['KUBECONFIG'] || fallback));
 }
 
+export const userAgentOf = (process: Process): string => `kubeadm/v${releaseOf(process).minor}.0 (linux/amd64)`;
+
+export const uploadHint = (process: Process): string =>
+  `Use 'kubeadm init phase upload-config${releaseOf(process).has('kubeadmUploadHint') ? ' kubeadm' : ''} --config your-config-file' to re-upload it.\n`;
+
+/** kubeadm prints these lines when it reads the cluster's configuration. */
+export const readingText = (process: Process, prefix: string): string =>
+  `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[${prefix}] ${uploadHint(process)}`;
+
 /** A client for a kubeconfig. Throws CommandError where there is none. */
-export function clientAt({ network, clock, files, crypto }: Process, path: string): RestClient {
+export function clientAt(process: Process, path: string): RestClient {
+  const { network, clock, files, crypto } = process;
   if (!files.stat(path)) throw new CommandError(`failed to load admin kubeconfig: open ${path}: no such file or directory`);
-  return restClient({ network, clock, files, config: loadKubeconfig(files, path, crypto), userAgent: 'kubeadm/v1.33.0 (linux/amd64)' });
+  return restClient({ network, clock, files, config: loadKubeconfig(files, path, crypto), userAgent: userAgentOf(process) });
 }
 
 /** A client for the kubeconfig that the flags name. */

@@ -1,6 +1,7 @@
 /** The effects of kubeadm's phases: files written to a machine, marks on its Node. Safe to do again. */
 import { resources, type RestClient } from '#client';
 import type { Files } from '#host';
+import type { Release } from '#releases';
 import { markControlPlanePatch, runtimeSocketAnnotation } from './bootstrap-objects.ts';
 import type { GeneratedFile } from './configuration.ts';
 
@@ -17,14 +18,14 @@ export function writeFiles(files: Files, generated: readonly GeneratedFile[]): v
 }
 
 /** Labels and taints the Node of a control plane. Rejects with NotFound while it has not registered. */
-export async function markControlPlane(client: RestClient, nodeName: string): Promise<void> {
-  await client.patch(resources.nodes, nodeName, undefined, 'strategic', markControlPlanePatch);
+export async function markControlPlane(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
+  await client.patch(resources.nodes, nodeName, undefined, 'strategic', markControlPlanePatch(kubeadm));
 }
 
 /** Marks the Node like `markControlPlane`, and keeps its other taints, such as the one for a node that isn't ready. */
-export async function addControlPlaneMarks(client: RestClient, nodeName: string): Promise<void> {
+export async function addControlPlaneMarks(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
   const node = await client.get(resources.nodes, nodeName);
-  const { metadata, spec } = markControlPlanePatch;
+  const { metadata, spec } = markControlPlanePatch(kubeadm);
   const others = (node.spec?.taints ?? []).filter(
     ({ key, effect }) => !spec.taints.some((own) => own.key === key && own.effect === effect),
   );
@@ -34,7 +35,8 @@ export async function addControlPlaneMarks(client: RestClient, nodeName: string)
   });
 }
 
-/** Notes the runtime's socket on the Node of a worker. Rejects with NotFound while it has not registered. */
-export async function markWorker(client: RestClient, nodeName: string): Promise<void> {
-  await client.patch(resources.nodes, nodeName, undefined, 'merge', { metadata: { annotations: runtimeSocketAnnotation } });
+/** Notes the runtime's socket on the Node of a worker, if this release does that. Rejects with NotFound while it has not registered. */
+export async function markWorker(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
+  if (kubeadm.has('kubeadmInstanceConfig')) await client.get(resources.nodes, nodeName);
+  else await client.patch(resources.nodes, nodeName, undefined, 'merge', { metadata: { annotations: runtimeSocketAnnotation } });
 }

@@ -3,6 +3,7 @@
  * order. Plain data; creating them is somebody else's effect: an object that exists already is left as it is, so that the list may be applied again.
  */
 import type { Crypto } from '#host';
+import type { Release } from '#releases';
 import { encodeBase64, formatDuration } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
@@ -186,15 +187,14 @@ export function bootstrapTokenObjects(
   ];
 }
 
-/** Which runtime a node's kubelet uses, as kubeadm notes it on every Node. */
-export const runtimeSocketAnnotation = Object.freeze({
-  'kubeadm.alpha.kubernetes.io/cri-socket': 'unix:///var/run/containerd/containerd.sock',
-});
+/** kubeadm notes a node's runtime in this annotation, unless it writes instance-config.yaml. */
+export const SOCKET_ANNOTATION = 'kubeadm.alpha.kubernetes.io/cri-socket';
+export const runtimeSocketAnnotation = Object.freeze({ [SOCKET_ANNOTATION]: 'unix:///var/run/containerd/containerd.sock' });
 
 /** phase mark-control-plane: a merge patch for the Node of a control plane, after it has registered. */
-export const markControlPlanePatch = Object.freeze({
+export const markControlPlanePatch = (kubeadm: Release) => ({
   metadata: {
-    annotations: runtimeSocketAnnotation,
+    ...(kubeadm.has('kubeadmInstanceConfig') ? {} : { annotations: runtimeSocketAnnotation }),
     labels: { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
   },
   spec: { taints: [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }] },

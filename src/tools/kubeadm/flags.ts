@@ -1,17 +1,18 @@
 /** Every flag of kubeadm with its type and its help. A command names the ones that it takes. */
+import { availableIn, type Availability, type Release } from '#releases';
 import type { FlagSpec, FlagType, Flags } from '#stdlib';
 import { CommandError } from './command-error.ts';
 
 /** A flag with its line of the help. */
-export interface KubeadmFlag extends FlagSpec {
+export interface KubeadmFlag extends FlagSpec, Availability {
   readonly help: string;
 }
 
-const flag = (name: string, type: FlagType, help: string, more: Partial<FlagSpec> = {}): KubeadmFlag => ({ name, type, help, ...more });
+const flag = (name: string, type: FlagType, help: string, more: Partial<KubeadmFlag> = {}): KubeadmFlag => ({ name, type, help, ...more });
 
 /** In the order of the help. */
 export const FLAGS: readonly KubeadmFlag[] = [
-  flag('add-dir-header', 'bool', 'Add the directory of the source file to the header of log messages.'),
+  flag('add-dir-header', 'bool', 'Add the directory of the source file to the header of log messages.', { until: 'kubeadmFewerLogFlags' }),
   flag('allow-experimental-api', 'bool', 'Accept experimental versions of the configuration API.'),
   flag('allow-experimental-upgrades', 'bool', 'Allow an upgrade to an alpha, beta or release candidate version.'),
   flag('allow-missing-template-keys', 'bool', 'Let an output template refer to fields that are missing.', { initial: 'true' }),
@@ -38,7 +39,7 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('dry-run', 'bool', 'Change nothing, and print what would be done.'),
   flag('etcd-upgrade', 'bool', 'Also upgrade etcd.', { initial: 'true' }),
   flag('feature-gates', 'string', "kubeadm's feature gates, as key=value pairs."),
-  flag('force', 'bool', 'Do not ask for confirmation. An upgrade also skips its version checks.', { short: 'f' }),
+  flag('force', 'bool', 'Do not ask for confirmation. An upgrade also skips the version checks that are not fatal.', { short: 'f' }),
   flag('groups', 'list', 'The extra groups that the token authenticates as.'),
   flag('help', 'bool', 'Print this help.', { short: 'h' }),
   flag('ignore-preflight-errors', 'list', "Checks whose errors become warnings, or 'all'."),
@@ -61,7 +62,7 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('service-dns-domain', 'string', 'The DNS domain of Services.', { initial: 'cluster.local' }),
   flag('show-managed-fields', 'bool', 'Keep managedFields in JSON and YAML output.'),
   flag('skip-certificate-key-print', 'bool', 'Do not print the key that encrypts the certificates.'),
-  flag('skip-headers', 'bool', 'Leave the headers out of log messages.'),
+  flag('skip-headers', 'bool', 'Leave the headers out of log messages.', { until: 'kubeadmFewerLogFlags' }),
   flag('skip-phases', 'list', 'The phases to skip.'),
   flag('skip-token-print', 'bool', 'Do not print the bootstrap token.'),
   flag('tls-bootstrap-token', 'string', 'The token that the kubelet authenticates with until it has a certificate.'),
@@ -72,22 +73,23 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('usages', 'list', 'What the token may be used for.', { initial: 'signing,authentication' }),
   flag('v', 'level', 'The log level.', { short: 'v' }),
   flag('validity-period', 'duration', 'How long the client certificate is valid.', { initial: '8760h0m0s' }),
+  flag('vmodule', 'string', 'Log levels for single source files, as pattern=N pairs.', { since: 'kubeadmFewerLogFlags' }),
   flag('yes', 'bool', 'Do not ask for confirmation.', { short: 'y' }),
 ];
 
 /** The flags that every command takes. */
-export const GLOBAL_FLAGS = 'add-dir-header rootfs skip-headers v';
+export const GLOBAL_FLAGS = 'add-dir-header rootfs skip-headers v vmodule';
 
 /** The flags of commands that have several output formats. */
 export const OUTPUT_FLAGS = 'allow-missing-template-keys output show-managed-fields';
 
 /** The flags that only change kubeadm's debug log, which the lab doesn't have. */
-export const LOG_FLAGS = ['add-dir-header', 'skip-headers', 'v'] as const;
+export const LOG_FLAGS = ['add-dir-header', 'skip-headers', 'v', 'vmodule'] as const;
 
 /** The flags with the given names, which are separated by spaces. */
-export function flagsNamed(names: string): KubeadmFlag[] {
+export function flagsNamed(release: Release, names: string): KubeadmFlag[] {
   const wanted = names.split(' ');
-  return FLAGS.filter(({ name }) => wanted.includes(name));
+  return availableIn(release, FLAGS).filter(({ name }) => wanted.includes(name));
 }
 
 const SOCKETS = ['/run', '/var/run'].flatMap((run) => [`unix://${run}/containerd/containerd.sock`, `${run}/containerd/containerd.sock`]);

@@ -1,4 +1,5 @@
 /** The help of a kubeadm command, laid out as cobra does it. */
+import { availableIn, type Release } from '#releases';
 import type { KubeadmCommand } from './commands/command.ts';
 import { flagsNamed, GLOBAL_FLAGS, limitOf, type KubeadmFlag } from './flags.ts';
 
@@ -25,7 +26,9 @@ export const inheritedFlags = (commands: readonly KubeadmCommand[], { name }: Ku
   commands.flatMap((group) => (group.sharedFlags && name.startsWith(`${group.name} `) ? [group.sharedFlags] : [])).join(' ');
 
 /** The text of `--help`. */
-export function helpText(commands: readonly KubeadmCommand[], command: KubeadmCommand): string {
+export function helpText(kubeadm: Release, all: readonly KubeadmCommand[], command: KubeadmCommand): string {
+  const release = { ...kubeadm, keepsRemoved: false };
+  const commands = availableIn(release, all);
   const path = `kubeadm ${command.name}`.trimEnd();
   const below = subcommandsOf(commands, command)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -34,11 +37,11 @@ export function helpText(commands: readonly KubeadmCommand[], command: KubeadmCo
   const hasBelow = below.length > 0;
   return [
     `${command.about}\n`,
-    command.details,
+    typeof command.details === 'function' ? command.details(release) : command.details,
     `Usage:\n${own}${hasBelow ? `  ${path} [command]\n` : ''}`,
     hasBelow && `Available Commands:\n${twoColumns(below)}`,
-    `Flags:\n${twoColumns(flagsNamed(`help ${command.flags ?? ''} ${command.sharedFlags ?? ''}`).map((flag) => flagRow(flag, command)))}`,
-    `Global Flags:\n${twoColumns(flagsNamed(`${GLOBAL_FLAGS} ${inheritedFlags(commands, command)}`).map((flag) => flagRow(flag, command)))}`,
+    `Flags:\n${twoColumns(flagsNamed(release, `help ${command.flags ?? ''} ${command.sharedFlags ?? ''}`).map((flag) => flagRow(flag, command)))}`,
+    `Global Flags:\n${twoColumns(flagsNamed(release, `${GLOBAL_FLAGS} ${inheritedFlags(commands, command)}`).map((flag) => flagRow(flag, command)))}`,
     hasBelow && `Use "${path} [command] --help" for more information about a command.\n`,
   ]
     .filter(Boolean)

@@ -3,10 +3,11 @@
  * Machines of the lab are set up by provisioning; this is for looking and for doing the same by hand.
  */
 import { FileError, type Process, type Program } from '#host';
+import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } from '#releases';
 import { resolvePath, withStdinFile } from '#shell';
 import { errorMessage, FlagError, parseFlags, quoteGo, type Flags } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
-import type { KubeadmCommand } from './commands/command.ts';
+import type { KubeadmCommand, MachinePackages } from './commands/command.ts';
 import { commands, root } from './commands/index.ts';
 import { ignoredParts, readDocuments, unknownFieldsError, type ConfigDocument } from './configuration-file.ts';
 import { FLAGS, flagsNamed, GLOBAL_FLAGS, LOG_FLAGS, requireSupported } from './flags.ts';
@@ -22,11 +23,11 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The command that the first words name, and how many words that takes. */
-function findCommand(words: readonly string[]): { command: KubeadmCommand; depth: number } {
+function findCommand(release: Release, words: readonly string[]): { command: KubeadmCommand; depth: number } {
   let [command, depth] = [root, 0];
   for (const word of words) {
     const wanted = `${command.name} ${ALIASES.get(word) ?? word}`.trimStart();
-    const below = word.includes(' ') ? undefined : commands.find(({ name }) => name === wanted);
+    const below = word.includes(' ') ? undefined : availableIn(release, commands).find(({ name }) => name === wanted);
     if (!below) break;
     [command, depth] = [below, depth + 1];
   }
@@ -38,30 +39,36 @@ function checkArguments({ name, usage }: KubeadmCommand, args: readonly string[]
   if (args.length > 1 && !usage?.endsWith('...')) throw new CommandError(`accepts at most 1 arg(s), received ${args.length}`);
 }
 
-/** Warns about the flags and the fields of --config that the command won't act on. */
+/** Warns about the flags and the fields of --config that the command won't act on, and about what its release has removed. */
 async function warnAboutUnused(
   process: Process,
   flags: Flags,
-  { ineffective = [] }: KubeadmCommand,
+  { name, until, ineffective = [] }: KubeadmCommand,
   documents: readonly ConfigDocument[],
 ): Promise<void> {
   const unused = [...LOG_FLAGS, ...ineffective].filter((flag) => !['', '0', 'false'].includes(flags.text(flag))).map((flag) => `--${flag}`);
+  const used = [
+    { name: `"kubeadm ${name}"`, until },
+    ...FLAGS.filter((flag) => flags.given(flag.name)).map((flag) => ({ ...flag, name: `--${flag.name}` })),
+  ];
   const warnings = [
+    ...used.filter((each) => isRemovedIn(releaseOf(process), each)).map((each) => removalWarning(each.name, each.until!)),
     ...documents.flatMap((document) => unknownFieldsError(document) ?? []),
     ...[...unused, ...documents.flatMap(ignoredParts)].map((part) => `${part} has no effect in the lab`),
   ];
   for (const warning of warnings) await process.stderr.write(`W ${warning}\n`);
 }
 
-async function run(process: Process, units: UnitControl | undefined): Promise<string> {
+async function run(process: Process, units: UnitControl | undefined, packages: MachinePackages): Promise<string> {
+  const release = releaseOf(process);
   // Flags may stand before the command, so a first reading only tells words from the values of flags.
   const { args: words, dashAt } = parseFlags(process.argv, FLAGS, { keepsUnknown: true });
-  if (words[0] === 'help') return helpText(commands, findCommand(words.slice(1)).command);
-  const { command, depth } = findCommand(dashAt < 0 ? words : words.slice(0, dashAt));
+  if (words[0] === 'help') return helpText(release, commands, findCommand(release, words.slice(1)).command);
+  const { command, depth } = findCommand(release, dashAt < 0 ? words : words.slice(0, dashAt));
   if (!command.run) checkArguments(command, words.slice(depth));
   const names = ['help', GLOBAL_FLAGS, command.flags, command.sharedFlags, inheritedFlags(commands, command)];
-  const flags = parseFlags(process.argv, flagsNamed(names.join(' ')));
-  if (flags.on('help') || !command.run) return helpText(commands, command);
+  const flags = parseFlags(process.argv, flagsNamed(release, names.join(' ')));
+  if (flags.on('help') || !command.run) return helpText(release, commands, command);
   const args = flags.args.slice(depth);
   checkArguments(command, args);
   requireSupported(flags, command.variable);
@@ -69,18 +76,27 @@ async function run(process: Process, units: UnitControl | undefined): Promise<st
   const path = command.name === 'config validate' ? '' : flags.text('config');
   const documents = path !== '' && process.files.stat(resolvePath(process.cwd, path)) ? readDocuments(process, path, 'config') : [];
   await warnAboutUnused(process, flags, command, documents);
-  return command.run({ process, flags, args, units, isDryRun: flags.on('dry-run'), timeouts: timeoutsOf(documents, command.name) });
+  return command.run({
+    process,
+    flags,
+    args,
+    units,
+    packages,
+    isDryRun: flags.on('dry-run'),
+    timeouts: timeoutsOf(documents, command.name),
+  });
 }
 
 /** The command, over the units of its machine (none: the kubelet is left as it is); ends with 1 and a text on standard error where something is wrong. */
-export const kubeadmWith = (units: UnitControl | undefined): Program =>
+export const kubeadmWith = (units: UnitControl | undefined, packages: MachinePackages = {}): Program =>
   withStdinFile(async (process) => {
     try {
-      await process.stdout.write(await run(process, units));
+      await process.stdout.write(await run(process, units, packages));
       return 0;
     } catch (error) {
+      const prefix = releaseOf(process).has('kubeadmErrorPrefix') ? 'error: ' : '';
       await process.stderr.write(
-        `${error instanceof FileError ? `open ${error.path}: ` : ''}${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
+        `${prefix}${error instanceof FileError ? `open ${error.path}: ` : ''}${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
       );
       return 1;
     }

@@ -6,6 +6,11 @@ import { MANIFESTS_DIRECTORY } from './static-pods.ts';
 /** Credentials of a joining worker's kubelet, signed before the machine was switched on; `.crt` and `.key`. */
 export const HANDED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
 
+export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
+export const KUBELET_FLAGS = '/var/lib/kubelet/kubeadm-flags.env';
+export const INSTANCE_CONFIG = '/var/lib/kubelet/instance-config.yaml';
+const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
+
 /** The KubeletConfiguration of a cluster, as it also stands in the ConfigMap kubelet-config. */
 export function kubeletConfiguration(cluster: ClusterConfiguration): Record<string, unknown> {
   return {
@@ -19,7 +24,7 @@ export function kubeletConfiguration(cluster: ClusterConfiguration): Record<stri
     cgroupDriver: 'systemd',
     clusterDNS: [addressInSubnet(cluster.serviceSubnet, 10)],
     clusterDomain: cluster.dnsDomain,
-    containerRuntimeEndpoint: 'unix:///run/containerd/containerd.sock',
+    containerRuntimeEndpoint: RUNTIME_ENDPOINT,
     cpuManagerReconcilePeriod: '0s',
     crashLoopBackOff: {},
     evictionPressureTransitionPeriod: '0s',
@@ -45,17 +50,35 @@ export function kubeletConfiguration(cluster: ClusterConfiguration): Record<stri
   };
 }
 
-/** /var/lib/kubelet/config.yaml and kubeadm-flags.env. The kubelet uses the host name unless the node has another name. */
-export function kubeletFiles(cluster: ClusterConfiguration, node: NodeConfiguration, hostname = node.name): GeneratedFile[] {
-  const override = node.name === hostname ? '' : ` --hostname-override=${node.name}`;
-  const release = clusterRelease(cluster);
-  const pause = release.has('kubeadmDropsPauseFlag') ? '' : ` --pod-infra-container-image=registry.k8s.io/pause:${release.images.pause}`;
+/** This file holds the settings of one node, which kubeadm lays over the cluster's KubeletConfiguration. */
+export const instanceConfigFile = (endpoint = RUNTIME_ENDPOINT): GeneratedFile => ({
+  path: INSTANCE_CONFIG,
+  content: `containerRuntimeEndpoint: "${endpoint}"\n`,
+  mode: 0o644,
+});
+
+export const kubeletFlagsFile = (flags: readonly string[]): GeneratedFile => ({
+  path: KUBELET_FLAGS,
+  content: `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n`,
+  mode: 0o644,
+});
+
+/** Returns the kubelet's configuration and flags. The kubelet uses the host name unless the node has another name. */
+export function kubeletFiles(
+  cluster: ClusterConfiguration,
+  node: NodeConfiguration,
+  hostname = node.name,
+  kubeadm = clusterRelease(cluster),
+): GeneratedFile[] {
+  const hasInstanceConfig = kubeadm.has('kubeadmInstanceConfig');
   return [
-    { path: '/var/lib/kubelet/config.yaml', content: writeYaml(kubeletConfiguration(cluster)), mode: 0o644 },
-    {
-      path: '/var/lib/kubelet/kubeadm-flags.env',
-      content: `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///run/containerd/containerd.sock --node-ip=${node.address}${override}${pause}"\n`,
-      mode: 0o644,
-    },
+    { path: KUBELET_CONFIG, content: writeYaml(kubeletConfiguration(cluster)), mode: 0o644 },
+    ...(hasInstanceConfig ? [instanceConfigFile()] : []),
+    kubeletFlagsFile([
+      ...(hasInstanceConfig ? [] : [`--container-runtime-endpoint=${RUNTIME_ENDPOINT}`]),
+      `--node-ip=${node.address}`,
+      ...(node.name === hostname ? [] : [`--hostname-override=${node.name}`]),
+      ...(kubeadm.has('kubeadmDropsPauseFlag') ? [] : [`--pod-infra-container-image=registry.k8s.io/pause:${kubeadm.images.pause}`]),
+    ]),
   ];
 }

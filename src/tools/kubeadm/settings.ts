@@ -1,5 +1,5 @@
 /** What a command reads from --config, and the checks of values that a flag or a file can give. */
-import { releaseOf } from '#releases';
+import { MINORS, newestVersion, releaseNamed, releaseOf } from '#releases';
 import type { Process } from '#host';
 import { isIpv4, isIpv6, quoteGo, type Flags } from '#stdlib';
 import { CommandError } from './command-error.ts';
@@ -38,6 +38,7 @@ const BESIDE_CONFIG: readonly string[] = [
   'rootfs',
   'upload-certs',
   'v',
+  'vmodule',
   'yes',
 ];
 
@@ -85,8 +86,10 @@ export function nodeOf(
   return { name, address };
 }
 
-/** A version with its `v`. The lab has no Internet, so a label such as `stable-1` means kubeadm's own version. Throws CommandError. */
+/** A version with its `v`. The lab has no Internet, so a label such as `stable-1` means kubeadm's own version, unless it names another release. Throws CommandError. */
 export function kubernetesVersionOf(process: Process, text: string): string {
+  const minor = MINORS.find((each) => text === `stable-${each}` && each !== releaseOf(process).minor);
+  if (minor) return newestVersion(releaseNamed(minor));
   if (text === '' || /^(stable|latest)(-\d(\.\d\d?)?)?$/.test(text)) return releaseOf(process).version;
   if (/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(text)) return text.startsWith('v') ? text : `v${text}`;
   throw new CommandError(`version ${quoteGo(text)} doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);

@@ -1,4 +1,4 @@
-/** Static pod manifests (kubeadm's phases control-plane and etcd), flag for flag as kubeadm 1.33 writes them; the API server also gets --storage-media-type=application/json. */
+/** Static pod manifests (kubeadm's phases control-plane and etcd), flag for flag as kubeadm writes them; the API server also gets --storage-media-type=application/json. */
 import type { Container, Pod, Probe } from '#api';
 import { writeYaml } from '#stdlib/yaml';
 import {
@@ -61,13 +61,28 @@ const readinessProbe = (target: ProbeTarget, path: string): Probe => httpProbe(t
 /** Four minutes (kubeadm's control plane timeout) to come up. */
 const startupProbe = (target: ProbeTarget, path: string): Probe => httpProbe(target, path, 24, 10, 10);
 
+/** Declares the port of a container's probes, and makes them refer to it by name. */
+function withNamedProbePort(container: Omit<Container, 'name'>): Omit<Container, 'name'> {
+  const name = 'probe-port';
+  const named = {
+    ...container,
+    ports: [{ containerPort: Number(container.livenessProbe!.httpGet!.port), name, protocol: 'TCP' as const }],
+  };
+  for (const kind of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
+    const probe = container[kind];
+    if (probe) named[kind] = { ...probe, httpGet: { ...probe.httpGet, port: name } };
+  }
+  return named;
+}
+
 function staticPod(
+  cluster: ClusterConfiguration,
   name: string,
-  image: string,
   annotations: Readonly<Record<string, string>>,
   volumes: readonly HostVolume[],
   container: Omit<Container, 'name'>,
 ): Pod {
+  const release = clusterRelease(cluster);
   const sorted = [...volumes].sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
     apiVersion: 'v1',
@@ -81,8 +96,8 @@ function staticPod(
     spec: {
       containers: [
         {
-          ...container,
-          image,
+          ...(release.has('kubeadmNamedProbePorts') ? withNamedProbePort(container) : container),
+          image: `${REGISTRY}/${name}:${name === 'etcd' ? release.images.etcd : cluster.kubernetesVersion}`,
           imagePullPolicy: 'IfNotPresent',
           name,
           volumeMounts: sorted.map((volume) => ({
@@ -137,7 +152,7 @@ export function apiServerPod(cluster: ClusterConfiguration, node: NodeConfigurat
   };
   const target: ProbeTarget = { host: node.address, port: API_SERVER_PORT, scheme: 'HTTPS' };
   const annotations = { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${node.address}:${API_SERVER_PORT}` };
-  return staticPod('kube-apiserver', `${REGISTRY}/kube-apiserver:${cluster.kubernetesVersion}`, annotations, certificateVolumes, {
+  return staticPod(cluster, 'kube-apiserver', annotations, certificateVolumes, {
     command: command('kube-apiserver', flags, cluster.extraArgs?.apiServer),
     livenessProbe: livenessProbe(target, '/livez'),
     readinessProbe: readinessProbe(target, '/readyz'),
@@ -174,7 +189,7 @@ export function controllerManagerPod(cluster: ClusterConfiguration): Pod {
     { name: 'flexvolume-dir', path: '/usr/libexec/kubernetes/kubelet-plugins/volume/exec', type: 'DirectoryOrCreate', readOnly: false },
     { name: 'kubeconfig', path: kubeconfig, type: 'FileOrCreate', readOnly: true },
   ];
-  return staticPod('kube-controller-manager', `${REGISTRY}/kube-controller-manager:${cluster.kubernetesVersion}`, {}, volumes, {
+  return staticPod(cluster, 'kube-controller-manager', {}, volumes, {
     command: command('kube-controller-manager', flags, cluster.extraArgs?.controllerManager),
     livenessProbe: livenessProbe(target, '/healthz'),
     resources: { requests: { cpu: '200m' } },
@@ -193,24 +208,17 @@ export function schedulerPod(cluster: ClusterConfiguration): Pod {
     'leader-elect': 'true',
   };
   const target: ProbeTarget = { host: '127.0.0.1', port: 10259, scheme: 'HTTPS' };
-  return staticPod(
-    'kube-scheduler',
-    `${REGISTRY}/kube-scheduler:${cluster.kubernetesVersion}`,
-    {},
-    [{ name: 'kubeconfig', path: kubeconfig, type: 'FileOrCreate', readOnly: true }],
-    {
-      command: command('kube-scheduler', flags, cluster.extraArgs?.scheduler),
-      livenessProbe: livenessProbe(target, '/livez'),
-      readinessProbe: readinessProbe(target, '/readyz'),
-      resources: { requests: { cpu: '100m' } },
-      startupProbe: startupProbe(target, '/livez'),
-    },
-  );
+  return staticPod(cluster, 'kube-scheduler', {}, [{ name: 'kubeconfig', path: kubeconfig, type: 'FileOrCreate', readOnly: true }], {
+    command: command('kube-scheduler', flags, cluster.extraArgs?.scheduler),
+    livenessProbe: livenessProbe(target, '/livez'),
+    readinessProbe: readinessProbe(target, '/readyz'),
+    resources: { requests: { cpu: '100m' } },
+    startupProbe: startupProbe(target, '/livez'),
+  });
 }
 
 /** etcd's pod. `members` is the whole initial cluster; `isJoining` when that cluster runs already. */
 export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, members: readonly EtcdMember[], isJoining: boolean): Pod {
-  const release = clusterRelease(cluster);
   const pki = `${PKI_DIRECTORY}/etcd`;
   const client = `https://${node.address}:2379`;
   const flags: Record<string, string> = {
@@ -218,8 +226,9 @@ export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, 
     'cert-file': `${pki}/server.crt`,
     'client-cert-auth': 'true',
     'data-dir': '/var/lib/etcd',
-    'experimental-initial-corrupt-check': 'true',
-    'experimental-watch-progress-notify-interval': '5s',
+    ...(clusterRelease(cluster).has('etcdGraduatedFlags')
+      ? { 'feature-gates': 'InitialCorruptCheck=true', 'watch-progress-notify-interval': '5s' }
+      : { 'experimental-initial-corrupt-check': 'true', 'experimental-watch-progress-notify-interval': '5s' }),
     'initial-advertise-peer-urls': `https://${node.address}:2380`,
     'initial-cluster': members.map((member) => `${member.name}=https://${member.address}:2380`).join(','),
     ...(isJoining ? { 'initial-cluster-state': 'existing' } : {}),
@@ -240,19 +249,13 @@ export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, 
     { name: 'etcd-certs', path: pki, type: 'DirectoryOrCreate', readOnly: false },
     { name: 'etcd-data', path: '/var/lib/etcd', type: 'DirectoryOrCreate', readOnly: false },
   ];
-  return staticPod(
-    'etcd',
-    `${REGISTRY}/etcd:${release.images.etcd}`,
-    { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
-    volumes,
-    {
-      command: command('etcd', flags, cluster.extraArgs?.etcd),
-      livenessProbe: livenessProbe(target, '/livez'),
-      readinessProbe: readinessProbe(target, '/readyz'),
-      resources: { requests: { cpu: '100m', memory: '100Mi' } },
-      startupProbe: startupProbe(target, '/readyz'),
-    },
-  );
+  return staticPod(cluster, 'etcd', { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client }, volumes, {
+    command: command('etcd', flags, cluster.extraArgs?.etcd),
+    livenessProbe: livenessProbe(target, '/livez'),
+    readinessProbe: readinessProbe(target, '/readyz'),
+    resources: { requests: { cpu: '100m', memory: '100Mi' } },
+    startupProbe: startupProbe(target, '/readyz'),
+  });
 }
 
 /** A manifest as a file of the manifests directory. */

@@ -4,7 +4,6 @@ import { isCidr, isIpv4, isIpv6, quoteGo } from '#stdlib';
 import { CommandError } from './command-error.ts';
 import type { ClusterConfiguration } from './configuration.ts';
 
-const MINOR_VERSION_MIN = 32;
 const SERVICE_ADDRESSES_MIN = 10;
 const SERVICE_HOST_BITS_MAX = 20;
 const POD_ADDRESSES_MIN = 14;
@@ -71,17 +70,8 @@ function validateAlternativeName(name: string): string[] {
   ];
 }
 
-function validateVersion(version: string): string[] {
-  const [major = 0, minor = 0] = version.slice(1).split('.').map(Number);
-  if (major > 1 || (major === 1 && minor >= MINOR_VERSION_MIN)) return [];
-  return [
-    `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${MINOR_VERSION_MIN}.0. Current version: ${version}`,
-  ];
-}
-
-/** Checks a cluster whose version has the form `v1.33.13`. */
+/** Checks everything except the version. */
 export const validateCluster = (cluster: ClusterConfiguration): string[] => [
-  ...validateVersion(cluster.kubernetesVersion),
   ...isDns1123Subdomain(cluster.dnsDomain).map((detail) => invalid('networking.dnsDomain', cluster.dnsDomain, detail)),
   ...validateSubnets('networking.serviceSubnet', cluster.serviceSubnet, SERVICE_ADDRESSES_MIN, checkServiceSubnetSize),
   ...validateSubnets('networking.podSubnet', cluster.podSubnet, POD_ADDRESSES_MIN, (subnet) => checkPodSubnetSize(cluster, subnet)),

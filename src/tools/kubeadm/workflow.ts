@@ -3,15 +3,18 @@
  * skipped, and one command for each phase: `kubeadm WORKFLOW phase NAME [PART]`.
  */
 import { BrokenPipeError } from '#host';
+import { availableIn, releaseOf, type Change, type Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import { CommandError } from './command-error.ts';
 import type { Invocation, KubeadmCommand } from './commands/command.ts';
 import { twoColumns } from './help.ts';
 
 /** A step of a workflow. `Run` is what all its steps work with. */
-export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usage' | 'flags'> {
+export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usage' | 'flags' | 'since' | 'until'> {
   /** A hidden phase runs with the whole workflow and can be skipped, but it has no command of its own. */
   readonly isHidden?: boolean;
+  /** The phase is hidden in the releases before this change. */
+  readonly shownSince?: Change;
   /** What the phase does, before its parts if it has any. */
   run?(run: Run): Promise<void> | undefined;
   /** Parts that can each run alone, or together as `all`, which takes the flags of all of them unless the phase names its own. */
@@ -41,10 +44,10 @@ interface Step<Run> {
   readonly phase: Phase<Run>;
 }
 
-const stepsOf = <Run>(phases: readonly Phase<Run>[]): Step<Run>[] =>
-  phases.flatMap((phase) => [
+const stepsOf = <Run>(release: Release, phases: readonly Phase<Run>[]): Step<Run>[] =>
+  availableIn(release, phases).flatMap((phase) => [
     { path: phase.name, phase },
-    ...(phase.parts ?? []).map((part) => ({ path: `${phase.name}/${part.name}`, phase: part })),
+    ...availableIn(release, phase.parts ?? []).map((part) => ({ path: `${phase.name}/${part.name}`, phase: part })),
   ]);
 
 const isWithin = (path: string, parent: string): boolean => path === parent || path.startsWith(`${parent}/`);
@@ -53,7 +56,7 @@ const isWithin = (path: string, parent: string): boolean => path === parent || p
 async function runPhases<Run extends WorkflowRun>(workflow: Workflow<Run>, invocation: Invocation, only?: string): Promise<string> {
   const { flags, process } = invocation;
   const run = workflow.plan(invocation, only === undefined);
-  const steps = stepsOf(workflow.phases);
+  const steps = stepsOf(releaseOf(process), workflow.phases);
   const skipped = flags.list('skip-phases').length > 0 ? flags.list('skip-phases') : run.skipPhases;
   const unknown = skipped.find((name) => !steps.some(({ path }) => path === name));
   if (unknown !== undefined) throw new CommandError(`invalid phase name: ${unknown}`);
@@ -69,10 +72,11 @@ async function runPhases<Run extends WorkflowRun>(workflow: Workflow<Run>, invoc
   return only === undefined ? (workflow.closing?.(run) ?? '') : '';
 }
 
-function phasesText<Run>({ name, phases }: Workflow<Run>): string {
-  const rows = stepsOf(phases.filter(({ isHidden }) => !isHidden)).map(
-    ({ path, phase }) => [path.replace(/^.*\//, '  /'), phase.about] as const,
-  );
+function phasesText<Run>(release: Release, { name, phases }: Workflow<Run>): string {
+  const rows = stepsOf(
+    release,
+    phases.filter(({ isHidden, shownSince }) => !isHidden && (!shownSince || release.has(shownSince))),
+  ).map(({ path, phase }) => [path.replace(/^.*\//, '  /'), phase.about] as const);
   return `The "${name}" command executes the following phases:\n\`\`\`\n${twoColumns(rows)}\`\`\`\n`;
 }
 
@@ -82,6 +86,7 @@ export function workflowCommands<Run extends WorkflowRun>(workflow: Workflow<Run
   const single = (words: string, path: string, phase: Phase<Run>): KubeadmCommand => ({
     ...phase,
     name: `${name} phase ${words}`,
+    since: phase.shownSince ?? phase.since,
     variable,
     run: (invocation) => runPhases(workflow, invocation, path),
   });
@@ -104,7 +109,7 @@ export function workflowCommands<Run extends WorkflowRun>(workflow: Workflow<Run
       about,
       usage,
       variable,
-      details: phasesText(workflow),
+      details: (release) => phasesText(release, workflow),
       flags: `${flags} skip-phases`,
       run: (invocation) => runPhases(workflow, invocation),
     },

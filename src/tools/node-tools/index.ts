@@ -5,6 +5,7 @@ import { iptables, iptablesSave } from './iptables.ts';
 import { journalctl } from './journalctl.ts';
 import { openssl } from './openssl/openssl.ts';
 import { aptGet } from './packages/apt-get.ts';
+import { gpg } from './packages/gpg.ts';
 import { aptCache, aptMark, dpkg } from './packages/holds-and-queries.ts';
 import { daemons } from './packages/packaged.ts';
 import { powerCommand, shutdownCommand } from './power.ts';
@@ -21,7 +22,12 @@ import { service } from './systemctl/service.ts';
 import { systemctl } from './systemctl/systemctl.ts';
 
 export { iptables, iptablesSave } from './iptables.ts';
-export { installedRelease, installPackages } from './packages/database.ts';
+export { installedRelease } from './packages/database.ts';
+export { aptGet } from './packages/apt-get.ts';
+export { gpg } from './packages/gpg.ts';
+export { aptCache, aptMark } from './packages/holds-and-queries.ts';
+export { providePackages, switchPackages } from './packages/installation.ts';
+export { packageRepositoryPage } from './packages/repository.ts';
 export { containerdConfiguration } from './packages/containerd.ts';
 export { installCniPlugins } from './packages/cni-plugins.ts';
 export { packaged } from './packages/packaged.ts';
@@ -55,6 +61,7 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['apt-get', aptGet],
     ['apt-mark', aptMark],
     ['dpkg', dpkg],
+    ['gpg', gpg],
     ['conntrack', conntrack],
     ['ctr', ctr],
     ['hostnamectl', hostnamectl],

@@ -5,6 +5,7 @@
 import { loadKubeconfig, resources, restClient } from '#client';
 import { applyInitObjects, createOrUpdate, initObjects, markControlPlane, newToken } from '#kubeadm';
 import type { Process } from '#host';
+import { releaseOf } from '#releases';
 import type { Unit } from '#systemd';
 import { cloudManagerObjects } from './cloud-manager-objects.ts';
 import { nodeNetworkObjects } from './node-network-access.ts';
@@ -71,7 +72,7 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       if (unknown.length > 0)
         process.telemetry.log('warning', `kubeadm: the API has no ${[...new Set(unknown.map(({ kind }) => kind))].join(', ')}`);
     });
-    for (const { name } of controlPlanes) await until(process, () => markControlPlane(client, name));
+    for (const { name } of controlPlanes) await until(process, () => markControlPlane(client, name, releaseOf(process)));
     return finish();
   },
 });

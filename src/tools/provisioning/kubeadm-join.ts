@@ -5,6 +5,7 @@
 import { markWorker } from '#kubeadm';
 import { loadKubeconfig, resources, restClient } from '#client';
 import type { Process, Program } from '#host';
+import { releaseOf } from '#releases';
 
 /** As kubeadm waits between two looks at cluster-info (DiscoveryRetryInterval). */
 const DISCOVERY_RETRY_MS = 5_000;
@@ -14,10 +15,11 @@ const MARKER = '/var/lib/kubeadm/join-finished';
 const SIGNATURE = 'jws-kubeconfig-';
 
 /** Rejects with what is wrong with the cluster as it can be discovered now. */
-async function discover({ files, crypto, network, clock }: Process): Promise<void> {
+async function discover(process: Process): Promise<void> {
+  const { files, crypto, network, clock } = process;
   // Anybody may look: without the certificate that joining would bring.
   const config = { ...loadKubeconfig(files, KUBELET_CONF, crypto), identity: undefined };
-  const client = restClient({ network, clock, files, config, userAgent: 'kubeadm/v1.33.0' });
+  const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   try {
     const { data = {} } = await client.get(resources.configmaps, 'cluster-info', 'kube-public');
     if (!Object.keys(data).some((key) => key.startsWith(SIGNATURE)))
@@ -28,12 +30,13 @@ async function discover({ files, crypto, network, clock }: Process): Promise<voi
 }
 
 /** Notes on the Node what kubeadm notes, once the kubelet has registered it. */
-async function markNode({ files, crypto, network, clock, hostname, telemetry }: Process): Promise<void> {
+async function markNode(process: Process): Promise<void> {
+  const { files, crypto, network, clock, hostname, telemetry } = process;
   const config = loadKubeconfig(files, KUBELET_CONF, crypto);
-  const client = restClient({ network, clock, files, config, userAgent: 'kubeadm/v1.33.0' });
+  const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   for (;;) {
     try {
-      await markWorker(client, hostname);
+      await markWorker(client, hostname, releaseOf(process));
       client.close();
       return;
     } catch (error) {

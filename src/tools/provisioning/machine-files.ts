@@ -2,17 +2,7 @@
 import type { management } from '#contracts';
 import { KERNEL_PARAMETERS, type Files, type MachineFacts } from '#host';
 import { writeFiles, type GeneratedFile } from '#kubeadm';
-import {
-  containerdConfiguration,
-  enableSwap,
-  fstabSwap,
-  installCniPlugins,
-  installedRelease,
-  loadBootModules,
-  staticHostname,
-  swapsText,
-} from '#node-tools';
-import { releaseNamed, type Release } from '#releases';
+import { containerdConfiguration, enableSwap, fstabSwap, installCniPlugins, loadBootModules, staticHostname, swapsText } from '#node-tools';
 import { applySysctlFiles } from '#shell';
 
 const KIB = 1024;
@@ -103,14 +93,13 @@ const everywhere: Readonly<Record<string, string>> = {
 const MODULES_FILE = '/etc/modules-load.d/k8s.conf';
 const SYSCTL_FILE = '/etc/sysctl.d/k8s.conf';
 
-const onNodes = (release: Release): Readonly<Record<string, string>> => ({
+const onNodes: Readonly<Record<string, string>> = {
   '/etc/containerd/config.toml': containerdConfiguration(true),
   '/etc/crictl.yaml': CRICTL_CONFIG,
   [MODULES_FILE]: 'overlay\nbr_netfilter\n',
   [SYSCTL_FILE]:
     'net.bridge.bridge-nf-call-iptables  = 1\nnet.bridge.bridge-nf-call-ip6tables = 1\nnet.ipv4.ip_forward                 = 1\n',
-  '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v${release.minor}/deb/ /\n`,
-});
+};
 
 const generated = (texts: Readonly<Record<string, string>>): GeneratedFile[] =>
   Object.entries(texts).map(([path, content]) => ({ path, content, mode: 0o644 }));
@@ -123,7 +112,7 @@ const writeMissing = (files: Files, texts: Readonly<Record<string, string>>): vo
 
 /** Runs once. A node that an earlier version stored had forwarding and br_netfilter whatever its files said, so they get these lines. */
 function installNode(files: Files): void {
-  writeMissing(files, onNodes(releaseNamed(installedRelease(files, 'kubeadm'))));
+  writeMissing(files, onNodes);
   installCniPlugins(files);
   if (!files.readText(MODULES_FILE).includes('br_netfilter')) files.append(MODULES_FILE, '\nbr_netfilter\n');
   if (!files.readText(SYSCTL_FILE).includes('ip_forward')) files.append(SYSCTL_FILE, '\nnet.ipv4.ip_forward = 1\n');

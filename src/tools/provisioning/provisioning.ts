@@ -20,7 +20,7 @@ import {
   type GeneratedFile,
   type NodeConfiguration,
 } from '#kubeadm';
-import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY, installPackages } from '#node-tools';
+import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY, providePackages } from '#node-tools';
 import { rewriteCertificates } from './certificates/on-machines.ts';
 import type { Signers } from './certificates/reissue.ts';
 import { NODE_NETWORK_KUBECONFIG, NODE_NETWORK_USER } from './node-network-access.ts';
@@ -264,6 +264,7 @@ export async function provision(machine: Machine, boot: management.BootMessage):
       boot.certificates &&
       rewriteCertificates(machine, cluster.signersWith(boot.certificates.authorities), boot.certificates.action, boot.wallMs)
     );
+  providePackages(files, releaseNamed(kubernetesVersion), boot.role === 'workstation');
   // A resume isn't a boot, so files that a user has removed stay removed.
   if (boot.resume) {
     renew();
@@ -273,7 +274,6 @@ export async function provision(machine: Machine, boot: management.BootMessage):
   }
   const own = provisioning.machines.find(({ name }) => name === boot.machine);
   if (!files.stat(MARKER)) {
-    installPackages(files, releaseNamed(kubernetesVersion));
     writeFiles(files, [
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },

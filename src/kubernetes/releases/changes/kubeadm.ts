@@ -2,5 +2,15 @@
 import type { Changes } from '../table.ts';
 
 export const KUBEADM_CHANGES = {
+  kubeadmErrorPrefix: '1.34',
+  /** `init phase wait-control-plane` and `join phase etcd-join` are commands. */
+  kubeadmEtcdJoinPhase: '1.34',
+  /** Only `--v` and `--vmodule` remain. */
+  kubeadmFewerLogFlags: '1.34',
+  /** The runtime's socket is in instance-config.yaml instead of a kubelet flag and a Node annotation. */
+  kubeadmInstanceConfig: '1.34',
+  kubeadmNamedProbePorts: '1.34',
+  kubeadmUploadHint: '1.34',
   kubeadmDropsPauseFlag: '1.35',
+  kubeadmWaitBootstrapPhase: '1.35',
 } as const satisfies Changes;

@@ -34,7 +34,27 @@ function corefile(dnsDomain: string): string {
 `;
 }
 
-function deployment(image: string): ApiObject {
+/** Returns the parts of the container that depend on kubeadm's release. An upgrade merges them into the Deployment. */
+export function coreDnsOfRelease(release: Release) {
+  const isNamed = release.has('kubeadmNamedProbePorts');
+  const liveness = { containerPort: 8080, name: 'liveness-probe', protocol: 'TCP' };
+  const readiness = { containerPort: 8181, name: 'readiness-probe', protocol: 'TCP' };
+  const httpGet = (path: string, { name, containerPort }: typeof liveness) => ({
+    path,
+    port: isNamed ? name : containerPort,
+    scheme: 'HTTP',
+  });
+  return {
+    name: 'coredns',
+    image: `registry.k8s.io/coredns/coredns:${release.images.coredns}`,
+    livenessProbe: { httpGet: httpGet('/health', liveness) },
+    readinessProbe: { httpGet: httpGet('/ready', readiness) },
+    ports: isNamed ? [liveness, readiness] : [],
+  };
+}
+
+function deployment(release: Release): ApiObject {
+  const { image, livenessProbe, readinessProbe, ports } = coreDnsOfRelease(release);
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -66,7 +86,7 @@ function deployment(image: string): ApiObject {
               imagePullPolicy: 'IfNotPresent',
               livenessProbe: {
                 failureThreshold: 5,
-                httpGet: { path: '/health', port: 8080, scheme: 'HTTP' },
+                ...livenessProbe,
                 initialDelaySeconds: 60,
                 successThreshold: 1,
                 timeoutSeconds: 5,
@@ -76,8 +96,9 @@ function deployment(image: string): ApiObject {
                 { containerPort: 53, name: 'dns', protocol: 'UDP' },
                 { containerPort: 53, name: 'dns-tcp', protocol: 'TCP' },
                 { containerPort: 9153, name: 'metrics', protocol: 'TCP' },
+                ...ports,
               ],
-              readinessProbe: { httpGet: { path: '/ready', port: 8181, scheme: 'HTTP' } },
+              readinessProbe,
               resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
               securityContext: {
                 allowPrivilegeEscalation: false,
@@ -117,7 +138,7 @@ export function coreDnsObjects(cluster: ClusterConfiguration, release: Release):
     },
     clusterRoleBinding('system:coredns', 'system:coredns', [serviceAccount('coredns')]),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'coredns', namespace: SYSTEM } },
-    deployment(`registry.k8s.io/coredns/coredns:${release.images.coredns}`),
+    deployment(release),
     {
       apiVersion: 'v1',
       kind: 'Service',

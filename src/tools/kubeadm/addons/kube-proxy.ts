@@ -1,4 +1,4 @@
-/** The kube-proxy add-on as kubeadm 1.33 installs it: configuration, kubeconfig, rights, DaemonSet. */
+/** The kube-proxy add-on as kubeadm installs it: configuration, kubeconfig, rights, DaemonSet. */
 import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, serviceAccount, type ApiObject } from '../api-objects.ts';
 import type { ClusterConfiguration } from '../configuration.ts';

@@ -3,7 +3,7 @@ import type { RestClient } from '#client';
 import type { Certificate, Identity, Process } from '#host';
 import { decodeBase64Text, encodeBase64, errorMessage, shortHumanDuration } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
-import { clientOf, kubeconfigPath } from '../api-access.ts';
+import { clientOf, kubeconfigPath, uploadHint } from '../api-access.ts';
 import { newCertificateKey } from '../certificates-secret.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile } from '../configuration.ts';
@@ -88,7 +88,7 @@ async function configurationOf(
   if (flags.text('config') || !process.files.stat(kubeconfigPath(process, flags))) return fallback;
   await log('Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n');
   let client: RestClient | undefined;
-  const hint = "Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.\n";
+  const hint = uploadHint(process);
   try {
     client = clientOf(process, flags);
     const cluster = await readConfiguration(client, CONFIGURATION_TIMEOUT_MS);

@@ -1,9 +1,18 @@
 /** What a command of kubeadm is: its words, its flags, and what it does. */
-import { readLines, type Process } from '#host';
+import { readLines, type Files, type Process } from '#host';
+import type { Availability, Release } from '#releases';
 import type { Flags } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
 import type { FixedSetting } from '../flags.ts';
 import type { Timeouts } from '../timeouts.ts';
+
+/** This is kubeadm's view of the packages on its machine. */
+export interface MachinePackages {
+  /** Returns the version of the installed kubelet, which needn't be running. */
+  readonly kubeletVersion?: (files: Files) => string;
+  /** `join` calls this with the cluster's version before it changes anything, and fails if it throws. */
+  readonly onDiscovery?: (version: string) => void;
+}
 
 /** One run of a command. */
 export interface Invocation {
@@ -13,18 +22,19 @@ export interface Invocation {
   readonly args: readonly string[];
   /** The units of the machine; undefined where there are none. */
   readonly units: UnitControl | undefined;
+  readonly packages: MachinePackages;
   readonly isDryRun: boolean;
   readonly timeouts: Timeouts;
 }
 
 /** A command; `run` gives its last words. It rejects with CommandError where something is wrong. */
-export interface KubeadmCommand {
+export interface KubeadmCommand extends Availability {
   /** `certs check-expiration`. */
   readonly name: string;
   /** One line for the help. */
   readonly about: string;
   /** What its own help prints after `about`. */
-  readonly details?: string;
+  readonly details?: string | ((release: Release) => string);
   /** Its arguments as the usage line shows them: `[token]`, or `[token] ...` for several. Without this it takes none. */
   readonly usage?: string;
   /** The names of its flags (see flags.ts), separated by spaces. */

@@ -14,6 +14,7 @@ import { kubeletConfiguration } from '../kubelet-start.ts';
 import { printerOf } from '../output.ts';
 import { configDocuments, kubernetesVersionOf } from '../settings.ts';
 import { requireValid } from '../validation.ts';
+import { requireSupportedVersion } from '../version-skew.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
 const API_VERSION = 'kubeadm.k8s.io/v1beta4';
@@ -159,10 +160,9 @@ function validate(invocation: Invocation): string {
 /** The version and the registry of the images that the flags or the file ask for. */
 function imageSource({ flags, process }: Invocation): { version: string; repository: string } {
   const cluster = configDocuments(process, flags)?.find(({ kind }) => kind === 'ClusterConfiguration') as ConfigurationText | undefined;
-  return {
-    version: kubernetesVersionOf(process, String(cluster?.kubernetesVersion ?? flags.text('kubernetes-version'))),
-    repository: cluster?.imageRepository ?? flags.text('image-repository'),
-  };
+  const version = kubernetesVersionOf(process, String(cluster?.kubernetesVersion ?? flags.text('kubernetes-version')));
+  requireSupportedVersion(releaseOf(process), version, 'could not convert cfg to an internal cfg: ');
+  return { version, repository: cluster?.imageRepository ?? flags.text('image-repository') };
 }
 
 function listImages(invocation: Invocation): string {

@@ -1,8 +1,16 @@
 /** `kubeadm join`: makes this machine a worker, or with --control-plane a further control plane, of a cluster that it finds by a token. */
-import { clientAt } from '../api-access.ts';
+import { releaseOf } from '#releases';
+import { clientAt, readingText } from '../api-access.ts';
 import { markWorker } from '../apply.ts';
 import type { GeneratedFile } from '../configuration.ts';
-import { checkEtcd, controlPlaneFiles, controlPlaneJoin, controlPlanePrepare, waitControlPlane } from '../join/control-plane-phases.ts';
+import {
+  checkEtcd,
+  controlPlaneFiles,
+  controlPlaneJoin,
+  controlPlanePrepare,
+  etcdJoin,
+  waitControlPlane,
+} from '../join/control-plane-phases.ts';
 import { checkSharedCertificates, checkStableEndpoint } from '../join/control-plane.ts';
 import { awaitBootstrap, BOOTSTRAP_CONF, checkNodeName, credentialFiles, KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
 import { until } from '../join/patience.ts';
@@ -11,6 +19,7 @@ import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { checkControlPlane, checkNode, filesInTheWay, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
+import { checkVersions, requireSupportedVersion } from '../version-skew.ts';
 import { workflowCommands } from '../workflow.ts';
 
 const CA_FILE = `${PKI_DIRECTORY}/ca.crt`;
@@ -28,15 +37,19 @@ const preflight: JoinPhase = {
     await stdout.write('[preflight] Running pre-flight checks\n');
     const inTheWay = filesInTheWay(process, [KUBELET_CONF, BOOTSTRAP_CONF, ...(isControlPlane ? [] : [CA_FILE])]);
     await reportChecks(process, [...inTheWay, ...(await checkNode(process, run.units))], run.ignoredChecks);
-    await stdout.write(
-      '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[preflight] Use \'kubeadm init phase upload-config --config your-config-file\' to re-upload it.\n',
-    );
+    await stdout.write(readingText(process, 'preflight'));
     const cluster = await run.cluster();
+    run.packages.onDiscovery?.(cluster.kubernetesVersion);
+    requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion, 'unable to fetch the kubeadm-config ConfigMap: ');
     if (!isControlPlane) return;
     checkStableEndpoint(cluster);
     if (run.certificateKey === undefined) checkSharedCertificates(process);
     await stdout.write('[preflight] Running pre-flight checks before initializing the new control plane instance\n');
-    await reportChecks(process, checkControlPlane(process, cluster), run.ignoredChecks);
+    await reportChecks(
+      process,
+      [...checkVersions(releaseOf(process), cluster.kubernetesVersion), ...checkControlPlane(process, cluster)],
+      run.ignoredChecks,
+    );
   },
 };
 
@@ -50,6 +63,12 @@ async function kubeletCredentialsOf(run: JoinRun): Promise<GeneratedFile[]> {
   return [{ path: CA_FILE, content: discovered.caPem, mode: 0o644 }, ...credentialFiles(process, discovered, run.target(), node)];
 }
 
+async function awaitRegistration({ process, node, timeouts }: JoinRun): Promise<void> {
+  await awaitBootstrap(process, timeouts.tlsBootstrap);
+  const client = clientAt(process, KUBELET_CONF);
+  await until(process, () => markWorker(client, node.name, releaseOf(process)), timeouts.kubernetesAPICall);
+}
+
 const kubeletStart: JoinPhase = {
   name: 'kubelet-start',
   about: 'Give the kubelet its configuration and credentials, and start it',
@@ -57,16 +76,24 @@ const kubeletStart: JoinPhase = {
   flags: `${NODE_FLAGS} patches`,
   async run(run) {
     const { process, units, changes, node, timeouts } = run;
-    await changes.write([...(await kubeletCredentialsOf(run)), ...kubeletFiles(await run.cluster(), node, process.hostname)]);
+    await changes.write([
+      ...(await kubeletCredentialsOf(run)),
+      ...kubeletFiles(await run.cluster(), node, process.hostname, releaseOf(process)),
+    ]);
     await changes.perform('start the kubelet', async () => {
       await startKubelet(process, units, timeouts.kubeletHealthCheck);
       // A control plane's kubelet can register only after its etcd member has joined.
-      if (run.isControlPlane) return;
-      await awaitBootstrap(process, timeouts.tlsBootstrap);
-      const client = clientAt(process, KUBELET_CONF);
-      await until(process, () => markWorker(client, node.name), timeouts.kubernetesAPICall);
+      if (!run.isControlPlane && !releaseOf(process).has('kubeadmWaitBootstrapPhase')) await awaitRegistration(run);
     });
   },
+};
+
+const waitBootstrap: JoinPhase = {
+  name: 'kubelet-wait-bootstrap',
+  about: 'Wait until the kubelet has its certificate and has registered its node',
+  flags: 'config cri-socket dry-run',
+  since: 'kubeadmWaitBootstrapPhase',
+  run: (run) => run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run)),
 };
 
 const WORKER_JOINED = `
@@ -105,7 +132,7 @@ export const joinCommands = workflowCommands<JoinRun>({
   about: 'Add this machine to a cluster as a worker or control plane node',
   usage: ENDPOINT_USAGE,
   flags: `${PREFLIGHT_FLAGS} patches`,
-  phases: [preflight, controlPlanePrepare, checkEtcd, kubeletStart, controlPlaneJoin, waitControlPlane],
+  phases: [preflight, controlPlanePrepare, checkEtcd, kubeletStart, etcdJoin, waitBootstrap, controlPlaneJoin, waitControlPlane],
   plan: planJoin,
   closing,
 });

@@ -1,4 +1,4 @@
-/** `kubeadm upgrade`: from one patch version of the release to another. */
+/** `kubeadm upgrade` takes a cluster to a later patch or to the next minor version. */
 import { releaseOf } from '#releases';
 import { CommandError } from '../command-error.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';

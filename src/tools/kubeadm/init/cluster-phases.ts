@@ -77,7 +77,7 @@ export async function markAsControlPlane(
     `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]\n[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [node-role.kubernetes.io/control-plane:NoSchedule]\n`,
   );
   await changes.perform(`label and taint the node ${name}`, () =>
-    until(process, () => addControlPlaneMarks(client(), name), timeouts.kubernetesAPICall),
+    until(process, () => addControlPlaneMarks(client(), name, releaseOf(process)), timeouts.kubernetesAPICall),
   );
 }
 

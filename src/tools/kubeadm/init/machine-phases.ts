@@ -1,4 +1,5 @@
 /** The phases of `kubeadm init` that change the machine: certificates, kubeconfigs, manifests and the kubelet. */
+import { releaseOf } from '#releases';
 import { waitForApiServer } from '../api-access.ts';
 import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { CommandError } from '../command-error.ts';
@@ -8,6 +9,7 @@ import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { checkControlPlane, checkNode, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
+import { checkVersions } from '../version-skew.ts';
 import type { InitPhase, InitRun } from './plan.ts';
 
 const CONFIGURATION = '/etc/kubernetes';
@@ -17,9 +19,10 @@ export const preflight: InitPhase = {
   name: 'preflight',
   about: 'Check that this machine can become a control plane node',
   flags: 'config cri-socket dry-run ignore-preflight-errors image-repository',
-  async run({ process, units, cluster, ignoredChecks }) {
+  async run({ process, units, cluster, kubeletVersion, ignoredChecks }) {
     await process.stdout.write('[preflight] Running pre-flight checks\n');
-    await reportChecks(process, [...checkControlPlane(process, cluster), ...(await checkNode(process, units))], ignoredChecks);
+    const skew = checkVersions(releaseOf(process), cluster.kubernetesVersion, kubeletVersion);
+    await reportChecks(process, [...skew, ...checkControlPlane(process, cluster), ...(await checkNode(process, units))], ignoredChecks);
   },
 };
 
@@ -149,7 +152,7 @@ export const kubeletStart: InitPhase = {
   about: 'Configure and start the kubelet, which then starts the static Pods',
   flags: 'config cri-socket dry-run image-repository node-name patches',
   async run({ process, units, changes, cluster, node, timeouts }) {
-    await changes.write(kubeletFiles(cluster, node, process.hostname));
+    await changes.write(kubeletFiles(cluster, node, process.hostname, releaseOf(process)));
     await changes.perform('start the kubelet', () => startKubelet(process, units, timeouts.kubeletHealthCheck));
   },
 };
@@ -157,7 +160,7 @@ export const kubeletStart: InitPhase = {
 export const waitControlPlane: InitPhase = {
   name: 'wait-control-plane',
   about: 'Wait for the control plane to start',
-  isHidden: true,
+  shownSince: 'kubeadmEtcdJoinPhase',
   run: (run) =>
     run.changes.perform("wait for the API Server's /healthz endpoint to return 'ok'", async () => {
       await run.process.stdout.write(

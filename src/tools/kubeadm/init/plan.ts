@@ -1,6 +1,7 @@
 /** What `kubeadm init` sets up: the cluster and this machine as its flags or its configuration file describe them. */
 import type { RestClient } from '#client';
 import type { Process } from '#host';
+import { releaseOf } from '#releases';
 import { parseFlags, type Flags } from '#stdlib';
 import { ADMIN_CONF, clientOf, SUPER_ADMIN_CONF } from '../api-access.ts';
 import type { TokenOptions } from '../bootstrap-objects.ts';
@@ -18,6 +19,7 @@ import { configDocuments, kubernetesVersionOf, nodeOf, requireNoPatches, type Co
 import type { Timeouts } from '../timeouts.ts';
 import { plannedToken, type TokenSettings } from '../token-settings.ts';
 import { requireValid, validateCertificateKey, validateCluster, validateNodeName } from '../validation.ts';
+import { requireSupportedVersion } from '../version-skew.ts';
 import type { Phase, WorkflowRun } from '../workflow.ts';
 
 /** One run of init, or of one of its phases. What takes long is made when a phase first asks for it. */
@@ -25,6 +27,7 @@ export interface InitRun extends WorkflowRun {
   readonly process: Process;
   readonly flags: Flags;
   readonly units: UnitControl | undefined;
+  readonly kubeletVersion: string | undefined;
   readonly changes: Changes;
   readonly timeouts: Timeouts;
   readonly cluster: ClusterConfiguration;
@@ -81,6 +84,7 @@ function describe(process: Process, flags: Flags, documents: readonly ConfigDocu
     ...(proxyMode ? { proxyMode } : {}),
     kubernetesVersion: kubernetesVersionOf(process, String(described.kubernetesVersion)),
   };
+  requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion);
   requireValid([
     ...validateCluster(cluster),
     ...validateCertificateKey('certificateKey', flags.get('certificate-key') || init.certificateKey),
@@ -97,6 +101,7 @@ export function validateInitDocuments(process: Process, documents: readonly Conf
   const given = documentOf<ConfigurationText>(documents, 'ClusterConfiguration');
   const { nodeRegistration, certificateKey, bootstrapTokens = [] } = documentOf<InitSettings>(documents, 'InitConfiguration');
   const kubernetesVersion = kubernetesVersionOf(process, given.kubernetesVersion ?? '');
+  requireSupportedVersion(releaseOf(process), kubernetesVersion);
   requireValid([
     ...(nodeRegistration?.name ? validateNodeName(nodeRegistration.name.toLowerCase()) : []),
     ...validateCluster({ ...clusterConfigurationOf(given), kubernetesVersion }),
@@ -110,7 +115,7 @@ export const configuredCluster = (process: Process, flags: Flags): Described =>
   describe(process, flags, flags.text('config') ? readDocuments(process, flags.text('config'), 'config') : undefined);
 
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
-export function planInit({ process, flags, units, timeouts }: Invocation): InitRun {
+export function planInit({ process, flags, units, packages, timeouts }: Invocation): InitRun {
   const { cluster, node, init } = describe(process, flags, configDocuments(process, flags));
   const { token, ...tokenOptions } = plannedToken(process, flags, flags.get('token') || undefined, init.bootstrapTokens?.[0]);
   let generated: readonly GeneratedFile[] | undefined;
@@ -120,6 +125,7 @@ export function planInit({ process, flags, units, timeouts }: Invocation): InitR
     process,
     flags,
     units,
+    kubeletVersion: packages.kubeletVersion?.(files),
     timeouts,
     changes: changesOf(process, flags.on('dry-run', init.dryRun)),
     cluster,

@@ -1,4 +1,5 @@
 /** The phases of `kubeadm join` that do something only with --control-plane. */
+import { releaseOf } from '#releases';
 import { ADMIN_CONF, clientAt } from '../api-access.ts';
 import { CERTIFICATES, generatedText } from '../certificate-list.ts';
 import { downloadCertificates } from '../certificates-secret.ts';
@@ -159,15 +160,25 @@ async function addEtcdMember(run: JoinRun): Promise<void> {
   });
 }
 
+export const etcdJoin: JoinPhase = {
+  name: 'etcd-join',
+  about: 'Add this node to etcd as a learner, and then promote it',
+  flags: `${FLAGS} apiserver-advertise-address node-name patches`,
+  since: 'kubeadmEtcdJoinPhase',
+  run: ifControlPlane(addEtcdMember),
+};
+
 export const controlPlaneJoin: JoinPhase = {
   name: 'control-plane-join',
   about: 'Make this node part of the control plane',
   parts: [
     {
+      ...etcdJoin,
       name: 'etcd',
-      about: 'Add this node to etcd as a learner, and then promote it',
-      flags: `${FLAGS} apiserver-advertise-address node-name patches`,
-      run: ifControlPlane(addEtcdMember),
+      since: undefined,
+      until: 'kubeadmWaitBootstrapPhase',
+      // In a release with the phase etcd-join, a whole join has added the member by now.
+      run: (run) => (run.isWhole && releaseOf(run.process).has('kubeadmEtcdJoinPhase') ? undefined : etcdJoin.run!(run)),
     },
     {
       name: 'mark-control-plane',

@@ -7,6 +7,7 @@ import { resources, restClient, type Kubeconfig, type RestClient, type RestConfi
 import type { Crypto, Process } from '#host';
 import { decodeBase64, decodeBase64Text, encodeBase64Url } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
+import { userAgentOf } from '../api-access.ts';
 import { CommandError } from '../command-error.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
@@ -47,8 +48,8 @@ export function isSignedByToken(crypto: Crypto, jws: string, content: string, se
   );
 }
 
-const clientWith = ({ network, clock, files }: Process, config: RestConfig): RestClient =>
-  restClient({ network, clock, files, config, userAgent: 'kubeadm/v1.33.0 (linux/amd64)' });
+const clientWith = (process: Process, config: RestConfig): RestClient =>
+  restClient({ network: process.network, clock: process.clock, files: process.files, config, userAgent: userAgentOf(process) });
 
 /** A client of a cluster that has been found, with the token's rights. */
 export const bootstrapClient = (process: Process, { caPem }: Discovered, { endpoint, bootstrapToken: token }: JoinTarget): RestClient =>

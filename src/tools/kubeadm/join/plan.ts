@@ -3,7 +3,7 @@ import type { Process } from '#host';
 import { parseFlags, type Flags } from '#stdlib';
 import { ADMIN_CONF, clientAt } from '../api-access.ts';
 import { CommandError, type UnitControl } from '../command-error.ts';
-import type { Invocation } from '../commands/command.ts';
+import type { Invocation, MachinePackages } from '../commands/command.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
@@ -21,6 +21,9 @@ import { until } from './patience.ts';
 export interface JoinRun extends WorkflowRun {
   readonly process: Process;
   readonly units: UnitControl | undefined;
+  readonly packages: MachinePackages;
+  /** This is false if a single phase runs. */
+  readonly isWhole: boolean;
   readonly changes: Changes;
   readonly timeouts: Timeouts;
   readonly node: NodeConfiguration;
@@ -86,7 +89,7 @@ export function validateJoinDocument(document: object): void {
 }
 
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
-export function planJoin({ process, flags, args, units, timeouts }: Invocation, isWhole: boolean): JoinRun {
+export function planJoin({ process, flags, args, units, packages, timeouts }: Invocation, isWhole: boolean): JoinRun {
   const settings = configDocument<JoinSettings>(process, flags, 'JoinConfiguration');
   requireNoPatches(settings);
   const { controlPlane, discovery, nodeRegistration } = settings;
@@ -102,6 +105,8 @@ export function planJoin({ process, flags, args, units, timeouts }: Invocation, 
   return {
     process,
     units,
+    packages,
+    isWhole,
     timeouts,
     changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
     node: nodeOf(process, flags, { nodeRegistration, localAPIEndpoint: controlPlane?.localAPIEndpoint }),

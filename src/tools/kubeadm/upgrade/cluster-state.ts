@@ -1,5 +1,5 @@
 /** What an upgrade has to know of the cluster: its configuration, and which version each node's programs have. */
-import type { Node, Pod } from '#api';
+import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { ClusterConfiguration } from '../configuration.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
@@ -31,25 +31,4 @@ export async function controlPlaneVersions(client: RestClient): Promise<Componen
     node: spec?.nodeName ?? '',
     version: versionOfImage(spec?.containers[0]?.image),
   }));
-}
-
-/** Versions of the kubelets. */
-export async function kubeletVersions(client: RestClient): Promise<ComponentVersion[]> {
-  const { items } = await client.list(resources.nodes);
-  return (items as Node[]).map(({ metadata, status }) => ({
-    component: 'kubelet',
-    node: metadata.name,
-    version: status?.nodeInfo?.kubeletVersion ?? '',
-  }));
-}
-
-/** Compares `v1.33.9` with `v1.33.13`: below zero where the first is older. */
-export function compareVersions(one: string, other: string): number {
-  const parts = (text: string): number[] =>
-    text
-      .replace(/^v|[-+].*$/g, '')
-      .split('.')
-      .map(Number);
-  const [a, b] = [parts(one), parts(other)];
-  return a.map((value, at) => value - (b[at] ?? 0)).find((difference) => difference !== 0) ?? 0;
 }

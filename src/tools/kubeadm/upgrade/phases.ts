@@ -3,41 +3,24 @@ import { isNotFound } from '#apimachinery';
 import { resources, type Resource } from '#client';
 import { releaseOf } from '#releases';
 import { formatDuration } from '#stdlib';
+import { coreDnsOfRelease } from '../addons/coredns.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
-import { CommandError } from '../command-error.ts';
 import { renewAll } from '../commands/certs.ts';
 import { confirm } from '../commands/command.ts';
 import { pullImages } from '../images.ts';
 import { isOfKubelet } from '../init/cluster-phases.ts';
-import { kubeletFiles } from '../kubelet-start.ts';
 import { readCa } from '../pki.ts';
 import type { Phase } from '../workflow.ts';
-import { compareVersions, controlPlaneVersions } from './cluster-state.ts';
+import { controlPlaneVersions } from './cluster-state.ts';
+import { upgradeEtcd } from './etcd.ts';
+import { removeObsoleteFlags, sharedKubeletConfig, upgradeKubeletConfig } from './kubelet.ts';
+import { checkNodes, enforcePolicy } from './preflight.ts';
 import type { UpgradeRun } from './run.ts';
-import { DEFAULT_MANIFEST_TIMEOUT_MS, manifestsDiff, upgradeStaticPods } from './static-pods.ts';
+import { backupDirectory, DEFAULT_MANIFEST_TIMEOUT_MS, manifestsDiff, newManifests, replaceManifests } from './static-pods.ts';
 
 type UpgradePhase = Phase<UpgradeRun>;
 
 const FLAGS = 'config dry-run kubeconfig';
-
-function checkVersion({ process, flags, settings }: UpgradeRun, current: string, target: string): void {
-  const own = releaseOf(process).version;
-  const allowsUnstable =
-    flags.on('allow-experimental-upgrades', settings.allowExperimentalUpgrades) ||
-    (target.includes('-rc') && flags.on('allow-release-candidate-upgrades', settings.allowRCUpgrades));
-  const problems = [
-    compareVersions(target, own) > 0 &&
-      `is higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`,
-    compareVersions(target, current) < 0 && `is lower than the cluster's version "${current}"; the lab does not go back`,
-    target.includes('-') &&
-      !allowsUnstable &&
-      "is an unstable version and such upgrades weren't allowed via setting the --allow-*-upgrades flags",
-  ].flatMap((problem) => (problem ? [`\t- Specified version to upgrade to "${target}" ${problem}\n`] : []));
-  if (problems.length === 0) return;
-  throw new CommandError(
-    `[upgrade/version] FATAL: the --version argument is invalid due to these errors:\n\n${problems.join('')}\nCan be bypassed if you pass the --force flag`,
-  );
-}
 
 const pull = ({ process, changes }: UpgradeRun, version: string): Promise<void> =>
   changes.perform('pull the required images', async () => {
@@ -52,11 +35,9 @@ const applyPreflight: UpgradePhase = {
   async run(run) {
     const { process, flags, settings, changes } = run;
     const [{ kubernetesVersion: current }, { kubernetesVersion: target }] = [await run.present(), await run.cluster()];
-    await process.stdout.write(
-      `[upgrade/preflight] Running preflight checks\n[upgrade] Running cluster health checks\n[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"\n[upgrade/versions] Cluster version: ${current}\n[upgrade/versions] kubeadm version: ${releaseOf(process).version}\n`,
-    );
+    await process.stdout.write('[upgrade/preflight] Running preflight checks\n');
+    await enforcePolicy(run, current, target, await checkNodes(run));
     const isForced = flags.on('force', settings.forceUpgrade);
-    if (!isForced) checkVersion(run, current, target);
     if (!isForced && !flags.on('yes') && !changes.isDryRun) await confirm(process, 'upgrade', 'Are you sure you want to proceed?');
     await pull(run, target);
   },
@@ -93,11 +74,10 @@ const controlPlane: UpgradePhase = {
       );
       if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) renewAll(process, cluster);
       await process.files.sync();
-      if (flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
-        await stdout.write(
-          '[upgrade/staticpods] Preparing for "etcd" upgrade\n[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade\n',
-        );
-      await upgradeStaticPods(process, run.client(), cluster, node, timeoutMs);
+      const replacement = { process, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests'), timeoutMs };
+      if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
+        await upgradeEtcd(replacement, cluster, run.timeouts.etcdAPICall);
+      await replaceManifests(replacement, newManifests(cluster, node), cluster.kubernetesVersion);
       await stdout.write('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
     });
   },
@@ -112,7 +92,11 @@ const uploadPart = (name: 'kubeadm' | 'kubelet', message: string): UpgradePhase 
       (object) => object.kind === 'ConfigMap' && isOfKubelet(object) === (name === 'kubelet'),
     );
     await run.process.stdout.write(message);
-    await run.changes.apply(run.client, objects);
+    const kept = name === 'kubelet' && { data: { kubelet: await sharedKubeletConfig(run) } };
+    await run.changes.apply(
+      run.client,
+      objects.map((object) => ({ ...object, ...kept })),
+    );
   },
 });
 
@@ -144,13 +128,7 @@ const kubeletConfig: UpgradePhase = {
   name: 'kubelet-config',
   about: "Rewrite this node's kubelet configuration",
   flags: `${FLAGS} patches`,
-  async run(run) {
-    await run.changes.write(kubeletFiles(await run.cluster(), run.node).filter(({ path }) => path.endsWith('config.yaml')));
-    if (run.changes.isDryRun) return;
-    await run.process.stdout.write(
-      '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n',
-    );
-  },
+  run: upgradeKubeletConfig,
 };
 
 const bootstrapToken: UpgradePhase = {
@@ -173,20 +151,16 @@ async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, s
   const { stdout, stderr } = run.process;
   if (!run.isControlPlane) return stdout.write(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.\n`);
   const { kubernetesVersion } = await run.cluster();
-  const image =
-    name === 'coredns'
-      ? `registry.k8s.io/coredns/coredns:${releaseOf(run.process).images.coredns}`
-      : `registry.k8s.io/kube-proxy:${kubernetesVersion}`;
-  return run.changes.perform(`upgrade the addon ${shown} to ${image}`, async () => {
+  const container =
+    name === 'coredns' ? coreDnsOfRelease(releaseOf(run.process)) : { name, image: `registry.k8s.io/kube-proxy:${kubernetesVersion}` };
+  return run.changes.perform(`upgrade the addon ${shown} to ${container.image}`, async () => {
     const versions = await controlPlaneVersions(run.client());
     const behind = versions.filter(({ component, version }) => component === 'kube-apiserver' && version !== kubernetesVersion);
     const nodes = behind.map(({ node }) => node).join(' ');
     if (nodes)
       return stdout.write(`[upgrade/addon] Skipping upgrade of addons because control plane instances [${nodes}] have not been upgraded\n`);
     try {
-      await run
-        .client()
-        .patch(resource, name, 'kube-system', 'strategic', { spec: { template: { spec: { containers: [{ name, image }] } } } });
+      await run.client().patch(resource, name, 'kube-system', 'strategic', { spec: { template: { spec: { containers: [container] } } } });
     } catch (error) {
       if (!isNotFound(error)) throw error;
       return stderr.write(`W [upgrade/addon] ${shown} is not deployed in this cluster. Skipping the addon/${name} phase.\n`);
@@ -214,8 +188,12 @@ const addon: UpgradePhase = {
   ],
 };
 
-/** It holds the tasks that are special to a release. An upgrade between patches of 1.33 has none. */
-const postUpgrade: UpgradePhase = { name: 'post-upgrade', about: 'Do the tasks that are special to a release', flags: FLAGS };
+const postUpgrade: UpgradePhase = {
+  name: 'post-upgrade',
+  about: 'Do the tasks that are special to a release',
+  flags: FLAGS,
+  run: removeObsoleteFlags,
+};
 
 /** The phases of `upgrade apply`, in order. */
 export const applyPhases: readonly UpgradePhase[] = [

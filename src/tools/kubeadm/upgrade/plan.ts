@@ -1,13 +1,13 @@
 /** `kubeadm upgrade plan`: which versions the cluster has, and which it could have. */
-import { releaseOf } from '#releases';
+import { resources } from '#client';
+import { compareVersions, minorNumber, newestVersion, releaseNamed, releaseOf } from '#releases';
 import { formatTable } from '#stdlib';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
-import { compareVersions, controlPlaneVersions, CONTROL_PLANE_COMPONENTS, kubeletVersions } from './cluster-state.ts';
-import { planUpgrade } from './run.ts';
+import { controlPlaneVersions, CONTROL_PLANE_COMPONENTS, versionOfImage, type ComponentVersion } from './cluster-state.ts';
+import { checkNodes } from './preflight.ts';
+import { planUpgrade, type UpgradeRun } from './run.ts';
 
-/** The newest patch of the release that there is; the lab asks no Internet. */
-const NEWEST_RELEASE = 'v1.33.14';
 const LINE = '_____________________________________________________________________\n';
 const CONFIGS = `
 The table below shows the current state of component configs as understood by this version of kubeadm.
@@ -23,37 +23,78 @@ ${LINE}
 
 const table = (rows: readonly (readonly string[])[]): string => formatTable(rows, { minWidth: 10, padding: 3 }).replace(/ +$/gm, '');
 
-/** The text of the plan. */
+interface Versions {
+  readonly current: string;
+  readonly components: readonly ComponentVersion[];
+  readonly kubelets: readonly ComponentVersion[];
+  readonly coreDns: string;
+}
+
+const seriesOf = (version: string): string => `version in the v1.${minorNumber(version)} series`;
+
+/** Describes the upgrade to one version. The text is empty if the cluster already has it. */
+function offer({ process, flags, settings }: UpgradeRun, { current, components, kubelets, coreDns }: Versions, target: string): string {
+  const kubeadm = releaseOf(process);
+  const outdated = kubelets.filter(({ version }) => compareVersions(version, target) < 0);
+  if (compareVersions(current, target) === 0 && outdated.length === 0) return '';
+  const header = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET'];
+  const rowsOf = (name: string, to: string): string[][] =>
+    [...components, ...outdated].filter(({ component }) => component === name).map(({ node, version }) => [name, node, version, to]);
+  const rows = [
+    ...CONTROL_PLANE_COMPONENTS.flatMap((name) => rowsOf(name, target)),
+    ['kube-proxy', '', current, target],
+    ['CoreDNS', '', coreDns, kubeadm.images.coredns],
+    ...(flags.on('etcd-upgrade', settings.etcdUpgrade ?? true) ? rowsOf('etcd', releaseNamed(target).images.etcd) : []),
+  ];
+  return [
+    outdated.length > 0 &&
+      `Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n${table([header, ...rowsOf('kubelet', target)])}`,
+    `Upgrade to the latest ${minorNumber(target) === minorNumber(current) ? seriesOf(current) : 'stable version'}:\n`,
+    table([header, ...rows]),
+    `You can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`,
+    compareVersions(kubeadm.version, target) < 0 && `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n`,
+    `${LINE}\n`,
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+async function warnAboutMixedServers({ process }: UpgradeRun, components: readonly ComponentVersion[]): Promise<void> {
+  const nodes = new Map<string, string[]>();
+  for (const { component, version, node } of components)
+    if (component === 'kube-apiserver') nodes.set(version, [...(nodes.get(version) ?? []), node]);
+  if (nodes.size < 2) return;
+  const found = [...nodes].map(([version, names]) => `${version} on nodes [${names.join(' ')}]`).join(', ');
+  await process.stderr.write(
+    `W Different API server versions in the cluster were discovered: ${found}. Please upgrade your control plane nodes to the same version of Kubernetes\n`,
+  );
+}
+
+/** Without a version, the plan offers the newest patches of the cluster's minor version and of kubeadm's own. */
 export async function plan(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'plan');
-  const { process, version: target = NEWEST_RELEASE } = run;
-  const own = releaseOf(process).version;
+  const { process, client } = run;
+  const kubeadm = releaseOf(process);
   await process.stdout.write('[preflight] Running pre-flight checks.\n');
   const { kubernetesVersion: current } = await run.present();
-  await process.stdout.write('[upgrade] Running cluster health checks\n');
-  const client = run.client();
-  if (compareVersions(target, current) < 0) throw new CommandError(`the version ${target} is older than the cluster's, ${current}`);
-  const heading = `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${current.replace(/^v/, '')}\n[upgrade/versions] kubeadm version: ${own}\n[upgrade/versions] Target version: ${target}\n[upgrade/versions] Latest version in the v1.33 series: ${NEWEST_RELEASE}\n\n`;
-  const [components, kubelets] = [await controlPlaneVersions(client), await kubeletVersions(client)];
-  const outdated = kubelets.filter(({ version }) => compareVersions(version, target) < 0);
-  if (compareVersions(current, target) === 0 && outdated.length === 0) return `${heading}Awesome, you're up-to-date! Enjoy!\n\n`;
-  const header = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET'];
-  const manual =
-    outdated.length === 0
-      ? ''
-      : `Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n${table([header, ...outdated.map(({ component, node, version }) => [component, node, version, target])])}\n`;
-  const rows = CONTROL_PLANE_COMPONENTS.flatMap((name) =>
-    components.filter(({ component }) => component === name).map(({ node, version }) => [name, node, version, target]),
-  );
-  const showsEtcd = run.flags.on('etcd-upgrade', run.settings.etcdUpgrade ?? true);
-  const etcd = components
-    .filter(({ component }) => showsEtcd && component === 'etcd')
-    .map(({ node, version }) => ['etcd', node, version, releaseOf(process).images.etcd]);
-  const addons = [
-    ['kube-proxy', '', current, target],
-    ['CoreDNS', '', releaseOf(process).images.coredns, releaseOf(process).images.coredns],
-  ];
-  const note =
-    compareVersions(own, target) < 0 ? `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n` : '';
-  return `${heading}${manual}Upgrade to the latest version in the v1.33 series:\n\n${table([header, ...rows, ...addons, ...etcd])}\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n\n${note}${LINE}\n${CONFIGS}`;
+  const kubelets = await checkNodes(run);
+  if (run.version && compareVersions(run.version, current) < 0)
+    throw new CommandError(`the version ${run.version} is older than the cluster's, ${current}`);
+  const components = await controlPlaneVersions(client());
+  await warnAboutMixedServers(run, components);
+  const { items } = await client().list(resources.deployments, { namespace: 'kube-system', labelSelector: 'k8s-app=kube-dns' });
+  const coreDns = versionOfImage(items[0]?.spec?.template.spec?.containers[0]?.image);
+  const [newestPatch, target] = [newestVersion(releaseNamed(current)), run.version ?? newestVersion(kubeadm)];
+  const offersPatch = !run.version && newestPatch !== target && newestPatch !== current;
+  const offers = [...(offersPatch ? [newestPatch] : []), target]
+    .filter((version) => compareVersions(version, current) >= 0)
+    .map((version) => offer(run, { current, components, kubelets, coreDns }, version))
+    .join('');
+  return `[upgrade] Fetching available versions to upgrade to
+[upgrade/versions] Cluster version: ${current.replace(/^v/, '')}
+[upgrade/versions] kubeadm version: ${kubeadm.version}
+[upgrade/versions] Target version: ${target}
+[upgrade/versions] Latest ${seriesOf(current)}: ${newestPatch}
+
+${offers ? offers + CONFIGS : "Awesome, you're up-to-date! Enjoy!\n\n"}`;
 }

@@ -1,17 +1,20 @@
 /** What the commands of `kubeadm upgrade` are asked for by their flags or their configuration file. */
 import type { RestClient } from '#client';
 import type { Process } from '#host';
+import { releaseOf } from '#releases';
 import type { Flags } from '#stdlib';
-import { ADMIN_CONF, clientOf } from '../api-access.ts';
+import { ADMIN_CONF, clientOf, readingText } from '../api-access.ts';
 import { clusterConfigurationText } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { KUBELET_CONF } from '../join/kubelet-start.ts';
+import { KUBELET_FLAGS } from '../kubelet-start.ts';
 import { configDocument, kubernetesVersionOf, nodeOf, requireNoPatches, type CommonSettings } from '../settings.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import type { Timeouts } from '../timeouts.ts';
+import { requireSupportedVersion } from '../version-skew.ts';
 import type { WorkflowRun } from '../workflow.ts';
 import { readConfiguration } from './cluster-state.ts';
 
@@ -25,6 +28,7 @@ interface UpgradeSettings extends CommonSettings {
   readonly contextLines?: number;
   readonly etcdUpgrade?: boolean;
   readonly forceUpgrade?: boolean;
+  readonly ignorePreflightErrors?: readonly string[];
   readonly kubernetesVersion?: string;
   readonly printConfig?: boolean;
 }
@@ -47,15 +51,15 @@ export interface UpgradeRun extends WorkflowRun {
   cluster(): Promise<ClusterConfiguration>;
 }
 
-const READING = `[upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
-[upgrade] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.
-`;
-
 function settingsOf(process: Process, flags: Flags, verb: Verb): UpgradeSettings {
   const settings = configDocument<Partial<Record<Verb, UpgradeSettings>>>(process, flags, 'UpgradeConfiguration')[verb] ?? {};
   requireNoPatches(settings);
   return settings;
 }
+
+/** A node that joined with --node-name has that name among its kubelet's flags. */
+const overriddenName = ({ files }: Process): string | undefined =>
+  files.stat(KUBELET_FLAGS) && /--hostname-override=([^\s"]+)/.exec(files.readText(KUBELET_FLAGS))?.[1];
 
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
 export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb: Verb): UpgradeRun {
@@ -69,8 +73,13 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
   let read: ClusterConfiguration | undefined;
   const present = async (): Promise<ClusterConfiguration> => {
     if (read) return read;
-    if (verb !== 'diff') await process.stdout.write(READING);
+    if (verb !== 'diff') await process.stdout.write(readingText(process, 'upgrade'));
     read = await readConfiguration(client());
+    requireSupportedVersion(
+      releaseOf(process),
+      read.kubernetesVersion,
+      verb === 'node' ? 'unable to fetch the kubeadm-config ConfigMap: ' : '[upgrade] FATAL: ',
+    );
     if (flags.on('print-config', settings.printConfig))
       await process.stdout.write(`[upgrade/config] Configuration used:\n${clusterConfigurationText(read)}`);
     return read;
@@ -81,7 +90,7 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     settings,
     timeouts,
     changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
-    node: nodeOf(process, flags),
+    node: nodeOf(process, flags, { nodeRegistration: { name: overriddenName(process) } }),
     isControlPlane: process.files.stat(`${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`) !== undefined,
     version,
     skipPhases: settings.skipPhases ?? [],

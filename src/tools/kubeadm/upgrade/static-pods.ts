@@ -57,32 +57,49 @@ async function awaitComponent(
   }
 }
 
-/** Replaces the manifests of this machine; the old one comes back where the new one does not run. */
-export async function upgradeStaticPods(
-  process: Process,
-  client: RestClient,
-  cluster: ClusterConfiguration,
-  node: NodeConfiguration,
-  timeoutMs: number,
+/** Names a new directory for copies of the files that an upgrade replaces. */
+export const backupDirectory = ({ clock }: Process, kind: string): string =>
+  `/etc/kubernetes/tmp/kubeadm-${kind}-${new Date(clock.wallMs()).toISOString().slice(0, 19).replace(/[T:]/g, '-')}`;
+
+/** This is what replacing the manifests of one node needs. */
+export interface Replacement {
+  readonly process: Process;
+  readonly client: RestClient;
+  readonly node: NodeConfiguration;
+  readonly backup: string;
+  readonly timeoutMs: number;
+}
+
+/** Replaces manifests one at a time. If a component doesn't come up with the image tag `version`, they all get their old content back. */
+export async function replaceManifests(
+  { process, client, node, backup, timeoutMs }: Replacement,
+  manifests: ReturnType<typeof newManifests>,
+  version: string,
 ): Promise<void> {
-  const { files, stdout, clock } = process;
-  const backup = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${new Date(clock.wallMs()).toISOString().slice(0, 19).replace(/[T:]/g, '-')}`;
-  for (const { name, ...manifest } of newManifests(cluster, node)) {
+  const { files, stdout } = process;
+  const replaced: GeneratedFile[] = [];
+  for (const { name, ...manifest } of manifests) {
     const present = files.stat(manifest.path) ? files.readText(manifest.path) : '';
     await stdout.write(`[upgrade/staticpods] Preparing for "${name}" upgrade\n`);
     if (present === manifest.content) {
       await stdout.write(`[upgrade/staticpods] Current and new manifests of ${name} are equal, skipping upgrade\n`);
       continue;
     }
+    replaced.push({ ...manifest, content: present });
     writeFiles(files, [{ path: `${backup}/${name}.yaml`, content: present, mode: 0o600 }, manifest]);
     await files.sync();
     await stdout.write(
       `[upgrade/staticpods] Moving new manifest to "${MANIFESTS_DIRECTORY}/${name}.yaml" and backing up old manifest to "${backup}/${name}.yaml"\n[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${formatDuration(timeoutMs)}\n`,
     );
     try {
-      await awaitComponent(process, client, name, node.name, cluster.kubernetesVersion, timeoutMs);
+      await awaitComponent(process, client, name, node.name, version, timeoutMs);
     } catch (error) {
-      writeFiles(files, [{ ...manifest, content: present }]);
+      // A newer etcd may have converted its data, and the older one would then refuse to start.
+      if (name === 'etcd')
+        throw new CommandError(
+          `fatal error when trying to upgrade the etcd cluster: timed out waiting for the condition. The previous manifest is in "${backup}"`,
+        );
+      writeFiles(files, replaced);
       await files.sync();
       throw error;
     }

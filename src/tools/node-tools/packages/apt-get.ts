@@ -1,9 +1,11 @@
 /** apt-get and apt: update, install with a version, upgrade. There is no Internet: what can be installed is what archive.ts knows. */
 import type { Process, Program } from '#host';
+import { compareVersions } from '#releases';
 import { aptProgram, confirmChanges, UsageError, type GivenOptions } from '#shell';
-import { availableVersions, KUBERNETES_REPOSITORY, repositoryOf, versionMatching } from './archive.ts';
+import { availableVersions, offersOf, versionMatching } from './archive.ts';
 import { installCniPlugins } from './cni-plugins.ts';
 import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
+import { update } from './update.ts';
 
 /** Lab time that unpacking one package takes. */
 const INSTALL_MS = 1_500;
@@ -18,33 +20,32 @@ function wantedOf({ files }: Process, words: readonly string[]): Wanted[] {
   const installed = installedPackages(files);
   return words.map((word) => {
     const [name = '', pattern] = word.split('=');
-    const versions = availableVersions(files, name);
     const present = installed.find((found) => found.name === name);
-    if (!present || versions.length === 0) throw new UsageError(`E: Unable to locate package ${name}`);
+    if (!present) throw new UsageError(`E: Unable to locate package ${name}`);
+    const versions = availableVersions(files, present);
     const version = pattern === undefined ? versions[0] : versionMatching(versions, pattern);
     if (version === undefined) throw new UsageError(`E: Version '${pattern}' for '${name}' was not found`);
     return { present, version };
   });
 }
 
-const patchOf = (version: string): number => Number(/^\d+\.\d+\.(\d+)/.exec(version)?.[1] ?? 0);
-
 async function install(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
   const { files, stdout, clock } = process;
   await stdout.write('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
   const wanted = wantedOf(process, words);
-  const again =
-    options.has('reinstall') || options.operands[0] === 'reinstall'
-      ? wanted.filter(({ present, version }) => present.version === version)
-      : [];
-  for (const { present, version } of wanted)
-    if (present.version === version && again.length === 0)
-      await stdout.write(`${present.name} is already the newest version (${version}).\n`);
+  const isReinstall = options.has('reinstall') || options.operands[0] === 'reinstall';
+  const again: Wanted[] = [];
+  for (const { present, version } of wanted) {
+    if (present.version !== version) continue;
+    if (!isReinstall) await stdout.write(`${present.name} is already the newest version (${version}).\n`);
+    else if (offersOf(files, present).has(version)) again.push({ present, version });
+    else await stdout.write(`Reinstallation of ${present.name} is not possible, it cannot be downloaded.\n`);
+  }
   const changed = options.has('no-upgrade') ? [] : wanted.filter(({ present, version }) => present.version !== version);
   const changes = [...changed, ...again];
   const names = (title: string, list: readonly Wanted[]): string =>
     list.length === 0 ? '' : `${title}\n  ${list.map(({ present }) => present.name).join(' ')}\n`;
-  const isDown = ({ present, version }: Wanted): boolean => patchOf(version) < patchOf(present.version);
+  const isDown = ({ present, version }: Wanted): boolean => compareVersions(version, present.version) < 0;
   const [down, up, held] = [
     changed.filter(isDown),
     changed.filter((change) => !isDown(change)),
@@ -67,7 +68,7 @@ async function install(process: Process, options: GivenOptions, words: readonly 
   }
   if (changed.length > 0 && !(await confirmChanges(process, options))) return 1;
   for (const { present, version } of changes)
-    await stdout.write(`Get:1 ${repositoryOf(present.name).replace(/ +Packages$/, '')}  ${present.name} ${version}\n`);
+    await stdout.write(`Get:1 ${offersOf(files, present).get(version)!} ${present.name} ${version}\n`);
   if (options.has('d')) return stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const { present, version } of changes) {
     await clock.sleep(INSTALL_MS);
@@ -84,12 +85,13 @@ async function install(process: Process, options: GivenOptions, words: readonly 
 
 /** What `upgrade` takes along: whatever has a newer version and is not held. */
 const upgradable = ({ files }: Process): InstalledPackage[] =>
-  installedPackages(files).filter(({ name, version, isHeld }) => !isHeld && availableVersions(files, name)[0] !== version);
+  installedPackages(files).filter((each) => !each.isHeld && availableVersions(files, each)[0] !== each.version);
 
 async function list(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
-  const rows = installedPackages(process.files).flatMap(({ name, version }) => {
+  const rows = installedPackages(process.files).flatMap((present) => {
+    const { name, version } = present;
     if (words.length > 0 && !words.includes(name)) return [];
-    const versions = options.has('a') ? availableVersions(process.files, name) : [version];
+    const versions = options.has('a') ? availableVersions(process.files, present) : [version];
     return versions.map((found) => `${name}/unknown ${found} amd64${found === version ? ' [installed]' : ''}\n`);
   });
   await process.stdout.write(`Listing... Done\n${rows.join('')}`);
@@ -100,10 +102,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
   const [verb, ...words] = options.last('h', 'v') ? [] : options.operands;
   switch (verb) {
     case 'update':
-      await process.stdout.write(
-        `Hit:1 http://deb.debian.org/debian bookworm InRelease\nHit:2 ${KUBERNETES_REPOSITORY}  InRelease\nReading package lists... Done\n`,
-      );
-      return 0;
+      return update(process);
     case 'install':
     case 'reinstall':
       return install(process, options, words);

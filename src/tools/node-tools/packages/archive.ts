@@ -1,25 +1,27 @@
-/** What the package repositories of the lab hold: the patches of Kubernetes 1.33 from pkgs.k8s.io, and of everything else what is installed. */
+/** apt can install what the stored indexes of its current sources list. Debian's repository has only the installed versions. */
 import type { Files } from '#host';
+import { compareVersions } from '#releases';
 import { compileGlob } from '#stdlib';
-import { installedPackages, KUBERNETES_REVISION } from './database.ts';
+import { DEBIAN_PACKAGES, type InstalledPackage } from './database.ts';
+import { indexPath } from './repository.ts';
+import { readSources } from './sources.ts';
 
-const NEWEST_PATCH = 14;
-export const KUBERNETES_REPOSITORY = 'https://pkgs.k8s.io/core:/stable:/v1.33/deb';
-const DEBIAN_REPOSITORY = 'http://deb.debian.org/debian bookworm/main amd64';
-const KUBERNETES_PACKAGES: readonly string[] = ['kubeadm', 'kubectl', 'kubelet'];
-
-/** Versions one may install, newest first; none for an unknown package. */
-export function availableVersions(files: Files, name: string): string[] {
-  if (KUBERNETES_PACKAGES.includes(name))
-    return Array.from({ length: NEWEST_PATCH + 1 }, (_, at) => `1.33.${NEWEST_PATCH - at}${KUBERNETES_REVISION}`);
-  return installedPackages(files)
-    .filter((found) => found.name === name)
-    .map(({ version }) => version);
+/** Maps a package's versions to the repositories that offer them. Throws UsageError if a source list is malformed. */
+export function offersOf(files: Files, { name, version }: InstalledPackage): Map<string, string> {
+  const sources = readSources(files).filter(({ url }) => files.stat(indexPath(url)));
+  if (DEBIAN_PACKAGES.some((each) => each.name === name)) return new Map([[version, 'http://deb.debian.org/debian bookworm/main amd64']]);
+  return new Map(
+    sources.flatMap(({ url }) =>
+      [...files.readText(indexPath(url)).matchAll(/^Package: (.*)\nVersion: (.*)/gm)]
+        .filter(([, listed]) => listed === name)
+        .map(([, , offered]) => [offered!, `${url} `] as const),
+    ),
+  );
 }
 
-/** Where a package comes from, as apt names it. */
-export const repositoryOf = (name: string): string =>
-  KUBERNETES_PACKAGES.includes(name) ? `${KUBERNETES_REPOSITORY}  Packages` : `${DEBIAN_REPOSITORY} Packages`;
+/** Returns the offered versions and the installed one. The first is the newest, which apt calls the candidate. */
+export const availableVersions = (files: Files, present: InstalledPackage): string[] =>
+  [...new Set([present.version, ...offersOf(files, present).keys()])].sort((a, b) => compareVersions(b, a));
 
 /** The newest version that a pattern of `apt-get install NAME=PATTERN` means; `*` stands for anything. */
 export function versionMatching(versions: readonly string[], pattern: string): string | undefined {

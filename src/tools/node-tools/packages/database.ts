@@ -34,12 +34,15 @@ export const kubernetesPackages = ({ version, minor, cniPlugins }: Release): Ins
 export const DEBIAN_PACKAGES: readonly InstalledPackage[] = (
   [
     ['apt', '2.6.1', 'commandline package manager'],
+    ['apt-transport-https', '2.6.1', 'transitional package for https support'],
     ['bash-completion', '1:2.11-6', 'programmable completion for the bash shell'],
     ['ca-certificates', '20230311+deb12u1', 'Common CA certificates'],
     ['conntrack', '1:1.4.7-1+b2', 'Program to modify the conntrack tables'],
     ['containerd.io', '2.1.1-1', 'An open and reliable container runtime'],
     ['curl', '7.88.1-10+deb12u12', 'command line tool for transferring data with URL syntax'],
     ['etcd-client', '3.4.23-4+b10', 'highly-available key value store -- client'],
+    ['gnupg', '2.2.40-1.1', 'GNU privacy guard - a free PGP replacement'],
+    ['gpg', '2.2.40-1.1', 'GNU Privacy Guard -- minimalist public key operations'],
     ['iproute2', '6.1.0-3', 'networking and traffic control tools'],
     ['iptables', '1.8.9-2', 'administration tools for packet filtering and NAT'],
     ['ipvsadm', '1:1.31-1+b1', 'Linux Virtual Server support programs'],
@@ -55,51 +58,41 @@ export const DEBIAN_PACKAGES: readonly InstalledPackage[] = (
   ] as const
 ).map(([name, version, about]) => ({ name, version, isHeld: false, about }));
 
-const initialPackages = (release: Release): InstalledPackage[] =>
-  [...kubernetesPackages(release), ...DEBIAN_PACKAGES].sort((a, b) => (a.name < b.name ? -1 : 1));
-
 const field = (paragraph: string, name: string): string =>
   paragraph
     .split('\n')
     .find((line) => line.startsWith(`${name}: `))
     ?.slice(name.length + 2) ?? '';
 
-/** The installed packages by name. */
-export function installedPackages(files: Files): InstalledPackage[] {
-  // A machine that an earlier version of the lab stored has no such file until a package changes.
-  if (!files.stat(STATUS_FILE)) return initialPackages(releaseNamed());
-  return files
-    .readText(STATUS_FILE)
+const readParagraphs = (files: Files): string[] =>
+  (files.stat(STATUS_FILE) ? files.readText(STATUS_FILE) : '')
     .split('\n\n')
-    .filter((paragraph) => paragraph.trim() !== '')
-    .map((paragraph) => ({
-      name: field(paragraph, 'Package'),
-      version: field(paragraph, 'Version'),
-      isHeld: field(paragraph, 'Status').startsWith('hold '),
-      about: field(paragraph, 'Description'),
-    }));
-}
+    .map((paragraph) => paragraph.trim())
+    .filter((paragraph) => paragraph !== '');
 
-function writePackages(files: Files, packages: readonly InstalledPackage[]): void {
-  const text = packages
-    .map(
-      ({ name, version, isHeld, about }) =>
-        `Package: ${name}\nStatus: ${isHeld ? 'hold' : 'install'} ok installed\nArchitecture: amd64\nVersion: ${version}\nDescription: ${about}\n`,
-    )
-    .join('\n');
+/** Returns the installed packages, sorted by name. */
+export const installedPackages = (files: Files): InstalledPackage[] =>
+  readParagraphs(files).map((paragraph) => ({
+    name: field(paragraph, 'Package'),
+    version: field(paragraph, 'Version'),
+    isHeld: field(paragraph, 'Status').startsWith('hold '),
+    about: field(paragraph, 'Description'),
+  }));
+
+/** Adds or replaces these packages' entries. */
+export function writePackages(files: Files, packages: readonly InstalledPackage[]): void {
+  const others = readParagraphs(files).filter((paragraph) => !packages.some(({ name }) => name === field(paragraph, 'Package')));
+  const written = packages.map(
+    ({ name, version, isHeld, about }) =>
+      `Package: ${name}\nStatus: ${isHeld ? 'hold' : 'install'} ok installed\nArchitecture: amd64\nVersion: ${version}\nDescription: ${about}`,
+  );
   files.makeDirectory('/var/lib/dpkg', { recursive: true });
-  files.write(STATUS_FILE, text, { mode: 0o644 });
+  files.write(STATUS_FILE, `${[...others, ...written].sort().join('\n\n')}\n\n`, { mode: 0o644 });
 }
-
-/** Records the packages of a new machine. */
-export const installPackages = (files: Files, release: Release): void => writePackages(files, initialPackages(release));
 
 /** Replaces a package's entry; durable once resolved. */
 export async function recordPackage(files: Files, changed: InstalledPackage): Promise<void> {
-  writePackages(
-    files,
-    installedPackages(files).map((found) => (found.name === changed.name ? changed : found)),
-  );
+  writePackages(files, [changed]);
   await files.sync();
 }
 

@@ -1,10 +1,8 @@
 /** apt-mark, apt-cache and dpkg: holds, versions there are, and what is installed. */
 import type { Program } from '#host';
 import { aptProgram, dpkgWith, UsageError } from '#shell';
-import { availableVersions, repositoryOf } from './archive.ts';
+import { availableVersions, offersOf } from './archive.ts';
 import { installedPackages, recordPackage } from './database.ts';
-
-const FAILED = 100;
 
 /** apt-mark hold|unhold|showhold. */
 export const aptMark: Program = aptProgram(async ({ files, stdout }, options) => {
@@ -35,28 +33,26 @@ export const aptMark: Program = aptProgram(async ({ files, stdout }, options) =>
 });
 
 /** apt-cache madison|policy. */
-export const aptCache: Program = async ({ argv, files, stdout, stderr }) => {
-  const [verb = '', ...names] = argv.filter((word) => !word.startsWith('-'));
-  if (verb !== 'madison' && verb !== 'policy') {
-    await stderr.write(`E: Invalid operation ${verb}\n`);
-    return FAILED;
-  }
+export const aptCache: Program = aptProgram(async ({ files, stdout, stderr }, options) => {
+  const [verb = '', ...names] = options.operands;
+  if (verb !== 'madison' && verb !== 'policy') throw new UsageError(`E: Invalid operation ${verb}`);
   for (const name of names) {
-    const versions = availableVersions(files, name);
-    const present = installedPackages(files).find((candidate) => candidate.name === name)?.version;
-    if (versions.length === 0) await stderr.write(`N: Unable to locate package ${name}\n`);
-    else if (verb === 'madison')
-      await stdout.write(versions.map((version) => `${name.padStart(10)} | ${version} | ${repositoryOf(name)}\n`).join(''));
-    else {
-      const table = versions.map(
-        (version) => ` ${version === present ? '***' : '   '} ${version} 500\n        500 ${repositoryOf(name)}\n`,
-      );
-      await stdout.write(
-        `${name}:\n  Installed: ${present ?? '(none)'}\n  Candidate: ${versions[0]!}\n  Version table:\n${table.join('')}`,
-      );
+    const present = installedPackages(files).find((candidate) => candidate.name === name);
+    if (!present) {
+      await stderr.write(`N: Unable to locate package ${name}\n`);
+      continue;
     }
+    const [versions, offers] = [availableVersions(files, present), offersOf(files, present)];
+    const rows = versions.map((version) => {
+      const repository = offers.get(version);
+      if (verb === 'madison') return repository ? `${name.padStart(10)} | ${version} | ${repository} Packages\n` : '';
+      const [priority, origin] = repository ? [500, `${repository} Packages`] : [100, '/var/lib/dpkg/status'];
+      return ` ${version === present.version ? '***' : '   '} ${version} ${priority}\n        ${priority} ${origin}\n`;
+    });
+    const head = verb === 'policy' ? `${name}:\n  Installed: ${present.version}\n  Candidate: ${versions[0]!}\n  Version table:\n` : '';
+    await stdout.write(head + rows.join(''));
   }
   return 0;
-};
+});
 
 export const dpkg: Program = dpkgWith(installedPackages);

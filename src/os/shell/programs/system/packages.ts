@@ -42,7 +42,7 @@ util-linux: mount umount
 ca-certificates:
 tzdata:
 apt-transport-https:
-gnupg:
+gnupg,gpg:
 `;
 
 const LISTS = '/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease';

@@ -1,0 +1,70 @@
+/** `apt-get update` fetches the index of each source whose signing key the machine has. */
+import type { Files, Process } from '#host';
+import { MINORS } from '#releases';
+import { NO_INTERNET } from '#shell';
+import { dearmor } from './gpg.ts';
+import { indexPath, indexText, KEY_ID, LISTS_DIRECTORY, PACKAGE_HOST, releaseAt, SIGNING_KEY } from './repository.ts';
+import { filesIn, readSources, type Source } from './sources.ts';
+
+const FAILED = 100;
+const DEBIAN_INDEX = `${LISTS_DIRECTORY}/deb.debian.org_dists_bookworm_InRelease`;
+const NO_KEY = `The following signatures couldn't be verified because the public key is not available: NO_PUBKEY ${KEY_ID}`;
+const INCOMPLETE = 'W: Some index files failed to download. They have been ignored, or old ones used instead.';
+
+/** apt goes by the file's name: a key in ASCII armor counts only in an `.asc` file. */
+function hasKey(files: Files, { signedBy }: Source): boolean {
+  const keyrings = signedBy?.split(',') ?? ['/etc/apt/trusted.gpg', ...filesIn(files, '/etc/apt/trusted.gpg.d')];
+  return keyrings
+    .filter((path) => files.stat(path)?.kind === 'file')
+    .some((path) =>
+      new TextDecoder().decode(path.endsWith('.asc') ? dearmor(files.readText(path)) : files.readBytes(path)).includes(SIGNING_KEY),
+    );
+}
+
+const labelOf = ({ url, suite }: Source): string => `${url} ${suite === '/' ? '' : suite} InRelease`;
+
+/** Returns why apt can't fetch a source, followed by the messages that it prints at the end. */
+function failureOf(files: Files, source: Source): [cause: string, ...messages: string[]] | undefined {
+  const { url, suite, isTrusted } = source;
+  const host = url.split('/')[2] ?? '';
+  const failed = (cause: string): string => `Failed to fetch ${url}${suite === '/' ? '' : `/dists/${suite}`}/InRelease  ${cause}`;
+  const unsigned = [
+    `E: The repository '${labelOf(source)}' is not signed.`,
+    "N: Updating from such a repository can't be done securely, and is therefore disabled by default.",
+  ];
+  if (host !== PACKAGE_HOST)
+    return [`Could not resolve '${host}'`, `W: ${failed(`Could not resolve '${host}' (${NO_INTERNET})`)}`, INCOMPLETE];
+  if (suite !== '/' || !releaseAt(url))
+    return ['403  Forbidden', `E: ${failed('403  Forbidden')}`, ...unsigned, `N: The lab has the repositories v${MINORS.join(', v')}.`];
+  if (isTrusted || hasKey(files, source)) return undefined;
+  const error = `GPG error: ${labelOf(source)}: ${NO_KEY}`;
+  if (!files.stat(indexPath(url))) return [NO_KEY, `W: ${error}`, ...unsigned];
+  return [
+    NO_KEY,
+    `W: An error occurred during the signature verification. The repository is not updated and the previous index files will be used. ${error}`,
+    `W: ${failed(NO_KEY)}`,
+    INCOMPLETE,
+  ];
+}
+
+export async function update({ files, stdout, stderr }: Process): Promise<number> {
+  const sources = readSources(files);
+  files.makeDirectory(LISTS_DIRECTORY, { recursive: true });
+  files.write(DEBIAN_INDEX, 'Origin: Debian\nSuite: stable\n');
+  const lines = ['Hit:1 http://deb.debian.org/debian bookworm InRelease'];
+  const messages: string[] = [];
+  for (const source of sources) {
+    const [cause, ...more] = failureOf(files, source) ?? [];
+    const [path, item] = [indexPath(source.url), `${lines.length + 1} ${labelOf(source)}`];
+    lines.push(cause ? `Err:${item}\n  ${cause}` : `${files.stat(path) ? 'Hit' : 'Get'}:${item}`);
+    messages.push(...more);
+    if (!cause) files.write(path, indexText(releaseAt(source.url)!));
+  }
+  if (messages.length === 0)
+    for (const path of filesIn(files, LISTS_DIRECTORY))
+      if (path.endsWith('_Packages') && !sources.some(({ url }) => indexPath(url) === path)) files.remove(path);
+  await files.sync();
+  await stdout.write(`${lines.join('\n')}\nReading package lists... Done\n`);
+  for (const message of messages) await stderr.write(`${message}\n`);
+  return messages.some((message) => message.startsWith('E:')) ? FAILED : 0;
+}
