@@ -203,6 +203,12 @@ test('a frozen tab whose lock was stolen does not overwrite the newer work, and 
   expect([frozen.practice.present, device.storage.progress().hasResults, device.storage.attemptKeys]).toEqual([undefined, false, []]);
 });
 
+function removeVersions(value: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  for (const name of ['kubernetesVersion', 'keepsRemoved']) Reflect.deleteProperty(value, name);
+  Object.values(value).forEach(removeVersions);
+}
+
 test.each(['task', 'lesson'])(
   'the attempt at a %s that was stored without a version stays on 1.33 until a link names another',
   async (kind) => {
@@ -215,9 +221,7 @@ test.each(['task', 'lesson'])(
       return seen;
     }
     await visitWith('1.33', 'echo old > a.txt');
-    const { values } = device.storage;
-    for (const [key, value] of values)
-      values.set(key, JSON.parse(JSON.stringify(value).replace(/"kubernetesVersion":"1.33",|,"keepsRemoved":false/g, '')));
+    removeVersions([...device.storage.values.values()]);
     expect(await visitWith(undefined)).toEqual(['1.33', undefined, 'old']);
     expect(await visitWith(CURRENT)).toEqual([CURRENT, false, '']);
     expect(device.storage.recovered).toEqual(['a.txt: old']);

@@ -56,11 +56,18 @@ export interface ContainerSpec {
   readonly startupProbe?: object;
 }
 
+export interface Taint {
+  readonly key: string;
+  readonly value?: string;
+  readonly effect: string;
+}
+
 /** A pod as far as it is shown. */
 export interface PodObject extends KubeObject {
   readonly spec: {
     readonly nodeName?: string;
     readonly schedulerName?: string;
+    readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
     readonly restartPolicy?: string;
     readonly containers: readonly ContainerSpec[];
     readonly initContainers?: readonly ContainerSpec[];
@@ -77,7 +84,7 @@ export interface PodObject extends KubeObject {
 
 /** A node as far as it is shown. */
 export interface NodeObject extends KubeObject {
-  readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly { readonly key: string; readonly effect: string }[] };
+  readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly Taint[] };
   readonly status?: { readonly conditions?: readonly Condition[]; readonly nodeInfo?: { readonly kubeletVersion?: string } };
 }
 

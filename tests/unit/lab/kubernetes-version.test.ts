@@ -49,7 +49,7 @@ test('a cluster that was stored or saved without a version is 1.33 on the plain 
   first.lab.close();
   await store.save(JSON.parse(JSON.stringify(await store.load(), (key, value) => (key === 'kubernetesVersion' ? undefined : value))));
   const { lab } = await openFake({ store, spec: PLAIN });
-  await lab.reset();
+  await lab.reset({ addons: [] });
   expect(lab.spec.kubernetesVersion).toBe('1.33');
 });
 

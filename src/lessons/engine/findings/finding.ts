@@ -93,7 +93,13 @@ function troubleOf(pod: Pod): Finding['stuck'] {
     if (/Image|Error|BackOff/.test(reason)) return { pod, reason, detail: /Image|CrashLoop/.test(reason) ? image : message };
   }
   const unschedulable = conditions.find(({ reason }) => reason === 'Unschedulable');
-  return unschedulable && { pod, reason: 'Pending', detail: unschedulable.message?.split(' preemption:')[0] ?? '' };
+  return (
+    unschedulable && {
+      pod,
+      reason: 'Pending',
+      detail: unschedulable.message?.split(/ (?:no new claims to deallocate|preemption:)/)[0] ?? '',
+    }
+  );
 }
 
 /** Only new pods count, because an older one's trouble may be what the learner has to find. */

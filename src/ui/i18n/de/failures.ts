@@ -83,6 +83,9 @@ export const failures: Catalogue['failures'] = {
       `Der \`nodeSelector\` oder die Node-Affinity des Pods schließt ${nodes(count)} aus. Vergleiche mit \`kubectl get nodes --show-labels\`.`,
     taint: (count, key) =>
       `Der Pod toleriert den Taint \`${key}\` auf ${nodes(count)} nicht. Ergänze eine Toleration oder entferne den Taint.`,
+    someTaint: (count) =>
+      `Der Pod toleriert einen Taint auf ${nodes(count)} nicht. Bei Control-Plane-Nodes ist das normal. \`kubectl describe nodes\` zeigt die Taints.`,
+    devices: 'Der Pod fordert ein Gerät an, aber dieses Lab teilt keine Geräte zu.',
     controlPlane:
       'Ein Taint hält gewöhnliche Pods von Control-Plane-Nodes fern. Füge einen Worker-Node hinzu oder ergänze eine Toleration.',
     unhealthy: (count) => `Der Pod kann ${nodes(count)} wegen eines Problems nicht nutzen. Prüfe \`kubectl describe nodes\`.`,

@@ -82,6 +82,9 @@ export const english = {
       `The pod’s \`nodeSelector\` or node affinity excludes ${nodes(count)}. Compare it with \`kubectl get nodes --show-labels\`.`,
     taint: (count: number, key: string) =>
       `The pod doesn’t tolerate the taint \`${key}\` on ${nodes(count)}. Add a toleration, or remove the taint.`,
+    someTaint: (count: number) =>
+      `The pod doesn’t tolerate a taint on ${nodes(count)}, which is normal for control plane nodes. \`kubectl describe nodes\` lists the taints.`,
+    devices: 'The pod claims a device, and nothing allocates devices in this lab.',
     controlPlane: 'Control plane nodes are tainted to keep ordinary pods off them. Add a worker node, or add a toleration.',
     unhealthy: (count: number) =>
       `The pod can’t use ${count} unhealthy ${count === 1 ? 'node' : 'nodes'}. Check \`kubectl describe nodes\`.`,

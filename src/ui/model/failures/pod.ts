@@ -1,6 +1,6 @@
 /** Explains what's wrong with a pod and what to check next. It doesn't quote error messages, because the pod's events show them. Pure. */
 import { failureTexts } from '../../i18n/en/failures.ts';
-import { conditionHolds, type EventObject, type PodObject } from '../objects.ts';
+import { conditionHolds, type EventObject, type NodeObject, type PodObject } from '../objects.ts';
 import { explainContainers } from './container.ts';
 import { explainBy, eventsOf, latestEvent, referenceRules } from './messages.ts';
 import { explainScheduling } from './scheduling.ts';
@@ -23,11 +23,11 @@ function explainSetup(events: readonly EventObject[]): string[] {
 }
 
 /** One explanation for each of the pod's problems. `allEvents` may include those of other objects. */
-export function explainPod(pod: PodObject, allEvents: readonly EventObject[]): string[] {
+export function explainPod(pod: PodObject, allEvents: readonly EventObject[], nodes: readonly NodeObject[] = []): string[] {
   const texts = failureTexts().pod;
   const { metadata, spec, status = {} } = pod;
   const events = eventsOf(allEvents, metadata.uid);
-  if (!spec.nodeName) return explainScheduling(pod);
+  if (!spec.nodeName) return explainScheduling(pod, nodes);
   if (status.phase === 'Failed' && /^(Evicted|DeadlineExceeded|OutOf.*|Node(Affinity|Ports|Name))$/.test(status.reason ?? ''))
     return [explainFailed(status.reason!)];
   const isReady = conditionHolds(status.conditions, 'Ready');

@@ -15,6 +15,7 @@
   const { lab, router, trace } = getViews();
   const texts = $derived(mapTexts());
   const hasVersions = $derived(lab.versions.labels !== undefined);
+  const isTight = $derived(hasVersions && agentLines(width) === 3);
   const node = $derived(machine.name);
   const isWorker = $derived(machine.roles.includes('worker'));
   const isNode = $derived(isWorker || machine.roles.includes('control-plane'));
@@ -41,9 +42,11 @@
       data-component={name}
       aria-pressed={isSame(router.selection, selection)}
       onclick={() => router.select(selection)}
-      ><span class="mark" aria-hidden="true"><Icon name={style.mark} /></span><span class:truncated={hasVersions}>{name}</span><span
-        class="visually-hidden">{texts.parts.on(node)} {style.label}</span
-      ><VersionTag machine={node} component={name} /><HopBadge at="{node}/{name}" /></button
+      ><span class="mark" aria-hidden="true"><Icon name={style.mark} /></span><span class:truncated={hasVersions}
+        >{isTight ? name.replace('kube-', '') : name}</span
+      ><span class="visually-hidden">{texts.parts.on(node)} {style.label}</span><VersionTag machine={node} component={name} /><HopBadge
+        at="{node}/{name}"
+      /></button
     >
   {/each}
 </div>

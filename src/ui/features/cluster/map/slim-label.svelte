@@ -10,7 +10,7 @@
 </script>
 
 <span class="label wrapping-row">
-  <span class="name"
+  <span class="name" class:marked={mark}
     ><span class="truncated">{shortName(component)}<span class="visually-hidden">{mapTexts().parts.on(machine)}</span></span><VersionTag
       {machine}
       {component}
@@ -39,5 +39,11 @@
     display: flex;
     max-width: calc(100% - 14px);
     margin-right: auto;
+  }
+  .name:has(:global(.version)) {
+    max-width: calc(100% + 2px);
+  }
+  .marked:has(:global(.version)) {
+    max-width: calc(100% - 16px);
   }
 </style>

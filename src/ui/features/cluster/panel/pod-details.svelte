@@ -41,7 +41,7 @@
   const statuses = $derived([...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]);
   let events = $state.raw<readonly EventObject[]>([]);
   /** Events aren't recorded, and an explanation without them could be wrong. */
-  const why = $derived(lab.isPast ? '' : explainPod(pod, events).join(' '));
+  const why = $derived(lab.isPast ? '' : explainPod(pod, events, lab.nodes.all).join(' '));
   let picked = $state('');
   const container = $derived(names.includes(picked) ? picked : (pod.spec.containers[0]?.name ?? ''));
   const created = $derived(pod.metadata.creationTimestamp ? Date.parse(pod.metadata.creationTimestamp) : undefined);

@@ -4,7 +4,7 @@ import { explainObject } from '../../../model/failures/object.ts';
 import { explainPod } from '../../../model/failures/pod.ts';
 import { failureTexts } from '../../../i18n/en/failures.ts';
 import { objectTexts } from '../../../i18n/en/dashboard-objects.ts';
-import { isMirrorPod, podStatusLabel, podTone, type EventObject, type PodObject } from '../../../model/objects.ts';
+import { isMirrorPod, podStatusLabel, podTone, type EventObject, type NodeObject, type PodObject } from '../../../model/objects.ts';
 import type { ShownObject } from './context.ts';
 
 /** One link of the chain. */
@@ -58,25 +58,30 @@ function lastWriter(object: ShownObject['object']): readonly Cause[] {
 }
 
 /** The pods that aren't ready. Replicas usually fail for the same reason, so only the first is explained. */
-function unreadyPods(pods: readonly PodObject[], events: readonly EventObject[]): readonly Cause[] {
+function unreadyPods(pods: readonly PodObject[], events: readonly EventObject[], nodes: readonly NodeObject[]): readonly Cause[] {
   const unready = pods.filter((pod) => ['bad', 'waiting'].includes(podTone(pod))).slice(0, PODS_SHOWN);
   return unready.flatMap((pod, at) => [
     {
       sentence: (name: string) => objectTexts().why.notReady(name, podStatusLabel(pod)),
       to: { kind: 'Pod', name: pod.metadata.name, namespace: pod.metadata.namespace },
     },
-    ...(at === 0 ? explainPod(pod, events).map(failure) : []),
+    ...(at === 0 ? explainPod(pod, events, nodes).map(failure) : []),
   ]);
 }
 
 /** What's wrong with an object or its pods. */
-function problemsOf({ resource, object }: ShownObject, events: readonly EventObject[], pods: readonly PodObject[]): readonly Cause[] {
-  if (resource.kind === 'Pod') return explainPod(object as unknown as PodObject, events).map(failure);
+function problemsOf(
+  { resource, object }: ShownObject,
+  events: readonly EventObject[],
+  pods: readonly PodObject[],
+  nodes: readonly NodeObject[],
+): readonly Cause[] {
+  if (resource.kind === 'Pod') return explainPod(object as unknown as PodObject, events, nodes).map(failure);
   const selectsNothing = resource.kind === 'Service' && object.spec?.selector !== undefined && pods.length === 0;
   return [
     ...explainObject(object.status, eventsOf(events, object.metadata.uid)).map(failure),
     ...(selectsNothing ? [failure(failureTexts().object.noPods)] : []),
-    ...unreadyPods(pods, events),
+    ...unreadyPods(pods, events, nodes),
   ];
 }
 
@@ -86,6 +91,7 @@ export function causesOf(
   events: readonly EventObject[],
   pods: readonly PodObject[] = [],
   owner?: ShownObject['object'],
+  nodes: readonly NodeObject[] = [],
 ): readonly Cause[] {
   const texts = objectTexts().why;
   const { resource, object } = shown;
@@ -96,5 +102,5 @@ export function causesOf(
   const { deletionTimestamp, finalizers = [] } = object.metadata as { deletionTimestamp?: string; finalizers?: readonly string[] };
   const held = deletionTimestamp && finalizers.length > 0 ? [{ sentence: () => texts.held(finalizers.join(', ')) }] : [];
   const placement = resource.kind === 'Pod' ? podCauses(object as unknown as PodObject) : [];
-  return [...problemsOf(shown, events, pods), ...held, ...owners, ...placement, ...lastWriter(object)];
+  return [...problemsOf(shown, events, pods, nodes), ...held, ...owners, ...placement, ...lastWriter(object)];
 }

@@ -1,5 +1,6 @@
 <!-- Why an object is as it is, each cause with its way on. -->
 <script lang="ts">
+  import { getViews } from '../../../../state/context.ts';
   import type { EventObject } from '../../../../model/objects.ts';
   import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import Linked from '../linked.svelte';
@@ -14,6 +15,7 @@
 
   const { shown }: { shown: ShownObject } = $props();
   const { pods, pluralOf } = getDashboard();
+  const { lab } = getViews();
   const uid = $derived(shown.object.metadata.uid ?? '');
   const events = followPath<EventObject>(() =>
     shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`,
@@ -23,7 +25,7 @@
     const resource = owner && resourceOf(pluralOf(owner.kind));
     return resource && watchPath(resource, shown.namespace, owner.name);
   });
-  const causes = $derived(causesOf(shown, events().all, podsOf(shown, pods().items.values()), owners()?.all[0]));
+  const causes = $derived(causesOf(shown, events().all, podsOf(shown, pods().items.values()), owners()?.all[0], lab.nodes.all));
 </script>
 
 <ul class="compact-text breakable">
