@@ -4,7 +4,7 @@ import { crictl } from '#crictl';
 import { benchmark, etcdctl } from '#etcdctl';
 import type { Program } from '#host';
 import { kubeadmWith } from '#kubeadm';
-import { completeKubectl, kubectl } from '#kubectl';
+import { kubectl, kubectlCompleter } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
 import { installedRelease, nodeTools, packaged, packageRepositoryPage, ssh, sudo } from '#node-tools';
 import { curlWith, download, genericPrograms, manWith, shell, waitingEdit, wgetWith, yq, type Programs } from '#shell';
@@ -58,6 +58,6 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
-  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: completeKubectl }));
+  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: kubectlCompleter(packaged('kubectl', kubectl)) }));
   return programs;
 }

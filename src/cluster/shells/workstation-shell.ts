@@ -3,7 +3,7 @@ import { addonManifests } from '#addons';
 import type { workstation } from '#contracts';
 import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
-import { completeKubectl, examplePage, kubectl, kustomize } from '#kubectl';
+import { examplePage, kubectl, kubectlCompleter, kustomize } from '#kubectl';
 import { commonTools, packageRepositoryPage, ssh, sudo } from '#node-tools';
 import {
   curlWith,
@@ -30,7 +30,7 @@ const heldPage: Outside = async (process, url) =>
   (await chartRepositoryPage(process, url)) ?? (await packageRepositoryPage(process, url)) ?? examplePage(process, url);
 
 /** Tab completion for the workstation's programs. */
-export const workstationCompleter: Completer = (request) => (request.words[0] === 'helm' ? completeHelm : completeKubectl)(request);
+export const workstationCompleter: Completer = (request) => (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(kubectl))(request);
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {

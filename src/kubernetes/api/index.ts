@@ -5,6 +5,7 @@ export * from './registry.ts';
 export * from './decode.ts';
 export { decodeProtobuf } from './protobuf/decoding.ts';
 export { encodeProtobuf } from './protobuf/encoding.ts';
+export { layoutOf } from './protobuf/wire.ts';
 export * from './strategy.ts';
 export { normalizedTemplate } from './stored-objects.ts';
 export { inWordsOf } from './error-wording.ts';

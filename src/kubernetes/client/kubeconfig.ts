@@ -57,7 +57,7 @@ export interface RestConfig {
   /** Bearer token of the next request; asked each time, so that a projected token may rotate. Undefined: none. */
   readonly token?: () => string | undefined;
   /** User and groups to act as (`Impersonate-User`, `Impersonate-Group`). */
-  readonly impersonate?: { readonly user: string; readonly uid?: string; readonly groups?: readonly string[] };
+  readonly impersonate?: { readonly user: string; readonly uid?: string; readonly groups?: readonly string[]; readonly extra?: KubeconfigOverrides['asExtra'] };
   /** The context's namespace, `default` where it names none. */
   readonly namespace: string;
   /** Deadline of requests that are no watches, in milliseconds. Default 60,000. */
@@ -75,6 +75,7 @@ export interface KubeconfigOverrides {
   readonly as?: string;
   readonly asUid?: string;
   readonly asGroups?: readonly string[];
+  readonly asExtra?: readonly (readonly [key: string, value: string])[];
   readonly serverName?: string;
   readonly caFile?: string;
   readonly certificateFile?: string;
@@ -168,7 +169,7 @@ export function restConfigOf(
   const tokenFile = user?.tokenFile;
   const token = overrides.token ?? user?.token;
   const as = overrides.as ?? user?.as;
-  if (!as && (overrides.asUid || overrides.asGroups?.length))
+  if (!as && (overrides.asUid || overrides.asGroups?.length || overrides.asExtra?.length))
     throw new Error(`requesting uid, groups or user-extra for ${userName} without impersonating a user`);
   return {
     server: server.includes('://') ? server : `https://${server}`,
@@ -177,7 +178,7 @@ export function restConfigOf(
     ...(isInsecure ? { insecureSkipVerify: true } : {}),
     ...optionalIdentity(identityOf(files, directory, credentials, userName, crypto)),
     ...(token ? { token: () => token } : tokenFile ? { token: () => files.readText(tokenFile).trim() } : {}),
-    ...(as ? { impersonate: { user: as, uid: overrides.asUid ?? '', groups: overrides.asGroups ?? user?.['as-groups'] ?? [] } } : {}),
+    ...(as ? { impersonate: { user: as, uid: overrides.asUid ?? '', groups: overrides.asGroups ?? user?.['as-groups'] ?? [], extra: overrides.asExtra } } : {}),
     namespace: overrides.namespace ?? context?.namespace ?? 'default',
     ...(overrides.timeoutMs === undefined ? {} : { timeoutMs: overrides.timeoutMs }),
   };

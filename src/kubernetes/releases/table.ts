@@ -10,6 +10,10 @@ export interface ReleaseRow {
   readonly cniPlugins: string;
   /** CoreDNS prints this Go version and commit. */
   readonly coreDnsBuild: string;
+  /** kubectl includes this version of Kustomize. */
+  readonly kustomize: string;
+  /** `helm template` assumes this version. Helm 3.19 was built for 1.34, so it never assumes an older one. */
+  readonly helmKubeVersion: string;
   /** kubeadm deploys these tags. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
   readonly etcdBuild: { readonly commit: string; readonly go: string };
@@ -22,6 +26,8 @@ export const RELEASES = {
     go: 'go1.24.9',
     cniPlugins: '1.6.0',
     coreDnsBuild: 'go1.23.3, 51e11f1',
+    kustomize: 'v5.6.0',
+    helmKubeVersion: 'v1.34.0',
     images: { etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
     etcdBuild: { commit: 'a17edfd', go: 'go1.23.7' },
   },
@@ -31,6 +37,8 @@ export const RELEASES = {
     go: 'go1.24.11',
     cniPlugins: '1.7.1',
     coreDnsBuild: 'go1.24.1, 707c7c1',
+    kustomize: 'v5.7.1',
+    helmKubeVersion: 'v1.34.0',
     images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
     etcdBuild: { commit: 'a061450', go: 'go1.24.7' },
   },
@@ -40,6 +48,8 @@ export const RELEASES = {
     go: 'go1.25.11',
     cniPlugins: '1.8.0',
     coreDnsBuild: 'go1.25.2, 1db4568',
+    kustomize: 'v5.7.1',
+    helmKubeVersion: 'v1.35.0',
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
     etcdBuild: { commit: 'd2809cf', go: 'go1.24.10' },
   },

@@ -7,6 +7,7 @@ import { HelmError, isExpected } from './command.ts';
 import { rootCommand } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { findCommand, flagsOf, type Found } from './find-command.ts';
+import { asHelm3Flags } from './helm4.ts';
 import { helpText, usageLine } from './help.ts';
 import { withInvocation } from './invocation.ts';
 
@@ -43,7 +44,7 @@ async function run(process: Process, found: Found): Promise<number> {
   checkArgCount(found, flags.args.length);
   const warnings = checkSupport(flags, specs);
   if (warnings) await process.stderr.write(warnings);
-  return withInvocation(process, path, flags, (invocation) => command.run!(invocation));
+  return withInvocation(process, path, asHelm3Flags(flags), (invocation) => command.run!(invocation));
 }
 
 /** The program. */

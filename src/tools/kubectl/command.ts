@@ -1,5 +1,5 @@
 /** What a kubectl command is, and what it is given to work with. */
-import type { FlagSpec, Flags } from './flags.ts';
+import type { FlagSpec, Flags, Versioned } from './flags.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -34,7 +34,7 @@ export interface Invocation {
 }
 
 /** One verb (or a verb below a verb). */
-export interface Command {
+export interface Command extends Versioned<Command> {
   readonly name: string;
   readonly aliases?: readonly string[];
   /** One line, as `kubectl --help` lists it. */

@@ -15,6 +15,7 @@ export const globalFlags: readonly FlagSpec[] = [
   flag('as', 'string', 'Username to impersonate for the operation. User could be a regular user or a service account in a namespace.'),
   flag('as-group', 'array', 'Group to impersonate for the operation, this flag can be repeated to specify multiple groups.'),
   flag('as-uid', 'string', 'UID to impersonate for the operation.'),
+  flag('as-user-extra', 'array', 'An extra attribute of the impersonated user, as key=value. You can repeat this flag.', { since: 'asUserExtra' }),
   flag('cache-dir', 'string', 'Default cache directory'),
   flag('certificate-authority', 'string', 'Path to a cert file for the certificate authority'),
   flag('client-certificate', 'string', 'Path to a client certificate file for TLS'),
@@ -28,6 +29,7 @@ export const globalFlags: readonly FlagSpec[] = [
     "If true, the server's certificate will not be checked for validity. This will make your HTTPS connections insecure",
   ),
   flag('kubeconfig', 'string', 'Path to the kubeconfig file to use for CLI requests.'),
+  flag('kuberc', 'string', 'The file with your aliases and default flags, instead of ~/.kube/kuberc. KUBERC=off turns them off.'),
   flag('log-flush-frequency', 'duration', 'The longest time that a log line may be buffered. The lab writes each line at once.', {
     initial: '5s',
   }),

@@ -1,4 +1,6 @@
 /** How objects are deleted by every verb that deletes: --cascade and --grace-period. */
+import type { ApiResource } from './discovery.ts';
+import type { Session } from './session.ts';
 import { defineFlag } from './common-flags.ts';
 import type { Invocation } from './command.ts';
 import { deprecatedBoolean } from './dry-run.ts';
@@ -36,3 +38,7 @@ export async function readDeleteOptions(
     await session.err(`warning: --cascade=${value} is deprecated (boolean value) and can be replaced with --cascade=${word}.\n`);
   return { ...(graceSeconds >= 0 ? { gracePeriodSeconds: graceSeconds } : {}), propagationPolicy };
 }
+
+/** Returns what follows `deleted` in the line that confirms a deletion. */
+export const fromNamespace = ({ release }: Session, { scope }: ApiResource, namespace = ''): string =>
+  release.has('deleteNamesNamespace') && scope === 'Namespaced' ? ` from ${namespace} namespace` : '';

@@ -11,9 +11,18 @@ export function manifestText(bytes: Uint8Array): string {
   return new TextDecoder(encoding).decode(bytes);
 }
 
-/** The values of a manifest: JSON where it begins with a brace, YAML otherwise. Throws CommandError with kubectl's text. */
-export function parseManifest(text: string, source: string): unknown[] {
-  return /^\s*\{/.test(text) ? jsonDocuments(text, source) : parseDocuments(text, source);
+/** Returns a manifest's values. One that starts with a brace is JSON, or with `allowsFlowYaml` perhaps YAML. Throws CommandError. */
+export function parseManifest(text: string, source: string, allowsFlowYaml = false): unknown[] {
+  if (!/^\s*\{/.test(text)) return parseDocuments(text, source);
+  if (allowsFlowYaml && jsonComplaint(text.trim()).complaint !== undefined) {
+    try {
+      return readYamlDocuments(text);
+    } catch (error) {
+      // If the text isn't YAML either, kubectl reports what is wrong with it as JSON.
+      if (!(error instanceof YamlError)) throw error;
+    }
+  }
+  return jsonDocuments(text, source);
 }
 
 /** The values of a YAML text's documents; empty ones are left out. Throws CommandError with kubectl's text. */

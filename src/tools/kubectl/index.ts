@@ -1,5 +1,5 @@
 /** This module is kubectl with its Tab completion. */
-export { cobraCompleter, completeKubectl } from './complete/completer.ts';
+export { cobraCompleter, kubectlCompleter } from './complete/completer.ts';
 export { bashCompletionScript } from './complete/script.ts';
 export { CHART_REPOSITORY_URL, examplePage } from './documentation/pages.ts';
 export { kubectl } from './kubectl.ts';

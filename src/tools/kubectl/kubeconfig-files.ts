@@ -3,6 +3,7 @@ import { parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#cli
 import type { Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
+import { releaseOf } from '#releases';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
 
@@ -95,6 +96,8 @@ export function overridesOf(flags: Flags, cwd: string): KubeconfigOverrides {
   for (const [flag, key] of Object.entries(files)) if (flags.text(flag) !== '') overrides[key] = resolvePath(cwd, flags.text(flag));
   if (flags.on('insecure-skip-tls-verify') && overrides.caFile)
     throw new CommandError('specifying a root certificates file with the insecure flag is not allowed');
+  // Like kubectl, this skips a value without an equals sign.
+  if (flags.given('as-user-extra')) overrides.asExtra = flags.list('as-user-extra').filter((pair) => pair.includes('=')).map((pair) => pair.split(/=(.*)/s, 2));
   if (flags.given('as-group')) overrides.asGroups = flags.list('as-group');
   if (flags.on('insecure-skip-tls-verify')) overrides.insecureSkipVerify = true;
   const timeout = flags.text('request-timeout');
@@ -106,6 +109,10 @@ export function overridesOf(flags: Flags, cwd: string): KubeconfigOverrides {
 /** Entries as kubectl writes them: by name, null for none. */
 const byName = <T extends { name: string }>(list: readonly T[] | null | undefined): T[] | null =>
   list?.length ? [...list].sort((a, b) => (a.name < b.name ? -1 : 1)) : null;
+
+/** Returns a kubeconfig's `preferences` as kubectl writes them. */
+export const preferencesOf = (process: Process, { preferences }: Kubeconfig): object | undefined =>
+  releaseOf(process).has('kubectlOmitsZeroFields') && Object.keys(preferences ?? {}).length === 0 ? undefined : (preferences ?? {});
 
 /** An entry of a kubeconfig. */
 export interface EntryName {
@@ -136,7 +143,7 @@ export function changeConfig(process: Process, flags: Flags, change: (config: Ku
     contexts: byName(config.contexts),
     users: byName(config.users),
     'current-context': config['current-context'] ?? '',
-    preferences: config.preferences ?? {},
+    preferences: preferencesOf(process, config),
   };
   process.files.makeDirectory(directoryName(path), { recursive: true });
   process.files.write(path, writeYaml(complete), { mode: 0o600 });

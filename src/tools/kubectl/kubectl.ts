@@ -1,16 +1,18 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, type Process, type Program } from '#host';
+import { releaseOf } from '#releases';
 import { withStdinFile } from '#shell';
 import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
-import { commands } from './commands/index.ts';
-import { globalFlags } from './common-flags.ts';
+import { commands as allCommands } from './commands/index.ts';
 import { complete, COMPLETE_VERBS } from './complete/index.ts';
 import { checkWriteFlags } from './dry-run.ts';
-import { errorText, exitCodeOf, isPrintableError, PrintError, SilentExit } from './errors.ts';
+import { CommandError, errorText, exitCodeOf, isPrintableError, PrintError, SilentExit } from './errors.ts';
+import { commandsIn, flagsOf, globalFlagsOf, hasKuberc, hasKyaml, withKyamlListed } from './features.ts';
 import { findCommand, takesValue, type Found } from './find-command.ts';
-import { checkSupport, deprecationNotices, parseCommandFlags, type Flags, type FlagSpec } from './flags.ts';
+import { checkSupport, deprecationNotices, parseCommandFlags, type Flags } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
+import { findWithPreferences } from './kuberc/apply.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
 
@@ -20,7 +22,9 @@ import { openSession } from './session.ts';
  */
 const START_MS = 25;
 
-async function unknownCommand(process: Process, word: string): Promise<number> {
+const loadKyaml = () => import('./printers/kyaml.ts');
+
+async function unknownCommand(process: Process, commands: readonly Command[], word: string): Promise<number> {
   const near = suggestions(
     word,
     commands.map(({ name }) => name),
@@ -43,17 +47,12 @@ function withoutOwn(flags: Flags, { flags: own = [] }: Command): Flags {
 }
 
 async function runCommand(process: Process, { command, path, rest }: Found & { command: Command }): Promise<number> {
-  const specs: FlagSpec[] = [
-    ...(command.flags ?? []),
-    ...globalFlags.filter(
-      (flag) => !command.flags?.some(({ name, short }) => name === flag.name || (short !== undefined && short === flag.short)),
-    ),
-  ];
+  const specs = flagsOf(process, command);
   const flags = parseCommandFlags(rest, specs);
   const notices = deprecationNotices(flags, specs);
   if (notices) await process.stderr.write(notices);
   if (flags.on('help')) {
-    await process.stdout.write(helpText(command, path));
+    await process.stdout.write(withKyamlListed(process, helpText(command, path)));
     return 0;
   }
   if (!command.run) {
@@ -76,6 +75,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   const session = openSession(process, withoutOwn(flags, command), kubectl);
   let exitCode = 1;
   try {
+    if (flags.text('output') === 'kyaml' && hasKyaml(process)) session.writeKyaml = (await process.load(loadKyaml)).kyamlWriter(path);
     if (flags.on('match-server-version')) await requireSameVersion(session);
     await checkWriteFlags(session, flags, command);
     exitCode = (await command.run({ session, flags, args: flags.args, dashAt: flags.dashAt, path, command })) ?? 0;
@@ -92,18 +92,34 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   }
 }
 
+/** Prints the problems of the kuberc file, and returns undefined if one of them stops kubectl. */
+async function applyPreferences(process: Process, commands: readonly Command[]): Promise<Found | undefined> {
+  const messages: string[] = [];
+  let found: Found | undefined;
+  try {
+    found = findWithPreferences(process, commands, process.argv, messages);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    messages.push(`error occurred while applying preferences ${error.message}\n`);
+  }
+  if (messages.length > 0) await process.stderr.write(messages.join(''));
+  return found;
+}
+
 /** The program. `process.argv` is without its name; KUBECONFIG and HOME come from the environment. */
 export const kubectl: Program = withStdinFile(async (process) => {
   const [verb = '', ...words] = process.argv;
+  const commands = commandsIn(releaseOf(process), allCommands);
   if (COMPLETE_VERBS.includes(verb)) return complete(process, commands, verb, words);
-  const found = findCommand(commands, process.argv);
+  const found = hasKuberc(process) ? await applyPreferences(process, commands) : findCommand(commands, process.argv);
+  if (!found) return 1;
   const { command } = found;
   try {
     await process.clock.sleep(START_MS);
     if (command) return await runCommand(process, { ...found, command });
     const word = found.rest.find((one, at) => !one.startsWith('-') && !takesValue(found.rest[at - 1] ?? ''));
-    if (word !== undefined) return await unknownCommand(process, word);
-    parseCommandFlags(found.rest, globalFlags);
+    if (word !== undefined) return await unknownCommand(process, commands, word);
+    parseCommandFlags(found.rest, globalFlagsOf(process));
     await process.stdout.write(rootHelp(commands));
     return 0;
   } catch (error) {

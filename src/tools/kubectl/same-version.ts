@@ -1,8 +1,7 @@
 /** --match-server-version: refuses to work with a server of another version. */
-import { RELEASE_VARIABLE } from '#releases';
 import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
-import { clientVersion } from './version.ts';
+import { clientVersionOf } from './version.ts';
 
 const VERSION_FIELDS = [
   'major',
@@ -27,7 +26,7 @@ const inGo = (info: Readonly<Record<string, string>>): string =>
 /** --match-server-version. Throws CommandError where the server is of another version. */
 export async function requireSameVersion(session: Session): Promise<void> {
   const server = await session.json<Record<string, string>>({ method: 'GET', path: '/version', accept: 'application/json, */*' });
-  const client = { ...clientVersion.info, gitVersion: session.process.env[RELEASE_VARIABLE] ?? clientVersion.gitVersion };
+  const client = clientVersionOf(session.process);
   if (server['gitVersion'] !== client.gitVersion)
     throw new CommandError(`server version (&${inGo(server)}) differs from client version (${inGo(client)})`);
 }

@@ -1,14 +1,15 @@
 /** What a run of kubectl works with: its process, its configuration, a client that tells warnings, and discovery. */
 import { restClient, restConfigOf, statusErrorOf, type RawRequest, type RestClient, type RestConfig } from '#client';
 import { header, type HttpResponse, type Process, type Program } from '#host';
-import { failure, isStatus, parseJson, StatusError } from '#apimachinery';
+import { failure, isStatus, parseJson, StatusError, type KubeObject } from '#apimachinery';
 import { errorMessage } from '#stdlib';
+import { releaseOf, type Release } from '#releases';
 import { createDiscovery, type Discovery } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
 import { inClusterConfig, loadConfig, overridesOf } from './kubeconfig-files.ts';
 import { loggingClient } from './verbosity.ts';
-import { clientVersion } from './version.ts';
+import { userAgentOf } from './version.ts';
 
 /** A request as commands send it; `query` values that are undefined or empty are left out. */
 export interface ApiRequest {
@@ -26,6 +27,10 @@ export interface ApiRequest {
 /** One run of kubectl. */
 export interface Session {
   readonly process: Process;
+  /** This is kubectl's own release, which can differ from the server's. */
+  readonly release: Release;
+  /** kubectl loads this before it runs a command with `-o kyaml`, if it has that format. */
+  writeKyaml?: (object: KubeObject) => string;
   /** kubectl itself, for an editor that calls it. Completion starts no editor and has none. */
   readonly program?: Program | undefined;
   readonly config: RestConfig;
@@ -106,7 +111,7 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */
-export function openSession(process: Process, flags: Flags, program?: Program, userAgent: string = clientVersion.userAgent): Session {
+export function openSession(process: Process, flags: Flags, program?: Program, userAgent: string = userAgentOf(process)): Session {
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;
@@ -138,6 +143,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
   const told = new Set<string>();
   const session: Session = {
     process,
+    release: releaseOf(process),
     program,
     get config() {
       return connect().config;

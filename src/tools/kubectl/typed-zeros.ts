@@ -1,5 +1,6 @@
 /** Objects of files as kubectl prints them after it has read them into Go's types: fields that Go always writes are there, empty. */
 import { deepCopy, type JsonObject, type KubeObject } from '#apimachinery';
+import type { Release } from '#releases';
 
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -49,4 +50,15 @@ export function withTypedZeros(object: KubeObject): KubeObject {
     fillPodSpec(holder['template']['spec']);
   } else if (kind === 'Pod') fillPodSpec(spec);
   return copy as unknown as KubeObject;
+}
+
+/** Removes each `creationTimestamp: null`, if the release doesn't write it. */
+export function asWrittenBy(release: Release, object: KubeObject): KubeObject {
+  const strip = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(strip);
+    if (!isObject(value)) return value;
+    const kept = Object.entries(value).filter(([key, item]) => key !== 'creationTimestamp' || item !== null);
+    return Object.fromEntries(kept.map(([key, item]) => [key, strip(item)]));
+  };
+  return release.has('kubectlOmitsZeroFields') ? (strip(object) as KubeObject) : object;
 }

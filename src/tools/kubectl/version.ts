@@ -1,19 +1,25 @@
-/** The version kubectl says it is. */
+/** kubectl reports this version. It comes from the image or package, or else from the release that the machine was installed with. */
+import type { Process } from '#host';
+import { buildOf, RELEASE_VARIABLE, releaseOf } from '#releases';
 
-/** Version facts of this client, as `kubectl version --client -o json` prints them. */
-export const clientVersion = Object.freeze({
+/** The recorded sessions were made with this build. */
+const RECORDED_BUILD = {
   gitVersion: 'v1.33.1',
-  kustomizeVersion: 'v5.6.0',
-  info: Object.freeze({
-    major: '1',
-    minor: '33',
-    gitVersion: 'v1.33.1',
-    gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
-    gitTreeState: 'clean',
-    buildDate: '2025-05-15T08:27:33Z',
-    goVersion: 'go1.24.2',
-    compiler: 'gc',
-    platform: 'linux/amd64',
-  }),
-  userAgent: 'kubectl/v1.33.1 (linux/amd64) kubernetes/8adc0f0',
-});
+  gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
+  buildDate: '2025-05-15T08:27:33Z',
+  goVersion: 'go1.24.2',
+} as const;
+
+/** Returns the fields that `kubectl version --client -o json` prints. */
+export function clientVersionOf(process: Process): ReturnType<typeof buildOf> & { major: string; minor: string } {
+  const release = releaseOf(process);
+  const build = { ...buildOf(release), ...(release.has('kubectlMatchesCluster') ? {} : RECORDED_BUILD) };
+  const gitVersion = process.env[RELEASE_VARIABLE] ? release.version : build.gitVersion;
+  const [major = '', minor = ''] = gitVersion.slice(1).split('.');
+  return { major, minor, ...build, gitVersion };
+}
+
+export function userAgentOf(process: Process): string {
+  const { gitVersion, platform, gitCommit } = clientVersionOf(process);
+  return `kubectl/${gitVersion} (${platform}) kubernetes/${gitCommit.slice(0, 7)}`;
+}

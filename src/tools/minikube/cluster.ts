@@ -1,8 +1,9 @@
 /** minikube start, status, stop and delete. */
+import { MINORS } from '#releases';
 import { enableAddon, resolveAddon } from './addons.ts';
 import { MinikubeError, USAGE_EXIT_CODE, wantsJson, type Command, type Invocation } from './command.ts';
 import { addNode, findNode, listMachines, listNodes, setPower, type LabNode } from './nodes.ts';
-import { DEFAULT_PROFILE, removeProfile, writeContext } from './profiles.ts';
+import { clusterVersion, DEFAULT_PROFILE, removeProfile, writeContext } from './profiles.ts';
 import { asAdmin, confirm, kubectl, readKubeconfig, tryKubectl } from './tools.ts';
 
 const HA_NODES = 3;
@@ -21,7 +22,6 @@ const INEFFECTIVE: Readonly<Record<string, string>> = {
   'container-runtime': 'every node runs containerd',
   cni: 'the cluster has its own network plugin, which supports NetworkPolicies',
   'network-plugin': 'the cluster has its own network plugin',
-  'kubernetes-version': 'the cluster keeps its version until you upgrade it with kubeadm',
   wait: 'minikube always waits for the API server and the nodes',
 };
 
@@ -57,6 +57,16 @@ async function growCluster(invocation: Invocation): Promise<void> {
   for (let count = total; count < flags.number('nodes'); count++) await addNode(invocation, 'worker');
 }
 
+/** minikube doesn't upgrade the cluster, so it says whether the cluster has the version that was asked for. */
+async function compareVersion(invocation: Invocation): Promise<void> {
+  const { flags, print, note } = invocation;
+  const version = await clusterVersion(invocation);
+  if (version) await print(`* The cluster runs Kubernetes ${version}.`);
+  if (`${version}.`.startsWith(`${flags.text('kubernetes-version').replace(/^v?/, 'v')}.`)) return;
+  await note('! --kubernetes-version has no effect, because the cluster keeps its version until you upgrade it with kubeadm.');
+  await note(`! For a new cluster, you can choose one of these versions on the page: ${MINORS.join(', ')}.`);
+}
+
 async function start(invocation: Invocation): Promise<void> {
   const { flags, profile, print, note } = invocation;
   if (!/^[a-zA-Z0-9][a-zA-Z0-9-]+$/.test(profile))
@@ -71,6 +81,7 @@ async function start(invocation: Invocation): Promise<void> {
   await Promise.all((await listMachines(invocation)).map((machine) => setPower(invocation, machine, true)));
   await print('* Verifying Kubernetes components ...');
   await awaitCluster(invocation);
+  if (flags.given('kubernetes-version')) await compareVersion(invocation);
   await growCluster(invocation);
   for (const addon of flags.list('addons')) await enableAddon(invocation, addon);
   await writeContext(invocation);

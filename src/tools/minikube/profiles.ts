@@ -73,12 +73,17 @@ async function profile(invocation: Invocation): Promise<void> {
   await print(`* minikube profile was successfully set to ${name}`);
 }
 
+/** Returns the API server's version, or an empty text if it doesn't respond. */
+export async function clusterVersion(invocation: Invocation): Promise<string> {
+  const { code, stdout } = await tryKubectl(invocation, await asAdmin(invocation), 'get', '--raw=/version', '--request-timeout=3s');
+  return code === 0 ? (JSON.parse(stdout) as { gitVersion: string }).gitVersion : '';
+}
+
 async function list(invocation: Invocation): Promise<void> {
   const { process, print } = invocation;
   const isJson = wantsJson(invocation, 'table');
   const nodes = await listNodes(invocation);
-  const { code, stdout } = await tryKubectl(invocation, await asAdmin(invocation), 'get', '--raw=/version', '--request-timeout=3s');
-  const version = code === 0 ? (JSON.parse(stdout) as { gitVersion: string }).gitVersion : '';
+  const version = await clusterVersion(invocation);
   const context = (await readKubeconfig(invocation))['current-context'];
   const valid = listProfiles(process).map((Name) => ({
     Name,

@@ -1,11 +1,9 @@
 /** The cluster that `helm template` and `helm lint` assume, because they don't connect to one. */
-import { quoteGo, type Flags } from '#stdlib';
-import { defineFlag, HelmError } from '../command.ts';
+import { releaseOf } from '#releases';
+import { quoteGo } from '#stdlib';
+import { defineFlag, HelmError, type Invocation } from '../command.ts';
 
-/** Helm 3.19 assumes the version of the Kubernetes client that it was built with, which is newer than the lab's cluster. */
-const KUBE_VERSION = 'v1.34.0';
-
-/** The versions of each API group that this client knows, in its order. */
+/** The versions of each API group that Helm 3.19 knows, in its order. */
 const GROUP_VERSIONS: Readonly<Record<string, string>> = {
   'admissionregistration.k8s.io': 'v1 v1alpha1 v1beta1',
   'internal.apiserver.k8s.io': 'v1alpha1',
@@ -31,7 +29,7 @@ const GROUP_VERSIONS: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io': 'v1beta1 v1',
 };
 
-export const KUBE_VERSION_FLAG = defineFlag('kube-version', 'string', `the Kubernetes version to assume (the default is ${KUBE_VERSION})`);
+export const KUBE_VERSION_FLAG = defineFlag('kube-version', 'string', 'the Kubernetes version to assume');
 
 /** What templates see as `.Capabilities`. */
 export interface Capabilities {
@@ -50,7 +48,7 @@ function parseKubeVersion(text: string): string {
 }
 
 /** Returns Helm's built-in capabilities, with the version from --kube-version. Throws HelmError. */
-export function assumedCapabilities(flags: Flags, moreApiVersions: readonly string[] = []): Capabilities {
+export function assumedCapabilities({ process, flags }: Invocation, moreApiVersions: readonly string[] = []): Capabilities {
   const known = Object.entries(GROUP_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`));
-  return { kubeVersion: parseKubeVersion(flags.text('kube-version') || KUBE_VERSION), apiVersions: ['v1', ...known, ...moreApiVersions] };
+  return { kubeVersion: parseKubeVersion(flags.text('kube-version') || releaseOf(process).helmKubeVersion), apiVersions: ['v1', ...known, ...moreApiVersions] };
 }

@@ -68,11 +68,12 @@ const list: HelmCommand = {
   aliases: ['ls'],
   short: 'list your chart repositories',
   argCount: [0, 0],
-  flags: [OUTPUT_FLAG],
+  flags: [OUTPUT_FLAG, defineFlag('no-headers', 'bool', "don't print the table's header")],
   run(invocation) {
     const repositories = readRepositories(invocation).map(({ name, url }) => ({ name, url }));
     if (outputFormat(invocation) === 'table' && repositories.length === 0) throw missingRepository('no repositories to show');
-    return printOutput(invocation, repositories, () => formatRows([['NAME', 'URL'], ...repositories.map(({ name, url }) => [name, url])]));
+    const header = invocation.flags.on('no-headers') ? [] : [['NAME', 'URL']];
+    return printOutput(invocation, repositories, () => formatRows([...header, ...repositories.map(({ name, url }) => [name, url])]));
   },
 };
 

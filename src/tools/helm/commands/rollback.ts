@@ -12,7 +12,7 @@ with 0, it uses the revision before the latest. 'helm history' lists the numbers
   usage: '<RELEASE> [REVISION]',
   argCount: [1, 2],
   completes: ['releases', 'none'],
-  flags: [...APPLY_FLAGS, ...REVISE_FLAGS, defineFlag('dry-run', 'bool', 'only check that the revision exists')],
+  flags: [...APPLY_FLAGS, ...REVISE_FLAGS, defineFlag('dry-run', 'string', 'only check that the revision exists', { bare: 'client' })],
   async run(invocation) {
     const { session, flags } = invocation;
     const [name = '', revision = '0'] = invocation.args;

@@ -31,7 +31,7 @@ async function validate({ session, flags, namespace }: Invocation, name: string,
 
 async function render(invocation: Invocation, name: string, reference: string): Promise<PreparedRelease> {
   const { process, flags, namespace } = invocation;
-  const assumed = assumedCapabilities(flags, flags.list('api-versions'));
+  const assumed = assumedCapabilities(invocation, flags.list('api-versions'));
   const request = await loadRequest(invocation, name, reference);
   checkInstallable(request);
   const problem = releaseNameProblem(name);

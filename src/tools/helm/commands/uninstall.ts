@@ -47,7 +47,7 @@ definitions from crds/, and objects annotated with helm.sh/resource-policy: keep
     defineFlag('dry-run', 'bool', 'only check that the release exists'),
     defineFlag('ignore-not-found', 'bool', "succeed if the release doesn't exist"),
     defineFlag('keep-history', 'bool', 'keep the revisions, so that you can roll back to one'),
-    defineFlag('wait', 'bool', 'wait until the objects are gone, for at most --timeout'),
+    defineFlag('wait', 'string', 'wait until the objects are gone, for at most --timeout', { bare: 'true' }),
   ],
   run,
 };

@@ -1,5 +1,6 @@
 /** The flags that the commands for releases share, and the options that they set. */
 import { defineFlag, HelmError, type FlagSpec, type Invocation } from '../command.ts';
+import { NO_SERVER_SIDE } from '../helm4.ts';
 import { OUTPUT_FLAG } from '../output.ts';
 import { CHART_FLAGS, DEPENDENCY_UPDATE_FLAG } from '../repo/locate.ts';
 import { VALUE_FLAGS } from '../values/flags.ts';
@@ -17,7 +18,10 @@ export const APPLY_FLAGS: readonly FlagSpec[] = [
   TIMEOUT_FLAG,
   NO_HOOKS_FLAG,
   defineFlag('force', 'bool', 'replace existing objects instead of patching them'),
-  defineFlag('wait', 'bool', 'wait until pods, workloads, Services and PersistentVolumeClaims are ready, for at most --timeout'),
+  defineFlag('force-replace', 'bool', "Helm 4's name for --force"),
+  defineFlag('force-conflicts', 'bool', "with Helm 4's server-side apply, take over other managers' fields", { unsupported: NO_SERVER_SIDE }),
+  defineFlag('server-side', 'string', "Helm 4's server-side apply; the lab takes only --server-side=false and --server-side=auto", { bare: 'true' }),
+  defineFlag('wait', 'string', 'wait until pods, workloads, Services and PersistentVolumeClaims are ready, for at most --timeout', { bare: 'true' }),
   defineFlag('wait-for-jobs', 'bool', 'with --wait, also wait until Jobs have completed'),
 ];
 
@@ -40,6 +44,7 @@ export const DEPLOY_FLAGS: readonly FlagSpec[] = [
   HIDE_NOTES_FLAG,
   OUTPUT_FLAG,
   defineFlag('atomic', 'bool', 'wait as with --wait, and undo the operation if it fails'),
+  defineFlag('rollback-on-failure', 'bool', "Helm 4's name for --atomic"),
   defineFlag('create-namespace', 'bool', "when installing, create the release's namespace if it doesn't exist"),
   defineFlag('disable-openapi-validation', 'bool', "don't validate objects", { ineffective: 'the API server validates the objects' }),
   defineFlag('dry-run', 'string', 'print the manifest and change nothing; with --dry-run=server, lookup reads the cluster', {

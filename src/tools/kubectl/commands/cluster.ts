@@ -3,18 +3,38 @@ import type { Service } from '#api';
 import { alignTabs } from '#stdlib';
 import { allNamespacesFlag, defineFlag, outputFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { apiVersionOfResource, groupResource } from '../discovery.ts';
+import { apiVersionOfResource, groupResource, type ApiResource } from '../discovery.ts';
 import { CommandError, SilentExit, UsageError } from '../errors.ts';
 import { dumpCluster, dumpFlags } from './cluster-dump.ts';
 import { listPermissions } from './can-i-list.ts';
 import { goText } from '#stdlib/template';
-import { objectPrinter } from '../printers/output.ts';
+import { objectPrinter, unknownFormat } from '../printers/output.ts';
 import { tableLayout } from '../printers/layouts.ts';
 import { reconcileFlags, runReconcile } from './reconcile.ts';
 
+/** The fields are in the order of Go's structs, which `-o json` keeps. */
+const resourceList = (resources: readonly ApiResource[]): object => ({
+  kind: 'APIResourceList',
+  apiVersion: 'v1',
+  groupVersion: '',
+  resources: resources.length === 0 ? null : resources.map(({ plural, singular, scope, group, version, kind, verbs, shortNames, categories }) => ({
+    name: plural,
+    singularName: singular,
+    namespaced: scope === 'Namespaced',
+    ...(group && { group }),
+    version,
+    kind,
+    verbs,
+    ...(shortNames.length > 0 && { shortNames }),
+    ...(categories.length > 0 && { categories }),
+  })),
+});
+
 async function runApiResources({ session, flags }: Invocation): Promise<void> {
   const output = flags.text('output');
-  if (!['', 'wide', 'name'].includes(output)) throw new CommandError(`--output ${output} is not available`);
+  const isObject = !['', 'wide', 'name'].includes(output);
+  if (isObject && !session.release.has('apiResourcesAsObject')) throw new CommandError(`--output ${output} is not available`);
+  if (isObject && output !== 'json' && output !== 'yaml' && !session.writeKyaml) throw unknownFormat(session, output, 'json,name,wide,yaml');
   const verbs = flags.list('verbs');
   const all = await (flags.on('cached') ? session.discovery.cachedResources() : session.discovery.resources());
   // Of a resource in several versions only the preferred one is told: the first.
@@ -34,6 +54,8 @@ async function runApiResources({ session, flags }: Invocation): Promise<void> {
       flags.text('sort-by') === 'name' ? plural : flags.text('sort-by') === 'kind' ? kind : `${group}\0${plural}`;
     return key(a) < key(b) ? -1 : 1;
   });
+  if (output === 'json') return session.out(`${JSON.stringify(resourceList(sorted), null, 4)}\n`);
+  if (isObject) return session.out(objectPrinter(session, flags, false)!.text(resourceList(sorted) as never));
   if (flags.text('output') === 'name') return session.out(sorted.map((resource) => `${groupResource(resource)}\n`).join(''));
   const wide = flags.text('output') === 'wide';
   const rows = sorted.map((resource) =>
@@ -168,7 +190,8 @@ export const apiResources: Command = {
     defineFlag('api-group', 'string', 'Limit to resources in the specified API group.'),
     defineFlag('verbs', 'list', 'Limit to resources that support the specified verbs.'),
     defineFlag('categories', 'list', 'Limit to resources that belong to the specified categories.'),
-    defineFlag('output', 'string', 'Output format. One of: (wide, name).', { short: 'o' }),
+    defineFlag('output', 'string', 'Output format. One of: (wide, name).', { short: 'o', changes: { apiResourcesAsObject: { help: 'Output format. One of: (json, yaml, name, wide).' } } }),
+    { ...outputFlags.find(({ name }) => name === 'show-managed-fields')!, since: 'apiResourcesAsObject' },
     defineFlag('no-headers', 'bool', "don't print headers"),
     defineFlag('sort-by', 'string', 'If non-empty, sort list of resources using specified field. One of (name, kind).'),
     defineFlag('cached', 'bool', 'Use the cached list of resources if available.'),

@@ -2,7 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, dryRunFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.ts';
+import { cascadeFlag, fromNamespace, readDeleteOptions, type DeleteOptions } from '../deletion.ts';
 import { isNotFound, pathOf, type ApiResource } from '../discovery.ts';
 import { dryRunSuffix, dryRunOf, type DryRun } from '../dry-run.ts';
 import { CommandError, WrappedError } from '../errors.ts';
@@ -88,7 +88,7 @@ async function deleteOne(
   }
   const done = body.gracePeriodSeconds === 0 ? 'force deleted' : 'deleted';
   const isShort = flags.text('output') === 'name';
-  await session.out(isShort ? `${kindOf(resource)}/${name}\n` : `${kindOf(resource)} "${name}" ${done}${dryRunSuffix(dryRun)}\n`);
+  await session.out(isShort ? `${kindOf(resource)}/${name}\n` : `${kindOf(resource)} "${name}" ${done}${fromNamespace(session, resource, namespace)}${dryRunSuffix(dryRun)}\n`);
   return uid;
 }
 

@@ -58,7 +58,7 @@ async function run(invocation: Invocation): Promise<void> {
     }
   }
   for (const [at, info] of infos.entries()) {
-    const writer = new DescriptionWriter();
+    const writer = new DescriptionWriter(session.release);
     const events = await eventsAbout(invocation, info);
     await descriptionOf(info.resource.group, info.resource.kind)(writer, info.object as KubeObject, {
       session,

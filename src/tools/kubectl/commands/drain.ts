@@ -16,7 +16,7 @@ const RETRY_EVICTION_MS = 5_000;
 const POLL_INTERVAL_MS = 1_000;
 
 const fullName = ({ metadata }: Pod): string => `${metadata.namespace ?? ''}/${metadata.name}`;
-const controllerOf = ({ metadata }: KubeObject): string | undefined => metadata.ownerReferences?.find(({ controller }) => controller)?.kind;
+const controllerOf = ({ metadata }: KubeObject) => metadata.ownerReferences?.find(({ controller }) => controller);
 const isFinished = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
 /** Pods that are evicted, and why the others are not: reasons that stop the drain, and ones that are only told. */
@@ -26,13 +26,15 @@ interface Sorted {
   readonly warnings: ReadonlyMap<string, string[]>;
 }
 
-function sortPods({ flags }: Invocation, pods: readonly Pod[]): Sorted {
+function sortPods({ session, flags }: Invocation, pods: readonly Pod[]): Sorted {
   const refusals = new Map<string, string[]>();
   const warnings = new Map<string, string[]>();
   const note = (map: Map<string, string[]>, why: string, pod: Pod): void => void map.set(why, [...(map.get(why) ?? []), fullName(pod)]);
   const evicted = pods.filter((pod) => {
     if (pod.metadata.annotations?.[MIRROR] !== undefined) return false;
-    if (controllerOf(pod) === 'DaemonSet' && !isFinished(pod)) {
+    const owner = controllerOf(pod);
+    const isBuiltIn = owner?.apiVersion === 'apps/v1' || !session.release.has('drainChecksOwnerGroup');
+    if (owner?.kind === 'DaemonSet' && isBuiltIn && !isFinished(pod)) {
       if (flags.on('ignore-daemonsets')) note(warnings, 'ignoring DaemonSet-managed Pods', pod);
       else note(refusals, 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)', pod);
       return false;

@@ -1,13 +1,11 @@
-/** kubectl expose and kubectl autoscale: a service or an autoscaler made for a workload that is there. */
+/** `kubectl expose` creates a Service for an existing workload. */
 import type { KubeObject, LabelSelector } from '#apimachinery';
-import { defineFlag, fieldManagerFlag, filenameFlags, flagsExcept } from '../common-flags.ts';
+import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { apiVersionOfResource, goResource } from '../discovery.ts';
 import { CommandError } from '../errors.ts';
 import { overrideFlags, withOverrides } from '../overrides.ts';
 import { fetchInfos, readTargets, throwCollected, type Info } from '../targets.ts';
-import { createGenerated, generatedMetadata, generatorFlags } from './create/generate.ts';
-import { recordFlag } from '../record.ts';
+import { createGenerated, derivingFlags, generatedMetadata } from './create/generate.ts';
 
 interface Exposable extends KubeObject {
   spec?: {
@@ -125,44 +123,6 @@ async function runExpose(invocation: Invocation): Promise<void> {
     await createGenerated(invocation, withOverrides(serviceFor(invocation, info), flags), undefined, true, 'exposed');
 }
 
-const SCALABLE = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController'];
-
-async function runAutoscale(invocation: Invocation): Promise<void> {
-  const { flags } = invocation;
-  if (!flags.given('max')) throw new CommandError('required flag(s) "max" not set');
-  const [min, max, cpu] = [flags.number('min'), flags.number('max'), flags.number('cpu-percent')];
-  if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-  if (max < min) throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  const { infos, errors } = await fetchInfos(invocation, await readTargets(invocation, { allowCollections: false }));
-  throwCollected(errors);
-  for (const { object, resource, name } of infos) {
-    if (!SCALABLE.includes(object.kind))
-      throw new CommandError(
-        `cannot autoscale a ${resource.kind}${resource.group ? `.${resource.group}` : ''}: could not find scale subresource for ${goResource(resource)} in discovery information`,
-      );
-    const metric = { resource: { name: 'cpu', target: { averageUtilization: cpu, type: 'Utilization' } }, type: 'Resource' };
-    const autoscaler = {
-      apiVersion: 'autoscaling/v2',
-      kind: 'HorizontalPodAutoscaler',
-      metadata: generatedMetadata(flags.text('name') || name),
-      spec: {
-        maxReplicas: max,
-        ...(cpu > 0 ? { metrics: [metric] } : {}),
-        ...(min > 0 ? { minReplicas: min } : {}),
-        scaleTargetRef: { apiVersion: apiVersionOfResource(resource), kind: resource.kind, name },
-      },
-      status: { currentMetrics: null, desiredReplicas: 0 },
-    } as unknown as KubeObject;
-    await createGenerated(invocation, autoscaler, undefined, true, 'autoscaled');
-  }
-}
-
-const withManager = (manager: string): Command['flags'] => [
-  ...flagsExcept(generatorFlags, 'validate', 'field-manager'),
-  fieldManagerFlag(manager),
-  recordFlag,
-];
-
 /** kubectl expose */
 export const expose: Command = {
   name: 'expose',
@@ -172,8 +132,7 @@ export const expose: Command = {
     '(-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
   completes: ['pod', 'service', 'replicationcontroller', 'deployment', 'replicaset'],
   flags: [
-    ...filenameFlags,
-    ...withManager('kubectl-expose')!,
+    ...derivingFlags('kubectl-expose'),
     ...overrideFlags,
     defineFlag(
       'cluster-ip',
@@ -202,22 +161,3 @@ export const expose: Command = {
   run: runExpose,
 };
 
-/** kubectl autoscale */
-export const autoscale: Command = {
-  name: 'autoscale',
-  short: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
-  group: 'Deploy Commands',
-  usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU] [options]',
-  completes: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
-  flags: [
-    ...filenameFlags,
-    ...withManager('kubectl-autoscale')!,
-    defineFlag('cpu-percent', 'int', 'The target average CPU utilization (represented as a percent of requested CPU) over all the pods.', {
-      initial: '-1',
-    }),
-    defineFlag('max', 'int', 'The upper limit for the number of pods that can be set by the autoscaler. Required.', { initial: '-1' }),
-    defineFlag('min', 'int', 'The lower limit for the number of pods that can be set by the autoscaler.', { initial: '-1' }),
-    defineFlag('name', 'string', 'The name for the newly created object.'),
-  ],
-  run: runAutoscale,
-};

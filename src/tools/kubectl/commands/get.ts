@@ -193,8 +193,10 @@ async function watch(invocation: Invocation, targets: readonly Target[], printer
       accept,
     })
     .catch((error: unknown) => {
+      if (isNotFound(error) && flags.on('ignore-not-found') && session.release.has('watchIgnoresNotFound')) return undefined;
       throw listRefusal(invocation, target.resource, error);
     });
+  if (!first) return;
   const { resourceVersion } = first.metadata;
   const show = async (object: KubeObject, event: string): Promise<void> => {
     if (!printer) await session.out(tables.print(asTable(object, target.resource, session.nowMs()), event));

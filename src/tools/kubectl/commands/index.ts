@@ -2,6 +2,7 @@
 import type { Command } from '../command.ts';
 import { apply } from './apply.ts';
 import { attach } from './attach.ts';
+import { autoscale } from './autoscale.ts';
 import { apiResources, apiVersions, auth, clusterInfo } from './cluster.ts';
 import { config } from './config/index.ts';
 import { certificate } from './certificate.ts';
@@ -16,8 +17,9 @@ import { edit } from './edit.ts';
 import { events } from './events.ts';
 import { exec } from './exec.ts';
 import { explain } from './explain.ts';
-import { autoscale, expose } from './expose.ts';
+import { expose } from './expose.ts';
 import { get } from './get.ts';
+import { alpha } from './kuberc.ts';
 import { kustomize } from './kustomize.ts';
 import { logs } from './logs.ts';
 import { annotate, label } from './metadata.ts';
@@ -73,6 +75,7 @@ export const commands: readonly Command[] = [
   label,
   annotate,
   completion,
+  alpha,
   apiResources,
   apiVersions,
   config,

@@ -121,6 +121,7 @@ async function runScale(invocation: Invocation): Promise<void> {
   if (flags.number('current-replicas') < -1) throw new CommandError('The --current-replicas must specify an integer of -1 or greater');
   const { infos, errors } = await fetchInfos(invocation, await readTargets(invocation, { allowCollections: flags.on('all') }));
   if (infos.length === 0) {
+    if (invocation.session.release.has('scalePrintsServerError')) throwCollected(errors);
     const why = new ErrorList(errors).message;
     throw new CommandError(`no objects passed to scale${why ? ` ${why}` : ''}`);
   }

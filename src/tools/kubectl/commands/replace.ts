@@ -2,7 +2,7 @@
 import type { KubeObject } from '#apimachinery';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
-import { cascadeFlag, readDeleteOptions } from '../deletion.ts';
+import { cascadeFlag, fromNamespace, readDeleteOptions } from '../deletion.ts';
 import { isNotFound, pathOf, printedName } from '../discovery.ts';
 import { dryRunSuffix, fieldValidationOf, dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError, WrappedError } from '../errors.ts';
@@ -55,7 +55,7 @@ async function replaceByForce(invocation: Invocation, targets: readonly Target[]
   for (const { resource, namespace, name = '', source = '' } of targets) {
     try {
       await session.json({ method: 'DELETE', path: pathOf(resource, namespace, name), body, contentType: 'application/json' });
-      await session.out(`${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name}" deleted\n`);
+      await session.out(`${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name}" deleted${fromNamespace(session, resource, namespace)}\n`);
       await waitUntilGone(session, { resource, namespace, name }, timeoutMs);
     } catch (error) {
       if (!isNotFound(error)) throw new WrappedError(`error when deleting "${source}"`, error);

@@ -61,8 +61,8 @@ async function runStatus(invocation: Invocation): Promise<void> {
   }
 }
 
-function templateText({ template }: Revision): string {
-  const writer = new DescriptionWriter();
+function templateText({ session }: Invocation, { template }: Revision): string {
+  const writer = new DescriptionWriter(session.release);
   writePodTemplate(writer, template);
   return writer.textWithTabs();
 }
@@ -81,7 +81,7 @@ async function writeHistory(invocation: Invocation, info: Info, revisions: reado
   if (requested > 0) {
     const found = revisions.find(({ revision }) => revision === requested);
     if (!found) throw new CommandError(`unable to find the specified revision`);
-    return session.out(`${printedAs} with revision #${requested}\n${templateText(found)}\n`);
+    return session.out(`${printedAs} with revision #${requested}\n${templateText(invocation, found)}\n`);
   }
   if (revisions.length === 0) return session.out(`${printedAs} \nNo rollout history found.\n`);
   const rows = revisions.map(({ revision, changeCause }) => [String(revision), changeCause || '<none>']);

@@ -53,7 +53,7 @@ async function remove({ session, flags }: Invocation, { resource, namespace, nam
     if (isNotFound(error)) return;
     throw error;
   }
-  if (!flags.on('quiet')) await session.out(`pod "${name}" deleted\n`);
+  if (!flags.on('quiet')) await session.out(`pod "${name}" deleted${fromNamespace(session, resource, namespace)}\n`);
 }
 
 /** Makes the pod, waits until it runs and joins its streams; --rm takes it away again, before its failure is told. */

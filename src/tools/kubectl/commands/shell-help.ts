@@ -1,8 +1,9 @@
 /** kubectl options, completion and plugin: what kubectl tells of itself and to shells. */
-import { defineFlag, globalFlags } from '../common-flags.ts';
+import { defineFlag } from '../common-flags.ts';
 import type { Command } from '../command.ts';
 import { bashCompletionScript } from '../complete/script.ts';
 import { CommandError, UsageError } from '../errors.ts';
+import { globalFlagsOf } from '../features.ts';
 import { flagHelp } from '../help.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish', 'powershell'];
@@ -15,7 +16,7 @@ export const options: Command = {
   completes: 'none',
   run: ({ session }) =>
     session.out(
-      `The following options can be passed to any command:\n\n${globalFlags
+      `The following options can be passed to any command:\n\n${globalFlagsOf(session.process)
         .filter(({ name }) => name !== 'help')
         .map((flag) => `${flagHelp(flag)}\n`)
         .join('')}`,

@@ -10,6 +10,7 @@ import { tableLayout } from '../printers/layouts.ts';
 interface Usage {
   readonly cpu: string;
   readonly memory: string;
+  readonly swap?: string;
 }
 type NodeMetrics = KubeObject & { usage: Usage };
 type PodMetrics = KubeObject & { containers: readonly { name: string; usage: Usage }[] };
@@ -59,6 +60,15 @@ function print({ session, flags }: Invocation, header: string, rows: readonly st
   return session.out(`${alignTabs([...(flags.on('no-headers') ? [] : [header]), ...rows].join('\n'), tableLayout)}\n`);
 }
 
+/** Returns the cells only if --show-swap asks for them. */
+const swapCells = ({ flags }: Invocation, ...cells: readonly string[]): string => (flags.on('show-swap') ? `\t${cells.join('\t')}` : '');
+
+/** A node without swap space reports no capacity, and kubectl then shows its usage as unknown. */
+function nodeSwap(node: Node | undefined, used = '0'): string[] {
+  const capacity = (node?.status?.nodeInfo as { swap?: { capacity?: number } } | undefined)?.swap?.capacity;
+  return capacity === undefined ? ['<unknown>', '<unknown>'] : [`${mebibytes(used)}Mi`, percent(used, String(capacity))];
+}
+
 async function runNodes(invocation: Invocation): Promise<void> {
   const { session, args, flags } = invocation;
   const used = await metrics<NodeMetrics>(invocation, 'node', args[0] ? `nodes/${args[0]}` : 'nodes');
@@ -75,23 +85,25 @@ async function runNodes(invocation: Invocation): Promise<void> {
           : 1,
   );
   const rows = sorted.map(({ metadata, usage }) => {
-    const allocatable = (nodes.items.find((node) => node.metadata.name === metadata.name)?.status?.[
+    const node = nodes.items.find((one) => one.metadata.name === metadata.name);
+    const allocatable = (node?.status?.[
       flags.on('show-capacity') ? 'capacity' : 'allocatable'
     ] ?? {}) as Record<string, string>;
-    return `${metadata.name}\t${millis(usage.cpu)}m\t${percent(usage.cpu, allocatable['cpu'] ?? '0')}\t${mebibytes(usage.memory)}Mi\t${percent(usage.memory, allocatable['memory'] ?? '0')}`;
+    return `${metadata.name}\t${millis(usage.cpu)}m\t${percent(usage.cpu, allocatable['cpu'] ?? '0')}\t${mebibytes(usage.memory)}Mi\t${percent(usage.memory, allocatable['memory'] ?? '0')}${swapCells(invocation, ...nodeSwap(node, usage.swap))}`;
   });
   const silent = args[0] ? [] : nodes.items.filter((node) => !used.some(({ metadata }) => metadata.name === node.metadata.name));
-  rows.push(...silent.map(({ metadata }) => metadata.name + '\t<unknown>'.repeat(4)));
-  await print(invocation, 'NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)', rows);
+  rows.push(...silent.map(({ metadata }) => metadata.name + '\t<unknown>'.repeat(flags.on('show-swap') ? 6 : 4)));
+  await print(invocation, 'NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)' + swapCells(invocation, 'SWAP(bytes)', 'SWAP(%)'), rows);
 }
 
 interface Line {
   readonly head: string;
   readonly cpu: number;
   readonly memory: number;
+  readonly swap: number;
 }
 
-const total = (lines: readonly Line[], of: 'cpu' | 'memory'): number => lines.reduce((sum, line) => sum + line[of], 0);
+const total = (lines: readonly Line[], of: 'cpu' | 'memory' | 'swap'): number => lines.reduce((sum, line) => sum + line[of], 0);
 
 async function runPods(invocation: Invocation): Promise<void> {
   const { session, args, flags } = invocation;
@@ -111,16 +123,18 @@ async function runPods(invocation: Invocation): Promise<void> {
         head: `${head}\t${name}`,
         cpu: millis(usage.cpu),
         memory: mebibytes(usage.memory),
+        swap: mebibytes(usage.swap ?? '0'),
       }));
-      return { head, parts, cpu: total(parts, 'cpu'), memory: total(parts, 'memory') };
+      return { head, parts, cpu: total(parts, 'cpu'), memory: total(parts, 'memory'), swap: total(parts, 'swap') };
     })
     .sort(order)
     .flatMap((pod): Line[] => (withContainers ? pod.parts.sort(order) : [pod]));
-  const header = `${everywhere ? 'NAMESPACE\t' : ''}${withContainers ? 'POD\tNAME' : 'NAME'}\tCPU(cores)\tMEMORY(bytes)`;
-  const rows = lines.map(({ head, cpu, memory }) => `${head}\t${cpu}m\t${memory}Mi`);
+  const header = `${everywhere ? 'NAMESPACE\t' : ''}${withContainers ? 'POD\tNAME' : 'NAME'}\tCPU(cores)\tMEMORY(bytes)${swapCells(invocation, 'SWAP(bytes)')}`;
+  const rows = lines.map(({ head, cpu, memory, swap }) => `${head}\t${cpu}m\t${memory}Mi` + swapCells(invocation, `${swap}Mi`));
   if (flags.on('sum')) {
+    // As in kubectl, the swap column moves the sums one column to the right.
     const margin = '\t'.repeat(header.split('\t').length - 2);
-    rows.push(`${margin}________\t________`, `${margin}${total(lines, 'cpu')}m\t${total(lines, 'memory')}Mi`);
+    rows.push(`${margin}________\t________`, `${margin}${total(lines, 'cpu')}m\t${total(lines, 'memory')}Mi` + swapCells(invocation, `${total(lines, 'swap')}Mi`));
   }
   await print(invocation, header, rows);
 }
@@ -128,6 +142,7 @@ async function runPods(invocation: Invocation): Promise<void> {
 const flags = [
   selectorFlags[0]!,
   defineFlag('use-protocol-buffers', 'bool', 'Accepted; the Metrics API is asked in JSON.'),
+  defineFlag('show-swap', 'bool', 'If present, also print the usage of swap space.', { since: 'topShowsSwap' }),
   defineFlag('no-headers', 'bool', 'If present, print output without headers'),
   defineFlag('sort-by', 'string', "If non-empty, sort list using specified field. The field can be either 'cpu' or 'memory'."),
 ];

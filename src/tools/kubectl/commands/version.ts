@@ -1,13 +1,26 @@
 /** kubectl version. */
-import { RELEASE_VARIABLE } from '#releases';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag } from '../common-flags.ts';
-import type { Command } from '../command.ts';
+import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
-import { clientVersion } from '../version.ts';
+import { clientVersionOf } from '../version.ts';
 
 interface ServerVersion {
   readonly gitVersion: string;
+}
+
+const SUPPORTED_SKEW = 1;
+
+function skewMessage(client: string, server: string): string | undefined {
+  const [own, other] = [client, server].map((text) => /\d+\.(\d+)/.exec(text));
+  if (!own || !other || Math.abs(Number(own[1]) - Number(other[1])) <= SUPPORTED_SKEW) return undefined;
+  return `version difference between client (${own[0]}) and server (${other[0]}) exceeds the supported minor version skew of +/-${SUPPORTED_SKEW}`;
+}
+
+function reportSkew({ session, flags }: Invocation, message: string): Promise<void> {
+  if (!session.release.has('skewIsOrdinaryWarning')) return session.err(`WARNING: ${message}\n`);
+  if (flags.on('warnings-as-errors')) throw new CommandError(message);
+  return session.err(`Warning: ${message}\n`);
 }
 
 /** kubectl version */
@@ -20,7 +33,8 @@ export const version: Command = {
     defineFlag('client', 'bool', 'If true, shows client version only (no server required).'),
     defineFlag('output', 'string', "One of 'yaml' or 'json'.", { short: 'o' }),
   ],
-  async run({ session, flags }) {
+  async run(invocation) {
+    const { session, flags } = invocation;
     const output = flags.text('output');
     if (output !== '' && output !== 'yaml' && output !== 'json') throw new CommandError("--output must be 'yaml' or 'json'");
     let server: ServerVersion | undefined;
@@ -37,18 +51,21 @@ export const version: Command = {
         failure = error;
       }
     }
-    const gitVersion = session.process.env[RELEASE_VARIABLE] ?? clientVersion.gitVersion;
+    const clientVersion = clientVersionOf(session.process);
+    const { gitVersion } = clientVersion;
     const all = {
-      clientVersion: { ...clientVersion.info, gitVersion },
-      kustomizeVersion: clientVersion.kustomizeVersion,
+      clientVersion,
+      kustomizeVersion: session.release.kustomize,
       ...(server ? { serverVersion: server } : {}),
     };
     if (output === 'json') await session.out(`${JSON.stringify(all, null, 2)}\n`);
     else if (output === 'yaml') await session.out(`${writeYaml(all)}\n`);
     else
       await session.out(
-        `Client Version: ${gitVersion}\nKustomize Version: ${clientVersion.kustomizeVersion}\n${server ? `Server Version: ${server.gitVersion}\n` : ''}`,
+        `Client Version: ${gitVersion}\nKustomize Version: ${all.kustomizeVersion}\n${server ? `Server Version: ${server.gitVersion}\n` : ''}`,
       );
     if (failure) throw failure;
+    const skew = server && skewMessage(gitVersion, server.gitVersion);
+    if (skew) await reportSkew(invocation, skew);
   },
 };

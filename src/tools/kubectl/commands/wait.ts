@@ -92,6 +92,7 @@ async function run(invocation: Invocation): Promise<void> {
 export const wait: Command = {
   name: 'wait',
   short: 'Experimental: Wait for a specific condition on one or many resources',
+  changes: { waitIsStable: { short: 'Wait for a specific condition on one or many resources' } },
   group: 'Advanced Commands',
   usage:
     "([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",

@@ -1,7 +1,6 @@
 /** kubectl's words for the Tab key of the lab's shell, which completes them without anything to be sourced. */
 import { createPipe, readAll, type Program } from '#host';
 import type { Completer } from '#shell';
-import { kubectl } from '../kubectl.ts';
 
 const NO_SPACE = 2;
 const NO_FILES = 4;
@@ -23,5 +22,5 @@ export const cobraCompleter =
   };
 
 /** Completes the words of `kubectl` and its short name `k`. */
-export const completeKubectl: Completer = ({ words: [name = '', ...rest], ...request }) =>
+export const kubectlCompleter = (kubectl: Program): Completer => ({ words: [name = '', ...rest], ...request }) =>
   cobraCompleter('kubectl', kubectl)({ ...request, words: [name === 'k' ? 'kubectl' : name, ...rest] });

@@ -7,6 +7,7 @@ import { files, manifests, offerValues, type Offer } from './offer.ts';
 const OBJECT_FORMATS = [
   'json',
   'yaml',
+  'kyaml',
   'name',
   'go-template',
   'go-template-file',

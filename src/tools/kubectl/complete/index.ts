@@ -2,10 +2,11 @@
 import type { Process } from '#host';
 import { FlagError } from '#stdlib';
 import type { Command } from '../command.ts';
-import { globalFlags } from '../common-flags.ts';
 import { isPrintableError } from '../errors.ts';
+import { flagsOf, hasKuberc, withKyamlListed } from '../features.ts';
 import { findCommand } from '../find-command.ts';
 import { parseCommandFlags, type FlagSpec } from '../flags.ts';
+import { findWithPreferences } from '../kuberc/apply.ts';
 import { openSession } from '../session.ts';
 import { completeArgument } from './arguments.ts';
 import { completeFlagValue } from './flag-values.ts';
@@ -52,9 +53,9 @@ function openFlag(specs: readonly FlagSpec[], before: readonly string[], last: s
 async function offer(process: Process, commands: readonly Command[], line: readonly string[]): Promise<Offer> {
   const last = line.at(-1) ?? '';
   const before = line.slice(0, -1);
-  const { command, rest } = findCommand(commands, before);
-  const own = command?.flags ?? [];
-  const specs = [...own, ...globalFlags.filter(({ name }) => !own.some((flag) => flag.name === name))];
+  const usesKuberc = hasKuberc(process) && before.at(-1) !== '--kuberc';
+  const { command, rest } = usesKuberc ? findWithPreferences(process, commands, before, []) : findCommand(commands, before);
+  const specs = flagsOf(process, command).map((spec) => (spec.name === 'output' ? { ...spec, help: withKyamlListed(process, spec.help) } : spec));
   const open = openFlag(specs, rest, last);
   const flags = parseCommandFlags(open && !last.startsWith('-') ? rest.slice(0, -1) : rest, specs);
   const { args, dashAt } = flags;

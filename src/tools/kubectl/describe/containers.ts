@@ -38,11 +38,13 @@ function writeState(writer: DescriptionWriter, label: string, state: ContainerSt
   }
 }
 
-function writeResources(writer: DescriptionWriter, label: string, resources: Resources): void {
-  const names = Object.keys(resources ?? {}).sort();
-  if (names.length === 0) return;
-  writer.line(2, `${label}:`);
-  for (const name of names) writer.line(3, `${name}:\t${resources![name]!}`);
+/** Writes the limits and requests of a container or of a whole pod. */
+export function writeResources(writer: DescriptionWriter, level: number, resources: Container['resources']): void {
+  for (const [label, amounts] of Object.entries({ Limits: resources?.limits as Resources, Requests: resources?.requests as Resources })) {
+    const names = Object.keys(amounts ?? {}).sort();
+    if (names.length > 0) writer.line(level, `${label}:`);
+    for (const name of names) writer.line(level + 1, `${name}:\t${amounts![name]!}`);
+  }
 }
 
 /** `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
@@ -101,16 +103,10 @@ function writeEnvironment(writer: DescriptionWriter, container: Container, pod: 
 }
 
 function writePorts(writer: DescriptionWriter, { ports = [] }: Container): void {
-  const write = (label: string, texts: readonly string[]): void =>
+  for (const [label, field] of [['Port', 'containerPort'], ['Host Port', 'hostPort']] as const) {
+    const texts = ports.map(({ [field]: number = 0, protocol = 'TCP', name }) => `${number}/${protocol}${name && writer.release.has('describePortNames') ? ` (${name})` : ''}`);
     writer.line(2, `${label}${texts.length > 1 ? 's' : ''}:\t${texts.join(', ') || '<none>'}`);
-  write(
-    'Port',
-    ports.map(({ containerPort, protocol = 'TCP' }) => `${containerPort}/${protocol}`),
-  );
-  write(
-    'Host Port',
-    ports.map(({ hostPort = 0, protocol = 'TCP' }) => `${hostPort}/${protocol}`),
-  );
+  }
 }
 
 function writeContainer(writer: DescriptionWriter, container: Container, status: ContainerStatus | undefined, pod: Pod | undefined): void {
@@ -137,8 +133,7 @@ function writeContainer(writer: DescriptionWriter, container: Container, status:
     writer.line(2, `Ready:\t${status.ready ? 'True' : 'False'}`);
     writer.line(2, `Restart Count:\t${status.restartCount}`);
   }
-  writeResources(writer, 'Limits', container.resources?.limits as Resources);
-  writeResources(writer, 'Requests', container.resources?.requests as Resources);
+  writeResources(writer, 2, container.resources);
   if (container.livenessProbe) writer.line(2, `Liveness:\t${probeText(container.livenessProbe)}`);
   if (container.readinessProbe) writer.line(2, `Readiness:\t${probeText(container.readinessProbe)}`);
   if (container.startupProbe) writer.line(2, `Startup:\t${probeText(container.startupProbe)}`);
@@ -223,6 +218,7 @@ function volumeLines(volume: Volume): string[] {
         ({ path, fieldRef, resourceFieldRef }) => `  ${fieldRef?.fieldPath ?? resourceFieldRef?.resource ?? ''} -> ${path}`,
       ),
     ];
+  if (volume.image) return ['Type:\tImage (a container image or OCI artifact)', `Reference:\t${volume.image.reference ?? ''}`, `PullPolicy:\t${volume.image.pullPolicy ?? ''}`];
   if (!volume.projected) return ['<unknown>'];
   return [
     'Type:\tProjected (a volume that contains injected data from multiple sources)',

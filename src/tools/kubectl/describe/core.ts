@@ -23,7 +23,7 @@ export const describeConfigMap: Description<ConfigMap> = (writer, object, { even
   for (const [key, value] of Object.entries((object.data ?? {}) as Record<string, string>).sort(([a], [b]) => (a < b ? -1 : 1)))
     writer.line(0, `${key}:\n----\n${value}\n`);
   writer.line(0, '\nBinaryData\n====');
-  for (const [key, value] of Object.entries((object.binaryData ?? {}) as Record<string, string>))
+  for (const [key, value] of Object.entries((object.binaryData ?? {}) as Record<string, string>).sort(([a], [b]) => (a < b ? -1 : 1)))
     writer.line(0, `${key}: ${decodeBase64(value).length} bytes`);
   writer.line(0, '');
   writeEvents(writer, events, nowMs);
@@ -43,9 +43,10 @@ export const describeSecret: Description<Secret> = (writer, object) => {
 /** A service account. */
 export const describeServiceAccount: Description<ServiceAccount> = async (writer, object, { session, events, nowMs }) => {
   const { name, namespace = '', uid } = object.metadata;
+  const showsTokens = !writer.release.has('describeOmitsTokens');
   let secrets: readonly Secret[] | undefined;
   try {
-    secrets = (await session.json<{ items: Secret[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets` })).items;
+    if (showsTokens) secrets = (await session.json<{ items: Secret[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets` })).items;
   } catch (error) {
     // A user who may not list Secrets still gets the rest.
     if (!(error instanceof StatusError) || error.status.reason !== 'Forbidden') throw error;
@@ -63,11 +64,13 @@ export const describeServiceAccount: Description<ServiceAccount> = async (writer
     annotations['kubernetes.io/service-account.name'] === name &&
     annotations['kubernetes.io/service-account.uid'] === uid;
   list('Image pull secrets', object.imagePullSecrets);
+  if (showsTokens) {
   list('Mountable secrets', object.secrets);
   list(
     'Tokens',
     secrets?.filter(isToken).map(({ metadata }) => metadata),
   );
+}
   writeEvents(writer, events, nowMs);
 };
 
@@ -119,6 +122,7 @@ export const describeService: Description<Service> = async (writer, object, { se
   if (spec.internalTrafficPolicy) writer.line(0, `Internal Traffic Policy:\t${spec.internalTrafficPolicy}`);
   if (spec.healthCheckNodePort) writer.line(0, `HealthCheck NodePort:\t${spec.healthCheckNodePort}`);
   if (spec.loadBalancerSourceRanges?.length) writer.line(0, `LoadBalancer Source Ranges:\t${spec.loadBalancerSourceRanges.join(',')}`);
+  if (spec.trafficDistribution && writer.release.has('describeTrafficDistribution')) writer.line(0, `Traffic Distribution:\t${spec.trafficDistribution}`);
   writeEvents(writer, events, nowMs);
 };
 
@@ -150,10 +154,11 @@ export const describeRoleBinding: Description<RoleBinding> = (writer, object) =>
 const ACRONYMS = ['API', 'URL', 'UID', 'OSB', 'GUID'];
 
 /** A field's name as a label: its words apart, where it is made of letters alone. A plural of capitals comes apart as well: `URLs` is `UR Ls`. */
-function heading(key: string): string {
+function heading({ release }: DescriptionWriter, key: string): string {
   if (!/^[\p{L}-]+$/u.test(key)) return key;
   const words = key.match(/[A-Z]+(?![a-z])|[A-Z][a-z]+|[a-z]+|-+/g) ?? [key];
   return words
+    .map((word) => (release.has('describeTitleCase') ? word.toLowerCase() : word))
     .map((word) => (ACRONYMS.includes(word.toUpperCase()) ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1)))
     .join(' ');
 }
@@ -171,15 +176,15 @@ function writeFields(writer: DescriptionWriter, value: Readonly<Record<string, u
   for (const key of Object.keys(value).sort()) {
     const item = value[key];
     if (Array.isArray(item)) {
-      writer.line(level, `${heading(key)}:`);
+      writer.line(level, `${heading(writer, key)}:`);
       for (const one of item as unknown[]) {
         if (typeof one === 'object' && one !== null && !Array.isArray(one)) writeFields(writer, one as Record<string, unknown>, level + 1);
         else writer.line(level + 1, valueText(one));
       }
     } else if (typeof item === 'object' && item !== null) {
-      writer.line(level, `${heading(key)}:`);
+      writer.line(level, `${heading(writer, key)}:`);
       writeFields(writer, item as Record<string, unknown>, level + 1);
-    } else writer.line(level, `${heading(key)}:\t${valueText(item)}`);
+    } else writer.line(level, `${heading(writer, key)}:\t${valueText(item)}`);
   }
 }
 

@@ -17,7 +17,7 @@ import { describeEndpoints, describeEndpointSlice, describePodDisruptionBudget, 
 import { describeIngress, describeIngressClass, describeNetworkPolicy } from './networking.ts';
 import { describePod } from './pod.ts';
 import { describeLimitRange, describeNamespace, describeQuota } from './quotas.ts';
-import { describeClaim, describeStorageClass, describeVolume } from './storage.ts';
+import { describeAttributesClass, describeClaim, describeStorageClass, describeVolume } from './storage.ts';
 import {
   describeCronJob,
   describeDaemonSet,
@@ -49,6 +49,7 @@ export function descriptionOf(group: string, kind: string): Description {
     '/PersistentVolumeClaim': describeClaim,
     '/PersistentVolume': describeVolume,
     'storage.k8s.io/StorageClass': describeStorageClass,
+    'storage.k8s.io/VolumeAttributesClass': describeAttributesClass,
     '/ResourceQuota': describeQuota,
     '/LimitRange': describeLimitRange,
     'networking.k8s.io/Ingress': describeIngress,

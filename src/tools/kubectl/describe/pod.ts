@@ -1,7 +1,7 @@
 /** kubectl describe pod. */
 import type { Pod } from '#api';
 import { ageOf } from '#apimachinery';
-import { writeContainers, writePlacement, writeSpreading, writeVolumes } from './containers.ts';
+import { writeContainers, writePlacement, writeResources, writeSpreading, writeVolumes } from './containers.ts';
 import type { Description } from './description.ts';
 import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
 
@@ -38,6 +38,8 @@ export const describePod: Description<Pod> = (writer, pod, { events, nowMs }) =>
   const controller = metadata.ownerReferences?.find((owner) => owner.controller);
   if (controller) writer.line(0, `Controlled By:\t${controller.kind}/${controller.name}`);
   if (status.nominatedNodeName) writer.line(0, `NominatedNodeName:\t${status.nominatedNodeName}`);
+  if (spec?.resources) writer.line(0, 'Resources:');
+  writeResources(writer, 1, spec?.resources);
   if (spec?.initContainers?.length)
     writeContainers(writer, 'Init Containers', spec.initContainers, status.initContainerStatuses ?? [], '', pod);
   writeContainers(writer, 'Containers', spec?.containers ?? [], status.containerStatuses ?? [], '', pod);

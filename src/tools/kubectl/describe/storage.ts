@@ -135,15 +135,24 @@ export const describeVolume: Description<PersistentVolume> = (writer, object, { 
   writeEvents(writer, events, nowMs);
 };
 
-/** A storage class. */
-export const describeStorageClass: Description<StorageClass> = (writer, object, { events, nowMs }) => {
-  const { metadata, parameters, provisioner, allowVolumeExpansion, mountOptions, reclaimPolicy, volumeBindingMode, allowedTopologies } =
-    object;
   const pairsOf = (pairs: Readonly<Record<string, string>> | undefined): string =>
     Object.keys(pairs ?? {})
       .sort()
       .map((key) => `${key}=${pairs![key]!}`)
       .join(',') || '<none>';
+
+export const describeAttributesClass: Description<KubeObject & { driverName: string; parameters?: Record<string, string> }> = (writer, object, { events, nowMs }) => {
+  writer.line(0, `Name:\t${object.metadata.name}`);
+  writer.line(0, `Annotations:\t${pairsOf(object.metadata.annotations)}`);
+  writer.line(0, `DriverName:\t${object.driverName}`);
+  writer.line(0, `Parameters:\t${pairsOf(object.parameters)}`);
+  writeEvents(writer, events, nowMs);
+};
+
+/** A storage class. */
+export const describeStorageClass: Description<StorageClass> = (writer, object, { events, nowMs }) => {
+  const { metadata, parameters, provisioner, allowVolumeExpansion, mountOptions, reclaimPolicy, volumeBindingMode, allowedTopologies } =
+    object;
   writer.line(0, `Name:\t${metadata.name}`);
   writer.line(0, `IsDefaultClass:\t${isDefaultClass(object) ? 'Yes' : 'No'}`);
   writer.line(0, `Annotations:\t${pairsOf(metadata.annotations)}`);

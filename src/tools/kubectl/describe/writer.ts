@@ -1,12 +1,15 @@
 /** What descriptions are written with: lines at a level of indent, cells aligned at the end; labels, times and events as kubectl shows them. */
 import { ageOf, maybeParseTime, type KubeObject } from '#apimachinery';
 import { alignTabs } from '#stdlib';
+import type { Release } from '#releases';
 import { describeLayout } from '../printers/layouts.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
 
 /** Collects the lines of one description. */
 export class DescriptionWriter {
   private readonly lines: string[] = [];
+
+  constructor(readonly release: Release) {}
 
   /** One line (or several), indented by two blanks a level; tabs end cells. */
   line(level: number, text: string): void {
@@ -82,6 +85,7 @@ export interface EventFacts extends KubeObject {
   series?: { count?: number; lastObservedTime?: string } | null;
   source?: { component?: string };
   reportingComponent?: string;
+  involvedObject?: { fieldPath?: string };
 }
 
 const lastSeen = (event: EventFacts): string | undefined =>
@@ -98,12 +102,13 @@ export function writeEvents(writer: DescriptionWriter, events: readonly EventFac
   // By lastTimestamp alone, as kubectl sorts: events of the newer API (the scheduler's) have none and come first.
   const order = ({ lastTimestamp }: EventFacts): number => maybeParseTime(lastTimestamp ?? undefined) ?? 0;
   for (const event of [...events].sort((a, b) => order(a) - order(b))) {
+    const fieldPath = writer.release.has('describeEventFieldPath') && event.involvedObject?.fieldPath;
     const count = event.series?.count ?? event.count ?? 1;
     const age =
       count > 1 ? `${ageOf(lastSeen(event), nowMs)} (x${count} over ${ageOf(firstSeen(event), nowMs)})` : ageOf(firstSeen(event), nowMs);
     writer.line(
       1,
-      `${event.type ?? ''}\t${event.reason ?? ''}\t${age}\t${event.source?.component || event.reportingComponent || ''}\t${(event.message ?? '').trim()}`,
+      `${event.type ?? ''}\t${event.reason ?? ''}\t${age}\t${event.source?.component || event.reportingComponent || ''}\t${fieldPath ? `${fieldPath}: ` : ''}${(event.message ?? '').trim()}`,
     );
   }
 }

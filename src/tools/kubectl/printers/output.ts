@@ -4,6 +4,7 @@ import { resolvePath } from '#shell';
 import { alignTabs, errorMessage } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { CommandError, PrintError } from '../errors.ts';
+import { withKyamlListed } from '../features.ts';
 import type { Flags } from '../flags.ts';
 import { goSource, goText, TemplateError, type Template } from '#stdlib/template';
 import { parseOutputTemplate, runOutputTemplate } from './go-template.ts';
@@ -21,6 +22,9 @@ export interface ObjectPrinter {
 const FORMATS =
   'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,wide,yaml';
 const CREATE_FORMATS = 'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,yaml';
+
+export const unknownFormat = ({ process }: Session, output: string, allowed: string): CommandError =>
+  new CommandError(`unable to match a printer suitable for the output format "${output}", allowed formats are: ${withKyamlListed(process, allowed)}`);
 
 function withoutManagedFields(object: KubeObject): KubeObject {
   const list = (object as unknown as { items?: KubeObject[] }).items;
@@ -130,6 +134,12 @@ function fileText(session: Session, path: string, what: string): string {
   return process.files.readText(resolvePath(process.cwd, path));
 }
 
+/** Turns a file with a line of headers and a line of paths into the value of `custom-columns`. */
+function columnsOfFile(text: string): string {
+  const [names = [], paths = ['']] = text.split('\n').map((line) => line.trim().split(/\s+/));
+  return paths.map((path, at) => `${names[at] ?? ''}:${path}`).join(',');
+}
+
 /** The printer -o asks for; undefined for no -o or `wide`. `forGet`: also custom-columns and wide. Throws CommandError. */
 export function objectPrinter(session: Session, flags: Flags, forGet: boolean): ObjectPrinter | undefined {
   const output = flags.text('output');
@@ -141,9 +151,7 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
   if (argument === undefined && flags.given('template')) argument = flags.text('template');
   const clean = flags.on('show-managed-fields') ? (object: KubeObject): KubeObject => object : withoutManagedFields;
   const unknown = (): never => {
-    throw new CommandError(
-      `unable to match a printer suitable for the output format "${output}", allowed formats are: ${forGet ? FORMATS : CREATE_FORMATS}`,
-    );
+    throw unknownFormat(session, output, forGet ? FORMATS : CREATE_FORMATS);
   };
   switch (format) {
     case '':
@@ -163,6 +171,8 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
         },
       };
     }
+    case 'kyaml':
+      return session.writeKyaml ? { isColumns: false, text: (object) => session.writeKyaml!(clean(object)) } : unknown();
     case 'name':
       return {
         isColumns: false,
@@ -187,19 +197,8 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
     }
     case 'custom-columns':
       return forGet ? columnsPrinter(argument ?? '', flags.on('no-headers')) : unknown();
-    case 'custom-columns-file': {
-      if (!forGet) return unknown();
-      const [headers = '', paths = ''] = fileText(session, argument ?? '', '').split('\n');
-      const names = headers.trim().split(/\s+/);
-      return columnsPrinter(
-        paths
-          .trim()
-          .split(/\s+/)
-          .map((path, at) => `${names[at] ?? ''}:${path}`)
-          .join(','),
-        flags.on('no-headers'),
-      );
-    }
+    case 'custom-columns-file':
+      return forGet ? columnsPrinter(columnsOfFile(fileText(session, argument ?? '', '')), flags.on('no-headers')) : unknown();
     default:
       return unknown();
   }

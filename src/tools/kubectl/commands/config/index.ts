@@ -6,7 +6,7 @@ import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError, UsageError } from '../../errors.ts';
-import { changeConfig, loadConfig } from '../../kubeconfig-files.ts';
+import { changeConfig, loadConfig, preferencesOf } from '../../kubeconfig-files.ts';
 import { objectPrinter } from '../../printers/output.ts';
 import { tableLayout } from '../../printers/layouts.ts';
 import { entryCommands, rejectArgs } from './entries.ts';
@@ -72,7 +72,7 @@ async function view(invocation: Invocation): Promise<void> {
     ...shown,
     apiVersion: 'v1',
     kind: 'Config',
-    preferences: shown.preferences ?? {},
+    preferences: preferencesOf(session.process, shown),
     'current-context': shown['current-context'] ?? '',
     clusters: nullIfEmpty(shown.clusters),
     contexts: nullIfEmpty(shown.contexts),
@@ -169,7 +169,7 @@ const verbs: readonly Command[] = [
     flags: [
       defineFlag('cluster', 'string', 'cluster for the context entry in kubeconfig'),
       defineFlag('current', 'bool', 'Modify the current context'),
-      defineFlag('namespace', 'string', 'namespace for the context entry in kubeconfig'),
+      defineFlag('namespace', 'string', 'namespace for the context entry in kubeconfig', { changes: { setContextShorthand: { short: 'n' } } }),
       defineFlag('user', 'string', 'user for the context entry in kubeconfig'),
     ],
     run: setContext,

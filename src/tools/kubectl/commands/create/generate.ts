@@ -1,6 +1,6 @@
 /** What the generators of `kubectl create` share: making one object, sending it, printing the result. */
 import { StatusError, type KubeObject } from '#apimachinery';
-import { defineFlag, dryRunFlag, fieldManagerFlag, outputFlags, validateFlag } from '../../common-flags.ts';
+import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, flagsExcept, outputFlags, validateFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { pathOf, printedName } from '../../discovery.ts';
 import { dryRunSuffix, fieldValidationOf, dryRunOf } from '../../dry-run.ts';
@@ -9,7 +9,8 @@ import { withLastApplied } from '../../last-applied.ts';
 import { toJson } from '../../printers/json.ts';
 import { objectPrinter } from '../../printers/output.ts';
 import type { FlagSpec } from '../../flags.ts';
-import { withChangeCause } from '../../record.ts';
+import { recordFlag, withChangeCause } from '../../record.ts';
+import { asWrittenBy } from '../../typed-zeros.ts';
 
 /** Flags every generator takes. */
 export const generatorFlags: readonly FlagSpec[] = [
@@ -18,6 +19,14 @@ export const generatorFlags: readonly FlagSpec[] = [
   validateFlag,
   fieldManagerFlag('kubectl-create'),
   defineFlag('save-config', 'bool', 'If true, the configuration of current object will be saved in its annotation.'),
+];
+
+/** `expose` and `autoscale` take these flags, because they generate an object from one that exists. */
+export const derivingFlags = (manager: string): FlagSpec[] => [
+  ...filenameFlags,
+  ...flagsExcept(generatorFlags, 'validate', 'field-manager'),
+  fieldManagerFlag(manager),
+  recordFlag,
 ];
 
 /** The one NAME of a generator. Throws UsageError for none or several. */
@@ -55,7 +64,7 @@ export async function makeGenerated(
     namespaced && (session.namespaceGiven || dryRun !== 'client')
       ? { ...object, metadata: { ...object.metadata, namespace: session.namespace } }
       : object;
-  const recorded = withChangeCause(invocation, named);
+  const recorded = withChangeCause(invocation, asWrittenBy(session.release, named));
   let result = flags.on('save-config') ? withLastApplied(recorded) : recorded;
   if (dryRun !== 'client') {
     const resource = await session.discovery.resourceOfKind(object.apiVersion, object.kind);

@@ -8,7 +8,7 @@ import { CommandError } from '../../errors.ts';
 import { readManifests } from '../../manifests.ts';
 import { PATCH_TYPES, report, sendPatch, type PodParts, type Templated } from '../../patches.ts';
 import { fetchInfos, readTargets, refuseAllWithSelector, resourceOfObject, throwCollected, type Info } from '../../targets.ts';
-import { withTypedZeros } from '../../typed-zeros.ts';
+import { asWrittenBy, withTypedZeros } from '../../typed-zeros.ts';
 import { withChangeCause } from '../../record.ts';
 
 /** The pod spec of an object; undefined for kinds that run no pods. */
@@ -37,7 +37,7 @@ export async function objectsMeant(invocation: Invocation, args: readonly string
   const infos: Info[] = [];
   for (const { object, source } of await readManifests(session, flags)) {
     const resource = await resourceOfObject(session, object, source);
-    infos.push({ resource, namespace: object.metadata.namespace, name: object.metadata.name, object: withTypedZeros(object), source });
+    infos.push({ resource, namespace: object.metadata.namespace, name: object.metadata.name, object: asWrittenBy(session.release, withTypedZeros(object)), source });
   }
   return { infos, errors: [] };
 }

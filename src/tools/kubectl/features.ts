@@ -1,0 +1,44 @@
+/** The release of a running kubectl and its KUBECTL_* variables decide which commands, flags and output formats it has. */
+import type { Process } from '#host';
+import { availableIn, releaseOf, type Change, type Release } from '#releases';
+import type { Command } from './command.ts';
+import { globalFlags } from './common-flags.ts';
+import type { FlagSpec, Versioned } from './flags.ts';
+
+type Running = Parameters<typeof releaseOf>[0];
+
+export const hasKuberc = (process: Running): boolean =>
+  releaseOf(process).has('kuberc') && process.env['KUBECTL_KUBERC']?.toLowerCase() !== 'false';
+
+export function hasKyaml(process: Process): boolean {
+  const [release, setting] = [releaseOf(process), process.env['KUBECTL_KYAML']?.toLowerCase()];
+  return release.has('kyamlByDefault') ? setting !== 'false' : release.has('kyaml') && setting === 'true';
+}
+
+/** Adds KYAML to the lists of output formats in a help text or an error, if this kubectl has it. It always comes before `name`. */
+export const withKyamlListed = (process: Process, text: string): string =>
+  hasKyaml(process) ? text.replace(/(?<=yaml|json|jsonpath-file)(, ?|\|)name\b/g, '$1kyaml$&') : text;
+
+function entriesIn<T extends Versioned<T>>(release: Release, entries: readonly T[]): T[] {
+  return availableIn(release, entries).map((entry) =>
+    Object.entries(entry.changes ?? {}).reduce<T>((all, [change, fields]) => (release.has(change as Change) ? { ...all, ...fields } : all), entry),
+  );
+}
+
+/** Returns the commands as a release has them, with their flags and subcommands. */
+export const commandsIn = (release: Release, commands: readonly Command[]): Command[] =>
+  entriesIn(release, commands).map((command) => ({
+    ...command,
+    ...(command.flags && { flags: entriesIn(release, command.flags) }),
+    ...(command.commands && { commands: commandsIn(release, command.commands) }),
+  }));
+
+export const globalFlagsOf = (process: Running): FlagSpec[] =>
+  entriesIn(releaseOf(process), globalFlags).filter(({ name }) => name !== 'kuberc' || hasKuberc(process));
+
+/** Returns a command's own flags, and the global flags that they don't hide. */
+export function flagsOf(process: Process, command: Command | undefined): FlagSpec[] {
+  const own = command?.flags ?? [];
+  const isHidden = (flag: FlagSpec): boolean => own.some(({ name, short }) => name === flag.name || (short && short === flag.short));
+  return [...own, ...globalFlagsOf(process).filter((flag) => !isHidden(flag))];
+}

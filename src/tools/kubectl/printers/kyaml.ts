@@ -1,0 +1,93 @@
+/**
+ * `-o kyaml` prints YAML in flow style, with every string in quotes. It keeps the key order of Go's JSON: maps are sorted, and
+ * structs keep the order of their fields. That takes the API's field layouts, so kubectl loads this file only when it's needed.
+ */
+import { kindOf, layoutOf, schemaNamed, type SchemaNode } from '#api';
+import type { KubeObject } from '#apimachinery';
+
+/** These commands hold their objects in Go's structs. All others hold them in maps. */
+const TYPED_COMMANDS = /^kubectl (?:create \w|(?:run|expose|autoscale|set|rollout|taint|auth|events|config|cluster-info|api-resources)\b)|kuberc/;
+
+/** These kinds aren't resources of the API. One list gives the order for all of a kind's structs. */
+const CLIENT_FIELDS: Readonly<Record<string, string>> = {
+  Config: `kind command args env apiVersion preferences clusters users contexts current-context name cluster user context namespace server
+    tls-server-name insecure-skip-tls-verify certificate-authority certificate-authority-data proxy-url client-certificate
+    client-certificate-data client-key client-key-data token tokenFile as as-uid as-groups username password auth-provider exec`,
+  Preference: 'kind apiVersion defaults aliases credentialPluginPolicy name command prependArgs appendArgs options',
+};
+
+/** This says how the keys of a value and of its descendants are ordered. Any key that `fields` doesn't list follows in sorted order. */
+interface KeyOrder {
+  readonly fields: readonly string[];
+  below(key: string): KeyOrder;
+}
+
+const fixedOrder = (fields: readonly string[]): KeyOrder => ({ fields, below: () => fixedOrder(fields) });
+const fieldsOf = (struct: string): string[] => layoutOf(struct).flatMap(({ field, isPart }) => (isPart ? fieldsOf(field) : [field]));
+
+function structOrder(node: SchemaNode | undefined): KeyOrder {
+  if (node?.items) return structOrder(node.items);
+  const fields = fieldsOf(node?.structName ?? '');
+  return {
+    fields: fields.length === 0 || fields.includes('kind') || fields.includes('apiVersion') ? fields : ['kind', 'apiVersion', ...fields],
+    below: (key) => structOrder(node?.values ?? node?.field(key)),
+  };
+}
+
+function typedOrder(apiVersion: string, kind: string): KeyOrder {
+  if (kind.endsWith('List')) {
+    const items = kind === 'APIResourceList' ? fixedOrder(fieldsOf('apis.meta.v1.APIResource')) : typedOrder(apiVersion, kind.slice(0, -4));
+    return { fields: ['kind', 'apiVersion', 'metadata'], below: () => items };
+  }
+  const schema = kindOf(apiVersion, kind)?.schema;
+  return schema ? structOrder(schemaNamed(schema)) : fixedOrder(CLIENT_FIELDS[kind]?.split(/\s+/) ?? []);
+}
+
+const NEEDS_ESCAPE = /["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu;
+/** Each character of the first string is escaped with the letter at the same place in the second. */
+const [NAMED_CHARACTERS, ESCAPE_LETTERS] = ['"\\\x07\b\f\n\r\t\v\0\x1b\x85\xa0\u2028\u2029', '"\\abfnrtv0eN_LP'];
+
+function escapeCharacter(character: string): string {
+  const code = character.codePointAt(0)!;
+  const [prefix, width] = code < 0x80 ? ['x', 2] : code < 0x10000 ? ['u', 4] : ['U', 8];
+  return `\\${ESCAPE_LETTERS[NAMED_CHARACTERS.indexOf(character)] ?? prefix + code.toString(16).padStart(width, '0')}`;
+}
+
+/** A text with several lines is folded at its line ends. A backslash protects the white space that a line starts with. */
+function stringText(text: string, indent: string): string {
+  const escape = (part: string): string => part.replace(NEEDS_ESCAPE, (one) => (one === '\t' ? one : escapeCharacter(one)));
+  if (!text.includes('\n')) return `"${escape(text)}"`;
+  const lines = text.split(/(?<=\n)/).map((line) => `${indent}${/^(?!\n)\p{White_Space}/u.test(line) ? '\\' : ' '}${escape(line)}\\\n`);
+  return `"\\\n${lines.join('')}${indent}"`;
+}
+
+const PLAIN_KEY = /^(?![-./])[\p{L}\p{N}_./-]+(?<![-./])$/u;
+const KEYWORD_OR_DATE = /^(?:null|true|false|yes|no|on|off|[tfyn]|\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01]))$/i;
+
+/** A key needs quotes if a YAML parser could read it as anything but a string. */
+function keyText(key: string): string {
+  const digits = key.replaceAll('_', '');
+  const isNumber = /^(?:inf|infinity|nan)$/i.test(digits) || (digits !== '' && Number.isFinite(Number(digits)));
+  return PLAIN_KEY.test(key) && !KEYWORD_OR_DATE.test(key) && !isNumber ? key : `"${key.replace(NEEDS_ESCAPE, escapeCharacter)}"`;
+}
+
+const isCollection = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
+
+function valueText(value: unknown, order: KeyOrder, indent: string): string {
+  const inner = `${indent}  `;
+  const block = (lines: readonly string[]): string => (lines.length ? `\n${lines.map((line) => `${inner}${line},\n`).join('')}${indent}` : '');
+  if (typeof value === 'string') return stringText(value, inner);
+  if (!isCollection(value)) return String(value);
+  if (Array.isArray(value)) {
+    if (value.every(isCollection)) return `[${value.map((item) => valueText(item, order, indent)).join(', ')}]`;
+    return `[${block(value.map((item) => valueText(item, order, inner)))}]`;
+  }
+  const keys = [...new Set([...order.fields, ...Object.keys(value).sort()])].filter((key) => value[key] !== undefined);
+  return `{${block(keys.map((key) => `${keyText(key)}: ${valueText(value[key], order.below(key), inner)}`))}}`;
+}
+
+/** Returns the function that formats objects for a command, such as `kubectl create job`. */
+export const kyamlWriter =
+  (commandPath: string) =>
+  (object: KubeObject): string =>
+    `---\n${valueText(object, TYPED_COMMANDS.test(commandPath) ? typedOrder(object.apiVersion, object.kind) : fixedOrder([]), '')}\n`;
