@@ -5,11 +5,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { kubectl } from '#kubectl';
+import { availableIn, RELEASE_VARIABLE, releaseNamed, type Availability } from '#releases';
 import { createWorkbench } from '../unit/os/shell/workbench.ts';
 import { fakeKubeconfig } from '../unit/tools/kubectl/fake-api.ts';
 import describedText from './described.yaml?raw';
 import { collectionPath, discover, resourceOf, type Resource } from './discovery.ts';
-import { outputOf } from './flags.ts';
+import { outputOf, realKubectlVersion } from './flags.ts';
 import type { JsonMap } from './json.ts';
 import { readOnlyApi } from './read-only-api.ts';
 import type { RealServer } from './real-server.ts';
@@ -25,6 +26,8 @@ const CACHE_DELAY_MS = 30;
 
 /** What the real programs stored and printed. */
 export interface Descriptions {
+  /** This is the real kubectl's version. */
+  readonly version?: string;
   readonly wallMs: number;
   readonly resources: readonly Resource[];
   readonly objects: readonly Manifest[];
@@ -55,19 +58,20 @@ async function store(real: Server, resources: readonly Resource[], entry: Manife
 export async function describeOnReal(real: RealServer): Promise<Descriptions> {
   const all = await discover(real);
   const objects: Manifest[] = [];
-  for (const entry of (parse(describedText, { merge: true, maxAliasCount: -1 }) as { objects: Manifest[] }).objects)
-    objects.push(await store(real, all, entry, objects));
+  const version = await realKubectlVersion();
+  const entries = (parse(describedText, { merge: true, maxAliasCount: -1 }) as { objects: (Manifest & Availability)[] }).objects;
+  for (const { since: _, ...entry } of availableIn(releaseNamed(version), entries)) objects.push(await store(real, all, entry, objects));
   const outputs = new Map<string, string>();
   const wallMs = Date.now();
   for (const { kind, metadata } of objects.filter(({ kind }) => kind !== 'Event')) {
     const args = ['describe', kind.toLowerCase(), metadata!.name!, ...(metadata!.namespace ? ['-n', metadata!.namespace] : [])];
     outputs.set(`kubectl ${args.join(' ')}`, mask(await outputOf('kubectl', [...real.kubectlFlags, ...args])));
   }
-  return { wallMs, resources: [...new Set(objects.map((object) => resourceOf(all, object)))], objects, outputs };
+  return { version, wallMs, resources: [...new Set(objects.map((object) => resourceOf(all, object)))], objects, outputs };
 }
 
-export async function describeInLab({ wallMs, resources, objects, outputs }: Descriptions): Promise<Map<string, string>> {
-  const bench = await createWorkbench({ kubectl }, {}, wallMs);
+export async function describeInLab({ version, wallMs, resources, objects, outputs }: Descriptions): Promise<Map<string, string>> {
+  const bench = await createWorkbench({ kubectl }, version ? { [RELEASE_VARIABLE]: version } : {}, wallMs);
   bench.machine.spawn(readOnlyApi(PORT, resources, objects), { name: 'kube-apiserver' });
   bench.machine.files.makeDirectory('/home/student/.kube');
   bench.machine.files.write('/home/student/.kube/config', fakeKubeconfig(PORT));
@@ -94,8 +98,8 @@ export async function reportDescriptions(real: Descriptions, shownPerCommand: nu
   return { isPassed: differing.length === 0, lines: [...lines, `${differing.length} of ${real.outputs.size} descriptions differ.`] };
 }
 
-export function writeDescriptions({ wallMs, resources, objects, outputs }: Descriptions): void {
-  writeFileSync(OBJECTS_PATH, [{ wallMs, resources }, ...objects].map((line) => `${JSON.stringify(line)}\n`).join(''));
+export function writeDescriptions({ version, wallMs, resources, objects, outputs }: Descriptions): void {
+  writeFileSync(OBJECTS_PATH, [{ version, wallMs, resources }, ...objects].map((line) => `${JSON.stringify(line)}\n`).join(''));
   writeFileSync(TRANSCRIPT_PATH, [...outputs].map(([command, output]) => `$ ${command}\n${output}`).join(''));
 }
 

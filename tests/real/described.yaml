@@ -326,3 +326,12 @@ objects:
   - { <<: *event, metadata: { name: node.1, namespace: default }, involvedObject: { kind: Node, name: detailed } }
   - { <<: *event, metadata: { name: node.2, namespace: default }, involvedObject: { kind: Node, name: detailed, uid: detailed }, reason: Starting }
   - { <<: *event, metadata: { name: deployment.1 }, involvedObject: { kind: Deployment, name: plain } }
+  # Only a release with the change in `since` gets these objects.
+  - { since: VolumeAttributesClass, apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, metadata: { name: fast }, driverName: a.test, parameters: { iops: '5', b: c } }
+  - { since: DynamicResourceAllocation, apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: { name: gpu }, spec: { selectors: [{ cel: { expression: 'true' } }] } }
+  - { since: PreferSameTrafficDistribution, apiVersion: v1, kind: Service, metadata: { name: near }, spec: { ports: [{ port: 80 }], trafficDistribution: PreferSameNode } }
+  - since: PodLevelResources
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: shared-limits, namespace: default }
+    spec: { nodeName: detailed, resources: { limits: { cpu: 1, memory: 100Mi } }, containers: [{ name: a, image: nginx }] }

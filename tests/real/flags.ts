@@ -1,14 +1,16 @@
 /**
  * Compares the commands and flags of the lab's programs with those of the real programs on the PATH.
- * The real programs only ever run with `--help`. A flag that their help hides is found by trying it together with `--help`.
+ * The real programs only ever run with `--help`, or to print their version.
+ * A flag that their help hides is found by trying it together with `--help`.
  */
 import { execFile } from 'node:child_process';
+import { RELEASE_VARIABLE, type Release } from '#releases';
 import type { KubeadmCommand } from '../../src/tools/kubeadm/commands/command.ts';
 import { commands as kubeadmCommands, root as kubeadmRoot } from '../../src/tools/kubeadm/commands/index.ts';
 import { flagsNamed, GLOBAL_FLAGS } from '../../src/tools/kubeadm/flags.ts';
 import { inheritedFlags, subcommandsOf } from '../../src/tools/kubeadm/help.ts';
 import { commands as kubectlCommands } from '../../src/tools/kubectl/commands/index.ts';
-import { globalFlags as kubectlGlobalFlags } from '../../src/tools/kubectl/common-flags.ts';
+import { commandsIn, globalFlagsOf } from '../../src/tools/kubectl/features.ts';
 
 /** A flag as the lab declares it, or as a real help text lists it. */
 export interface DeclaredFlag {
@@ -94,8 +96,15 @@ function kubectlFlagsIn(help: string): DeclaredFlag[] {
   }));
 }
 
-const kubectl: ComparedProgram = {
-  root: { name: 'kubectl', flags: kubectlGlobalFlags.filter(({ name }) => name !== 'help'), commands: kubectlCommands },
+export const realKubectlVersion = async (): Promise<string> =>
+  /v[\d.]+/.exec(await outputOf('kubectl', ['version', '--client', '--kubeconfig=/dev/null']))![0];
+
+const kubectl = (release: Release): ComparedProgram => ({
+  root: {
+    name: 'kubectl',
+    flags: globalFlagsOf({ env: { [RELEASE_VARIABLE]: release.version } }).filter(({ name }) => name !== 'help'),
+    commands: commandsIn(release, kubectlCommands),
+  },
   hiddenNames: ['record'],
   async readHelp(path) {
     const help = await outputOf('kubectl', [...path, '--help']);
@@ -106,7 +115,7 @@ const kubectl: ComparedProgram = {
       commands: sections.flatMap((section) => section.match(/(?<=^ {2})[\w-]+/gm) ?? []),
     };
   },
-};
+});
 
 /** kubeadm's help lists a command's inherited flags too. */
 function declaredKubeadm(command: KubeadmCommand): DeclaredCommand {
@@ -135,11 +144,9 @@ const kubeadm: ComparedProgram = {
   },
 };
 
-const PROGRAMS: readonly ComparedProgram[] = [kubectl, kubeadm];
-
 /** Returns one line for each difference. */
-export async function compareFlags(): Promise<string[]> {
+export async function compareFlags(release: Release): Promise<string[]> {
   const differences: string[] = [];
-  for (const program of PROGRAMS) differences.push(...(await compareCommand(program, program.root, [])));
+  for (const program of [kubectl(release), kubeadm]) differences.push(...(await compareCommand(program, program.root, [])));
   return differences;
 }

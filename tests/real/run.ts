@@ -1,7 +1,7 @@
 /** `npm run test:real`: compares the lab with a real control plane. docs/contribute/TESTING.md explains the report. */
 import { parseArgs } from 'node:util';
 import { errorMessage } from '#stdlib';
-import { MINORS, UNVERSIONED, type Minor } from '#releases';
+import { MINORS, releaseNamed, UNVERSIONED, type Minor } from '#releases';
 import { baseNames } from './bases.ts';
 import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { describeCase } from './cases.ts';
@@ -14,6 +14,7 @@ import { compareFlags } from './flags.ts';
 import { recordHelmCases } from './helm-cases.ts';
 import { comparePackages } from './helm-packages.ts';
 import { recordReleases, reportReleases } from './helm-releases.ts';
+import { recordKubectl, reportKubectl } from './kubectl.ts';
 import { compareOwnCharts, withBothHelms } from './helm-template.ts';
 import { startLab } from './lab-server.ts';
 import { API_SERVER_PROGRAMS, CONTROLLER_PROGRAMS, startRealServer, type RealServer } from './real-server.ts';
@@ -31,7 +32,7 @@ const USAGE = `Usage: npm run test:real -- [options]
   --version X.Y  the Kubernetes release of the lab and of the real programs (default ${UNVERSIONED})
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests to generate (default 4000), and how many edits (default 300)
-  --only REGEXP  the parts (requests, controllers, describe, etcdctl, charts, packages, releases, flags,
+  --only REGEXP  the parts (requests, controllers, describe, kubectl, etcdctl, charts, packages, releases, flags,
                  bash, vim, yq, shell-errors), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
@@ -114,8 +115,8 @@ async function compareControllers(names: readonly string[], options: Options): P
   return reportScenarios(names, fromReal, await runScenarios(lab, names).finally(lab.close), options.show);
 }
 
-async function reportFlags(): Promise<Report> {
-  const differences = await compareFlags();
+async function reportFlags({ version }: Options): Promise<Report> {
+  const differences = await compareFlags(releaseNamed(version));
   return { isPassed: differences.length === 0, lines: [...differences, `${differences.length} commands and flags differ.`] };
 }
 
@@ -142,8 +143,9 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
   }
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
   if (only.test('packages')) parts.push({ name: 'packages', programs: ['helm'], run: () => withBothHelms(comparePackages) });
+  if (only.test('kubectl')) parts.push({ name: 'kubectl', programs: ['kubectl', 'bash'], run: reportKubectl });
   if (only.test('releases')) parts.push({ name: 'releases', programs: ['helm'], run: () => reportReleases(options.show) });
-  if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: reportFlags });
+  if (only.test('flags')) parts.push({ name: 'flags', programs: ['kubectl', 'kubeadm'], run: () => reportFlags(options) });
   if (only.test('charts'))
     parts.push({ name: 'charts', programs: ['helm'], run: () => withBothHelms((student) => compareOwnCharts(student, options.show)) });
   const keys = { seed, count: count ?? 300, show: options.show };
@@ -181,6 +183,7 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
     etcdctl: recordEtcdctl,
     charts: recordHelmCases,
     releases: recordReleases,
+    kubectl: recordKubectl,
     bash: recordBash,
     vim: recordVim,
     yq: recordYq,

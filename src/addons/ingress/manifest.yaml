@@ -1,4 +1,5 @@
 # An Ingress does nothing by itself. This controller reads it and routes requests by host and path.
+# It's modeled on ingress-nginx, which was retired in March 2026. Choose a maintained controller for a real cluster.
 #
 #   kubectl create ingress web --rule='web.test/*=web:80'
 #   kubectl get ingress web                 # its ADDRESS

@@ -44,9 +44,11 @@ export const componentImage = ({
   pullMs: 0,
 });
 
-const PATCHES = MINORS.toReversed()
+export const PATCHES = MINORS.toReversed()
   .map((minor) => `${minor}:${RELEASES[minor].newestPatch}`)
   .join(' ');
+
+export const releaseEnvironment = (software: string): Record<string, string> => ({ [RELEASE_VARIABLE]: `v${software.replace(/^v/, '')}` });
 
 /** One of Kubernetes' own images: tagged with the cluster's version, its program under /usr/local/bin. */
 export const kubernetesImage = (
@@ -61,7 +63,7 @@ export const kubernetesImage = (
     ...rest,
   }),
   versions: { lines: PATCHES, prefix: 'v', latest: '', isExact: true },
-  envOfVersion: (software) => ({ [RELEASE_VARIABLE]: `v${software.replace(/^v/, '')}` }),
+  envOfVersion: releaseEnvironment,
 });
 
 /** The image with `tools` by path beside its component, and a shell that finds them all by name. */

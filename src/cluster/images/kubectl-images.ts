@@ -1,6 +1,7 @@
 /** Images whose program is kubectl, as jobs and pods with a service account run it. They take the cluster from the pod they are in. */
 import { userland, type CatalogImage } from '#images';
 import { lazyTool } from '../lazy/programs.ts';
+import { PATCHES, releaseEnvironment } from './component-image.ts';
 
 const REPOSITORIES: readonly string[] = [
   'docker.io/bitnami/kubectl',
@@ -12,7 +13,7 @@ const REPOSITORIES: readonly string[] = [
   'registry.k8s.io/kubectl',
 ];
 
-/** The images, all with the same kubectl. */
+/** The tag chooses kubectl's release. A tag that is older than the table of releases behaves like its oldest one. */
 export const kubectlImages = (): readonly CatalogImage[] => {
   const programs = userland({
     system: 'debian',
@@ -23,10 +24,10 @@ export const kubectlImages = (): readonly CatalogImage[] => {
     repository,
     releases: [],
     versions: {
-      lines:
-        '1.34:3 1.33:7 1.32:11 1.31:14 1.30:14 1.29:15 1.28:15 1.27:16 1.26:15 1.25:16 1.24:17 1.23:17 1.22:17 1.21:14 1.20:15 1.19:16 1.18:20',
+      lines: `${PATCHES} 1.32:11 1.31:14 1.30:14 1.29:15 1.28:15 1.27:16 1.26:15 1.25:16 1.24:17 1.23:17 1.22:17 1.21:14 1.20:15 1.19:16 1.18:20`,
       prefix: 'v?',
     },
+    envOfVersion: releaseEnvironment,
     sizeBytes: 57_671_680,
     entrypoint: ['kubectl'],
     cmd: ['--help'],

@@ -30,7 +30,8 @@ const heldPage: Outside = async (process, url) =>
   (await chartRepositoryPage(process, url)) ?? (await packageRepositoryPage(process, url)) ?? examplePage(process, url);
 
 /** Tab completion for the workstation's programs. */
-export const workstationCompleter: Completer = (request) => (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(kubectl))(request);
+export const workstationCompleter: Completer = (request) =>
+  (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(kubectl))(request);
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {

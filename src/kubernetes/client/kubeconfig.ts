@@ -57,7 +57,12 @@ export interface RestConfig {
   /** Bearer token of the next request; asked each time, so that a projected token may rotate. Undefined: none. */
   readonly token?: () => string | undefined;
   /** User and groups to act as (`Impersonate-User`, `Impersonate-Group`). */
-  readonly impersonate?: { readonly user: string; readonly uid?: string; readonly groups?: readonly string[]; readonly extra?: KubeconfigOverrides['asExtra'] };
+  readonly impersonate?: {
+    readonly user: string;
+    readonly uid?: string;
+    readonly groups?: readonly string[];
+    readonly extra?: KubeconfigOverrides['asExtra'];
+  };
   /** The context's namespace, `default` where it names none. */
   readonly namespace: string;
   /** Deadline of requests that are no watches, in milliseconds. Default 60,000. */
@@ -178,7 +183,16 @@ export function restConfigOf(
     ...(isInsecure ? { insecureSkipVerify: true } : {}),
     ...optionalIdentity(identityOf(files, directory, credentials, userName, crypto)),
     ...(token ? { token: () => token } : tokenFile ? { token: () => files.readText(tokenFile).trim() } : {}),
-    ...(as ? { impersonate: { user: as, uid: overrides.asUid ?? '', groups: overrides.asGroups ?? user?.['as-groups'] ?? [], extra: overrides.asExtra } } : {}),
+    ...(as
+      ? {
+          impersonate: {
+            user: as,
+            uid: overrides.asUid ?? '',
+            groups: overrides.asGroups ?? user?.['as-groups'] ?? [],
+            extra: overrides.asExtra,
+          },
+        }
+      : {}),
     namespace: overrides.namespace ?? context?.namespace ?? 'default',
     ...(overrides.timeoutMs === undefined ? {} : { timeoutMs: overrides.timeoutMs }),
   };

@@ -211,7 +211,8 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
       headers.push(['impersonate-user', config.impersonate.user]);
       if (config.impersonate.uid) headers.push(['impersonate-uid', config.impersonate.uid]);
       for (const group of config.impersonate.groups ?? []) headers.push(['impersonate-group', group]);
-      for (const [key, value] of config.impersonate.extra ?? []) headers.push([`impersonate-extra-${encodeURIComponent(key).toLowerCase()}`, value]);
+      for (const [key, value] of config.impersonate.extra ?? [])
+        headers.push([`impersonate-extra-${encodeURIComponent(key).toLowerCase()}`, value]);
     }
     if (request.traceparent) headers.push(['traceparent', request.traceparent]);
     return headers;

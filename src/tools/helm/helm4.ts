@@ -29,5 +29,8 @@ export function asHelm3Flags(flags: Flags): Flags {
   if (booleanOf(flags, 'server-side')) throw new HelmError(`the lab doesn't support --server-side: ${NO_SERVER_SIDE}`);
   // A wrong strategy has to stop the command before it changes anything.
   booleanOf(flags, 'wait');
-  return { ...flags, on: (name, fallback) => (name in WORDS ? booleanOf(flags, name) : flags.on(name, fallback) || flags.on(NEW_NAMES[name] ?? name)) };
+  return {
+    ...flags,
+    on: (name, fallback) => (name in WORDS ? booleanOf(flags, name) : flags.on(name, fallback) || flags.on(NEW_NAMES[name] ?? name)),
+  };
 }

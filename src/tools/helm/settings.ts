@@ -9,7 +9,13 @@ const NO_THROTTLING = "the lab's Helm doesn't throttle its requests";
 /** The flags that every command takes. */
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   defineFlag('burst-limit', 'int', 'the largest burst of requests to the API server', { initial: '100', ineffective: NO_THROTTLING }),
-  ...['color', 'colour'].map((name) => defineFlag(name, 'string', 'when Helm 4 colors its output', { initial: 'never', hidden: name === 'colour', ineffective: "the lab's Helm prints no colors" })),
+  ...['color', 'colour'].map((name) =>
+    defineFlag(name, 'string', 'when Helm 4 colors its output', {
+      initial: 'never',
+      hidden: name === 'colour',
+      ineffective: "the lab's Helm prints no colors",
+    }),
+  ),
   defineFlag('content-cache', 'string', 'the directory where Helm 4 caches charts', { ineffective: "the lab's Helm has no such cache" }),
   defineFlag('debug', 'bool', 'print more details'),
   defineFlag('kube-apiserver', 'string', "the API server's address and port"),

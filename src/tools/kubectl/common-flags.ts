@@ -15,7 +15,9 @@ export const globalFlags: readonly FlagSpec[] = [
   flag('as', 'string', 'Username to impersonate for the operation. User could be a regular user or a service account in a namespace.'),
   flag('as-group', 'array', 'Group to impersonate for the operation, this flag can be repeated to specify multiple groups.'),
   flag('as-uid', 'string', 'UID to impersonate for the operation.'),
-  flag('as-user-extra', 'array', 'An extra attribute of the impersonated user, as key=value. You can repeat this flag.', { since: 'asUserExtra' }),
+  flag('as-user-extra', 'array', 'An extra attribute of the impersonated user, as key=value. You can repeat this flag.', {
+    since: 'asUserExtra',
+  }),
   flag('cache-dir', 'string', 'Default cache directory'),
   flag('certificate-authority', 'string', 'Path to a cert file for the certificate authority'),
   flag('client-certificate', 'string', 'Path to a client certificate file for TLS'),

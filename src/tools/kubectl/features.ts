@@ -21,7 +21,10 @@ export const withKyamlListed = (process: Process, text: string): string =>
 
 function entriesIn<T extends Versioned<T>>(release: Release, entries: readonly T[]): T[] {
   return availableIn(release, entries).map((entry) =>
-    Object.entries(entry.changes ?? {}).reduce<T>((all, [change, fields]) => (release.has(change as Change) ? { ...all, ...fields } : all), entry),
+    Object.entries(entry.changes ?? {}).reduce<T>(
+      (all, [change, fields]) => (release.has(change as Change) ? { ...all, ...fields } : all),
+      entry,
+    ),
   );
 }
 

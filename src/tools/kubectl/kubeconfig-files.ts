@@ -97,7 +97,11 @@ export function overridesOf(flags: Flags, cwd: string): KubeconfigOverrides {
   if (flags.on('insecure-skip-tls-verify') && overrides.caFile)
     throw new CommandError('specifying a root certificates file with the insecure flag is not allowed');
   // Like kubectl, this skips a value without an equals sign.
-  if (flags.given('as-user-extra')) overrides.asExtra = flags.list('as-user-extra').filter((pair) => pair.includes('=')).map((pair) => pair.split(/=(.*)/s, 2));
+  if (flags.given('as-user-extra'))
+    overrides.asExtra = flags
+      .list('as-user-extra')
+      .filter((pair) => pair.includes('='))
+      .map((pair) => pair.split(/=(.*)/s, 2));
   if (flags.given('as-group')) overrides.asGroups = flags.list('as-group');
   if (flags.on('insecure-skip-tls-verify')) overrides.insecureSkipVerify = true;
   const timeout = flags.text('request-timeout');

@@ -66,8 +66,8 @@ export function hasFiles(flags: Flags): boolean {
 }
 
 /** The objects of a text. Throws CommandError. */
-export const manifestsOf = (text: string, source: string): Manifest[] =>
-  parseManifest(text, source).flatMap((value) => flatten(value, source));
+export const manifestsOf = ({ release }: Session, text: string, source: string): Manifest[] =>
+  parseManifest(text, source, release.has('flowYamlManifests')).flatMap((value) => flatten(value, source));
 
 async function readAllManifests(session: Session, flags: Flags): Promise<Manifest[]> {
   if (flags.text('kustomize') !== '') {
@@ -78,17 +78,17 @@ async function readAllManifests(session: Session, flags: Flags): Promise<Manifes
   const manifests: Manifest[] = [];
   for (const given of flags.list('filename')) {
     if (/^https?:\/\//.test(given)) {
-      manifests.push(...manifestsOf(await readUrl(session.process, given), given));
+      manifests.push(...manifestsOf(session, await readUrl(session.process, given), given));
       continue;
     }
     if (given === '-') {
-      manifests.push(...manifestsOf(manifestText(await readBytes(session.process.stdin, INPUT_LENGTH_MAX)), 'STDIN'));
+      manifests.push(...manifestsOf(session, manifestText(await readBytes(session.process.stdin, INPUT_LENGTH_MAX)), 'STDIN'));
       continue;
     }
     const found = filesOf(session, given, flags.on('recursive'));
     if (found.length === 0) throw new CommandError(`error reading [${given}]: recognized file extensions are [.json .yaml .yml]`);
     for (const path of found)
-      manifests.push(...manifestsOf(manifestText(session.process.files.readBytes(resolvePath(session.process.cwd, path))), path));
+      manifests.push(...manifestsOf(session, manifestText(session.process.files.readBytes(resolvePath(session.process.cwd, path))), path));
   }
   return manifests;
 }

@@ -87,7 +87,7 @@ async function list(invocation: Invocation): Promise<void> {
   const context = (await readKubeconfig(invocation))['current-context'];
   const valid = listProfiles(process).map((Name) => ({
     Name,
-    Status: code === 0 ? 'OK' : 'Stopped',
+    Status: version ? 'OK' : 'Stopped',
     Active: Name === currentProfile(process),
     ActiveKubeContext: Name === context,
   }));

@@ -14,9 +14,10 @@ export interface Finished {
 
 export async function tryKubectl({ process, programs }: Invocation, ...argv: string[]): Promise<Finished> {
   const [out, err] = [createPipe(), createPipe()];
-  const { env, cwd } = process;
+  // The user's default flags would change the output that minikube reads.
+  const env = { ...process.env, KUBERC: 'off' };
   const streams = { stdin: emptyReader, stdout: out.writer, stderr: err.writer };
-  const child = process.spawn(programs.get('kubectl')!, { name: 'kubectl', argv, env, cwd, ...streams });
+  const child = process.spawn(programs.get('kubectl')!, { name: 'kubectl', argv, env, cwd: process.cwd, ...streams });
   const exit = child.exit.finally(() => [out, err].forEach(({ writer }) => writer.close()));
   const [stdout, stderr, { code }] = await Promise.all([readAll(out.reader), readAll(err.reader), exit]);
   return { code, stdout, stderr };

@@ -48,7 +48,13 @@ function parseKubeVersion(text: string): string {
 }
 
 /** Returns Helm's built-in capabilities, with the version from --kube-version. Throws HelmError. */
-export function assumedCapabilities({ process, flags }: Invocation, moreApiVersions: readonly string[] = []): Capabilities {
+export function assumedCapabilities(
+  { process, flags }: Pick<Invocation, 'process' | 'flags'>,
+  moreApiVersions: readonly string[] = [],
+): Capabilities {
   const known = Object.entries(GROUP_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`));
-  return { kubeVersion: parseKubeVersion(flags.text('kube-version') || releaseOf(process).helmKubeVersion), apiVersions: ['v1', ...known, ...moreApiVersions] };
+  return {
+    kubeVersion: parseKubeVersion(flags.text('kube-version') || releaseOf(process).helmKubeVersion),
+    apiVersions: ['v1', ...known, ...moreApiVersions],
+  };
 }

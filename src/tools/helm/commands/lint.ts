@@ -18,7 +18,7 @@ function chartsBelow(process: Process, directory: string): string[] {
 }
 
 async function run({ process, flags, args, namespace, out }: Invocation): Promise<void> {
-  const capabilities = assumedCapabilities(invocation);
+  const capabilities = assumedCapabilities({ process, flags });
   const named = args.length > 0 ? args : ['.'];
   const subchartsOf = (path: string): string[] => chartsBelow(process, joinPath(path, 'charts').replace(/^\.\//, ''));
   const paths = [...named, ...(flags.on('with-subcharts') ? named.flatMap(subchartsOf) : [])];

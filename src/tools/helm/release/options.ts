@@ -19,9 +19,15 @@ export const APPLY_FLAGS: readonly FlagSpec[] = [
   NO_HOOKS_FLAG,
   defineFlag('force', 'bool', 'replace existing objects instead of patching them'),
   defineFlag('force-replace', 'bool', "Helm 4's name for --force"),
-  defineFlag('force-conflicts', 'bool', "with Helm 4's server-side apply, take over other managers' fields", { unsupported: NO_SERVER_SIDE }),
-  defineFlag('server-side', 'string', "Helm 4's server-side apply; the lab takes only --server-side=false and --server-side=auto", { bare: 'true' }),
-  defineFlag('wait', 'string', 'wait until pods, workloads, Services and PersistentVolumeClaims are ready, for at most --timeout', { bare: 'true' }),
+  defineFlag('force-conflicts', 'bool', "with Helm 4's server-side apply, take over other managers' fields", {
+    unsupported: NO_SERVER_SIDE,
+  }),
+  defineFlag('server-side', 'string', "Helm 4's server-side apply; the lab takes only --server-side=false and --server-side=auto", {
+    bare: 'true',
+  }),
+  defineFlag('wait', 'string', 'wait until pods, workloads, Services and PersistentVolumeClaims are ready, for at most --timeout', {
+    bare: 'true',
+  }),
   defineFlag('wait-for-jobs', 'bool', 'with --wait, also wait until Jobs have completed'),
 ];
 

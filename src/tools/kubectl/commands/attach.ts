@@ -16,7 +16,8 @@ export interface AttachOptions {
   readonly quiet: boolean;
 }
 
-const LOG_WARNING = 'All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\n';
+const LOG_WARNING =
+  'All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\n';
 
 /** Joins a running container's process. Unlike exec, attach never learns the exit code. */
 async function attachTo(session: Session, pod: Pod, { container, stdin, tty, quiet }: AttachOptions): Promise<void> {

@@ -69,16 +69,32 @@ export const autoscale: Command = {
   short: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
   group: 'Deploy Commands',
   usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU] [options]',
-  changes: { autoscaleTargets: { usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY] [options]' } },
+  changes: {
+    autoscaleTargets: {
+      usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY] [options]',
+    },
+  },
   completes: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
   flags: [
     ...derivingFlags('kubectl-autoscale'),
     defineFlag('cpu-percent', 'int', 'The target average CPU utilization (represented as a percent of requested CPU) over all the pods.', {
       initial: '-1',
-      changes: { autoscaleTargets: { hidden: true, deprecated: "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU)." } },
+      changes: {
+        autoscaleTargets: {
+          hidden: true,
+          deprecated: "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
+        },
+      },
     }),
-    defineFlag('cpu', 'string', "The average CPU usage to aim for: a share of the pods' requests (70%), or a quantity (500m or 500).", { since: 'autoscaleTargets' }),
-    defineFlag('memory', 'string', "The average memory usage to aim for: a share of the pods' requests (60%), or a quantity (200Mi or 200).", { since: 'autoscaleTargets' }),
+    defineFlag('cpu', 'string', "The average CPU usage to aim for: a share of the pods' requests (70%), or a quantity (500m or 500).", {
+      since: 'autoscaleTargets',
+    }),
+    defineFlag(
+      'memory',
+      'string',
+      "The average memory usage to aim for: a share of the pods' requests (60%), or a quantity (200Mi or 200).",
+      { since: 'autoscaleTargets' },
+    ),
     defineFlag('max', 'int', 'The upper limit for the number of pods that can be set by the autoscaler. Required.', { initial: '-1' }),
     defineFlag('min', 'int', 'The lower limit for the number of pods that can be set by the autoscaler.', { initial: '-1' }),
     defineFlag('name', 'string', 'The name for the newly created object.'),

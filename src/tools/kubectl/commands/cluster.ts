@@ -17,24 +17,28 @@ const resourceList = (resources: readonly ApiResource[]): object => ({
   kind: 'APIResourceList',
   apiVersion: 'v1',
   groupVersion: '',
-  resources: resources.length === 0 ? null : resources.map(({ plural, singular, scope, group, version, kind, verbs, shortNames, categories }) => ({
-    name: plural,
-    singularName: singular,
-    namespaced: scope === 'Namespaced',
-    ...(group && { group }),
-    version,
-    kind,
-    verbs,
-    ...(shortNames.length > 0 && { shortNames }),
-    ...(categories.length > 0 && { categories }),
-  })),
+  resources:
+    resources.length === 0
+      ? null
+      : resources.map(({ plural, singular, scope, group, version, kind, verbs, shortNames, categories }) => ({
+          name: plural,
+          singularName: singular,
+          namespaced: scope === 'Namespaced',
+          ...(group && { group }),
+          version,
+          kind,
+          verbs,
+          ...(shortNames.length > 0 && { shortNames }),
+          ...(categories.length > 0 && { categories }),
+        })),
 });
 
 async function runApiResources({ session, flags }: Invocation): Promise<void> {
   const output = flags.text('output');
   const isObject = !['', 'wide', 'name'].includes(output);
   if (isObject && !session.release.has('apiResourcesAsObject')) throw new CommandError(`--output ${output} is not available`);
-  if (isObject && output !== 'json' && output !== 'yaml' && !session.writeKyaml) throw unknownFormat(session, output, 'json,name,wide,yaml');
+  if (isObject && output !== 'json' && output !== 'yaml' && !session.writeKyaml)
+    throw unknownFormat(session, output, 'json,name,wide,yaml');
   const verbs = flags.list('verbs');
   const all = await (flags.on('cached') ? session.discovery.cachedResources() : session.discovery.resources());
   // Of a resource in several versions only the preferred one is told: the first.
@@ -190,7 +194,10 @@ export const apiResources: Command = {
     defineFlag('api-group', 'string', 'Limit to resources in the specified API group.'),
     defineFlag('verbs', 'list', 'Limit to resources that support the specified verbs.'),
     defineFlag('categories', 'list', 'Limit to resources that belong to the specified categories.'),
-    defineFlag('output', 'string', 'Output format. One of: (wide, name).', { short: 'o', changes: { apiResourcesAsObject: { help: 'Output format. One of: (json, yaml, name, wide).' } } }),
+    defineFlag('output', 'string', 'Output format. One of: (wide, name).', {
+      short: 'o',
+      changes: { apiResourcesAsObject: { help: 'Output format. One of: (json, yaml, name, wide).' } },
+    }),
     { ...outputFlags.find(({ name }) => name === 'show-managed-fields')!, since: 'apiResourcesAsObject' },
     defineFlag('no-headers', 'bool', "don't print headers"),
     defineFlag('sort-by', 'string', 'If non-empty, sort list of resources using specified field. One of (name, kind).'),

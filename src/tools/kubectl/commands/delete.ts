@@ -88,7 +88,11 @@ async function deleteOne(
   }
   const done = body.gracePeriodSeconds === 0 ? 'force deleted' : 'deleted';
   const isShort = flags.text('output') === 'name';
-  await session.out(isShort ? `${kindOf(resource)}/${name}\n` : `${kindOf(resource)} "${name}" ${done}${fromNamespace(session, resource, namespace)}${dryRunSuffix(dryRun)}\n`);
+  await session.out(
+    isShort
+      ? `${kindOf(resource)}/${name}\n`
+      : `${kindOf(resource)} "${name}" ${done}${fromNamespace(session, resource, namespace)}${dryRunSuffix(dryRun)}\n`,
+  );
   return uid;
 }
 

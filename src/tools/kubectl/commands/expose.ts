@@ -160,4 +160,3 @@ export const expose: Command = {
   ],
   run: runExpose,
 };
-

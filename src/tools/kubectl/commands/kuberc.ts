@@ -44,15 +44,23 @@ async function view(invocation: Invocation): Promise<void> {
     const shown = { aliases: [], defaults: [], ...preferences, ...PREFERENCE_TYPE };
     return session.out(objectPrinter(session, flags, false)?.text(shown as unknown as KubeObject) ?? writeYaml(shown));
   }
-  await session.out(`kuberc file not found at ${file.name}\nWould you like to generate a default kuberc file with recommended options? (y/N): `);
+  await session.out(
+    `kuberc file not found at ${file.name}\nWould you like to generate a default kuberc file with recommended options? (y/N): `,
+  );
   if ((await readLine(session.process.stdin)).trim().toLowerCase() === 'y') await save(invocation, file, RECOMMENDED);
 }
 
 function entryOf({ flags }: Invocation, isAlias: boolean): Entry {
-  const [name, command, prependArgs, appendArgs] = [flags.text('name'), flags.text('command'), flags.list('prependarg'), flags.list('appendarg')];
+  const [name, command, prependArgs, appendArgs] = [
+    flags.text('name'),
+    flags.text('command'),
+    flags.list('prependarg'),
+    flags.list('appendarg'),
+  ];
   if (isAlias && !name) throw new CommandError('--name is required when --section=aliases');
   if (!isAlias && name) throw new CommandError('--name should not be specified when --section=defaults');
-  if (!isAlias && prependArgs.length + appendArgs.length > 0) throw new CommandError('--prependarg and --appendarg are only valid for --section=aliases');
+  if (!isAlias && prependArgs.length + appendArgs.length > 0)
+    throw new CommandError('--prependarg and --appendarg are only valid for --section=aliases');
   const options = flags.list('option').map((option) => {
     const at = option.indexOf('=');
     if (at < 0) throw new CommandError(`invalid option format ${quoteGo(option)}, expected flag=value`);
@@ -71,7 +79,9 @@ function set(invocation: Invocation): Promise<void> {
   const entries = preferences?.[section] ?? [];
   const at = entries.findIndex(({ name, command }) => (entry.name ? name === entry.name : command === entry.command));
   if (at >= 0 && !flags.on('overwrite')) {
-    const problem = entry.name ? `alias ${quoteGo(entry.name)} already exists` : `defaults for command ${quoteGo(entry.command!)} already exist`;
+    const problem = entry.name
+      ? `alias ${quoteGo(entry.name)} already exists`
+      : `defaults for command ${quoteGo(entry.command!)} already exist`;
     throw new CommandError(`${problem}, use --overwrite to replace`);
   }
   return save(invocation, file, { ...preferences, [section]: at < 0 ? [...entries, entry] : entries.with(at, entry) });

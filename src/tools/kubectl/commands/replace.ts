@@ -55,7 +55,9 @@ async function replaceByForce(invocation: Invocation, targets: readonly Target[]
   for (const { resource, namespace, name = '', source = '' } of targets) {
     try {
       await session.json({ method: 'DELETE', path: pathOf(resource, namespace, name), body, contentType: 'application/json' });
-      await session.out(`${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name}" deleted${fromNamespace(session, resource, namespace)}\n`);
+      await session.out(
+        `${resource.kind.toLowerCase()}${resource.group ? `.${resource.group}` : ''} "${name}" deleted${fromNamespace(session, resource, namespace)}\n`,
+      );
       await waitUntilGone(session, { resource, namespace, name }, timeoutMs);
     } catch (error) {
       if (!isNotFound(error)) throw new WrappedError(`error when deleting "${source}"`, error);

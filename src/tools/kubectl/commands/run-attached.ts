@@ -8,7 +8,7 @@ import { toJson } from '../printers/json.ts';
 import type { Session } from '../session.ts';
 import { waitFor } from '../waiting.ts';
 import { attachOrPrintLog } from './attach.ts';
-import type { DeleteOptions } from '../deletion.ts';
+import { fromNamespace, type DeleteOptions } from '../deletion.ts';
 
 interface Made {
   readonly resource: ApiResource;

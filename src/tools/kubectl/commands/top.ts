@@ -86,9 +86,7 @@ async function runNodes(invocation: Invocation): Promise<void> {
   );
   const rows = sorted.map(({ metadata, usage }) => {
     const node = nodes.items.find((one) => one.metadata.name === metadata.name);
-    const allocatable = (node?.status?.[
-      flags.on('show-capacity') ? 'capacity' : 'allocatable'
-    ] ?? {}) as Record<string, string>;
+    const allocatable = (node?.status?.[flags.on('show-capacity') ? 'capacity' : 'allocatable'] ?? {}) as Record<string, string>;
     return `${metadata.name}\t${millis(usage.cpu)}m\t${percent(usage.cpu, allocatable['cpu'] ?? '0')}\t${mebibytes(usage.memory)}Mi\t${percent(usage.memory, allocatable['memory'] ?? '0')}${swapCells(invocation, ...nodeSwap(node, usage.swap))}`;
   });
   const silent = args[0] ? [] : nodes.items.filter((node) => !used.some(({ metadata }) => metadata.name === node.metadata.name));
@@ -134,7 +132,10 @@ async function runPods(invocation: Invocation): Promise<void> {
   if (flags.on('sum')) {
     // As in kubectl, the swap column moves the sums one column to the right.
     const margin = '\t'.repeat(header.split('\t').length - 2);
-    rows.push(`${margin}________\t________`, `${margin}${total(lines, 'cpu')}m\t${total(lines, 'memory')}Mi` + swapCells(invocation, `${total(lines, 'swap')}Mi`));
+    rows.push(
+      `${margin}________\t________`,
+      `${margin}${total(lines, 'cpu')}m\t${total(lines, 'memory')}Mi` + swapCells(invocation, `${total(lines, 'swap')}Mi`),
+    );
   }
   await print(invocation, header, rows);
 }

@@ -22,5 +22,7 @@ export const cobraCompleter =
   };
 
 /** Completes the words of `kubectl` and its short name `k`. */
-export const kubectlCompleter = (kubectl: Program): Completer => ({ words: [name = '', ...rest], ...request }) =>
-  cobraCompleter('kubectl', kubectl)({ ...request, words: [name === 'k' ? 'kubectl' : name, ...rest] });
+export const kubectlCompleter =
+  (kubectl: Program): Completer =>
+  ({ words: [name = '', ...rest], ...request }) =>
+    cobraCompleter('kubectl', kubectl)({ ...request, words: [name === 'k' ? 'kubectl' : name, ...rest] });

@@ -55,7 +55,9 @@ async function offer(process: Process, commands: readonly Command[], line: reado
   const before = line.slice(0, -1);
   const usesKuberc = hasKuberc(process) && before.at(-1) !== '--kuberc';
   const { command, rest } = usesKuberc ? findWithPreferences(process, commands, before, []) : findCommand(commands, before);
-  const specs = flagsOf(process, command).map((spec) => (spec.name === 'output' ? { ...spec, help: withKyamlListed(process, spec.help) } : spec));
+  const specs = flagsOf(process, command).map((spec) =>
+    spec.name === 'output' ? { ...spec, help: withKyamlListed(process, spec.help) } : spec,
+  );
   const open = openFlag(specs, rest, last);
   const flags = parseCommandFlags(open && !last.startsWith('-') ? rest.slice(0, -1) : rest, specs);
   const { args, dashAt } = flags;

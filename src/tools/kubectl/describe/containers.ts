@@ -103,8 +103,14 @@ function writeEnvironment(writer: DescriptionWriter, container: Container, pod: 
 }
 
 function writePorts(writer: DescriptionWriter, { ports = [] }: Container): void {
-  for (const [label, field] of [['Port', 'containerPort'], ['Host Port', 'hostPort']] as const) {
-    const texts = ports.map(({ [field]: number = 0, protocol = 'TCP', name }) => `${number}/${protocol}${name && writer.release.has('describePortNames') ? ` (${name})` : ''}`);
+  for (const [label, field] of [
+    ['Port', 'containerPort'],
+    ['Host Port', 'hostPort'],
+  ] as const) {
+    const texts = ports.map(
+      ({ [field]: number = 0, protocol = 'TCP', name }) =>
+        `${number}/${protocol}${name && writer.release.has('describePortNames') ? ` (${name})` : ''}`,
+    );
     writer.line(2, `${label}${texts.length > 1 ? 's' : ''}:\t${texts.join(', ') || '<none>'}`);
   }
 }
@@ -218,7 +224,12 @@ function volumeLines(volume: Volume): string[] {
         ({ path, fieldRef, resourceFieldRef }) => `  ${fieldRef?.fieldPath ?? resourceFieldRef?.resource ?? ''} -> ${path}`,
       ),
     ];
-  if (volume.image) return ['Type:\tImage (a container image or OCI artifact)', `Reference:\t${volume.image.reference ?? ''}`, `PullPolicy:\t${volume.image.pullPolicy ?? ''}`];
+  if (volume.image)
+    return [
+      'Type:\tImage (a container image or OCI artifact)',
+      `Reference:\t${volume.image.reference ?? ''}`,
+      `PullPolicy:\t${volume.image.pullPolicy ?? ''}`,
+    ];
   if (!volume.projected) return ['<unknown>'];
   return [
     'Type:\tProjected (a volume that contains injected data from multiple sources)',

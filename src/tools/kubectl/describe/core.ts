@@ -46,7 +46,8 @@ export const describeServiceAccount: Description<ServiceAccount> = async (writer
   const showsTokens = !writer.release.has('describeOmitsTokens');
   let secrets: readonly Secret[] | undefined;
   try {
-    if (showsTokens) secrets = (await session.json<{ items: Secret[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets` })).items;
+    if (showsTokens)
+      secrets = (await session.json<{ items: Secret[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets` })).items;
   } catch (error) {
     // A user who may not list Secrets still gets the rest.
     if (!(error instanceof StatusError) || error.status.reason !== 'Forbidden') throw error;
@@ -65,12 +66,12 @@ export const describeServiceAccount: Description<ServiceAccount> = async (writer
     annotations['kubernetes.io/service-account.uid'] === uid;
   list('Image pull secrets', object.imagePullSecrets);
   if (showsTokens) {
-  list('Mountable secrets', object.secrets);
-  list(
-    'Tokens',
-    secrets?.filter(isToken).map(({ metadata }) => metadata),
-  );
-}
+    list('Mountable secrets', object.secrets);
+    list(
+      'Tokens',
+      secrets?.filter(isToken).map(({ metadata }) => metadata),
+    );
+  }
   writeEvents(writer, events, nowMs);
 };
 
@@ -122,7 +123,8 @@ export const describeService: Description<Service> = async (writer, object, { se
   if (spec.internalTrafficPolicy) writer.line(0, `Internal Traffic Policy:\t${spec.internalTrafficPolicy}`);
   if (spec.healthCheckNodePort) writer.line(0, `HealthCheck NodePort:\t${spec.healthCheckNodePort}`);
   if (spec.loadBalancerSourceRanges?.length) writer.line(0, `LoadBalancer Source Ranges:\t${spec.loadBalancerSourceRanges.join(',')}`);
-  if (spec.trafficDistribution && writer.release.has('describeTrafficDistribution')) writer.line(0, `Traffic Distribution:\t${spec.trafficDistribution}`);
+  if (spec.trafficDistribution && writer.release.has('describeTrafficDistribution'))
+    writer.line(0, `Traffic Distribution:\t${spec.trafficDistribution}`);
   writeEvents(writer, events, nowMs);
 };
 

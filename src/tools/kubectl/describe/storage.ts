@@ -135,13 +135,17 @@ export const describeVolume: Description<PersistentVolume> = (writer, object, { 
   writeEvents(writer, events, nowMs);
 };
 
-  const pairsOf = (pairs: Readonly<Record<string, string>> | undefined): string =>
-    Object.keys(pairs ?? {})
-      .sort()
-      .map((key) => `${key}=${pairs![key]!}`)
-      .join(',') || '<none>';
+const pairsOf = (pairs: Readonly<Record<string, string>> | undefined): string =>
+  Object.keys(pairs ?? {})
+    .sort()
+    .map((key) => `${key}=${pairs![key]!}`)
+    .join(',') || '<none>';
 
-export const describeAttributesClass: Description<KubeObject & { driverName: string; parameters?: Record<string, string> }> = (writer, object, { events, nowMs }) => {
+export const describeAttributesClass: Description<KubeObject & { driverName: string; parameters?: Record<string, string> }> = (
+  writer,
+  object,
+  { events, nowMs },
+) => {
   writer.line(0, `Name:\t${object.metadata.name}`);
   writer.line(0, `Annotations:\t${pairsOf(object.metadata.annotations)}`);
   writer.line(0, `DriverName:\t${object.driverName}`);

@@ -93,7 +93,8 @@ export function findWithPreferences(process: Process, commands: readonly Command
   if (alias) {
     const words = wordsOf(alias);
     const { command, path } = findCommand(commands, words);
-    if (!command) throw new CommandError(`command ${quoteGo(alias.command ?? '')} not found to set alias "${alias.name!}": [${words.join(' ')}]`);
+    if (!command)
+      throw new CommandError(`command ${quoteGo(alias.command ?? '')} not found to set alias "${alias.name!}": [${words.join(' ')}]`);
     const expanded = argv.toSpliced(at, 1, ...path.split(' ').slice(1), ...(alias.prependArgs ?? []));
     found = findCommand(commands, [...expanded, ...(alias.appendArgs ?? [])]);
   }

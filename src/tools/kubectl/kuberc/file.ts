@@ -91,7 +91,10 @@ export function findKuberc(process: Process, flag: string): KubercFile | undefin
 export function readKuberc(process: Process, { name, path }: KubercFile, onSkipped: (reason: string) => void): Decoded {
   const stat = process.files.stat(path);
   if (stat?.kind !== 'file') throw new CommandError(stat ? `read ${name}: is a directory` : `open ${name}: no such file or directory`);
-  const documents = process.files.readText(path).split(/^---.*$/m).filter((text) => text.trim() !== '');
+  const documents = process.files
+    .readText(path)
+    .split(/^---.*$/m)
+    .filter((text) => text.trim() !== '');
   if (documents.length === 0) return { preferences: {}, unknownFields: [] };
   for (const [at, text] of documents.entries()) {
     try {

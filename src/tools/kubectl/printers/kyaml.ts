@@ -6,7 +6,8 @@ import { kindOf, layoutOf, schemaNamed, type SchemaNode } from '#api';
 import type { KubeObject } from '#apimachinery';
 
 /** These commands hold their objects in Go's structs. All others hold them in maps. */
-const TYPED_COMMANDS = /^kubectl (?:create \w|(?:run|expose|autoscale|set|rollout|taint|auth|events|config|cluster-info|api-resources)\b)|kuberc/;
+const TYPED_COMMANDS =
+  /^kubectl (?:create \w|(?:run|expose|autoscale|set|rollout|taint|auth|events|config|cluster-info|api-resources)\b)|kuberc/;
 
 /** These kinds aren't resources of the API. One list gives the order for all of a kind's structs. */
 const CLIENT_FIELDS: Readonly<Record<string, string>> = {
@@ -75,11 +76,12 @@ const isCollection = (value: unknown): value is Readonly<Record<string, unknown>
 
 function valueText(value: unknown, order: KeyOrder, indent: string): string {
   const inner = `${indent}  `;
-  const block = (lines: readonly string[]): string => (lines.length ? `\n${lines.map((line) => `${inner}${line},\n`).join('')}${indent}` : '');
+  const block = (lines: readonly string[]): string =>
+    lines.length ? `\n${lines.map((line) => `${inner}${line},\n`).join('')}${indent}` : '';
   if (typeof value === 'string') return stringText(value, inner);
   if (!isCollection(value)) return String(value);
   if (Array.isArray(value)) {
-    if (value.every(isCollection)) return `[${value.map((item) => valueText(item, order, indent)).join(', ')}]`;
+    if (!value.some((item) => !isCollection(item))) return `[${value.map((item) => valueText(item, order, indent)).join(', ')}]`;
     return `[${block(value.map((item) => valueText(item, order, inner)))}]`;
   }
   const keys = [...new Set([...order.fields, ...Object.keys(value).sort()])].filter((key) => value[key] !== undefined);

@@ -24,7 +24,9 @@ const FORMATS =
 const CREATE_FORMATS = 'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,yaml';
 
 export const unknownFormat = ({ process }: Session, output: string, allowed: string): CommandError =>
-  new CommandError(`unable to match a printer suitable for the output format "${output}", allowed formats are: ${withKyamlListed(process, allowed)}`);
+  new CommandError(
+    `unable to match a printer suitable for the output format "${output}", allowed formats are: ${withKyamlListed(process, allowed)}`,
+  );
 
 function withoutManagedFields(object: KubeObject): KubeObject {
   const list = (object as unknown as { items?: KubeObject[] }).items;

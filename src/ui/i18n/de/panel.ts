@@ -180,6 +180,7 @@ export const panel: Catalogue['panel'] = {
   newCluster: {
     version: 'Kubernetes-Version',
     proxyMode: 'kube-proxy-Modus',
+    ipvs: 'ipvs (veraltet)',
     cloud: 'Cloud',
     noCloud: 'keine',
     labCloud: 'simuliert',

@@ -183,6 +183,7 @@ export const english = {
   newCluster: {
     version: 'Kubernetes version',
     proxyMode: 'kube-proxy mode',
+    ipvs: 'ipvs (deprecated)',
     cloud: 'Cloud',
     noCloud: 'none',
     labCloud: 'simulated',

@@ -1,6 +1,6 @@
 /** Tab at the prompt, `kubectl __complete` and the script of `kubectl completion bash`. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { completeKubectl } from '#kubectl';
+import { kubectl, kubectlCompleter } from '#kubectl';
 import { openPrompt, type Workbench } from '../../os/shell/workbench.ts';
 import type { FakeApi } from './fake-api.ts';
 import { createKubectlBench } from './kubectl-bench.ts';
@@ -58,7 +58,9 @@ describe('kubectl __complete', () => {
 describe('Tab', () => {
   const typed = async (keys: string): Promise<string> => {
     let screen = '';
-    const { keyboard, exit } = openPrompt(bench, { columns: 120, rows: 24 }, (text) => (screen += text), { completer: completeKubectl });
+    const { keyboard, exit } = openPrompt(bench, { columns: 120, rows: 24 }, (text) => (screen += text), {
+      completer: kubectlCompleter(kubectl),
+    });
     for (const key of keys.split(/(?<=\t)|(?=\r)/)) {
       await keyboard.write(key);
       await bench.run('sleep 1');

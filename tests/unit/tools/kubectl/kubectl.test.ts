@@ -1,6 +1,6 @@
 /** kubectl against a fake API server: what it prints, which exit code it has, which requests it sends. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { completeKubectl } from '#kubectl';
+import { kubectl, kubectlCompleter } from '#kubectl';
 import type { Workbench } from '../../os/shell/workbench.ts';
 import type { FakeApi } from './fake-api.ts';
 import { createKubectlBench } from './kubectl-bench.ts';
@@ -279,7 +279,12 @@ describe('kubectl logs and exec', () => {
 describe('completion', () => {
   const complete = (...words: string[]) =>
     bench.drive(
-      completeKubectl({ words: ['kubectl', ...words], process: bench.process, env: { HOME: '/home/student' }, cwd: '/home/student' }),
+      kubectlCompleter(kubectl)({
+        words: ['kubectl', ...words],
+        process: bench.process,
+        env: { HOME: '/home/student' },
+        cwd: '/home/student',
+      }),
     );
   it('offers verbs, resources, names and nothing for other commands', async () => {
     put('nginx-1', 'nginx-2');
@@ -287,6 +292,6 @@ describe('completion', () => {
     expect(await complete('get', 'po')).toContain('pods');
     expect(await complete('get', 'pods', 'ng')).toEqual(['nginx-1', 'nginx-2']);
     expect(await complete('logs', 'ng')).toEqual(['nginx-1', 'nginx-2']);
-    expect(await bench.drive(completeKubectl({ words: ['cat', ''], process: bench.process, env: {}, cwd: '/' }))).toBeUndefined();
+    expect(await bench.drive(kubectlCompleter(kubectl)({ words: ['cat', ''], process: bench.process, env: {}, cwd: '/' }))).toBeUndefined();
   });
 });

@@ -169,7 +169,9 @@ const verbs: readonly Command[] = [
     flags: [
       defineFlag('cluster', 'string', 'cluster for the context entry in kubeconfig'),
       defineFlag('current', 'bool', 'Modify the current context'),
-      defineFlag('namespace', 'string', 'namespace for the context entry in kubeconfig', { changes: { setContextShorthand: { short: 'n' } } }),
+      defineFlag('namespace', 'string', 'namespace for the context entry in kubeconfig', {
+        changes: { setContextShorthand: { short: 'n' } },
+      }),
       defineFlag('user', 'string', 'user for the context entry in kubeconfig'),
     ],
     run: setContext,

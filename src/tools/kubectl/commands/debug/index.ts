@@ -150,7 +150,11 @@ async function debugNode(invocation: Invocation, node: string): Promise<Debugged
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: `node-debugger-${node}-${suffix(invocation)}`, namespace: session.namespace, ...(session.release.has('debugLabelsNodePod') && { labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } }) },
+    metadata: {
+      name: `node-debugger-${node}-${suffix(invocation)}`,
+      namespace: session.namespace,
+      ...(session.release.has('debugLabelsNodePod') && { labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } }),
+    },
     spec: {
       ...podParts,
       containers: [customized(invocation, { ...containerOf(invocation, container), ...more })],

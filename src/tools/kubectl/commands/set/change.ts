@@ -37,7 +37,13 @@ export async function objectsMeant(invocation: Invocation, args: readonly string
   const infos: Info[] = [];
   for (const { object, source } of await readManifests(session, flags)) {
     const resource = await resourceOfObject(session, object, source);
-    infos.push({ resource, namespace: object.metadata.namespace, name: object.metadata.name, object: asWrittenBy(session.release, withTypedZeros(object)), source });
+    infos.push({
+      resource,
+      namespace: object.metadata.namespace,
+      name: object.metadata.name,
+      object: asWrittenBy(session.release, withTypedZeros(object)),
+      source,
+    });
   }
   return { infos, errors: [] };
 }

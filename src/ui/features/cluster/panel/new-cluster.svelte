@@ -76,7 +76,8 @@
   <label
     >{words.proxyMode}
     <select class="control" required bind:value={wanted.proxyMode}
-      >{#each ['iptables', 'ipvs', 'nftables'] as mode (mode)}<option value={mode}>{mode}</option>{/each}</select
+      >{#each ['iptables', 'ipvs', 'nftables'] as mode (mode)}<option value={mode}>{mode === 'ipvs' ? words.ipvs : mode}</option
+        >{/each}</select
     ></label
   >
   <label
