@@ -30,6 +30,8 @@ function matches(object: Manifest, query: URLSearchParams): boolean {
   );
 }
 
+const keyOf = ({ metadata }: Manifest): string => `${metadata!.namespace ?? ''}/${metadata!.name}`;
+
 function respond(resources: readonly Resource[], objects: readonly Manifest[], { pathname, searchParams }: URL): [number, object] {
   if (pathname === '/api' || pathname === '/apis')
     return [200, discovery(resources.filter(({ apiVersion }) => (apiVersion === 'v1') === (pathname === '/api')))];
@@ -39,7 +41,7 @@ function respond(resources: readonly Resource[], objects: readonly Manifest[], {
   const items = objects
     .filter((object) => apiRoot(object.apiVersion) === root && resourceOf(resources, object).name === plural)
     .filter((object) => (namespace === undefined || object.metadata!.namespace === namespace) && matches(object, searchParams))
-    .sort((one, other) => (one.metadata!.name! < other.metadata!.name! ? -1 : 1));
+    .sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1));
   if (name === undefined) return [200, { metadata: {}, items }];
   const found = items.find(({ metadata }) => metadata!.name === name);
   const group = root!.split('/').length > 3 ? `.${root!.split('/')[2]}` : '';
