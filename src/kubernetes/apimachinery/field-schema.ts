@@ -14,6 +14,8 @@ export interface FieldSchema {
   readonly listType: ListType;
   /** Lists of type map: the fields that identify an element, in order. */
   readonly mapKeys: readonly string[];
+  /** An item of a list may omit a key that is a pointer in Go. */
+  readonly isPointer?: boolean;
   /** Structs and maps that are owned as a whole. */
   readonly isAtomic: boolean;
   /** Lists: the field that identifies an element in a strategic merge patch; '' for lists of scalars. */

@@ -34,7 +34,9 @@ function identityError(item: unknown, { listType, mapKeys, items }: FieldSchema)
   }
   if (item === null) return 'associative list with keys may not have a null element';
   if (!isObject(item)) return 'associative list with keys may not have non-map elements';
-  const omitted = mapKeys.find((key) => item[key] === undefined && items?.field(key)?.defaultValue === undefined);
+  const omitted = mapKeys
+    .filter((key) => !items?.field(key)?.isPointer)
+    .find((key) => item[key] === undefined && items?.field(key)?.defaultValue === undefined);
   return omitted && `associative list with keys has an element that omits key field "${omitted}" (and doesn't have default value)`;
 }
 

@@ -34,6 +34,8 @@ function readFieldSelector(kind: Kind, text: string | null): FieldSelector | und
     if (field === 'metadata.name' || (field === 'metadata.namespace' && kind.scope === 'Namespaced')) continue;
     if (kind.selectableFields.some((each) => each.name === field)) continue;
     if (kind.group === 'batch' && kind.kind === 'Job') throw badRequest(`field label "${field}" not supported for Job`);
+    if (kind.group === 'resource.k8s.io' && kind.kind === 'ResourceSlice')
+      throw badRequest(`field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`);
     if (kind.selectableFields.length > 0) throw badRequest(`field label not supported: ${field}`);
     throw badRequest(`"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`);
   }
