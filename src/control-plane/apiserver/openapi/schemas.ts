@@ -141,7 +141,7 @@ export class Components {
     const required: string[] = [];
     for (const [name, field] of node.fields) {
       properties[name] = this.field(field, this.descriptionFields(node.structName, name));
-      if (field.isRequired) required.push(name);
+      if (field.isMarkedRequired) required.push(name);
     }
     return {
       ...this.descriptionFields(node.structName),

@@ -69,7 +69,11 @@ export interface ObjectStore {
 }
 
 type Cancellation = Pick<AbortSignal, 'aborted'>;
-type Decode = (kind: Kind, kv: etcd.KeyValue) => KubeObject;
+interface Decoded {
+  readonly object: KubeObject;
+  json(): string | undefined;
+}
+type Decode = (kind: Kind, kv: etcd.KeyValue) => Decoded;
 type Observe = (operation: string, ms: number) => void;
 /** Seconds that objects of a kind live after their last write; undefined for kinds that stay. */
 type TimeToLive = (kind: Kind) => number | undefined;
@@ -78,7 +82,7 @@ const unchanged = (key: string, modRevision: number): etcd.Compare => ({ key, ta
 
 /** Storage on an etcd client. */
 class EtcdObjectStore implements ObjectStore {
-  private last: { kind: Kind; object: KubeObject; value: string; modRevision: number } | undefined;
+  private last: Decoded | undefined;
 
   constructor(
     private readonly etcd: Etcd,
@@ -109,7 +113,7 @@ class EtcdObjectStore implements ObjectStore {
 
   jsonOf(object: KubeObject): string | undefined {
     const { last } = this;
-    return last?.object === object ? servedText(last.kind, last.value, last.modRevision) : undefined;
+    return last?.object === object ? last.json() : undefined;
   }
 
   /** As a cancelled context of Go keeps a request from going on. */
@@ -135,8 +139,8 @@ class EtcdObjectStore implements ObjectStore {
     const found = kvs[0];
     if (!found) return undefined;
     const { modRevision } = found;
-    const object = this.decode(kind, found);
-    this.last = { kind, object, value: found.value, modRevision };
+    this.last = this.decode(kind, found);
+    const { object } = this.last;
     return { key, object, modRevision, isOutdated: this.etcd.isOutdated?.(found) === true };
   }
 
@@ -145,7 +149,7 @@ class EtcdObjectStore implements ObjectStore {
     const answer = await this.call('list', (options) => this.etcd.range({ key: start, rangeEnd: end, limit, revision }, options));
     const items = answer.kvs.map((kv) => ({
       key: kv.key,
-      object: this.decode(kind, kv),
+      object: this.decode(kind, kv).object,
       modRevision: kv.modRevision,
     }));
     return { items, revision: answer.header.revision, more: answer.more, count: answer.count };
@@ -208,7 +212,7 @@ class EtcdObjectStore implements ObjectStore {
     );
     if (!answer.succeeded) return undefined;
     const { revision } = answer.header;
-    this.last = { kind, object: withResourceVersion(object, String(revision)), value, modRevision: revision };
+    this.last = { object: withResourceVersion(object, String(revision)), json: () => servedText(kind, value, revision) };
     return this.last.object;
   }
 

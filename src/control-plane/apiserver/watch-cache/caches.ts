@@ -3,20 +3,20 @@
  * so. Those of custom resources come with the first request, too, and go with their definition.
  */
 import { hasSchema, kinds, type Kind } from '#api';
-import { resourceNotServed, type KubeObject } from '#apimachinery';
+import { resourceNotServed } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Checkpoint, Clock } from '#host';
 import type { Release } from '#releases';
 import type { Etcd } from '../store/etcd.ts';
 import { createWatchCache, type WatchCache } from './cache.ts';
-import { StoredVersion } from './version.ts';
+import { StoredVersion, type Version } from './version.ts';
 
 /** The caches by kind. */
 export interface WatchCaches {
   /** The cache a kind is served from, started if it was to wait for this. Kinds with another storage prefix or form have their own. Throws 404 for a dropped kind. */
   of(kind: Kind): WatchCache;
-  /** The object of a value that was read from etcd: the cache's own, read-only, where it holds that very value. Starts no cache. */
-  decode(kind: Kind, kv: etcd.KeyValue): KubeObject;
+  /** The version of a value that was read from etcd: the cache's own, read-only, where it holds that very value. Starts no cache. */
+  decode(kind: Kind, kv: etcd.KeyValue): Version;
   /** Ends the cache of a kind that is served no longer, and its watches. */
   drop(kind: Kind): void;
   /** Starts every cache that is not filled on demand; settles when all of them are filled. */
@@ -52,8 +52,8 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, ch
     decode(kind, { key, value, modRevision }) {
       const known = caches.get(kind)?.get(key);
       return known?.revision === modRevision && known.text === value
-        ? known.object
-        : new StoredVersion(kind, { key, value, modRevision }, false, release).object;
+        ? known
+        : new StoredVersion(kind, { key, value, modRevision }, false, release);
     },
     drop(kind) {
       dropped.add(kind);

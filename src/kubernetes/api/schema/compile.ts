@@ -55,6 +55,7 @@ interface Traits {
   mergeKey: string;
   patchStrategies: readonly string[];
   isRequired: boolean;
+  isMarkedRequired: boolean;
   isPointer: boolean;
   isGranular: boolean;
 }
@@ -69,6 +70,7 @@ function traitsOf(parts: readonly string[], isRequired: boolean): Traits {
     mergeKey: '',
     patchStrategies: [],
     isRequired,
+    isMarkedRequired: isRequired,
     isPointer: false,
     isGranular: false,
   };
@@ -126,6 +128,8 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
       const [type = '', ...parts] = text.split('|');
       const isRequired = type.startsWith('!');
       const traits = traitsOf(parts, isRequired);
+      const first = MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
+      if (first) traits.isRequired = first.startsWith('!');
       if (!schema.since && !traits.isPointer) Object.assign(traits, goTraitsOf(name, field));
       fields.set(field, typed(isRequired ? type.slice(1) : type, traits));
     }
@@ -202,6 +206,7 @@ class CompiledNode implements SchemaNode {
   readonly mergeKey;
   readonly patchStrategies;
   readonly isRequired;
+  readonly isMarkedRequired;
   readonly isPointer;
   readonly unsetValues;
   private readonly compile;
@@ -227,6 +232,7 @@ class CompiledNode implements SchemaNode {
     this.mergeKey = traits.mergeKey;
     this.patchStrategies = traits.patchStrategies;
     this.isRequired = traits.isRequired;
+    this.isMarkedRequired = traits.isMarkedRequired;
     this.isPointer = traits.isPointer;
     this.unsetValues = parts.unsetValues;
   }

@@ -12,7 +12,10 @@ export interface SchemaNode extends FieldSchema {
   readonly structName: string;
   /** The type as Go prints it in decoding errors ("[]v1.Container", "int32"). */
   readonly goType: string;
+  /** Go writes such a field even when it's zero. That stays so when a release only changes its mark, so this is the first release's. */
   readonly isRequired: boolean;
+  /** This release's OpenAPI lists the field as required. */
+  readonly isMarkedRequired: boolean;
   /** The field is a scalar behind a pointer in Go, so its zero value differs from an absent field. */
   readonly isPointer: boolean;
 

@@ -63,6 +63,7 @@ describe('the schema', () => {
     [CLAIMS, 'ResourceClaimList', [false, true, true]],
     [CLASSES, 'VolumeAttributesClassList', [false, true, true]],
     ['/openapi/v3/api/v1', '"restartPolicyRules"', [false, true, true]],
+    ['/openapi/v3/apis/networking.k8s.io/v1', '"required":["podSelector"]', [true, false, false]],
     ['/openapi/v2', '"workloadRef"', [false, false, true]],
   ])('%s has %s only in its releases', async (path, word, expected) => {
     const answers = await Promise.all([v33, v34, v35].map((lab) => get(lab, path)));
