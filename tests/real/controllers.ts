@@ -21,6 +21,7 @@ const COMPARED_KINDS = Object.entries({
   'batch/v1': ['Job'],
   'policy/v1': ['PodDisruptionBudget'],
   'discovery.k8s.io/v1': ['EndpointSlice'],
+  'resource.k8s.io/v1': ['ResourceClaim'],
   'autoscaling/v2': ['HorizontalPodAutoscaler'],
 }).flatMap(([apiVersion, kinds]) => kinds.map((kind) => ({ apiVersion, kind })));
 
@@ -33,7 +34,7 @@ const MASKS: readonly Mask[] = [
   [/worker-\d/g, '<worker>'],
   [/10\.244\.\d+\.\d+/g, '<address>'],
   // Only the lab's nodes have zones.
-  [/,"zone":"[^"]*"/g, ''],
+  [/,"zone":"[^"]*"|"forZones":\[[^\]]*\],|,"forZones":\[[^\]]*\]/g, ''],
   [/\(combined from similar events\): /g, ''],
 ];
 
@@ -67,6 +68,7 @@ function createClient(server: Server, resources: readonly Resource[], namespace:
     responses.push(isSuccess(response) ? String(response.code) : `${response.code} ${response.body.message} ${causes}`);
   }
   return {
+    serves: (kind) => resources.some((each) => each.kind === kind),
     create: (body) => send({ method: 'POST', path: collectionPath(resources, body, namespace), body }),
     patch: (name, body) => send({ method: 'PATCH', path: pathOf(name), contentType: PATCH_TYPES.strategic, body }),
     delete: (name, policy) => send({ method: 'DELETE', path: `${pathOf(name)}?propagationPolicy=${policy}` }),
@@ -97,7 +99,9 @@ function summaryOf(object: Manifest): JsonMap {
   if (object.kind === 'Pod') {
     const env = valueAt(object, ['spec', 'containers', 0, 'env']);
     const unscheduled = conditions.find(({ type, status }) => type === 'PodScheduled' && status === 'False');
-    return { metadata, hostname, subdomain, tolerations, affinity, env, unscheduled };
+    const observedGeneration = unscheduled && valueAt(object, ['status', 'observedGeneration']);
+    const claims = valueAt(object, ['status', 'resourceClaimStatuses']);
+    return { metadata, hostname, subdomain, tolerations, affinity, env, unscheduled, observedGeneration, claims };
   }
   // The order of conditions depends on timing.
   const status = { ...(object.status as JsonMap), conditions: Object.fromEntries(conditions.map((each) => [each.type, each])) };
@@ -141,7 +145,7 @@ async function runScenario(server: Server, resources: readonly Resource[], name:
   await SCENARIOS[name]!(client);
   await server.wait(settleMs);
   const objects: Manifest[] = [];
-  for (const type of COMPARED_KINDS) {
+  for (const type of COMPARED_KINDS.filter(({ kind }) => client.serves(kind))) {
     const { items } = await fetchBody<{ items: JsonMap[] }>(server, { path: collectionPath(resources, type, name) });
     objects.push(...items.map((item) => ({ ...item, ...type })));
   }

@@ -6,6 +6,7 @@ export type Predicate = (object: JsonMap) => boolean;
 
 /** Objects are named like `Deployment/web`. */
 export interface Client {
+  serves(kind: string): boolean;
   create(object: Manifest): Promise<void>;
   patch(name: string, patch: JsonMap): Promise<void>;
   delete(name: string, propagationPolicy: string): Promise<void>;
@@ -204,6 +205,9 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     );
     await client.waitFor('Pod/unclaimed', isUnschedulable);
   },
+  async 'schedule-pod-level'(client) {
+    await client.create(pod('large', podSpec({ resources: { requests: { cpu: '500' } } })));
+  },
   async 'schedule-preemption'(client) {
     const [nodeSelector, container] = [{ [topologyKey]: 'worker-1' }, { ports: [{ containerPort: 80, hostPort: 8089 }] }];
     await client.create(pod('victim', podSpec({ nodeSelector }, container)));
@@ -244,6 +248,32 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await client.create(manifest('v1', 'Service', 'web', { selector: labels, ports: [{ port: 80 }] }));
     await client.create(manifest('v1', 'Service', 'eager', { selector: labels, publishNotReadyAddresses: true, ports: [{ port: 80 }] }));
     await client.create(manifest('v1', 'Service', 'misnamed', { selector: labels, ports: [{ port: 80, targetPort: 'absent' }] }));
+  },
+  async 'service-same-node'(client) {
+    await deploy(client, 'StatefulSet', 1);
+    await client.create(
+      manifest('v1', 'Service', 'web', { selector: labels, trafficDistribution: 'PreferSameNode', ports: [{ port: 80 }] }),
+    );
+  },
+  async 'device-claims'(client) {
+    if (!client.serves('ResourceClaim')) return;
+    const devices = { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }] };
+    await client.create(manifest('resource.k8s.io/v1', 'ResourceClaimTemplate', 'gpu', { metadata: { labels }, spec: { devices } }));
+    // The gate keeps the scheduler out, because the lab's has its own message.
+    const schedulingGates = [{ name: 'example.com/wait' }];
+    for (const [name, resourceClaimTemplateName] of Object.entries({ kept: 'gpu', misnamed: 'absent', deleted: 'gpu' }))
+      await client.create(pod(name, podSpec({ schedulingGates, resourceClaims: [{ name: 'gpu', resourceClaimTemplateName }] })));
+    await client.waitFor('Pod/deleted', (object) => valueAt(object, ['status', 'resourceClaimStatuses']) !== undefined);
+    await client.delete('Pod/deleted', 'Background');
+  },
+  async 'volume-attributes'(client) {
+    if (!client.serves('VolumeAttributesClass')) return;
+    const [plain, gold] = [claim('', 'manual').spec as JsonMap, { volumeAttributesClassName: 'gold' }];
+    const volume = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' }, csi: { driver: 'example.com', volumeHandle: 'one' } };
+    for (const name of ['one', 'two'])
+      await client.create(manifest('v1', 'PersistentVolume', name, { ...volume, ...gold, storageClassName: 'manual' }));
+    await client.create(manifest('v1', 'PersistentVolumeClaim', 'plain', { ...plain, volumeName: 'one' }));
+    await client.create(manifest('v1', 'PersistentVolumeClaim', 'gold', { ...plain, ...gold, volumeName: 'two' }));
   },
   async 'ephemeral-claim'(client) {
     await client.create(claim('data', ''));

@@ -28,19 +28,22 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined, hints?: 
   const forZone = hints?.zones.get(pod.status!.podIP!);
   const isTerminating = Boolean(pod.metadata.deletionTimestamp);
   const isServing = isPodReady(pod);
+  const isReady = Boolean(service.spec?.publishNotReadyAddresses) || (isServing && !isTerminating);
+  const forNode = hints?.prefersSameNode && isReady && pod.spec?.nodeName;
+  const hinted = { ...(forZone && { forZones: [{ name: forZone }] }), ...(forNode && { forNodes: [{ name: forNode }] }) };
   const zone = node?.metadata.labels?.['topology.kubernetes.io/zone'];
   const hasHostname = pod.spec?.hostname && pod.spec.subdomain === service.metadata.name;
   return {
     addresses: [pod.status!.podIP!],
     conditions: {
-      ready: Boolean(service.spec?.publishNotReadyAddresses) || (isServing && !isTerminating),
+      ready: isReady,
       serving: isServing,
       terminating: isTerminating,
     },
     ...(hasHostname ? { hostname: pod.spec!.hostname } : {}),
     ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
     ...(zone ? { zone } : {}),
-    ...(forZone ? { hints: { forZones: [{ name: forZone }] } } : {}),
+    ...(forZone || forNode ? { hints: hinted } : {}),
     targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
   } as Endpoint;
 }
@@ -163,7 +166,7 @@ const wantsHints = (service: Service): boolean => isTopologyAware(service) || Bo
 export const endpointSliceController: ManagerController = defineController({
   name: 'endpointslice-controller',
   workers: 5,
-  build({ client, informers, events }) {
+  build({ settings, client, informers, events }) {
     const services = informers.informer(resources.services);
     const pods = informers.informer(resources.pods);
     const nodes = informers.informer(resources.nodes);
@@ -179,7 +182,7 @@ export const endpointSliceController: ManagerController = defineController({
     const said = new Map<string, string>();
     const hintsFor = (key: string, service: Service, own: readonly Pod[]): Hints => {
       const endpoints = own.map((pod) => endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? '')));
-      const hints = planHints(service, endpoints, nodes.lister.list());
+      const hints = planHints(service, endpoints, nodes.lister.list(), settings.release);
       const message = `${hints.whyNone ?? 'Topology Aware Hints has been enabled'}, addressType: IPv4`;
       if (!isTopologyAware(service) || said.get(key) === message) return hints;
       said.set(key, message);

@@ -4,7 +4,7 @@
  */
 import type { HorizontalPodAutoscaler, Pod } from '#api';
 import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondition, type Condition } from '#apimachinery';
-import { defineController, resources, watchObjects } from '#client';
+import { defineController, podKnownTo, resources, watchObjects } from '#client';
 import { kindByGroupKind } from '#api';
 import { errorMessage } from '#stdlib';
 import { judgeMetric, type Judged } from './horizontal-pod-autoscaler/metrics.ts';
@@ -75,16 +75,19 @@ class Pass {
   /** Asks every metric; the one that wants most decides. Undefined where nothing may be done. */
   private async judge(scale: Scale, replicas: number): Promise<{ wanted?: Judged & { replicas: number }; metrics: object[] }> {
     const { client, clock, events, informers } = this.context;
+    const { release } = this.context.settings;
     const { namespace = '' } = this.autoscaler.metadata;
     const selector = scale.status?.selector ?? '';
     const chosen = parseSelector(selector);
     const pods = informers
       .informer(resources.pods)
       .lister.inNamespace(namespace)
-      .filter(({ metadata }) => chosen.matches(metadata.labels));
+      .filter(({ metadata }) => chosen.matches(metadata.labels))
+      .map((pod) => podKnownTo(release, pod));
     this.selectors.set(this.autoscaler.metadata.uid ?? '', chosen);
     if (this.reportAmbiguity(selector, pods)) return { metrics: [] };
-    const surroundings = { client, namespace, selector, pods, replicas, nowMs: clock.wallMs() };
+    const behavior = release.has('HPAConfigurableTolerance') ? this.spec.behavior : undefined;
+    const surroundings = { client, namespace, selector, pods, replicas, behavior, nowMs: clock.wallMs() };
     const judged = await Promise.all((this.spec.metrics ?? []).map((metric) => judgeMetric(metric, surroundings)));
     const valid = judged.filter((each) => 'replicas' in each);
     const invalid = judged.filter((each) => 'message' in each);

@@ -28,6 +28,7 @@ import { claimProtection } from './persistentvolumeclaim-protection.ts';
 import { volumeProtection } from './persistentvolume-protection.ts';
 import { podGarbageCollector } from './pod-garbage-collector.ts';
 import { replicasetController } from './replicaset.ts';
+import { resourceClaimController } from './resourceclaim.ts';
 import { resourceQuotaController } from './resourcequota.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher.ts';
 import { serviceAccountTokenController } from './serviceaccount-token.ts';
@@ -36,6 +37,7 @@ import { statefulsetController } from './statefulset.ts';
 import { taintEvictionController } from './taint-eviction.ts';
 import { tokenCleaner } from './token-cleaner.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished.ts';
+import { attributesClassProtection } from './volumeattributesclass-protection.ts';
 import type { ManagerController } from './manager/settings.ts';
 
 /** Every controller of kube-controller-manager. */
@@ -66,8 +68,10 @@ export const controllers: readonly ManagerController[] = Object.freeze([
   persistentVolumeBinder,
   claimProtection,
   volumeProtection,
+  attributesClassProtection,
   localPathProvisioner,
   ephemeralVolumeController,
+  resourceClaimController,
   resourceQuotaController,
   certificateApproving,
   certificateSigning,

@@ -1,7 +1,7 @@
 /** pod-garbage-collector-controller: removes pods of nodes that no longer exist, terminating pods that never got a node, and ended pods beyond the threshold. */
 import type { Pod } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
-import { defineController, resources, watchObjects } from '#client';
+import { defineController, observedGenerationOf, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 
 const PERIOD_MS = 20_000;
@@ -49,7 +49,8 @@ export const podGarbageCollector: ManagerController = defineController({
       const { name, namespace, uid } = pod.metadata;
       try {
         if (message && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed') {
-          const condition = { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByPodGC', message };
+          const observed = observedGenerationOf(settings.release, pod);
+          const condition = { type: 'DisruptionTarget', ...observed, status: 'True', reason: 'DeletionByPodGC', message };
           await client.patch(
             resources.pods,
             name,

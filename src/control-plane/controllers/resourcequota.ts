@@ -43,6 +43,7 @@ function resourceOf(name: string): Counted {
   const [, plural, group = ''] = /^count\/([^.]+)(?:\.(.+))?$/.exec(name) ?? [];
   if (plural) return { group, plural };
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/')) return { group: '', plural: 'persistentvolumeclaims' };
+  if (name.endsWith('.deviceclass.resource.k8s.io/devices')) return resources.resourceclaims;
   const [first] = name.split('.');
   return { group: '', plural: followed.find((each) => each.group === '' && each.plural === first)?.plural ?? 'pods' };
 }

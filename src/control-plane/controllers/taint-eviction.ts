@@ -1,7 +1,7 @@
 /** taint-eviction-controller: pods that do not tolerate a NoExecute taint of their node are deleted, at once or when their tolerationSeconds are over. */
 import type { Pod, Taint } from '#api';
 import { asDouble, isNotFound, objectKey } from '#apimachinery';
-import { defineController, resources, toleratesTaint, watchObjects } from '#client';
+import { defineController, observedGenerationOf, resources, toleratesTaint, watchObjects } from '#client';
 import { NO_CHECKPOINT } from '#host';
 import type { ManagerController } from './manager/settings.ts';
 
@@ -25,7 +25,7 @@ export const taintEvictionController: ManagerController = defineController({
   account: 'node-controller',
   eventSource: 'taint-eviction-controller',
   workers: 8,
-  build({ client, informers, clock, events, telemetry, checkpoint = NO_CHECKPOINT }) {
+  build({ settings, client, informers, clock, events, telemetry, checkpoint = NO_CHECKPOINT }) {
     const nodes = informers.informer(resources.nodes);
     const pods = informers.informer(resources.pods);
     pods.addIndex('spec.nodeName', (pod) => [pod.spec?.nodeName ?? '']);
@@ -42,6 +42,7 @@ export const taintEvictionController: ManagerController = defineController({
       events.event(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${objectKey(pod)}`);
       const condition = {
         type: 'DisruptionTarget',
+        ...observedGenerationOf(settings.release, pod),
         status: 'True',
         reason: 'DeletionByTaintManager',
         message: 'Taint manager: deleting due to NoExecute taint',

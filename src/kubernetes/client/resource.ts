@@ -29,12 +29,15 @@ import type {
   PriorityClass,
   ReplicaSet,
   ReplicationController,
+  ResourceClaim,
+  ResourceClaimTemplate,
   ResourceQuota,
   Secret,
   Service,
   ServiceAccount,
   StatefulSet,
   StorageClass,
+  VolumeAttributesClass,
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 
@@ -88,6 +91,9 @@ export const resources = Object.freeze({
   networkpolicies: namespaced<NetworkPolicy>('networking.k8s.io/v1', 'NetworkPolicy', 'networkpolicies'),
   poddisruptionbudgets: namespaced<PodDisruptionBudget>('policy/v1', 'PodDisruptionBudget', 'poddisruptionbudgets'),
   resourcequotas: namespaced<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas'),
+  resourceclaims: namespaced<ResourceClaim>('resource.k8s.io/v1', 'ResourceClaim', 'resourceclaims'),
+  resourceclaimtemplates: namespaced<ResourceClaimTemplate>('resource.k8s.io/v1', 'ResourceClaimTemplate', 'resourceclaimtemplates'),
+  volumeattributesclasses: clusterScoped<VolumeAttributesClass>('storage.k8s.io/v1', 'VolumeAttributesClass', 'volumeattributesclasses'),
   clusterroles: clusterScoped<ClusterRole>('rbac.authorization.k8s.io/v1', 'ClusterRole', 'clusterroles'),
   priorityclasses: clusterScoped<PriorityClass>('scheduling.k8s.io/v1', 'PriorityClass', 'priorityclasses'),
 });

@@ -43,6 +43,8 @@ export function volumeMismatch(volume: PersistentVolume, claim: PersistentVolume
   if (volume.metadata.deletionTimestamp) return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (storageBytes(volume.spec?.capacity) < storageBytes(claim.spec?.resources?.requests)) return 'requested PV is too small';
   if (classOf(volume) !== classOf(claim)) return 'storageClassName does not match';
+  if ((volume.spec?.volumeAttributesClassName ?? '') !== (claim.spec?.volumeAttributesClassName ?? ''))
+    return 'volumeAttributesClassName does not match';
   if ((volume.spec?.volumeMode ?? 'Filesystem') !== (claim.spec?.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode';
   const modes = volume.spec?.accessModes ?? [];
   return (claim.spec?.accessModes ?? []).every((mode) => modes.includes(mode)) ? undefined : 'incompatible accessMode';
@@ -89,6 +91,7 @@ export const boundStatus = ({ spec }: PersistentVolume): NonNullable<PersistentV
   phase: 'Bound',
   accessModes: [...(spec?.accessModes ?? [])],
   capacity: { ...spec?.capacity },
+  ...(spec?.volumeAttributesClassName && { currentVolumeAttributesClassName: spec.volumeAttributesClassName }),
 });
 
 /** What a provisioner makes for a claim; `source` says where it lies. */

@@ -38,9 +38,17 @@ export interface PodSandboxConfig {
   readonly portMappings?: readonly PortMapping[];
   /** The limit of the pod's control group. It has one only if every container has one. */
   readonly memoryLimitBytes?: number;
+  /** All containers together have to stay within these pod-level limits. */
+  readonly sharedLimits?: Limits;
   readonly dnsServers: readonly string[];
   readonly dnsSearches: readonly string[];
   readonly dnsOptions: readonly string[];
+}
+
+/** A limit of 0 means none. */
+export interface Limits {
+  readonly cpuLimitMillis: number;
+  readonly memoryLimitBytes: number;
 }
 
 /** A port of the machine that leads into a sandbox. */
@@ -84,6 +92,8 @@ export interface CriMount {
   readonly readOnly: boolean;
   /** On a tmpfs. */
   readonly isInMemory?: boolean;
+  /** An image volume has this instead of a path on the machine. */
+  readonly image?: { readonly reference: string; readonly subPath: string };
 }
 
 /** What the kubelet wants of a container. CPU in thousandths of a core, memory in bytes; 0 is no limit. */

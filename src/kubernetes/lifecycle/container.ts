@@ -28,6 +28,8 @@ interface ContainerInput {
   readonly image: string;
   /** Requests a sync of the container's pod. */
   readonly requestSync: () => void;
+  /** The kubelet's configuration can shorten the crash back-off. */
+  readonly maxRestartDelayMs?: number | undefined;
 }
 
 interface ContainerContext extends ContainerInput {
@@ -81,7 +83,9 @@ export const containerMachine = setup({
         : {},
     ),
     countFromExit: assign(({ event }) => (event.type === 'RESTART' ? { sinceExitMs: event.sinceExitMs } : {})),
-    doubleRestartDelay: assign({ restartDelayMs: ({ context }) => doubled(context.restartDelayMs) }),
+    doubleRestartDelay: assign({
+      restartDelayMs: ({ context }) => Math.min(doubled(context.restartDelayMs), context.maxRestartDelayMs ?? Infinity),
+    }),
     doublePullDelay: assign(({ context, event }) =>
       event.type === 'PULL_FAILED'
         ? { failedPull: { atMs: event.atMs, message: event.message, delayMs: nextPullDelayMs(context, event.atMs) } }

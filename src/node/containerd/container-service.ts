@@ -9,6 +9,7 @@ import type {
   ContainerStats,
   ContainerStatus,
   CreateContainerRequest,
+  CriMount,
   StopContainerRequest,
   UpdateContainerRequest,
 } from './cri-types.ts';
@@ -84,12 +85,17 @@ function taskOf(
     sandboxId: sandbox.id,
     ...(config.security ? { security: config.security } : {}),
     memoryLimitBytes: config.memoryLimitBytes,
+    ...(sandbox.config.sharedLimits && { podMemoryLimitBytes: sandbox.config.sharedLimits.memoryLimitBytes }),
     stdin: config.stdin,
     ...(config.stdinOnce ? { stdinOnce: true } : {}),
     tty: config.tty,
     logPath: config.logPath ? `${logDirectoryOf(sandbox.config)}/${config.logPath}` : '',
   };
 }
+
+/** Names an image volume's image as the shim finds it. Throws RpcError if the image hasn't been pulled. */
+const withLocalImage = (images: ImageService, mount: CriMount): CriMount =>
+  mount.image ? { ...mount, image: { ...mount.image, reference: nameOf(images.require(mount.image.reference).record) } } : mount;
 
 /** Makes the container service. */
 export function createContainerService(options: ContainerServiceOptions): ContainerService {
@@ -101,8 +107,14 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     if (!record) throw new RpcError('NotFound', `an error occurred when try to find container "${id}": not found`);
     return record;
   };
-  const charge = (record: ContainerRecord): void =>
-    process.kernel?.usage.charge(record.id, record.state === 'CONTAINER_RUNNING' ? usages.current(record) : undefined);
+  const charge = (record: ContainerRecord): void => {
+    const { podSandboxId, podCpuLimitMillis } = record;
+    // After a reboot, the other records still say that they're running, and their images aren't loaded.
+    const sharing = podCpuLimitMillis && record.reason !== 'Unknown' ? matching({ podSandboxId, state: 'CONTAINER_RUNNING' }) : [];
+    if (podCpuLimitMillis) usages.throttle(sharing, podCpuLimitMillis, process.clock.wallMs());
+    for (const each of [record, ...sharing])
+      process.kernel?.usage.charge(each.id, each.state === 'CONTAINER_RUNNING' ? usages.current(each) : undefined);
+  };
   const put = (record: ContainerRecord): void => {
     store.put(record);
     charge(record);
@@ -120,6 +132,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
   };
   const create = async (request: CreateContainerRequest): Promise<ContainerReference> => {
     await images.prepare(request.config.image);
+    for (const { image } of request.config.mounts) if (image) await images.prepare(image.reference);
     const sandbox = options.sandboxOf(request.podSandboxId);
     if (sandbox.state !== 'SANDBOX_READY')
       throw new RpcError('Unknown', `failed to get sandbox container task: no running task found: task ${sandbox.id} not found: not found`);
@@ -132,10 +145,11 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       throw new RpcError('Unknown', 'failed to generate container "' + id + '" spec: failed to generate spec: no command specified');
     const client = shims.client(sandbox);
     if (!client) throw new RpcError('Unknown', `failed to get the shim of sandbox "${sandbox.id}": not found`);
-    await client.call('Task/Create', task);
+    await client.call('Task/Create', { ...task, mounts: task.mounts.map((mount) => withLocalImage(images, mount)) });
     put({
       id,
       podSandboxId: sandbox.id,
+      ...(sandbox.config.sharedLimits && { podCpuLimitMillis: sandbox.config.sharedLimits.cpuLimitMillis }),
       config,
       image: reference,
       imageRef: image.repoDigests[0]!,

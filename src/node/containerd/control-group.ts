@@ -18,6 +18,8 @@ export interface ControlGroupOptions {
   readonly baseMemoryBytes: number;
   /** The sum has changed. */
   readonly onUsage: (usage: ResourceUsage) => void;
+  /** The group needs another amount of memory, within its own limit. */
+  readonly onMemory: () => void;
   /** The group has gone beyond its limit; called once. */
   readonly onOutOfMemory: () => void;
 }
@@ -25,6 +27,9 @@ export interface ControlGroupOptions {
 /** A group whose limit may change while it lives. */
 export interface ControlGroup extends Accounting {
   limitMemory(bytes: number): void;
+  /** Returns the memory that its processes have declared, with the image's. It's 0 if they have declared none, or have been killed. */
+  neededBytes(): number;
+  killForMemory(): void;
   /** The processes that run in it, by their ids on the machine. */
   readonly members: ReadonlySet<number>;
 }
@@ -34,6 +39,7 @@ export function createControlGroup({
   memoryLimitBytes: atFirst,
   baseMemoryBytes,
   onUsage,
+  onMemory,
   onOutOfMemory,
 }: ControlGroupOptions): ControlGroup {
   let memoryLimitBytes = atFirst;
@@ -41,8 +47,15 @@ export function createControlGroup({
   const members = new Set<number>();
   let isOver = false;
   let hasUsage = false;
+  let neededBytes = 0;
+  const killForMemory = (): void => {
+    isOver = true;
+    onOutOfMemory();
+  };
   return {
     members,
+    killForMemory,
+    neededBytes: () => (isOver ? 0 : neededBytes),
     entered: (pid) => void members.add(pid),
     limitMemory(bytes) {
       memoryLimitBytes = bytes;
@@ -59,10 +72,16 @@ export function createControlGroup({
       }
       hasUsage ||= sum.cpuMillis + sum.memoryBytes > 0;
       if (hasUsage) onUsage(sum);
-      const neededBytes = Math.max(usage?.minimumMemoryBytes ?? 0, sum.memoryBytes === 0 ? 0 : sum.memoryBytes + baseMemoryBytes);
-      if (isOver || memoryLimitBytes === 0 || neededBytes <= memoryLimitBytes) return;
-      isOver = true;
-      onOutOfMemory();
+      neededBytes = Math.max(usage?.minimumMemoryBytes ?? 0, sum.memoryBytes === 0 ? 0 : sum.memoryBytes + baseMemoryBytes);
+      if (isOver) return;
+      if (memoryLimitBytes > 0 && neededBytes > memoryLimitBytes) killForMemory();
+      else onMemory();
     },
   };
+}
+
+/** If a pod's containers together exceed its memory limit, the kernel kills the largest one. */
+export function enforcePodLimit(groups: readonly ControlGroup[], limitBytes: number): void {
+  if (groups.reduce((sum, group) => sum + group.neededBytes(), 0) <= limitBytes) return;
+  groups.reduce((largest, group) => (group.neededBytes() > largest.neededBytes() ? group : largest)).killForMemory();
 }

@@ -137,7 +137,7 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     options.images.preload(PAUSE_IMAGE);
     const problem = settings.runtimeProblem ?? cgroupPathProblem(settings, config, id);
     if (problem) throw new RpcError('Unknown', `failed to start sandbox "${id}": failed to create containerd task: ${problem}`);
-    const failure = initFailure(config.memoryLimitBytes ?? 0);
+    const failure = initFailure(config.sharedLimits?.memoryLimitBytes || config.memoryLimitBytes || 0);
     if (failure) throw new RpcError('Unknown', `failed to start sandbox "${id}": ${failure}`);
     const draft: SandboxRecord = {
       id,

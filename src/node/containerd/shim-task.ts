@@ -1,5 +1,6 @@
 /** One container inside its shim: root file system, main process, its log, those attached to it, and commands executed in it. */
 import {
+  cleanPath,
   createPipe,
   createPseudoTerminal,
   emptyReader,
@@ -19,10 +20,10 @@ import {
 } from '#host';
 import { RpcError } from '#host';
 import { environmentOf, type Catalog, type ContainerSetup, type ResolvedImage } from '#containerd/oci';
-import { createControlGroup, initFailure } from './control-group.ts';
+import { createControlGroup, initFailure, type ControlGroup } from './control-group.ts';
 import { userOf } from './container-user.ts';
 import { openContainerLog, throttledOutput } from './container-log.ts';
-import type { ExecMessage, ExecRequest } from './cri-types.ts';
+import type { CriMount, ExecMessage, ExecRequest } from './cri-types.ts';
 import { procMounts } from './proc-files.ts';
 import { idFrom } from './records.ts';
 import {
@@ -51,7 +52,7 @@ export interface ShimTask {
   layers(): readonly unknown[];
   /** Throws RpcError with runc's text where the command leads to no program. */
   start(): number;
-  limitMemory(bytes: number): void;
+  readonly group: ControlGroup;
   kill(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'HUP' | 'INT'): void;
   exec(request: TaskExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void>;
   attach(request: ExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void>;
@@ -150,8 +151,23 @@ export interface TaskSurroundings {
   readonly onChange: (state: TaskState) => void;
 }
 
+/** Throws RpcError if an image volume's subPath isn't a directory of the image. */
+function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount): Mount {
+  if (!mount.image) return hostMount(kernel, mount);
+  const { reference, subPath } = mount.image;
+  const files = catalog.layer(catalog.resolve(reference, process.crypto), (entries) => unpack(kernel, entries));
+  const source = cleanPath(`/${subPath}`);
+  const kind = files.stat(source)?.kind;
+  if (kind === 'directory') return { path: mount.containerPath, files, source, readOnly: true };
+  const reason = kind ? 'only directory subpath is supported' : 'no such file or directory';
+  throw new RpcError(
+    'Unknown',
+    `failed to mount image volume: ImageVolumeMountFailed: failed to ensure image subpath "${subPath}" in "${reference}": ${reason}`,
+  );
+}
+
 /** Makes a task in state created, or continues a saved one. A running task's command starts again, with the files that it had written. */
-export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, saved?: SavedTask): ShimTask {
+export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, onMemory: () => void, saved?: SavedTask): ShimTask {
   const { process, kernel, namespace, onChange } = surroundings;
   const clock: Clock = process.clock;
   const resolved: ResolvedImage = surroundings.catalog.resolve(request.image, process.crypto);
@@ -169,7 +185,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       ...procMounts(kernel, request),
       ...sandboxMounts(kernel, request, request.mounts),
       ...setupMounts(kernel, setup),
-      ...request.mounts.map((mount) => hostMount(kernel, mount)),
+      ...request.mounts.map((mount) => mountOf(surroundings, mount)),
     ],
     { readOnly: security.readOnlyRootFilesystem === true, name: request.containerId, layer: saved?.layers[0] },
   );
@@ -186,6 +202,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       state = { ...state, usage };
       onChange(state);
     },
+    onMemory,
     onOutOfMemory() {
       state = { ...state, isOutOfMemory: true };
       child?.kill('KILL');
@@ -347,7 +364,6 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     listeners.delete(listener);
   };
 
-  const { limitMemory } = accounting;
   const layers = (): unknown[] =>
     state.state === 'stopped' ? [] : [root, ...volumes.map(({ files }) => files)].map((each) => each.saveLayer());
   const resume = (): void => {
@@ -362,5 +378,5 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     }
   };
   if (state.state === 'running') resume();
-  return { request, layers, limitMemory, state: () => state, start, kill: (signal) => child?.kill(signal), exec, attach };
+  return { request, layers, group: accounting, state: () => state, start, kill: (signal) => child?.kill(signal), exec, attach };
 }

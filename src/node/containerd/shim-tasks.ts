@@ -1,7 +1,8 @@
 /** The tasks of one shim, and how they get into a snapshot and back. */
 import type { SavedLayer } from '#host';
-import { createTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
+import { createTask, type SavedTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
+import { enforcePodLimit } from './control-group.ts';
 
 /** The shim's tasks by container ID. */
 export class ShimTasks {
@@ -31,13 +32,23 @@ export class ShimTasks {
     const { states, layers } = this.#saved;
     // A snapshot lists entries in any order, but a pod's processes have to start in theirs.
     const requests = [...this.#requests].sort(([one], [other]) => states.get(one)!.pid - states.get(other)!.pid);
-    for (const [, { image }] of requests) await catalog.prepare(image, process.load);
+    const images = requests.flatMap(([, { image, mounts }]) => [image, ...mounts.flatMap((mount) => mount.image?.reference ?? [])]);
+    for (const image of images) await catalog.prepare(image, process.load);
     for (const [id, request] of requests) {
       const own: SavedLayer[] = [];
       while (layers.has(`${id}/${own.length}`)) own.push(layers.get(`${id}/${own.length}`) as SavedLayer);
-      this.#tasks.set(id, createTask(this.#surroundings, request, { state: states.get(id)!, layers: own }));
+      this.#add(request, { state: states.get(id)!, layers: own });
     }
     this.#saved = undefined;
+  }
+
+  #add(request: CreateTaskRequest, saved?: SavedTask): void {
+    const onMemory = (): void => {
+      if (!request.podMemoryLimitBytes) return;
+      const groups = [...this.#tasks.values()].map(({ group }) => group);
+      enforcePodLimit(groups, request.podMemoryLimitBytes);
+    };
+    this.#tasks.set(request.containerId, createTask(this.#surroundings, request, onMemory, saved));
   }
 
   get(containerId: string): ShimTask | undefined {
@@ -49,12 +60,12 @@ export class ShimTasks {
   }
 
   create(request: CreateTaskRequest): void {
-    this.#tasks.set(request.containerId, createTask(this.#surroundings, request));
+    this.#add(request);
     this.#requests.set(request.containerId, request);
   }
 
   limitMemory(task: ShimTask, memoryLimitBytes: number): void {
-    task.limitMemory(memoryLimitBytes);
+    task.group.limitMemory(memoryLimitBytes);
     this.#requests.set(task.request.containerId, { ...task.request, memoryLimitBytes });
   }
 

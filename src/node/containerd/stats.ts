@@ -7,7 +7,9 @@ import type { ContainerRecord } from './records.ts';
 const DEFAULT_USAGE = { cpuMillis: 1, memoryBytes: 8 * 1024 * 1024 } as const;
 
 interface Declared {
-  readonly usage: ResourceUsage;
+  readonly usage: ResourceUsage | undefined;
+  /** The pod's CPU limit leaves the container this fraction of what it would use. */
+  readonly share?: number;
   readonly sinceMs: number;
   /** Processor time up to `sinceMs`. */
   readonly nanoseconds: number;
@@ -17,6 +19,8 @@ interface Declared {
 export interface Usages {
   /** Takes what the processes of a container say they use from now on. */
   declared(record: ContainerRecord, usage: ResourceUsage, nowMs: number): void;
+  /** Divides a pod's CPU limit among its running containers, in proportion to what they would use. */
+  throttle(records: readonly ContainerRecord[], limitMillis: number, nowMs: number): void;
   forget(id: string): void;
   /** What a container uses at this moment. */
   current(record: ContainerRecord): ResourceUsage;
@@ -31,27 +35,35 @@ export function createUsages(images: ImageService, writtenBytes: (containerId: s
     if (!ofImages.has(record.id)) ofImages.set(record.id, images.require(record.image).resolved.image.usage ?? DEFAULT_USAGE);
     return ofImages.get(record.id)!;
   };
-  const cpuMillisOf = (record: ContainerRecord, declared: ResourceUsage | undefined): number => {
-    const millis = usageOfImage(record).cpuMillis + (declared?.cpuMillis ?? 0);
+  const wantedMillisOf = (record: ContainerRecord): number => {
+    const millis = usageOfImage(record).cpuMillis + (byContainer.get(record.id)?.usage?.cpuMillis ?? 0);
     const { cpuLimitMillis } = record.config;
     // More than the quota does not run: the container is throttled.
     return cpuLimitMillis > 0 ? Math.min(millis, cpuLimitMillis) : millis;
   };
+  const cpuMillisOf = (record: ContainerRecord): number => wantedMillisOf(record) * (byContainer.get(record.id)?.share ?? 1);
   // millis of a CPU × milliseconds = microseconds of CPU time
   const nanosecondsAt = (record: ContainerRecord, nowMs: number): number => {
     const known = byContainer.get(record.id);
     const sinceMs = known?.sinceMs ?? record.startedAt;
-    return (known?.nanoseconds ?? 0) + cpuMillisOf(record, known?.usage) * Math.max(0, nowMs - sinceMs) * 1000;
+    return (known?.nanoseconds ?? 0) + Math.round(cpuMillisOf(record) * Math.max(0, nowMs - sinceMs) * 1000);
   };
   const current = (record: ContainerRecord): ResourceUsage => {
     const declared = byContainer.get(record.id)?.usage;
     const memoryBytes = usageOfImage(record).memoryBytes + (declared?.memoryBytes ?? 0);
-    return { cpuMillis: cpuMillisOf(record, declared), memoryBytes: Math.min(memoryBytes, record.config.memoryLimitBytes || Infinity) };
+    return { cpuMillis: cpuMillisOf(record), memoryBytes: Math.min(memoryBytes, record.config.memoryLimitBytes || Infinity) };
   };
   return {
     current,
     declared(record, usage, nowMs) {
       byContainer.set(record.id, { usage, sinceMs: nowMs, nanoseconds: nanosecondsAt(record, nowMs) });
+    },
+    throttle(records, limitMillis, nowMs) {
+      const share = Math.min(1, limitMillis / records.reduce((sum, record) => sum + wantedMillisOf(record), 0));
+      for (const record of records) {
+        const usage = byContainer.get(record.id)?.usage;
+        byContainer.set(record.id, { usage, share, sinceMs: nowMs, nanoseconds: nanosecondsAt(record, nowMs) });
+      }
     },
     forget(id) {
       byContainer.delete(id);

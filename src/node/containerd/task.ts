@@ -23,6 +23,8 @@ export interface CreateTaskRequest {
   readonly sandboxId: string;
   /** 0: none. */
   readonly memoryLimitBytes: number;
+  /** The pod's containers share this limit. */
+  readonly podMemoryLimitBytes?: number;
   readonly stdin: boolean;
   readonly stdinOnce?: boolean;
   readonly tty: boolean;

@@ -23,6 +23,7 @@ import { resourcesText } from './resize.ts';
 import { rootProblem, securityOf } from './security.ts';
 import type { KubeletSettings } from './configuration.ts';
 import { isTmpfs, type Volumes } from './volumes/index.ts';
+import { fileKeyReader } from './env-files.ts';
 
 interface Dns {
   readonly dnsServers: string[];
@@ -69,6 +70,7 @@ function dnsOf(pod: Pod, settings: KubeletSettings, files: Files): Dns {
 /** The host name inside a pod. */
 function hostnameOf(pod: Pod, settings: KubeletSettings): string {
   if (pod.spec?.hostNetwork) return settings.nodeName;
+  if (pod.spec?.hostnameOverride) return pod.spec.hostnameOverride;
   return (pod.spec?.hostname || pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
 }
 
@@ -89,7 +91,7 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
   const { name, namespace = '', uid = '' } = pod.metadata;
   const sysctls = pod.spec?.securityContext?.sysctls;
   const portMappings = portMappingsOf(pod);
-  const limits = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].map((each) => limitsOf(each).memoryLimitBytes);
+  const limits = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].map((each) => limitsOf(pod, each).memoryLimitBytes);
   return {
     metadata: { name, namespace, uid, attempt },
     hostname: hostnameOf(pod, settings),
@@ -99,6 +101,7 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
     ...(settings.cgroupDriver === 'cgroupfs' ? { cgroupParent: `/kubepods/${QOS_CGROUPS[podQosClass(pod.spec)] ?? ''}pod${uid}` } : {}),
     ...(portMappings.length ? { portMappings } : {}),
     ...(limits.includes(0) ? {} : { memoryLimitBytes: limits.reduce((total, limit) => total + limit, 0) }),
+    ...(pod.spec?.resources?.limits && { sharedLimits: limitsOf(pod) }),
     ...(sysctls?.length ? { sysctls: Object.fromEntries(sysctls.map(({ name: key, value }) => [key, value])) } : {}),
     ...dnsOf(pod, settings, files),
   };
@@ -108,7 +111,7 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
 function hostsFileOf(pod: Pod, podIp: string, settings: KubeletSettings): string {
   const hostname = hostnameOf(pod, settings);
   const subdomain =
-    pod.spec?.subdomain && settings.clusterDomain
+    pod.spec?.subdomain && !pod.spec.hostnameOverride && settings.clusterDomain
       ? `${hostname}.${pod.spec.subdomain}.${pod.metadata.namespace}.svc.${settings.clusterDomain}\t`
       : '';
   const aliases = (pod.spec?.hostAliases ?? []).map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`).join('');
@@ -157,6 +160,11 @@ function mountsOf(
   const mounts: cri.CriMount[] = [];
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
     const volume = pod.spec?.volumes?.find(({ name }) => name === mount.name);
+    if (volume?.image) {
+      const image = { reference: volume.image.reference ?? '', subPath: subPathWithin(mount, env) ?? '' };
+      mounts.push({ containerPath: mount.mountPath, hostPath: '', readOnly: true, image });
+      continue;
+    }
     const isProjection = (volume?.configMap ?? volume?.secret ?? volume?.projected ?? volume?.downwardAPI) !== undefined;
     const volumePath = volumes.pathOf(pod, mount.name);
     const subPath = subPathWithin(mount, env);
@@ -183,11 +191,11 @@ function mountsOf(
   return mounts;
 }
 
-/** The limits of a container for the runtime; 0: none. */
-export const limitsOf = ({ resources }: Container): { readonly cpuLimitMillis: number; readonly memoryLimitBytes: number } => ({
-  cpuLimitMillis: resources?.limits?.['cpu'] === undefined ? 0 : milliValue(resources.limits['cpu']),
-  memoryLimitBytes: resources?.limits?.['memory'] === undefined ? 0 : quantityValue(resources.limits['memory']),
-});
+/** Returns a container's limits, which default to those of its pod. Without a container, it returns the pod's. */
+export function limitsOf({ spec }: Pod, container?: Container): cri.Limits {
+  const { cpu = 0, memory = 0 } = { ...spec?.resources?.limits, ...container?.resources?.limits };
+  return { cpuLimitMillis: milliValue(cpu), memoryLimitBytes: quantityValue(memory) };
+}
 
 /** Path on the machine of a container's termination message. */
 export function terminationMessagePathOf(uid: string, name: string, attempt: number): string {
@@ -204,7 +212,7 @@ export async function containerConfigOf(
   volumes: Volumes,
   facts: NodeFacts,
 ): Promise<cri.ContainerConfig> {
-  const env = await makeEnvironment(pod, container, context.api, facts);
+  const env = await makeEnvironment(pod, container, context.api, facts, fileKeyReader(context.process, volumes, pod));
   const { name, namespace = '', uid = '' } = pod.metadata;
   const { resources } = container;
   const status = await context.cri.imageStatus(image);
@@ -244,6 +252,6 @@ export async function containerConfigOf(
     security: { ...(nonRootUid === undefined ? {} : { runAsUser: nonRootUid }), ...securityOf(pod, container, targetId) },
     ...(imageData === undefined ? {} : { imageData }),
     cpuRequestMillis: resources?.requests?.['cpu'] === undefined ? 0 : milliValue(resources.requests['cpu']),
-    ...limitsOf(container),
+    ...limitsOf(pod, container),
   };
 }

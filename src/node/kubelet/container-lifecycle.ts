@@ -20,6 +20,7 @@ interface ContainerLifecycleOptions {
   readonly clock: Clock;
   readonly telemetry: LifecycleTelemetry;
   readonly requestSync: () => void;
+  readonly maxRestartDelayMs?: number | undefined;
   readonly saved?: SavedLifecycle | undefined;
 }
 
@@ -42,7 +43,7 @@ export class ContainerLifecycle {
   readonly #telemetry: LifecycleTelemetry;
 
   /** `latest` is the container's latest attempt in the runtime, which a previous kubelet may have started. */
-  constructor({ name, image, clock, telemetry, requestSync, saved }: ContainerLifecycleOptions, latest: cri.ContainerStatus | undefined) {
+  constructor({ name, clock, telemetry, saved, ...input }: ContainerLifecycleOptions, latest: cri.ContainerStatus | undefined) {
     const publish = (state: string): void => {
       const { containerId, restartDelayMs, failedPull } = this.context;
       const delayMs = state === 'back-off' ? restartDelayMs : state === 'pull-back-off' ? failedPull?.delayMs : undefined;
@@ -58,7 +59,7 @@ export class ContainerLifecycle {
       name,
       clock,
       telemetry,
-      input: { image, requestSync },
+      input,
       resumeFrom: saved && withoutCalls(saved),
       onState: (state) => onState?.(state),
     });

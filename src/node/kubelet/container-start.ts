@@ -45,6 +45,7 @@ const POST_START_TIMEOUT_SECONDS = 300;
 /** Creates what starts a kubelet's containers. */
 export function createContainerStarter(context: KubeletContext, volumes: Volumes): ContainerStarter {
   const { cri, recorder, process } = context;
+  const omitsName = context.settings.release.has('containerEventsWithoutName');
   const images = createImages(context);
   /** The containers whose postStart hooks are running, by ID. */
   const inHook = process.checkpoint.map<true>('post-start');
@@ -92,7 +93,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
     const attempt = last ? last.metadata.attempt + 1 : 0;
     let containerId: string;
     try {
-      const image = await images.ensure({ container, subject, lifecycle, failedPulls });
+      const image = await images.ensure({ pod, container, subject, lifecycle, failedPulls });
       if (!lifecycle.mayCreate) return undefined;
       const config = await containerConfigOf(pod, container, attempt, image, context, volumes, request.facts);
       containerId = await cri.createContainer(request.sandboxId, config);
@@ -105,7 +106,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
       return waiting;
     }
     lifecycle.send({ type: 'CREATED', containerId });
-    recorder.event(subject, 'Normal', 'Created', `Created container: ${container.name}`);
+    recorder.event(subject, 'Normal', 'Created', omitsName ? 'Container created' : `Created container: ${container.name}`);
     try {
       await cri.startContainer(containerId);
     } catch (error) {
@@ -113,7 +114,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
       return failed(subject, 'RunContainerError', rpcText(error, true));
     }
     lifecycle.send({ type: 'STARTED', containerId, detail: { restartCount: attempt } });
-    recorder.event(subject, 'Normal', 'Started', `Started container ${container.name}`);
+    recorder.event(subject, 'Normal', 'Started', omitsName ? 'Container started' : `Started container ${container.name}`);
     linkLog(pod, container.name, containerId, attempt);
     return runPostStart(request, containerId);
   };

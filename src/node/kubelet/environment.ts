@@ -4,6 +4,7 @@ import { isNotFound, StatusError } from '#apimachinery';
 import { decodeBase64Text } from '#stdlib';
 import type { ApiReader } from './context.ts';
 import { fieldValue, resourceValue, type NodeFacts } from './field-values.ts';
+import type { ReadFileKey } from './env-files.ts';
 
 /** A container whose configuration cannot be made; `reason` is CreateContainerConfigError. */
 export class ContainerConfigError extends Error {}
@@ -102,6 +103,7 @@ export async function makeEnvironment(
   container: Container,
   api: ApiReader | undefined,
   facts: NodeFacts,
+  readFileKey: ReadFileKey,
 ): Promise<Record<string, string>> {
   const namespace = pod.metadata.namespace ?? 'default';
   const sources = sourcesOf(api, namespace);
@@ -127,6 +129,7 @@ export async function makeEnvironment(
     if (valueFrom.fieldRef) result[variable.name] = fieldValue(pod, valueFrom.fieldRef.fieldPath, facts);
     else if (valueFrom.resourceFieldRef)
       result[variable.name] = resourceValue(
+        pod,
         container,
         valueFrom.resourceFieldRef.resource,
         valueFrom.resourceFieldRef.divisor as string | undefined,
@@ -139,6 +142,10 @@ export async function makeEnvironment(
       const value = data?.[keyRef.key];
       if (value === undefined && !keyRef.optional)
         throw new ContainerConfigError(`couldn't find key ${keyRef.key} in ${kind} ${namespace}/${name}`);
+      if (value !== undefined) result[variable.name] = value;
+    } else {
+      // A source that this kubelet's release doesn't know gives an empty value.
+      const value = valueFrom.fileKeyRef ? readFileKey(valueFrom.fileKeyRef) : '';
       if (value !== undefined) result[variable.name] = value;
     }
   }

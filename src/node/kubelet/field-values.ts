@@ -49,12 +49,18 @@ export function fieldValue(pod: Pod, path: string, facts: NodeFacts): string {
 
 const ceilDivide = (value: number, divisor: number): number => Math.ceil(value / (divisor || 1));
 
-/** The text of a resource field: `limits.cpu` in whole units of the divisor, rounded up; a missing limit is the node's allocatable. */
-export function resourceValue(container: Container, resource: string, divisor: string | number | undefined, facts: NodeFacts): string {
+/** The text of a resource field: `limits.cpu` in whole units of the divisor, rounded up; a missing limit is the pod's, or else the node's allocatable. */
+export function resourceValue(
+  pod: Pod,
+  container: Container,
+  resource: string,
+  divisor: string | number | undefined,
+  facts: NodeFacts,
+): string {
   const [kind, ...rest] = resource.split('.');
   const name = rest.join('.');
   const list = kind === 'limits' ? container.resources?.limits : container.resources?.requests;
-  const given = list?.[name] ?? (kind === 'requests' ? container.resources?.limits?.[name] : undefined);
+  const given = list?.[name] ?? (kind === 'requests' ? container.resources?.limits?.[name] : pod.spec?.resources?.limits?.[name]);
   const isCpu = name === 'cpu';
   const unit = divisor === undefined || divisor === '0' || divisor === 0 ? '1' : divisor;
   if (isCpu) {

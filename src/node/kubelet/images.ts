@@ -1,5 +1,5 @@
 /** Images for containers: the pull policy, and pulls with their events. This is the kubelet's image manager, with parallel pulls and no credentials. */
-import { ownImageOf, type Container } from '#api';
+import { ownImageOf, type Container, type Pod } from '#api';
 import type { EventSubject, EventType } from '#client';
 import { RpcError } from '#host';
 import { formatDuration } from '#stdlib';
@@ -20,6 +20,7 @@ export class ImageError extends Error {
 
 /** One container's request for its image. */
 export interface ImageRequest {
+  readonly pod: Pod;
   readonly container: Container;
   readonly subject: EventSubject;
   readonly lifecycle: ContainerLifecycle;
@@ -33,10 +34,22 @@ export interface Images {
   ensure(request: ImageRequest): Promise<string>;
 }
 
+/** A container uses its own image, and those of the image volumes that it mounts. */
+interface ImageUse {
+  readonly image?: string | undefined;
+  readonly imagePullPolicy?: string | undefined;
+}
+
+const volumeImagesOf = ({ pod, container }: ImageRequest): ImageUse[] =>
+  (pod.spec?.volumes ?? []).flatMap(({ name, image }) =>
+    image && container.volumeMounts?.some((mount) => mount.name === name)
+      ? { image: image.reference, imagePullPolicy: image.pullPolicy }
+      : [],
+  );
+
 /** `Always` for the tag latest or none, as the API server's defaulting has it (static pods come here without). */
-function pullPolicyOf(container: Container): string {
-  if (container.imagePullPolicy) return container.imagePullPolicy;
-  const image = container.image ?? '';
+function pullPolicyOf({ image = '', imagePullPolicy }: ImageUse): string {
+  if (imagePullPolicy) return imagePullPolicy;
   const name = image.slice(image.lastIndexOf('/') + 1);
   return name.includes('@') || (name.includes(':') && !name.endsWith(':latest')) ? 'IfNotPresent' : 'Always';
 }
@@ -54,73 +67,90 @@ export function referenceProblem(image: string): string | undefined {
 
 type RecordEvent = (type: EventType, reason: string, message: string) => void;
 
+async function pull(context: KubeletContext, image: string, request: ImageRequest, recordEvent: RecordEvent): Promise<string> {
+  const { client, cri } = context;
+  const { clock } = context.process;
+  const { lifecycle, failedPulls } = request;
+  if (!lifecycle.mayCreate) lifecycle.send({ type: 'PULL' });
+  const sharedError = failedPulls.get(image);
+  if (sharedError !== undefined) lifecycle.failPull(sharedError);
+  if (lifecycle.state !== 'pulling') {
+    const message = `Back-off pulling image "${image}"`;
+    recordEvent('Normal', 'BackOff', message);
+    throw new ImageError('ImagePullBackOff', `${message}: ErrImagePull: ${lifecycle.context.failedPull?.message}`);
+  }
+  recordEvent('Normal', 'Pulling', `Pulling image "${image}"`);
+  const startedMs = clock.monotonicMs();
+  try {
+    const own = ownImageOf(image);
+    await cri.pullImage(image, own && (await definitionOf(client, own)));
+  } catch (error) {
+    const message = rpcText(error, true);
+    lifecycle.failPull(message);
+    failedPulls.set(image, message);
+    recordEvent('Warning', 'Failed', `Failed to pull image "${image}": ${message}`);
+    recordEvent('Warning', 'Failed', 'Error: ErrImagePull');
+    throw new ImageError('ErrImagePull', message);
+  }
+  const took = formatDuration(Math.round(clock.monotonicMs() - startedMs));
+  const here = await cri.imageStatus(image);
+  recordEvent(
+    'Normal',
+    'Pulled',
+    `Successfully pulled image "${image}" in ${took} (${took} including waiting). Image size: ${here?.sizeBytes ?? 0} bytes.`,
+  );
+  return image;
+}
+
 /** The image manager of a kubelet. */
-export function createImages({ process, client, cri, recorder }: KubeletContext): Images {
-  const { clock } = process;
-  const pull = async (image: string, { lifecycle, failedPulls }: ImageRequest, recordEvent: RecordEvent): Promise<string> => {
-    lifecycle.send({ type: 'PULL' });
-    const sharedError = failedPulls.get(image);
-    if (sharedError !== undefined) lifecycle.failPull(sharedError);
-    if (lifecycle.state !== 'pulling') {
-      const message = `Back-off pulling image "${image}"`;
-      recordEvent('Normal', 'BackOff', message);
-      throw new ImageError('ImagePullBackOff', `${message}: ErrImagePull: ${lifecycle.context.failedPull?.message}`);
-    }
-    recordEvent('Normal', 'Pulling', `Pulling image "${image}"`);
-    const startedMs = clock.monotonicMs();
+export function createImages(context: KubeletContext): Images {
+  const { cri, recorder, settings } = context;
+  const ensureOne = async (use: ImageUse, request: ImageRequest): Promise<string> => {
+    const { subject, lifecycle } = request;
+    const image = use.image ?? '';
+    const recordEvent: RecordEvent = (type, reason, message) => recorder.event(subject, type, reason, message);
+    const policy = pullPolicyOf(use);
+    let isHere: boolean;
     try {
-      const own = ownImageOf(image);
-      await cri.pullImage(image, own && (await definitionOf(client, own)));
+      isHere = (await cri.imageStatus(image)) !== undefined;
     } catch (error) {
-      const message = rpcText(error, true);
-      lifecycle.failPull(message);
-      failedPulls.set(image, message);
-      recordEvent('Warning', 'Failed', `Failed to pull image "${image}": ${message}`);
-      recordEvent('Warning', 'Failed', 'Error: ErrImagePull');
-      throw new ImageError('ErrImagePull', message);
+      if (!(error instanceof RpcError)) throw error;
+      const message = `Failed to inspect image "${image}": ${rpcText(error)}`;
+      recordEvent('Warning', 'InspectFailed', message);
+      throw new ImageError('ImageInspectError', message);
     }
-    const took = formatDuration(Math.round(clock.monotonicMs() - startedMs));
-    const here = await cri.imageStatus(image);
-    recordEvent(
-      'Normal',
-      'Pulled',
-      `Successfully pulled image "${image}" in ${took} (${took} including waiting). Image size: ${here?.sizeBytes ?? 0} bytes.`,
-    );
-    return image;
+    const problem = referenceProblem(image);
+    if (problem !== undefined) {
+      const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${problem}`;
+      recordEvent('Warning', 'InspectFailed', message);
+      throw new ImageError('InvalidImageName', message);
+    }
+    if (policy === 'Never' && !isHere) {
+      const message = `Container image "${image}" is not present with pull policy of Never`;
+      recordEvent('Warning', 'ErrImageNeverPull', message);
+      throw new ImageError('ErrImageNeverPull', message);
+    }
+    if (isHere && policy !== 'Always') {
+      if (lifecycle.state === 'pull-back-off') lifecycle.send({ type: 'IMAGE_FOUND' });
+      if (!lifecycle.mayCreate) lifecycle.send({ type: 'PULL', detail: { reason: 'AlreadyPresent' } });
+      const access = settings.release.has('KubeletEnsureSecretPulledImages') ? ' and can be accessed by the pod' : '';
+      recordEvent('Normal', 'Pulled', `Container image "${image}" already present on machine${access}`);
+      return image;
+    }
+    return pull(context, image, request, recordEvent);
+  };
+  const ensureAll = async (uses: readonly ImageUse[], request: ImageRequest): Promise<string> => {
+    // The images share one back-off, and an image that is already here would end it. So the pulls come first.
+    const missing: ImageUse[] = [];
+    for (const use of uses) if (!(await cri.imageStatus(use.image ?? ''))) missing.push(use);
+    const refreshed = uses.filter((use) => pullPolicyOf(use) === 'Always');
+    for (const use of new Set([...missing, ...refreshed, ...uses])) await ensureOne(use, request);
+    return request.container.image ?? '';
   };
   return {
-    async ensure(request) {
-      const { container, subject, lifecycle } = request;
-      const image = container.image ?? '';
-      const recordEvent: RecordEvent = (type, reason, message) => recorder.event(subject, type, reason, message);
-      const policy = pullPolicyOf(container);
-      let isHere: boolean;
-      try {
-        isHere = (await cri.imageStatus(image)) !== undefined;
-      } catch (error) {
-        if (!(error instanceof RpcError)) throw error;
-        const message = `Failed to inspect image "${image}": ${rpcText(error)}`;
-        recordEvent('Warning', 'InspectFailed', message);
-        throw new ImageError('ImageInspectError', message);
-      }
-      const problem = referenceProblem(image);
-      if (problem !== undefined) {
-        const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${problem}`;
-        recordEvent('Warning', 'InspectFailed', message);
-        throw new ImageError('InvalidImageName', message);
-      }
-      if (policy === 'Never' && !isHere) {
-        const message = `Container image "${image}" is not present with pull policy of Never`;
-        recordEvent('Warning', 'ErrImageNeverPull', message);
-        throw new ImageError('ErrImageNeverPull', message);
-      }
-      if (isHere && policy !== 'Always') {
-        if (lifecycle.state === 'pull-back-off') lifecycle.send({ type: 'IMAGE_FOUND' });
-        lifecycle.send({ type: 'PULL', detail: { reason: 'AlreadyPresent' } });
-        recordEvent('Normal', 'Pulled', `Container image "${image}" already present on machine`);
-        return image;
-      }
-      return pull(image, request, recordEvent);
+    ensure(request) {
+      const ofVolumes = volumeImagesOf(request);
+      return ofVolumes.length > 0 ? ensureAll([...ofVolumes, request.container], request) : ensureOne(request.container, request);
     },
   };
 }

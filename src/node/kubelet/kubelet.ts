@@ -4,7 +4,16 @@
  */
 import type { Pod } from '#api';
 import { isPodTerminal, podQosClass } from '#api';
-import { hasFlag, eventRecorder, klogLine, loadKubeconfig, restClient, type EventRecorder, type RestClient } from '#client';
+import {
+  hasFlag,
+  eventRecorder,
+  klogLine,
+  loadKubeconfig,
+  observedGenerationOf,
+  restClient,
+  type EventRecorder,
+  type RestClient,
+} from '#client';
 import { releaseOf, type Release } from '#releases';
 import type { nodeInside } from '#contracts';
 import { NetworkError, RpcError, type Identity, type Process } from '#host';
@@ -117,6 +126,7 @@ function reporter({ context, probes, statuses, startedMs }: Parts): (record: Pod
         );
       },
       terminationMessage: (status) => terminationMessage(context.process.files, uid, status),
+      observed: observedGenerationOf(context.settings.release, pod),
       hostIp: context.settings.nodeIp,
       nowMs,
       previous: { ...previous, qosClass: previous?.qosClass ?? podQosClass(pod.spec) },

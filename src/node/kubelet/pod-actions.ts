@@ -3,6 +3,7 @@ import type { Container, Pod } from '#api';
 import { hashText } from '#host';
 import type { cri } from '#contracts';
 import { ANNOTATION_HASH, LABEL_CONTAINER_NAME, type RuntimePod } from './cri-client.ts';
+import { restartPolicyOf, restartsAfter } from './restart-policy.ts';
 
 /** Why a container is killed. */
 export interface ContainerKill {
@@ -33,7 +34,7 @@ export interface ProbeResults {
   startup(containerId: string): boolean | undefined;
 }
 
-/** A hash of what makes a container another one: its image alone, as 1.33 does it for containers that run. */
+/** A hash of what makes a container another one: its image alone, as the real kubelet does it for containers that run. */
 export function containerHash(container: Container): string {
   return hashText(JSON.stringify({ name: container.name, image: container.image })).toString(16);
 }
@@ -50,9 +51,7 @@ export const isRestartable = (container: Container): boolean => container.restar
 export function shouldStart(pod: Pod, container: Container, status: cri.ContainerStatus | undefined): boolean {
   if (!status || status.state === 'CONTAINER_UNKNOWN') return true;
   if (status.state === 'CONTAINER_RUNNING' || status.state === 'CONTAINER_CREATED') return status.state === 'CONTAINER_CREATED';
-  if (isRestartable(container)) return true;
-  const policy = pod.spec?.restartPolicy ?? 'Always';
-  return policy === 'Always' || (policy === 'OnFailure' && status.exitCode !== 0);
+  return restartsAfter(pod, container, status.exitCode);
 }
 
 interface InitProgress {
@@ -79,7 +78,8 @@ function initProgress(pod: Pod, runtime: RuntimePod | undefined, probes: ProbeRe
     }
     if (status?.state === 'CONTAINER_EXITED' && status.exitCode === 0) continue;
     if (status?.state === 'CONTAINER_RUNNING') return { done: false, failed: false, toStart, kills };
-    if (status?.state === 'CONTAINER_EXITED' && pod.spec?.restartPolicy === 'Never') return { done: false, failed: true, toStart, kills };
+    if (status?.state === 'CONTAINER_EXITED' && !restartsAfter(pod, container, status.exitCode))
+      return { done: false, failed: true, toStart, kills };
     toStart.push(container);
     return { done: false, failed: false, toStart, kills };
   }
@@ -138,7 +138,7 @@ export function computePodActions(
     const toStart = spec.containers.filter((container) => {
       const status = newest(runtime, container.name);
       if (!status || status.state !== 'CONTAINER_EXITED') return true;
-      return spec.restartPolicy === 'Always' || (spec.restartPolicy !== 'Never' && status.exitCode !== 0);
+      return restartsAfter(pod, container, status.exitCode);
     });
     if (toStart.length === 0) return { ...none, killPod: latest !== undefined };
     const inits = spec.initContainers ?? [];
@@ -171,7 +171,7 @@ export function computePodActions(
     const kill = status?.state === 'CONTAINER_RUNNING' ? killOf(container, status, probes, restarting) : undefined;
     if (kill) {
       kills.push(kill);
-      if (spec.restartPolicy !== 'Never' || kill.reason === '') toStart.push(container);
+      if (restartPolicyOf(pod, container) !== 'Never' || kill.reason === '') toStart.push(container);
       kept++;
     } else if (shouldStart(pod, container, status ?? newest(runtime, container.name))) toStart.push(container);
     else if (status?.state === 'CONTAINER_RUNNING') kept++;

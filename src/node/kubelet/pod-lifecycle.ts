@@ -26,6 +26,7 @@ export class PodLifecycle {
   readonly #containers = new Map<string, ContainerLifecycle>();
   readonly #process: Process;
   readonly #requestSync: () => void;
+  readonly #maxRestartDelayMs: number | undefined;
   readonly #telemetry: LifecycleTelemetry;
   /** Each function takes one actor off the node's list. The field is undefined once the pod is unlisted. */
   #listed: Stop[] | undefined = [];
@@ -33,7 +34,8 @@ export class PodLifecycle {
   /** A container's machine resumes when the container is first observed. */
   readonly #saved: Map<string, SavedLifecycle>;
 
-  constructor(process: Process, pod: Pod, requestSync: () => void, saved?: SavedPodLifecycle) {
+  constructor(process: Process, pod: Pod, requestSync: () => void, saved?: SavedPodLifecycle, maxRestartDelayMs?: number) {
+    this.#maxRestartDelayMs = maxRestartDelayMs;
     this.#saved = new Map(Object.entries(saved?.containers ?? {}));
     const { clock, telemetry } = process;
     this.#name = `${pod.metadata.namespace}/${pod.metadata.name}`;
@@ -123,7 +125,8 @@ export class PodLifecycle {
       } else {
         const { clock } = this.#process;
         const options = { name: `${this.#name}/${name}`, image, clock, telemetry: this.#telemetry, requestSync: this.#requestSync };
-        this.#containers.set(name, new ContainerLifecycle({ ...options, saved: this.#saved.get(name) }, latest));
+        const saved = this.#saved.get(name);
+        this.#containers.set(name, new ContainerLifecycle({ ...options, saved, maxRestartDelayMs: this.#maxRestartDelayMs }, latest));
       }
     }
   }

@@ -37,3 +37,22 @@ export function referencesOf(pods: Iterable<Pod>): PodReferences {
   }
   return { configMaps, secrets };
 }
+
+/** Returns the first API resource that a pod refers to. A static pod has to work without any. */
+export function referencedResource(pod: Pod): string | undefined {
+  const { serviceAccountName, resourceClaims, volumes } = pod.spec!;
+  const { secrets, configMaps } = referencesOf([pod]);
+  const references = {
+    serviceaccounts: serviceAccountName,
+    secrets: secrets.size,
+    configmaps: configMaps.size,
+    resourceclaims: resourceClaims?.length,
+    persistentvolumeclaims: volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim),
+    'persistentvolumeclaims (via ephemeral volumes)': volumes?.some(({ ephemeral }) => ephemeral),
+    'csidrivers (via CSI volumes)': volumes?.some(({ csi }) => csi),
+    'serviceaccounts (via projected volumes)': volumes?.some(({ projected }) =>
+      projected?.sources?.some((each) => each.serviceAccountToken),
+    ),
+  };
+  return Object.entries(references).find(([, isReferenced]) => isReferenced)?.[0];
+}

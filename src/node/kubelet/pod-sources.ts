@@ -1,6 +1,6 @@
 /** Where pods come from: the API (those bound to this node) and files; and what becomes of pods no source knows any more. */
 import type { Pod } from '#api';
-import { createInformer, resources, type Lister } from '#client';
+import { createInformer, podKnownTo, resources, type Lister } from '#client';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
@@ -130,7 +130,8 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   const living = new Map<string, string>();
   const rememberLiving = (pod: Pod): void => void living.set(pod.metadata.uid!, fullName(pod));
 
-  const takeApi = (pod: Pod): void => {
+  const takeApi = (stored: Pod): void => {
+    const pod = podKnownTo(settings.release, stored);
     if (isMirrorPod(pod)) {
       void syncMirrors();
       return;

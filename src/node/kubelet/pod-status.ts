@@ -7,6 +7,7 @@ import type { Rejection } from './eviction/thresholds.ts';
 import { isRestartable, shouldStart } from './pod-actions.ts';
 import { givenResources, type ResizeProblem } from './resize.ts';
 import { simulatedConditionOf } from './simulated-containers.ts';
+import { restartPolicyOf, restartsAfter } from './restart-policy.ts';
 
 /** A value of `status.phase`. */
 export type PodPhase = NonNullable<PodStatus['phase']>;
@@ -26,6 +27,7 @@ export interface StatusInput {
   readonly isReady: (container: Container, status: cri.ContainerStatus) => boolean;
   readonly isStarted: (container: Container, status: cri.ContainerStatus) => boolean;
   readonly terminationMessage: (status: cri.ContainerStatus) => string;
+  readonly observed: Pick<PodStatus, 'observedGeneration'>;
   readonly hostIp: string;
   readonly nowMs: number;
   /** What its spec asks for and does not get. */
@@ -135,6 +137,11 @@ export function containerStatusesOf(input: StatusInput): ContainerStatuses {
   };
 }
 
+/** Takes the status of a container that has exited, and may already be waiting for its restart. */
+const willRestart = (pod: Pod, container: Container, { state, lastState }: ContainerStatus): boolean =>
+  restartsAfter(pod, container, (state?.terminated ?? lastState!.terminated!).exitCode) ||
+  (!state?.terminated && restartPolicyOf(pod, container) !== 'Never');
+
 /** Returns the phase that the containers suggest. The pod's machine decides which phase is reported. */
 export function suggestedPhase(pod: Pod, { inits, statuses }: ContainerStatuses): PodPhase {
   const spec = pod.spec!;
@@ -145,8 +152,9 @@ export function suggestedPhase(pod: Pod, { inits, statuses }: ContainerStatuses)
     if (isRestartable(container)) {
       if (!status.started) pendingInit++;
     } else if (status.state?.terminated) {
-      if (status.state.terminated.exitCode !== 0 && spec.restartPolicy === 'Never') failedInit++;
-      else if (status.state.terminated.exitCode !== 0) pendingInit++;
+      const { exitCode } = status.state.terminated;
+      if (exitCode !== 0 && !restartsAfter(pod, container, exitCode)) failedInit++;
+      else if (exitCode !== 0) pendingInit++;
     } else if (status.state?.waiting && status.lastState?.terminated?.exitCode === 0) continue;
     else pendingInit++;
   }
@@ -164,13 +172,9 @@ export function suggestedPhase(pod: Pod, { inits, statuses }: ContainerStatuses)
   if (pendingInit > 0 && !started) return 'Pending';
   if (waiting > 0) return 'Pending';
   if (running > 0) return 'Running';
-  if (stopped > 0) {
-    if (spec.restartPolicy === 'Always') return 'Running';
-    if (stopped === succeeded) return 'Succeeded';
-    if (spec.restartPolicy === 'Never') return 'Failed';
-    return 'Running';
-  }
-  return 'Pending';
+  if (stopped === 0) return 'Pending';
+  if (statuses.some((status, at) => willRestart(pod, spec.containers[at]!, status))) return 'Running';
+  return stopped === succeeded ? 'Succeeded' : 'Failed';
 }
 
 const nameList = (names: readonly string[]): string => `[${names.join(' ')}]`;
@@ -301,7 +305,8 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
       ...resizeConditionOf(input, nowText),
       ...conditionsOf(pod, phase, inits, statuses, sandbox !== undefined, nowText, previous),
       ...simulatedConditionOf(runtime, previous, nowText),
-    ],
+    ].map((condition) => ({ ...condition, ...input.observed })),
+    ...input.observed,
     ...(rejectedOnly ? {} : { containerStatuses: statuses }),
     ...(ephemerals.length ? { ephemeralContainerStatuses: ephemerals } : {}),
     hostIP: input.hostIp,

@@ -20,6 +20,7 @@ import type { PodRecord } from './pod-record.ts';
 import type { Probes } from './probes.ts';
 import { planResize, resourcesText, type ResizePlan } from './resize.ts';
 import { MountError, type Volumes } from './volumes/index.ts';
+import { recordResize } from './resize-events.ts';
 
 /** What a sync needs beside the context. */
 export interface PodSyncOptions {
@@ -92,6 +93,11 @@ const beginSpan = ({ process }: KubeletContext, { metadata }: Pod): Span =>
 
 /** Runs a sandbox; a failure that is the pod's own is an event and undefined. */
 async function createSandbox({ cri, recorder, settings, process }: KubeletContext, pod: Pod, attempt: number): Promise<string | undefined> {
+  // Such a pod gets here only if it names its node, and so bypasses the scheduler.
+  if (pod.spec?.resourceClaims?.length) {
+    const message = 'Failed to prepare dynamic resources: nothing allocates devices in this lab';
+    return void recorder.event(pod, 'Warning', 'FailedPrepareDynamicResources', message);
+  }
   const path = settings.resolvConfPath;
   if (path && !process.files.stat(path)) {
     recorder.event(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: open ${path}: no such file or directory`);
@@ -181,13 +187,15 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   const resized = async (record: PodRecord, runtime: RuntimePod | undefined): Promise<ResizePlan> => {
     const others = (): Pod[] => options.activePods().filter(({ metadata }) => metadata.uid !== record.pod.metadata.uid);
     const plan = planResize(record.pod, runtime, others, options.facts(runtime).allocatable);
+    const before = record.resize;
     record.resize = plan.problem;
     for (const container of plan.toUpdate)
       await cri.updateContainer({
         containerId: newest(runtime, container.name)!.id,
-        ...limitsOf(container),
+        ...limitsOf(plan.pod, container),
         annotations: { [ANNOTATION_RESOURCES]: resourcesText(container) },
       });
+    recordResize(context, record.pod, plan, before);
     return plan;
   };
 

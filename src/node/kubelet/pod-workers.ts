@@ -121,7 +121,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     if (known) return known;
     const saved = resumed.has(uid) ? (JSON.parse(resumed.get(uid)!) as SavedPodRecord) : undefined;
     resumed.delete(uid);
-    const lifecycle = new PodLifecycle(context.process, pod, () => wake(uid), saved?.lifecycle);
+    const lifecycle = new PodLifecycle(context.process, pod, () => wake(uid), saved?.lifecycle, context.settings.maxRestartDelayMs);
     const namesake = listed.get(fullName(pod));
     if (namesake && isLeaving) lifecycle.unlist();
     else {

@@ -43,8 +43,9 @@ const amount = (resource: string, quantity: string | number | undefined): number
 const requestOf = ({ resources }: Container, resource: string): number =>
   amount(resource, resources?.requests?.[resource] ?? resources?.limits?.[resource]);
 
-/** What the containers of a pod ask for together. */
+/** Returns the pod-level request, or else the sum of the containers' requests. */
 export const podRequest = (pod: Pod, resource: string): number =>
+  amount(resource, pod.spec?.resources?.requests?.[resource]) ||
   (pod.spec?.containers ?? []).reduce((sum, container) => sum + requestOf(container, resource), 0);
 
 function problemOf(pod: Pod, others: readonly Pod[], allocatable: NodeFacts['allocatable']): ResizeProblem | undefined {

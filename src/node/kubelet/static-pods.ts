@@ -4,11 +4,13 @@
  */
 import { applyPodDefaults, type Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
-import { resources } from '#client';
+import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
 import { errorMessage } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
+import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
+import { referencedResource } from './pod-references.ts';
 
 /** Annotations of static and mirror pods. */
 const ANNOTATION_CONFIG_HASH = 'kubernetes.io/config.hash';
@@ -83,6 +85,13 @@ export function watchManifests(
   const directory = settings.staticPodPath;
   if (!directory) return () => undefined;
   const seen = new Map<string, { text: string; pod: Pod | undefined }>();
+  const accepted = (pod: Pod, path: string): Pod | undefined => {
+    const resource = settings.release.has('PreventStaticPodAPIReferences') && referencedResource(pod);
+    if (!resource) return pod;
+    if (!settings.release.keepsRemoved) return void onBroken(path, `static pods may not reference ${resource}`);
+    process.telemetry.log('warning', removalWarning(`Support for static pods that reference ${resource}`, 'PreventStaticPodAPIReferences'));
+    return pod;
+  };
   const read = (tree: Files): void => {
     const names = tree.stat(directory)?.kind === 'directory' ? tree.list(directory).filter((name) => !name.startsWith('.')) : undefined;
     if (!tree.stat(directory))
@@ -102,7 +111,7 @@ export function watchManifests(
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);
       }
-      seen.set(path, { text, pod });
+      seen.set(path, { text, pod: pod && accepted(podKnownTo(settings.release, pod), path) });
     }
     for (const path of [...seen.keys()]) if (!present.has(path)) seen.delete(path);
     onPods([...seen.values()].flatMap(({ pod }) => (pod ? [pod] : [])));

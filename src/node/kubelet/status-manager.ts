@@ -48,6 +48,7 @@ const isSameStatus = (a: PodStatus | undefined, b: PodStatus | undefined): boole
 /** A status as it is to stand in the API: what others wrote there stays. */
 const over = (known: Pod, status: PodStatus): PodStatus => ({
   ...status,
+  ...(known.status?.resourceClaimStatuses && { resourceClaimStatuses: known.status.resourceClaimStatuses }),
   conditions: mergedConditions(known.status?.conditions, status.conditions),
 });
 

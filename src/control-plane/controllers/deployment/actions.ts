@@ -13,7 +13,7 @@ import {
   revisionOf,
   sizeAnnotations,
 } from './revisions.ts';
-import { deploymentStatus, setDeploymentCondition, type DeploymentCondition } from './status.ts';
+import { deploymentStatus, setDeploymentCondition, type DeploymentCondition, terminatingCount } from './status.ts';
 import { equalIgnoringHash } from '../workloads/pod-template-hash.ts';
 import type { ManagerContext } from '../manager/settings.ts';
 
@@ -154,6 +154,7 @@ export class DeploymentActions {
   async writeStatus(rollout: Rollout, withProgress: boolean): Promise<void> {
     const { deployment, all, newest } = rollout;
     const status = deploymentStatus(deployment, all, newest, this.context.clock.wallMs(), withProgress);
+    if (this.context.settings.release.has('DeploymentReplicaSetTerminatingReplicas')) Object.assign(status, terminatingCount(all));
     if (!deepEqual(status, deployment.status ?? {}))
       await this.context.client.updateStatus(resources.deployments, { ...deployment, status });
   }

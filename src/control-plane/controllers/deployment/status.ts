@@ -9,8 +9,10 @@ export interface DeploymentCondition extends Condition {
   lastUpdateTime?: string;
 }
 
-const sum = (replicasets: readonly ReplicaSet[], field: 'replicas' | 'readyReplicas' | 'availableReplicas'): number =>
-  replicasets.reduce((total, replicaset) => total + (replicaset.status?.[field] ?? 0), 0);
+const sum = (
+  replicasets: readonly ReplicaSet[],
+  field: 'replicas' | 'readyReplicas' | 'availableReplicas' | 'terminatingReplicas',
+): number => replicasets.reduce((total, replicaset) => total + (replicaset.status?.[field] ?? 0), 0);
 
 /** Sets a condition; one with the same status and reason is left as it is (SetDeploymentCondition). */
 export function setDeploymentCondition(
@@ -148,4 +150,10 @@ export function deploymentStatus(
     );
   else conditions = conditions.filter(({ type }) => type !== 'ReplicaFailure');
   return { ...status, conditions: [...conditions] } as DeploymentStatus;
+}
+
+/** The count is unknown while a ReplicaSet still has the status that an older controller wrote. */
+export function terminatingCount(all: readonly ReplicaSet[]): DeploymentStatus {
+  const isUnknown = all.some(({ status }) => status?.observedGeneration && status.terminatingReplicas === undefined);
+  return isUnknown ? {} : { terminatingReplicas: sum(all, 'terminatingReplicas') };
 }

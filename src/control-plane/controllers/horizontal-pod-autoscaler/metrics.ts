@@ -3,7 +3,7 @@ import type { HorizontalPodAutoscaler, Pod } from '#api';
 import { StatusError } from '#apimachinery';
 import type { RestClient } from '#client';
 import { errorMessage } from '#stdlib';
-import { proposeReplicas, type PodMetrics, type ResourceTarget } from './replicas.ts';
+import { proposeReplicas, type Behavior, type PodMetrics, type ResourceTarget } from './replicas.ts';
 
 type MetricSpec = NonNullable<NonNullable<HorizontalPodAutoscaler['spec']>['metrics']>[number];
 
@@ -20,6 +20,7 @@ export interface Surroundings {
   readonly selector: string;
   readonly pods: readonly Pod[];
   readonly replicas: number;
+  readonly behavior: Behavior;
   readonly nowMs: number;
 }
 
@@ -52,6 +53,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
   const container = 'container' in source ? (source.container as string) : undefined;
   const target: ResourceTarget = {
     name,
+    behavior: surroundings.behavior,
     ...(container ? { container } : {}),
     ...(wanted.averageUtilization === undefined
       ? { averageValue: String(wanted.averageValue ?? '') }

@@ -1,5 +1,5 @@
 /** How many pods a resource metric asks for, from what the pods use (podautoscaler ReplicaCalculator). Pure. */
-import type { Pod } from '#api';
+import type { HorizontalPodAutoscaler, Pod } from '#api';
 import { formatQuantity, parseQuantity, parseTime, quantityFromMillis } from '#apimachinery';
 
 /** What one pod uses, as the metrics API tells it. */
@@ -10,6 +10,8 @@ export interface PodMetrics {
   readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[];
 }
 
+export type Behavior = NonNullable<HorizontalPodAutoscaler['spec']>['behavior'];
+
 /** A resource metric of an autoscaler; `container`: of that container alone. */
 export interface ResourceTarget {
   readonly name: string;
@@ -18,6 +20,8 @@ export interface ResourceTarget {
   readonly averageUtilization?: number;
   /** An amount for each pod. */
   readonly averageValue?: string;
+  /** Its tolerances replace the default one. */
+  readonly behavior?: Behavior;
 }
 
 /** What a metric asks for, and what it stands at. */
@@ -34,6 +38,11 @@ const READINESS_DELAY_MS = 30_000;
 const NANOS_PER_MILLI = 1_000_000n;
 
 const milliOf = (text: string): number => Number((parseQuantity(text).nanos + NANOS_PER_MILLI - 1n) / NANOS_PER_MILLI);
+
+function toleranceOf({ behavior }: ResourceTarget, direction: 'scaleUp' | 'scaleDown'): number {
+  const tolerance = behavior?.[direction]?.tolerance;
+  return tolerance === undefined ? TOLERANCE : Number(parseQuantity(String(tolerance)).nanos) / 1e9;
+}
 
 /** Whether the processor time of a pod must not count yet. */
 function isStarting(pod: Pod, metrics: PodMetrics, nowMs: number): boolean {
@@ -78,6 +87,8 @@ function groupsOf(pods: readonly Pod[], metrics: readonly PodMetrics[], target: 
 function requestsOf(pods: readonly Pod[], { name, container }: ResourceTarget): Map<string, number> {
   return new Map(
     pods.map((pod) => {
+      const ofPod = container ? undefined : pod.spec?.resources?.requests?.[name];
+      if (ofPod !== undefined) return [pod.metadata.name, milliOf(String(ofPod))];
       const sidecars = (pod.spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
       const counted = [...(pod.spec?.containers ?? []), ...sidecars].filter((each) => !container || each.name === container);
       const amounts = counted.map((each) => {
@@ -116,7 +127,7 @@ export function proposeReplicas(
   const current = requests
     ? { averageUtilization: Math.round(ratio * averageUtilization!), averageValue: average }
     : { averageValue: average };
-  const isClose = (value: number): boolean => value >= 1 - TOLERANCE && value <= 1 + TOLERANCE;
+  const isClose = (value: number): boolean => value >= 1 - toleranceOf(target, 'scaleDown') && value <= 1 + toleranceOf(target, 'scaleUp');
   const rebalances = starting.length > 0 && ratio > 1;
   if (!rebalances && missing.length === 0) return { replicas: isClose(ratio) ? replicas : Math.ceil(ratio * used.size), current };
   // Pods that say nothing are taken to use what speaks against a change.

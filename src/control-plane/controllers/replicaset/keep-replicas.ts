@@ -1,6 +1,6 @@
 /** Keeps as many pods of a template as spec.replicas says: the work of the controllers of ReplicaSets and of ReplicationControllers. */
-import type { Pod, PodTemplateSpec } from '#api';
-import { controllerOf, deepEqual, isConflict, isNotFound, objectKey, type Selector } from '#apimachinery';
+import { isPodTerminal, type Pod, type PodTemplateSpec } from '#api';
+import { controllerOf, deepEqual, isConflict, isControlledBy, isNotFound, objectKey, type Selector } from '#apimachinery';
 import { resources, watchObjects, type ControllerBody, type Resource } from '#client';
 import { errorMessage } from '#stdlib';
 import type { ManagerContext } from '../manager/settings.ts';
@@ -18,9 +18,11 @@ import {
 } from '../workloads/pod-control.ts';
 import { planReplicas, replicaStatus, type Replicated } from './plan.ts';
 
+const isTerminating = (pod: Pod): boolean => Boolean(pod.metadata.deletionTimestamp) && !isPodTerminal(pod);
+
 /** The body of a controller that keeps the pods of a kind. */
 export function keepReplicas<T extends Replicated>(
-  { client, informers, clock, events }: ManagerContext,
+  { client, informers, clock, events, settings }: ManagerContext,
   resource: Resource<T>,
   selectorOf: (owner: T) => Selector,
 ): ControllerBody {
@@ -28,6 +30,9 @@ export function keepReplicas<T extends Replicated>(
   const pods = informers.informer(resources.pods);
   const expectations = createExpectations(clock);
   const control: PodControl = { client, events, expectations };
+  const countsTerminating = resource.kind === 'ReplicaSet' && settings.release.has('DeploymentReplicaSetTerminatingReplicas');
+  const isRelevant = (pod: Pod, old: Pod): boolean =>
+    countsDifferently(pod, old) || (countsTerminating && isTerminating(pod) !== isTerminating(old));
   const adopters = (pod: Pod): string[] =>
     owners.lister
       .inNamespace(pod.metadata.namespace ?? '')
@@ -60,17 +65,19 @@ export function keepReplicas<T extends Replicated>(
     }
   };
   return {
-    watches: [watchObjects(owners), watchOwnedPods(pods, resource.kind, expectations, adopters, countsDifferently)],
+    watches: [watchObjects(owners), watchOwnedPods(pods, resource.kind, expectations, adopters, isRelevant)],
     async reconcile(key) {
       const owner = owners.lister.get(key);
       if (!owner) return expectations.forget(key);
-      const candidates = pods.lister.inNamespace(owner.metadata.namespace ?? '').filter(isPodActive);
-      const active = await claim(client, pods, owner, selectorOf(owner), candidates);
+      const all = pods.lister.inNamespace(owner.metadata.namespace ?? '');
+      const active = await claim(client, pods, owner, selectorOf(owner), all.filter(isPodActive));
       const mayAct = expectations.areMet(key) && !owner.metadata.deletionTimestamp;
       const { error, reason } = mayAct ? await adjust(owner, active) : { error: undefined, reason: '' };
       const failure = error === undefined ? undefined : { reason, message: errorMessage(error) };
       const now = clock.wallMs();
-      await writeStatus(owner, replicaStatus(owner, active, failure, now));
+      const status = replicaStatus(owner, active, failure, now);
+      if (countsTerminating) status.terminatingReplicas = all.filter((pod) => isTerminating(pod) && isControlledBy(pod, owner)).length;
+      await writeStatus(owner, status);
       if (error !== undefined) throw error;
       const waits = active
         .map((pod) => untilAvailableMs(pod, owner.spec?.minReadySeconds ?? 0, now))

@@ -1,9 +1,11 @@
 /**
- * Which zone an endpoint is meant for. `trafficDistribution: PreferClose` says: its own. The annotation `topology-mode: Auto` shares the
- * endpoints out by the processors of each zone, and gives no hints where that would overload some (Topology Aware Routing). Pure.
+ * Which zone an endpoint is meant for. A Service's `trafficDistribution` picks its own zone, and PreferSameNode also its own node.
+ * The annotation `topology-mode: Auto` shares the endpoints out by the processors of each zone, and gives no hints
+ * where that would overload some (Topology Aware Routing). Pure.
  */
 import type { Endpoint, Node, Service } from '#api';
 import { milliValue } from '#apimachinery';
+import type { Release } from '#releases';
 
 const ZONE = 'topology.kubernetes.io/zone';
 /** An endpoint may get a fifth more than its share. */
@@ -12,6 +14,7 @@ const OVERLOAD = 1.2;
 /** Zones by the addresses of endpoints, or why the annotation gives none. */
 export interface Hints {
   readonly zones: ReadonlyMap<string, string>;
+  readonly prefersSameNode?: boolean;
   readonly whyNone?: string;
 }
 
@@ -49,10 +52,14 @@ function sharesOf(nodes: readonly Node[], count: number): Map<string, number> | 
 }
 
 /** The hints for the ready ones of a Service's endpoints. */
-export function planHints(service: Service, endpoints: readonly Endpoint[], nodes: readonly Node[]): Hints {
+export function planHints(service: Service, endpoints: readonly Endpoint[], nodes: readonly Node[], release: Release): Hints {
   const ready = endpoints.filter(({ conditions }) => conditions?.ready);
   const zones = new Map(ready.flatMap(({ addresses, zone }) => (zone ? [[addresses[0]!, zone] as const] : [])).sort());
-  if (!isTopologyAware(service)) return { zones: service.spec?.trafficDistribution === 'PreferClose' ? zones : new Map() };
+  if (!isTopologyAware(service)) {
+    const distribution = service.spec?.trafficDistribution;
+    const isKnown = distribution === 'PreferClose' || (distribution && release.has('PreferSameTrafficDistribution'));
+    return isKnown ? { zones, prefersSameNode: distribution === 'PreferSameNode' } : { zones: new Map() };
+  }
   const lacking = zones.size < ready.length ? 'One or more endpoints do not have a zone specified' : sharesOf(nodes, ready.length);
   if (typeof lacking === 'string') return { zones: new Map(), whyNone: lacking };
   const add = (zone: string, count: number): unknown => lacking.set(zone, (lacking.get(zone) ?? 0) - count);

@@ -9,6 +9,7 @@ export const COMPONENTS_CHANGES = {
   PreventStaticPodAPIReferences: '1.34',
   resizeCompletedEvent: '1.34',
   schedulerHidesTaints: '1.34',
+  claimsDoNotBlockDeletion: '1.35',
   containerEventsWithoutName: '1.35',
   ipvsDeprecated: '1.35',
   KubeletCrashLoopBackOffMax: '1.35',

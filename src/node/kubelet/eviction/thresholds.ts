@@ -57,6 +57,8 @@ const isCritical = (pod: Pod): boolean =>
 const usedBy = (usage: ContainerUsage, shortage: Shortage): number => (shortage === 'memory' ? usage.memoryBytes : usage.diskBytes);
 
 function requestOf(pod: Pod, container: string | undefined, shortage: Shortage): number {
+  const ofPod = pod.spec?.resources?.requests?.[shortage];
+  if (container === undefined && ofPod !== undefined) return quantityValue(ofPod);
   return (pod.spec?.containers ?? [])
     .filter(({ name }) => container === undefined || name === container)
     .reduce((sum, { resources }) => sum + quantityValue(resources?.requests?.[shortage] ?? resources?.limits?.[shortage] ?? '0'), 0);

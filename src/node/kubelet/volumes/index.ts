@@ -171,6 +171,8 @@ export function createVolumes(context: KubeletContext): Volumes {
     );
   };
   const setUpOne = async (pod: Pod, volume: Volume, facts: NodeFacts): Promise<void> => {
+    // The runtime mounts an image when it creates the container.
+    if (volume.image) return;
     if (volume.hostPath) return checkHostPath(files, volume);
     if (volumeClaimName(pod, volume) !== undefined) return setUpClaim(pod, volume);
     if (volume.nfs ?? volume.csi) return void (await mountOverNetwork(context, pod, volume, 'Ephemeral'));

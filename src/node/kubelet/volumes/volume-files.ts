@@ -88,7 +88,7 @@ export async function volumeContent(
       const text = fieldRef
         ? fieldValue(pod, fieldRef.fieldPath, facts)
         : container
-          ? resourceValue(container, resourceFieldRef!.resource, resourceFieldRef!.divisor as string | undefined, facts)
+          ? resourceValue(pod, container, resourceFieldRef!.resource, resourceFieldRef!.divisor as string | undefined, facts)
           : '';
       files.set(item.path, { content: text, mode: item.mode ?? mode });
     }

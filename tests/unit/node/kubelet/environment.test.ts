@@ -28,7 +28,7 @@ const api: ApiReader = {
   forget: () => undefined,
 };
 const make = (container: Partial<Container>): Promise<Record<string, string>> =>
-  makeEnvironment(pod, { name: 'c', ...container }, api, facts);
+  makeEnvironment(pod, { name: 'c', ...container }, api, facts, () => undefined);
 
 describe('expansion of $(VAR)', () => {
   it.each([
@@ -46,7 +46,9 @@ describe('expansion of $(VAR)', () => {
     const env = Array.from({ length: 40 }, (_, at) => ({ name: `A${at}`, value: `x$(A${at - 1})$(A${at - 1})` }));
     const container = { name: 'main', env };
     const pod = { metadata: { name: 'p' }, spec: { containers: [container] } };
-    await expect(makeEnvironment(pod as never, container, undefined, facts)).rejects.toThrow("more than the lab's limit of 16 MiB");
+    await expect(makeEnvironment(pod as never, container, undefined, facts, () => undefined)).rejects.toThrow(
+      "more than the lab's limit of 16 MiB",
+    );
   });
 });
 

@@ -1,0 +1,21 @@
+/** Newer kubelets record an Event at each step of an in-place resize. */
+import type { Container, Pod } from '#api';
+import type { KubeletContext } from './context.ts';
+import type { ResizePlan, ResizeProblem } from './resize.ts';
+
+function summaryOf({ spec }: Pod, more: object): string {
+  const listed = (containers?: readonly Container[]) => containers?.map(({ name, resources = {} }) => ({ name, resources }));
+  return JSON.stringify({ initContainers: listed(spec?.initContainers), containers: listed(spec?.containers), ...more });
+}
+
+/** `before` is the problem of the previous sync, which has already been reported. */
+export function recordResize({ recorder, settings }: KubeletContext, pod: Pod, plan: ResizePlan, before: ResizeProblem | undefined): void {
+  const { problem, toUpdate, toRestart } = plan;
+  const reportsProgress = settings.release.has('resizeProgressEvents');
+  const summary = (): string => summaryOf(pod, reportsProgress ? { generation: pod.metadata.generation, error: problem?.message } : {});
+  if (reportsProgress && problem && problem.message !== before?.message)
+    recorder.event(pod, 'Warning', `Resize${problem.reason}`, `Pod resize ${problem.reason}: ${summary()}`);
+  if (toUpdate.length + toRestart.length === 0) return;
+  if (reportsProgress) recorder.event(pod, 'Normal', 'ResizeStarted', `Pod resize started: ${summary()}`);
+  if (settings.release.has('resizeCompletedEvent')) recorder.event(pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${summary()}`);
+}
