@@ -29,6 +29,18 @@ describe('replicas for a resource metric', () => {
     proposeReplicas(pods, metrics(usage), { name: 'cpu', ...target }, pods.length, NOW);
   const [a, b] = [pod('a'), pod('b')];
 
+  it('follow the tolerance of their direction', () => {
+    const behavior = { scaleUp: { tolerance: '10m' }, scaleDown: { tolerance: '0.6' } };
+    expect(propose([a, b], { a: '105m', b: '105m' }, { averageUtilization: 50, behavior }).replicas).toBe(3);
+    expect(propose([a, b], { a: '50m', b: '50m' }, { averageUtilization: 50, behavior }).replicas).toBe(2);
+  });
+
+  it("use a pod-level request, except for one container's metric", () => {
+    const pods = [{ ...a, spec: { ...a.spec!, resources: { requests: { cpu: '1' } } } }];
+    expect(propose(pods, { a: '200m' }).current.averageUtilization).toBe(20);
+    expect(propose(pods, { a: '200m' }, { averageUtilization: 50, container: 'c' }).current.averageUtilization).toBe(100);
+  });
+
   it.each([
     ['more where pods use more', { a: '300m', b: '300m' }, {}, 6, { averageUtilization: 150, averageValue: '300m' }],
     ['fewer where they use less', { a: '20m', b: '20m' }, {}, 1, { averageUtilization: 10, averageValue: '20m' }],

@@ -30,6 +30,14 @@ const sliceOf = (endpoints: object[], service = 'web') =>
 const plan = (service: Service, slices: EndpointSlice[]): ServiceRule[] => planServiceRules([service], () => slices, 'n1');
 const both = [sliceOf([endpoint('10.244.1.2', 'n1'), endpoint('10.244.2.2', 'n2')])];
 
+it('follows node hints only if its release knows them', () => {
+  const hinted = ['n1', 'n2'].map((name, at) => ({ ...endpoint(`10.244.${at}.2`, name), hints: { forNodes: [{ name }] } }));
+  const backends = (followsNodeHints: boolean) =>
+    planServiceRules([serviceOf({})], () => [sliceOf(hinted)], 'n1', { followsNodeHints })[0]!.backends;
+  expect(backends(true)).toEqual([{ address: '10.244.0.2', port: 8080 }]);
+  expect(backends(false)).toHaveLength(2);
+});
+
 describe('service rules', () => {
   it('send the cluster address to every ready endpoint', () => {
     expect(plan(serviceOf({}), both)).toEqual([

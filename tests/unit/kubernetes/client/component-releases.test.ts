@@ -1,0 +1,95 @@
+/** The components' flags, feature gates and pure decisions follow their release. */
+import { describe, expect, it } from 'vitest';
+import type { Service } from '#api';
+import { checkReleaseFlags, parseComponentFlags, podKnownTo } from '#client';
+import { releaseNamed } from '#releases';
+import { planHints } from '../../../../src/control-plane/controllers/services/topology-hints.ts';
+import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
+import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
+import { findEnvValue } from '../../../../src/node/kubelet/env-files.ts';
+import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
+import { info, pod, profileOf } from '../../control-plane/scheduler/world.ts';
+
+describe('flags and feature gates', () => {
+  function start(component: string, flag: string, minor: string, keepsRemoved = false): string[] {
+    const release = releaseNamed(minor, keepsRemoved);
+    return checkReleaseFlags(component, release, parseComponentFlags(component, release, [flag], []));
+  }
+
+  it.each([
+    ['kubelet', '--pod-infra-container-image=pause', '1.34', '1.35'],
+    ['kubelet', '--register-schedulable', '1.33', '1.34'],
+    ['kube-proxy', '--feature-gates=AllBeta=true,ElasticIndexedJob=true', '1.33', '1.34'],
+    ['kube-apiserver', '--feature-gates=kube:ComponentSLIs=true', '1.34', '1.35'],
+  ])('%s takes %s in %s, and in %s only without a chosen version', (component, flag, before, since) => {
+    expect(start(component, flag, before)).toEqual([]);
+    expect(() => start(component, flag, since)).toThrow(/^(unknown flag|unrecognized feature gate): /);
+    expect(start(component, flag, since, true)).toEqual([expect.stringContaining(`was removed with Kubernetes ${since}`)]);
+  });
+
+  it.each([
+    ['kube-apiserver', '--coordinated-leadership-retry-period=2s', '1.33', '1.34'],
+    ['kube-scheduler', '--min-compatibility-version=1.34', '1.34', '1.35'],
+    ['kube-controller-manager', '--feature-gates=GangScheduling=true', '1.34', '1.35'],
+  ])('%s refuses %s in %s, and takes it in %s', (component, flag, before, since) => {
+    expect(() => start(component, flag, before)).toThrow(/^(unknown flag|unrecognized feature gate): /);
+    expect(start(component, flag, since)).toEqual([]);
+  });
+
+  it.each([
+    ['featureGates: { SizeMemoryBackedVolumes: true }', 'unrecognized feature gate: SizeMemoryBackedVolumes'],
+    ['crashLoopBackOff: { maxContainerRestartPeriod: 10m }', 'must be set between 1s and 300s'],
+  ])('a kubelet refuses %s from 1.35', (line, message) => {
+    const files = createFileTree({ nowMs: () => 0 });
+    files.write('/config', `apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n${line}`);
+    const machine = { hostname: 'node', address: '10.0.0.2', cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 36 };
+    const read = (minor: string) => readSettings(['--config=/config'], files, { ...machine, release: releaseNamed(minor) });
+    expect(read('1.34').maxRestartDelayMs).toBe(300_000);
+    expect(() => read('1.35')).toThrow(message);
+  });
+});
+
+it.each([
+  ['1.33', ['node(s) had untolerated taint {team: blue}']],
+  ['1.34', ['node(s) had untolerated taint(s)', 'Insufficient cpu']],
+])('the scheduler of %s gives its reasons for a pod with a pod-level request', (minor, expected) => {
+  const release = releaseNamed(minor);
+  const node = (name: string, taints: object[]) =>
+    info({ metadata: { name }, spec: { taints }, status: { allocatable: { cpu: '2', pods: '9' } } });
+  const nodes = [node('tainted', [{ key: 'team', value: 'blue', effect: 'NoSchedule' }]), node('small', [])];
+  const large = podKnownTo(release, pod({ resources: { requests: { cpu: '3' } } }));
+  const { rejected } = profileOf(nodes, undefined, {}, release).filter(new Map(), large, nodes);
+  expect([...rejected.values()].flatMap(({ reasons }) => reasons)).toEqual(expected);
+});
+
+it.each([
+  ['1.33', []],
+  ['1.34', ['a']],
+])('PreferSameZone in %s gives the hints %j', (minor, expected) => {
+  const service = { metadata: {}, spec: { trafficDistribution: 'PreferSameZone' } } as Service;
+  const { zones } = planHints(service, [{ addresses: ['10.244.0.2'], zone: 'a', conditions: { ready: true } }], [], releaseNamed(minor));
+  expect([...zones.values()]).toEqual(expected);
+});
+
+it('starts no rollout when an upgraded API server leaves out the null timestamp of a template', () => {
+  const after = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
+  const before = { ...after, metadata: { ...after.metadata, creationTimestamp: null as never } };
+  expect(podTemplateHash(after)).toBe(podTemplateHash(before));
+  expect(equalIgnoringHash(before, after)).toBe(true);
+});
+
+describe('a file with variables', () => {
+  it.each([
+    ["# A='no'\n\n  A='$x\ny' # note\nbroken", '$x\ny'],
+    ["B='\nA=1'\r\nA='2'", '2'],
+    ["B='1'\n  ", undefined],
+  ])('%j has the value %j', (text, value) => expect(findEnvValue(text, 'A')).toBe(value));
+
+  it.each([
+    ['\nA', "line 2: missing '='"],
+    ["A ='1'", "whitespace before '='"],
+    ['A="1"', 'enclosed in single quotes'],
+    ["A='1", 'unclosed single quote'],
+    ["A='1' 2", 'after closing quote'],
+  ])('%j is refused', (text, message) => expect(() => findEnvValue(text, 'A')).toThrow(message));
+});
