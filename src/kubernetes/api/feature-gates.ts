@@ -89,6 +89,9 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
     drop(OFF, status, 'config');
     drop(OFF, status, 'declaredFeatures');
   },
+  EndpointSlice({ endpoints }: types.EndpointSlice, drop) {
+    for (const { hints } of endpoints ?? []) drop('PreferSameTrafficDistribution', hints, 'forNodes');
+  },
   Lease({ spec }: types.Lease, drop) {
     drop(OFF, spec, 'strategy');
     drop(OFF, spec, 'preferredHolder');

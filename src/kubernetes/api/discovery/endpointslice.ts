@@ -83,12 +83,9 @@ function warnings({ addressType, endpoints }: EndpointSlice, old?: EndpointSlice
   );
 }
 
-/** The v1 API can't write the topology, and the feature gate of hints for nodes is off. */
+/** The v1 API can't write the topology. */
 function dropUnwritableFields({ endpoints }: EndpointSlice): void {
-  for (const endpoint of endpoints ?? []) {
-    delete endpoint.deprecatedTopology;
-    delete endpoint.hints?.forNodes;
-  }
+  for (const endpoint of endpoints ?? []) delete endpoint.deprecatedTopology;
 }
 
 /** At most this many items stand in a cell, then "+ n more...". */
