@@ -6,7 +6,7 @@ import { changesIn, unnoticedOmissions, without } from './omissions.ts';
 const RESTARTS_ITSELF = 'The kubelet keeps exiting, so systemd restarts it anyway.';
 const DRAINED = "The final state doesn't show whether a node was drained, and the task doesn't ask for it.";
 const INDEX_IS_CURRENT = 'The package index already has this release.';
-const SAME_UNIT = "A patch release doesn't change the kubelet's unit file.";
+const SAME_UNIT = "The new package doesn't change the kubelet's unit file.";
 
 /** These commands may be left out, for the reason given. A key is `task` or `task/variant`. */
 const OPTIONAL: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -26,6 +26,7 @@ const OPTIONAL: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'ssh control-plane systemctl daemon-reload': SAME_UNIT,
     'ssh worker-1 systemctl daemon-reload': SAME_UNIT,
   },
+  'upgrade-to-the-next-minor': { 'kubectl drain $node --ignore-daemonsets': DRAINED, 'ssh $node systemctl daemon-reload': SAME_UNIT },
   'namespace-defaults': { 'kubectl -n interns rollout restart deployment wiki': 'The ReplicaSet retries by itself.' },
   'custom-dns-names': { 'kubectl -n kube-system rollout restart deployment coredns': 'CoreDNS reloads its Corefile by itself.' },
   'crash-loop/file': {

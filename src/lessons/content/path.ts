@@ -65,4 +65,5 @@ export const PATH: readonly string[] = [
   'network-policies',
   'autoscaling',
   'helm-and-kustomize',
+  'upgrade-without-downtime',
 ];
