@@ -13,7 +13,7 @@ import {
 } from '#apimachinery';
 import type { HttpAnswer } from '#host';
 import { writeYaml } from '#stdlib/yaml';
-import type { ObjectReply } from './core.ts';
+import type { Exchange, ObjectReply } from './core.ts';
 import type { OutputMedia } from './media-types.ts';
 import type { EventRenderer } from './registry/watch.ts';
 import { listJson, type ListResult } from './registry/list.ts';
@@ -45,38 +45,38 @@ function textAnswer(status: number, media: OutputMedia, value: unknown, json?: s
 const asPartial = (object: Readonly<KubeObject>): KubeObject => partialObjectMetadata(object as KubeObject);
 
 /** Renders one object. */
-export function renderObject(reply: ObjectReply, media: OutputMedia, query: URLSearchParams, nowMs: number): HttpAnswer {
+export function renderObject(reply: ObjectReply, media: OutputMedia, { info, nowMs, release }: Exchange): HttpAnswer {
   const { status, object, kind, json } = reply;
   const isWhole = (object as { metadata?: unknown }).metadata !== undefined && (object as KubeObject).kind !== 'Status';
   if (media.as === '' || !kind || !isWhole) return textAnswer(status, media, object, json);
   const whole = object as KubeObject;
   if (media.as === 'Table') {
     const metadata: ListMeta = whole.metadata.resourceVersion ? { resourceVersion: whole.metadata.resourceVersion } : {};
-    return textAnswer(status, media, tableOf(kind, [whole], metadata, nowMs, includeObjectOf(query)));
+    return textAnswer(status, media, tableOf(kind, [whole], metadata, nowMs, includeObjectOf(info.query), release));
   }
   return textAnswer(status, media, asPartial(whole));
 }
 
 /** Renders a list. */
-export function renderList(result: ListResult, media: OutputMedia, query: URLSearchParams, nowMs: number): HttpAnswer {
+export function renderList(result: ListResult, media: OutputMedia, { info, nowMs, release }: Exchange): HttpAnswer {
   if (media.as === '') return textAnswer(200, media, undefined, listJson(result));
   const { kind, metadata, items } = result;
   const objects = items.map((version) => version.object as KubeObject);
-  if (media.as === 'Table') return textAnswer(200, media, tableOf(kind, objects, metadata, nowMs, includeObjectOf(query)));
+  if (media.as === 'Table') return textAnswer(200, media, tableOf(kind, objects, metadata, nowMs, includeObjectOf(info.query), release));
   const list = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1', metadata, items: objects.map(asPartial) };
   return textAnswer(200, media, list);
 }
 
 /** How a watch writes its events; undefined for plain JSON. */
-export function eventRenderer(kind: Kind, media: OutputMedia, query: URLSearchParams, nowMs: () => number): EventRenderer | undefined {
+export function eventRenderer(kind: Kind, media: OutputMedia, { info, release }: Exchange, nowMs: () => number): EventRenderer | undefined {
   if (media.as === '') return undefined;
-  const include = includeObjectOf(query);
+  const include = includeObjectOf(info.query);
   const line = (type: WatchEventType, object: unknown): string => `{"type":"${type}","object":${formatJson(object)}}\n`;
   if (media.as !== 'Table') return (type, object) => line(type, type === 'BOOKMARK' ? { ...asPartial(object) } : asPartial(object));
   return (type, object, isFirst) => {
     const resourceVersion = object.metadata.resourceVersion;
     const shown = type === 'BOOKMARK' ? [] : [object as KubeObject];
-    const table: Table = tableOf(kind, shown, resourceVersion ? { resourceVersion } : {}, nowMs(), include);
+    const table: Table = tableOf(kind, shown, resourceVersion ? { resourceVersion } : {}, nowMs(), include, release);
     // Columns are said once; a bookmark is a Table without rows.
     if (!isFirst) table.columnDefinitions = null;
     return line(type, table);

@@ -2,7 +2,7 @@
 // printer columns and selectable fields. The API server, kubectl, clients and the screen read kinds only through this shape.
 import type { FieldError, FieldSchema, Int64, KubeObject, TableRowCondition } from '#apimachinery';
 import type { Regexps } from '#stdlib';
-import type { Release } from '#releases';
+import type { Availability, Release } from '#releases';
 
 /** Verbs of discovery. */
 export type Verb = 'create' | 'delete' | 'deletecollection' | 'get' | 'list' | 'patch' | 'update' | 'watch';
@@ -121,7 +121,7 @@ export interface ScaleAccess<T extends KubeObject = KubeObject> {
 export type Cell = string | Int64 | boolean | null;
 
 /** One column of `kubectl get`: what the server's Table says and how the cell is computed. */
-export interface Column<T extends KubeObject = KubeObject> {
+export interface Column<T extends KubeObject = KubeObject> extends Availability {
   name: string;
   type: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   /** 'name' on the name column, else ''. */

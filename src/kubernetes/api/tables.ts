@@ -8,6 +8,7 @@ import {
   type TableColumnDefinition,
   type TableRow,
 } from '#apimachinery';
+import { availableIn, releaseNamed } from '#releases';
 import type { Cell, Column, Kind } from './kind.ts';
 
 /** The Table of objects; `includeObject` as in the request (Metadata by default). */
@@ -17,8 +18,10 @@ export function tableOf<T extends KubeObject>(
   listMeta: ListMeta,
   nowMs: number,
   includeObject: 'None' | 'Metadata' | 'Object' = 'Metadata',
+  release = releaseNamed(),
 ): Table {
-  const columnDefinitions: TableColumnDefinition[] = kind.columns.map(({ name, type, format, description, priority }) => ({
+  const columns = availableIn({ ...release, keepsRemoved: false }, kind.columns);
+  const columnDefinitions: TableColumnDefinition[] = columns.map(({ name, type, format, description, priority }) => ({
     name,
     type,
     format,
@@ -26,7 +29,7 @@ export function tableOf<T extends KubeObject>(
     priority,
   }));
   const rows = objects.map((object): TableRow => {
-    const row: TableRow = { cells: kind.columns.map((column) => column.value(object, nowMs)) };
+    const row: TableRow = { cells: columns.map((column) => column.value(object, nowMs)) };
     if (kind.extraCells) row.cells.push(...kind.extraCells(object, nowMs));
     const conditions = kind.rowConditions?.(object) ?? [];
     if (conditions.length) row.conditions = conditions;

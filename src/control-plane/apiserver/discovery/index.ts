@@ -32,7 +32,7 @@ function prefersAggregated(accept: string | undefined): boolean {
 /** A document of the server's own, as JSON or YAML. */
 function documentAnswer(exchange: Exchange, object: object): HttpAnswer {
   const media = negotiate(exchange.headers, exchange.info.query, []);
-  return renderObject({ status: 200, object }, media, exchange.info.query, exchange.nowMs);
+  return renderObject({ status: 200, object }, media, exchange);
 }
 
 function aggregatedAnswer(core: Core, exchange: Exchange, remote?: readonly RemoteVersion[]): HttpAnswer {

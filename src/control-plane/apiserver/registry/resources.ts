@@ -161,12 +161,12 @@ function findKind(core: Core, exchange: Exchange): { kind: Kind; subresource: Su
 
 /** Serves a resource request that authentication and authorization have let through. Throws StatusError. */
 export async function serveResource(core: Core, exchange: Exchange): Promise<HttpAnswer> {
-  const { info, headers, nowMs } = exchange;
+  const { info, headers } = exchange;
   const { kind, subresource } = findKind(core, exchange);
   if (subresource && !(subresource.strategy && info.verb !== 'create')) {
     const special = await serveSubresource(core, exchange, kind, subresource);
     if ('headers' in special) return special;
-    return renderObject(special, negotiate(headers, info.query, objectForms, !kind.ownSchema), info.query, nowMs);
+    return renderObject(special, negotiate(headers, info.query, objectForms, !kind.ownSchema), exchange);
   }
   const verbs: readonly Verb[] = subresource ? subresource.verbs : kind.verbs;
   const isOnObject = info.method !== 'POST' || !exchange.info.name;
@@ -179,17 +179,17 @@ export async function serveResource(core: Core, exchange: Exchange): Promise<Htt
   if (media.as === 'Table') includeObjectOf(info.query);
   if (kind.kind === 'ComponentStatus' && !kind.storagePrefix) {
     const reply = await serveComponentStatuses(core, exchange, kind);
-    return 'items' in reply ? renderList(reply, media, info.query, nowMs) : renderObject(reply, media, info.query, nowMs);
+    return 'items' in reply ? renderList(reply, media, exchange) : renderObject(reply, media, exchange);
   }
-  if (!kind.storagePrefix) return renderObject(await serveReview(core, exchange, kind), media, info.query, nowMs);
+  if (!kind.storagePrefix) return renderObject(await serveReview(core, exchange, kind), media, exchange);
   if (info.verb === 'watch')
     return watchObjects(
       core,
       exchange,
       kind,
-      eventRenderer(kind, media, info.query, () => core.clock.wallMs()),
+      eventRenderer(kind, media, exchange, () => core.clock.wallMs()),
     );
   const reply = await serveVerb(core, exchange, kind, subresource);
   if (!('items' in reply) && info.verb !== 'get') exchange.wrote?.(reply.object as KubeObject);
-  return 'items' in reply ? renderList(reply, media, info.query, nowMs) : renderObject(reply, media, info.query, nowMs);
+  return 'items' in reply ? renderList(reply, media, exchange) : renderObject(reply, media, exchange);
 }

@@ -51,7 +51,7 @@ export function hasFormat(text: string, format: string): boolean {
 }
 
 /** Kubernetes also knows these formats, which the lab doesn't check. */
-const UNCHECKED = 'creditcard isbn isbn10 isbn13 password rgbcolor ssn k8sshortname k8slongname'.split(' ');
+const UNCHECKED = 'creditcard isbn isbn10 isbn13 password rgbcolor ssn'.split(' ');
 
 /** Lists the formats of a schema's strings that Kubernetes doesn't know. */
 export function unknownFormats(schema: JsonSchema | boolean | undefined): string[] {

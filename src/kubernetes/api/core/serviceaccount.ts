@@ -19,5 +19,12 @@ export const serviceAccount = defineKind<ServiceAccount>({
   storageVersionHash: 'pbx9ZvyFpBE=',
   subresources: [{ name: 'token', kind: 'TokenRequest', group: 'authentication.k8s.io', version: 'v1', verbs: ['create'] }],
   strategy: { prepareForCreate: cleanSecrets, prepareForUpdate: cleanSecrets },
-  columns: [nameColumn(), textColumn('Secrets', 'Number of secrets it names.', (object) => object.secrets?.length ?? 0), ageColumn()],
+  columns: [
+    nameColumn(),
+    {
+      ...textColumn<ServiceAccount>('Secrets', 'Number of secrets it names.', (object) => object.secrets?.length ?? 0),
+      until: 'serviceAccountSecretsColumnRemoved',
+    },
+    ageColumn(),
+  ],
 });

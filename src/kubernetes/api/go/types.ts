@@ -17,6 +17,7 @@ const layouts: Readonly<Record<string, string>> = {
   PodTemplateSpec: 'ObjectMeta=metadata:v1.ObjectMeta Spec:PodSpec',
   'v1.ObjectMeta': `Name:s GenerateName:s Namespace:s SelfLink:s UID:s ResourceVersion:s Generation:i CreationTimestamp:t DeletionTimestamp:*t
     DeletionGracePeriodSeconds:*i Labels:m Annotations:m OwnerReferences:[]v1.OwnerReference Finalizers:[]s ManagedFields:[]v1.ManagedFieldsEntry`,
+  'v1.ManagedFieldsEntry': 'Manager:s Operation:s APIVersion:s Time:*t FieldsType:s FieldsV1:*v1.FieldsV1 Subresource:s',
   'v1.OwnerReference': 'APIVersion:s Kind:s Name:s UID:s Controller:*b BlockOwnerDeletion:*b',
   PodSpec: `Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer RestartPolicy:s
     TerminationGracePeriodSeconds:*i ActiveDeadlineSeconds:*i DNSPolicy:s NodeSelector:m ServiceAccountName:s AutomountServiceAccountToken:*b

@@ -20,5 +20,6 @@ export const API_CHANGES = {
   podSecurityTrustsUserNamespaces: '1.35',
   rewordsLabelErrors: '1.35',
   showsValueOfBrokenRule: '1.35',
+  serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
 } as const satisfies Changes;

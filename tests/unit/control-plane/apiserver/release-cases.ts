@@ -85,6 +85,7 @@ const volume = (source: object): object => ({ volumes: [{ name: 'data', ...sourc
 const devices = { volumeDevices: [{ name: 'data', devicePath: '/dev/data' }] };
 const resized = { spec: { containers: [{ name: 'web', ...limits('1Gi') }] } };
 const token = create(inNamespace('serviceaccounts/default/token'), '', { metadata: { uid: 'other' }, spec: {} });
+const asTable = { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' };
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
 
 export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: Ask, answer: string | RegExp][]> = {
@@ -130,6 +131,7 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: As
     ['a negative tolerance', autoscaler('apps/v1', { scaleUp: { tolerance: '-1' } }), '"-1": must be greater than or equal to 0'],
     ['topology labels', pod({ nodeName: 'one' }), '"topology.kubernetes.io/zone":"east"'],
     ['user namespaces', pod({ hostUsers: false }, { securityContext: { procMount: 'Unmasked' } }, 'guarded'), /^201/],
+    ['no Secrets column', { path: inNamespace('serviceaccounts'), headers: asTable }, /"cells":\["default","\w+"]/],
     ['PreferClose', service({ trafficDistribution: 'PreferClose' }), 'is deprecated'],
     ['label keys', pod({ nodeSelector: { 'a/b/c': 'd' } }), 'a valid label key must'],
     ["a broken rule's value", shirt, 'Invalid value: 7'],

@@ -12,6 +12,8 @@ async function prepared(minor: Minor, keepsRemoved = false): Promise<Lab> {
     expect(status, text).toBeLessThan(300);
     await settle();
   }
+  // A new definition delays the creation of its objects.
+  await lab.clock.advance(10_000);
   return lab;
 }
 
