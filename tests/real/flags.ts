@@ -4,7 +4,7 @@
  * A flag that their help hides is found by trying it together with `--help`.
  */
 import { execFile } from 'node:child_process';
-import { RELEASE_VARIABLE, type Release } from '#releases';
+import { availableIn, RELEASE_VARIABLE, type Release } from '#releases';
 import type { KubeadmCommand } from '../../src/tools/kubeadm/commands/command.ts';
 import { commands as kubeadmCommands, root as kubeadmRoot } from '../../src/tools/kubeadm/commands/index.ts';
 import { flagsNamed, GLOBAL_FLAGS } from '../../src/tools/kubeadm/flags.ts';
@@ -118,17 +118,17 @@ const kubectl = (release: Release): ComparedProgram => ({
 });
 
 /** kubeadm's help lists a command's inherited flags too. */
-function declaredKubeadm(command: KubeadmCommand): DeclaredCommand {
+function declaredKubeadm(release: Release, command: KubeadmCommand): DeclaredCommand {
   const names = [GLOBAL_FLAGS, 'help', command.flags, command.sharedFlags, inheritedFlags(kubeadmCommands, command)];
   return {
     name: command.name.split(' ').at(-1) || 'kubeadm',
-    flags: flagsNamed(names.join(' ')),
-    commands: subcommandsOf(kubeadmCommands, command).map(declaredKubeadm),
+    flags: flagsNamed(release, names.join(' ')),
+    commands: subcommandsOf(availableIn(release, kubeadmCommands), command).map((each) => declaredKubeadm(release, each)),
   };
 }
 
-const kubeadm: ComparedProgram = {
-  root: declaredKubeadm(kubeadmRoot),
+const kubeadm = (release: Release): ComparedProgram => ({
+  root: declaredKubeadm(release, kubeadmRoot),
   hiddenNames: ['feature-gates', 'api-server-manifest', 'component-configs', 'cri-socket'],
   listsEveryCommand: true,
   async readHelp(path) {
@@ -142,11 +142,11 @@ const kubeadm: ComparedProgram = {
       commands: listed.filter((name) => name !== 'help'),
     };
   },
-};
+});
 
 /** Returns one line for each difference. */
 export async function compareFlags(release: Release): Promise<string[]> {
   const differences: string[] = [];
-  for (const program of [kubectl(release), kubeadm]) differences.push(...(await compareCommand(program, program.root, [])));
+  for (const program of [kubectl(release), kubeadm(release)]) differences.push(...(await compareCommand(program, program.root, [])));
   return differences;
 }
