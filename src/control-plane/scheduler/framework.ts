@@ -39,6 +39,8 @@ export interface EventInterest {
 export interface PostFilterResult {
   readonly nominatedNodeName?: string;
   readonly message: string;
+  /** After an error, no later plugin runs. */
+  readonly isError?: boolean;
 }
 
 /** A scheduler plugin: any of the extension points. Filters and scores are pure functions of their arguments. */

@@ -186,7 +186,7 @@ export function createProfile(schedulerName: string, registry: readonly PluginRe
       const messages: string[] = [];
       for (const plugin of enabled) {
         const result = await plugin.postFilter?.(state, pod, rejected);
-        if (result?.nominatedNodeName) return result;
+        if (result?.nominatedNodeName || result?.isError) return result;
         if (result) messages.push(result.message);
       }
       return { message: messages.join(', ') };

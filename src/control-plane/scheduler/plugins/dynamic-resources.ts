@@ -1,13 +1,17 @@
 /** The real DynamicResources plugin allocates devices to a pod's ResourceClaims. The lab has no devices, so such a pod fits no node. */
 import { unresolvable, type Plugin } from '../framework.ts';
 
+const NAME = 'DynamicResources';
 const NO_DEVICES = 'cannot allocate all claims, because nothing allocates devices in this lab';
 
 export function dynamicResources(): Plugin {
   return {
-    name: 'DynamicResources',
-    preFilter: (_state, { spec }) => (spec?.resourceClaims?.length ? { status: unresolvable(NO_DEVICES) } : undefined),
-    // The real plugin adds these words for every pod that it has looked at, even one without claims.
-    postFilter: async () => ({ message: 'no new claims to deallocate' }),
+    name: NAME,
+    preFilter(state, { spec }) {
+      state.set(NAME, true);
+      return spec?.resourceClaims?.length ? { status: unresolvable(NO_DEVICES) } : undefined;
+    },
+    // The real plugin answers for every pod, even one without claims. If an earlier preFilter rejected the pod, it can't find its state.
+    postFilter: async (state) => (state.has(NAME) ? { message: 'no new claims to deallocate' } : { message: 'not found', isError: true }),
   };
 }
