@@ -45,17 +45,26 @@ const OPTIONAL: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
+/** Each omission replays three upgrades, so only `EVERY_LESSON=1` runs this task. */
+const SLOW_TASK = 'upgrade-to-the-next-minor';
+const SLOW_TASK_OPTIONS = { timeout: 900_000 };
+
 const known: string[] = [];
 for (const { id, domain } of await taskHeads()) {
   const variants = (await taskOf(id))!.variant!.ids;
   known.push(id, ...variants.map((variant) => `${id}/${variant}`));
+  if (id === SLOW_TASK && !process.env['EVERY_LESSON']) continue;
   for (const seed of process.env['EVERY_LESSON'] && domain === 'troubleshooting' ? variants.keys() : [0]) {
     const task = (await taskOf(id, 'en', seed))!;
     const name = `${id}/${task.variant!.id}`;
-    test(`${name} gives fewer points if a change is left out, unless it's listed as optional`, async () => {
-      const optional = Object.keys({ ...OPTIONAL[id], ...OPTIONAL[name] }).sort();
-      expect((await unnoticedOmissions(task, optional)).sort()).toEqual(optional);
-    });
+    test(
+      `${name} gives fewer points if a change is left out, unless it's listed as optional`,
+      id === SLOW_TASK ? SLOW_TASK_OPTIONS : {},
+      async () => {
+        const optional = Object.keys({ ...OPTIONAL[id], ...OPTIONAL[name] }).sort();
+        expect((await unnoticedOmissions(task, optional)).sort()).toEqual(optional);
+      },
+    );
   }
 }
 

@@ -45,6 +45,7 @@ describe('kubeadm, phase by phase', () => {
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).toContain('by hand');
     await on(THIRD, 'kubeadm upgrade node phase kubelet-config');
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).not.toContain('by hand');
+    expect(await on(THIRD, 'cat /etc/kubernetes/tmp/*/config.yaml && rm -r /etc/kubernetes/tmp')).toContain('by hand');
     expect(await filesOf(THIRD)).toBe(before);
   });
 
