@@ -103,6 +103,9 @@ function summaryOf(object: Manifest): JsonMap {
     const claims = valueAt(object, ['status', 'resourceClaimStatuses']);
     return { metadata, hostname, subdomain, tolerations, affinity, env, unscheduled, observedGeneration, claims };
   }
+  // The real controller rewrites a slice without ports on every pass, and only its first pass sets the trigger time.
+  if (object.kind === 'EndpointSlice' && valueAt(object, ['endpoints', 0]) && !valueAt(object, ['ports', 0]))
+    metadata.annotations = undefined;
   // The order of conditions depends on timing.
   const status = { ...(object.status as JsonMap), conditions: Object.fromEntries(conditions.map((each) => [each.type, each])) };
   return { ...object, metadata, spec: { replicas }, status, data: undefined };

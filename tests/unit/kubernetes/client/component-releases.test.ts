@@ -63,6 +63,21 @@ it.each([
 });
 
 it.each([
+  ['1.33', 'large', /^preemption: .* No preemption victims/],
+  ['1.34', 'large', /^no new claims to deallocate, preemption: .* Preemption is not helpful/],
+  ['1.34', 'unclaimed', /^not found$/],
+] as const)('the scheduler of %s ends its message about the pod %s with %s', async (minor, name, expected) => {
+  const specs = {
+    large: { containers: [{ name: 'app', resources: { requests: { cpu: '3' } } }] },
+    unclaimed: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'absent' } }] },
+  };
+  const nodes = [info({ metadata: { name: 'small' }, status: { allocatable: { cpu: '2', pods: '9' } } })];
+  const [profile, state, waiting] = [profileOf(nodes, undefined, {}, releaseNamed(minor)), new Map(), pod(specs[name])];
+  const { rejected } = profile.filter(state, waiting, nodes);
+  expect((await profile.postFilter(state, waiting, rejected)).message).toMatch(expected);
+});
+
+it.each([
   ['1.33', []],
   ['1.34', ['a']],
 ])('PreferSameZone in %s gives the hints %j', (minor, expected) => {
