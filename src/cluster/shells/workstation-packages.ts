@@ -1,14 +1,16 @@
 /** The workstation gets kubectl and kubeadm from pkgs.k8s.io as a node does, so a learner can upgrade them along with the cluster. */
 import type { Program } from '#host';
 import { installedRelease, packaged } from '#node-tools';
-import { releaseOf } from '#releases';
+import { releaseNamed } from '#releases';
 import { lazyTool } from '../lazy/programs.ts';
 
 /** The program stays as the workstation came with it until apt has changed its package. */
-const upgradable =
+export const upgradable =
   (name: 'kubeadm' | 'kubectl', program: Program): Program =>
   (process) =>
-    (installedRelease(process.files, name) === releaseOf(process).version ? program : packaged(name, program))(process);
+    (installedRelease(process.files, name) === releaseNamed(process.installation?.kubernetesVersion).version
+      ? program
+      : packaged(name, program))(process);
 
 export function addPackageTools(programs: Map<string, Program>): void {
   for (const name of ['kubectl', 'k', 'etcdctl', 'etcdutl']) programs.set(name, upgradable('kubectl', programs.get(name)!));

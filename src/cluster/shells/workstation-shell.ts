@@ -22,7 +22,7 @@ import { lazyTool } from '../lazy/programs.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
 import { chartRepositoryPage, completeHelm, helm } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
-import { addPackageTools } from './workstation-packages.ts';
+import { addPackageTools, upgradable } from './workstation-packages.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
 
@@ -31,7 +31,7 @@ const heldPage: Outside = async (process, url) =>
 
 /** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = (request) =>
-  (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(kubectl))(request);
+  (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(upgradable('kubectl', kubectl)))(request);
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {
@@ -49,7 +49,7 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
     lazyTool(({ kubeadm }) => kubeadm),
   );
   programs.set('helm', helm);
-  programs.set('kustomize', kustomize);
+  programs.set('kustomize', upgradable('kubectl', kustomize));
   programs.set(
     'minikube',
     lazyProgram(loadMinikube, ({ minikubeWith }) => minikubeWith({ programs, askLab, addons: Object.keys(addonManifests) })),

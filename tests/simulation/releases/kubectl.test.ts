@@ -73,10 +73,22 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
   ['1.35', 'kubectl describe flowschema probes', /Non Resource UR Ls/, /Non Resource Ur Ls/],
   ['1.35', 'kubectl scale deployment none --replicas=1', /no objects passed/, /^Error from server \(NotFound\)/],
   ['1.35', 'kubectl wait -h', /^Experimental/, /^Wait/],
+  ['1.35', 'KUBE_EDITOR=cat kubectl edit pod web -o kyaml', /unable to match/, /#\n---\n\{/],
+  ['1.35', 'kubectl auth whoami -o kyaml', /unable to match/, /kind.*apiVersion.*username.*groups/s],
   ['1.35', 'kubectl alpha', /unknown command/, /kuberc/],
 ])('%s changed: %s', async (minor, line, before, after) => {
   expect(await outputOn(MINORS[MINORS.indexOf(minor) - 1]!, line)).toMatch(before);
   expect(await outputOn(minor, line)).toMatch(after);
+});
+
+it("doesn't take another group's DaemonSet for the built-in one when it drains", async () => {
+  const owner = { apiVersion: 'example.test/v1', kind: 'DaemonSet', name: 'a', uid: 'a', controller: true };
+  await student.sh(
+    `kubectl run owned --image=nginx --overrides='${JSON.stringify({ metadata: { ownerReferences: [owner] }, spec: { nodeName: 'worker-1' } })}'`,
+  );
+  const drain = 'kubectl drain worker-1 --pod-selector=run=owned --dry-run=server';
+  expect(await outputOn('1.33', drain)).toContain('cannot delete DaemonSet-managed');
+  expect(await outputOn('1.34', drain)).toContain('evicting pod default/owned');
 });
 
 it('writes a kuberc file that later commands follow', async () => {

@@ -116,7 +116,7 @@ async function run(invocation: Invocation): Promise<void> {
   const objects = infos.map((info) => shown(info, flags.on('show-managed-fields')));
   const isJson = flags.text('output') === 'json';
   const document = objects.length === 1 ? objects[0]! : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} };
-  const body = isJson ? toJson(document) : writeYaml(document);
+  const body = isJson ? toJson(document) : (session.writeKyaml ?? writeYaml)(document as KubeObject);
   await editUntilSaved(
     session,
     { header: EDIT_HEADER, body, extension: isJson ? '.json' : '.yaml', isWindows: flags.on('windows-line-endings') },

@@ -180,6 +180,8 @@ async function printObjects(invocation: Invocation, targets: readonly Target[], 
 async function watch(invocation: Invocation, targets: readonly Target[], printer: ObjectPrinter | undefined): Promise<void> {
   const { session, flags } = invocation;
   const [target] = targets;
+  if (new Set(targets.map(({ resource }) => pathOf(resource, undefined))).size > 1 && !hasFiles(flags))
+    throw new CommandError('you may only specify a single resource type');
   if (!target || targets.length > 1)
     throw new CommandError('watch is only supported on individual resources and resource collections - more than 1 resource was found');
   const tables = printerFor(invocation, target.resource, flags.on('show-kind'));

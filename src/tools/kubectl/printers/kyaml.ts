@@ -2,8 +2,8 @@
  * `-o kyaml` prints YAML in flow style, with every string in quotes. It keeps the key order of Go's JSON: maps are sorted, and
  * structs keep the order of their fields. That takes the API's field layouts, so kubectl loads this file only when it's needed.
  */
-import { kindOf, layoutOf, schemaNamed, type SchemaNode } from '#api';
-import type { KubeObject } from '#apimachinery';
+import { layoutOf, schemaNamed, type SchemaNode } from '#api';
+import { parseGroupVersion, type KubeObject } from '#apimachinery';
 
 /** These commands hold their objects in Go's structs. All others hold them in maps. */
 const TYPED_COMMANDS =
@@ -40,8 +40,9 @@ function typedOrder(apiVersion: string, kind: string): KeyOrder {
     const items = kind === 'APIResourceList' ? fixedOrder(fieldsOf('apis.meta.v1.APIResource')) : typedOrder(apiVersion, kind.slice(0, -4));
     return { fields: ['kind', 'apiVersion', 'metadata'], below: () => items };
   }
-  const schema = kindOf(apiVersion, kind)?.schema;
-  return schema ? structOrder(schemaNamed(schema)) : fixedOrder(CLIENT_FIELDS[kind]?.split(/\s+/) ?? []);
+  const { group, version } = parseGroupVersion(apiVersion);
+  const schema = `${group.split('.')[0] || 'core'}.${version}.${kind}`;
+  return layoutOf(schema).length > 0 ? structOrder(schemaNamed(schema)) : fixedOrder(CLIENT_FIELDS[kind]?.split(/\s+/) ?? []);
 }
 
 const NEEDS_ESCAPE = /["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu;
