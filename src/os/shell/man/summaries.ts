@@ -69,7 +69,7 @@ killall pkill; send a signal to processes by name
 kubeadm; create, join and upgrade a cluster
 kubectl k; control a Kubernetes cluster
 kustomize; build manifests from a kustomization
-less more; read text page by page
+less more pager; read text page by page
 ln; create links
 logname whoami; print the user's name
 ls; list files
@@ -148,6 +148,7 @@ const ADMINISTRATION = `
 apk apt apt-get; install and upgrade packages; COMMAND [PACKAGE]...
 apt-cache; list a package's versions; madison|policy PACKAGE
 apt-mark; keep packages at their version; hold|unhold|showhold [PACKAGE]...
+gpg; turn a signing key into a keyring for apt; --dearmor [--yes] [-o FILE] [FILE]
 arp; list the network neighbors
 bridge; show the links of network bridges; link
 chroot; run a command with another root directory
