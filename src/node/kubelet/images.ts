@@ -145,6 +145,11 @@ export function createImages(context: KubeletContext): Images {
     for (const use of uses) if (!(await cri.imageStatus(use.image ?? ''))) missing.push(use);
     const refreshed = uses.filter((use) => pullPolicyOf(use) === 'Always');
     for (const use of new Set([...missing, ...refreshed, ...uses])) await ensureOne(use, request);
+    for (const { image = '' } of volumeImagesOf(request)) {
+      const status = await cri.imageStatus(image);
+      const notice = `The lab doesn't have the files of the image "${image}", so its volume holds those of a stand-in.`;
+      if (status && context.imageHooks.simulationOf?.(status)) recorder.event(request.subject, 'Normal', 'SimulatedImage', notice);
+    }
     return request.container.image ?? '';
   };
   return {

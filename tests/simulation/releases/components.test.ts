@@ -100,7 +100,10 @@ describe('Kubernetes 1.35', () => {
     await withImage('html', 'nginx:1.27', 'usr/share/nginx/html');
     await withImage('absent', 'nginx:nonexistent', '');
     await withImage('misspelled', 'nginx:1.27', 'nowhere');
+    await withImage('simulated', 'quay.io/crio/artifact:v2', '');
     await wait(20);
+    expect(await events('pod/simulated')).toContain('those of a stand-in');
+    expect(await events('pod/html')).not.toContain('stand-in');
     expect(await sh('kubectl logs html')).toMatch(/index.html\n.*Read-only file system/);
     expect(await get('events --field-selector involvedObject.name=absent,reason=Pulling', '{..count}')).toBe('2');
     expect(await get('pod misspelled', '{..waiting.message}')).toContain('failed to ensure image subpath "nowhere"');
