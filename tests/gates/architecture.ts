@@ -39,7 +39,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   systemd: ['host', 'client', 'contracts', 'lifecycle'],
   kubeadm: ['shell', ...clientModules, 'contracts'],
   crictl: ['shell', 'host', 'contracts'],
-  'node-tools': ['systemd', 'shell', 'client', 'host', 'contracts'],
+  'node-tools': ['systemd', 'shell', 'host', 'contracts'],
   kubectl: ['shell', ...clientModules],
   minikube: ['shell', 'host', 'contracts'],
   helm: ['kubectl', 'shell', ...clientModules],
