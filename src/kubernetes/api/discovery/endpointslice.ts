@@ -19,10 +19,10 @@ import { validateEnum, validateFormat, validateImmutable } from '../field-rules.
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Endpoint, EndpointSlice } from '../types.ts';
 
+const maxHints = 8;
 const maxEndpoints = 1000;
 const maxAddresses = 100;
 const maxPorts = 20_000;
-const maxHints = 8;
 const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
 
 function validateAddress(address: string, type: string, at: FieldPath, index: number): FieldError[] {
@@ -33,12 +33,12 @@ function validateAddress(address: string, type: string, at: FieldPath, index: nu
   return family && family !== type ? [invalid(at, address, `must be an ${type} address`), ...errors] : errors;
 }
 
-function validateZoneHints(zones: readonly { name: string }[], at: FieldPath): FieldError[] {
-  if (zones.length > maxHints) return [tooMany(at, zones.length, maxHints)];
-  return zones.flatMap(({ name }, index) => {
+function validateHints(hints: readonly { name: string }[], at: FieldPath, format: (name: string) => string[]): FieldError[] {
+  if (hints.length > maxHints) return [tooMany(at, hints.length, maxHints)];
+  return hints.flatMap(({ name }, index) => {
     const field = at.index(index).child('name');
-    const isRepeated = zones.findIndex((zone) => zone.name === name) < index;
-    return [...(isRepeated ? [duplicate(field, name)] : []), ...validateFormat(field, name, isValidLabelValue)];
+    const isRepeated = hints.findIndex((hint) => hint.name === name) < index;
+    return [...(isRepeated ? [duplicate(field, name)] : []), ...validateFormat(field, name, format)];
   });
 }
 
@@ -50,7 +50,8 @@ function validateEndpoint({ addresses = [], nodeName, hostname, hints }: Endpoin
     ...addresses.flatMap((address, index) => validateAddress(address, type, field, index)),
     ...validateFormat(at.child('nodeName'), nodeName, isDns1123Subdomain),
     ...validateFormat(at.child('hostname'), hostname, isDns1123Label),
-    ...validateZoneHints(hints?.forZones ?? [], at.child('hints', 'forZones')),
+    ...validateHints(hints?.forZones ?? [], at.child('hints', 'forZones'), isValidLabelValue),
+    ...validateHints(hints?.forNodes ?? [], at.child('hints', 'forNodes'), isDns1123Subdomain),
   ];
 }
 

@@ -86,6 +86,10 @@ const devices = { volumeDevices: [{ name: 'data', devicePath: '/dev/data' }] };
 const resized = { spec: { containers: [{ name: 'web', ...limits('1Gi') }] } };
 const token = create(inNamespace('serviceaccounts/default/token'), '', { metadata: { uid: 'other' }, spec: {} });
 const asTable = { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' };
+const slice = create(inNamespace('endpointslices', 'plain', '/apis/discovery.k8s.io/v1'), 'web', {
+  addressType: 'IPv4',
+  endpoints: [{ addresses: ['10.0.0.1'], hints: { forNodes: [{ name: 'one' }, { name: 'one' }] } }],
+});
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
 
 export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: Ask, answer: string | RegExp][]> = {
@@ -113,6 +117,7 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: As
     ["a StatefulSet's template", workload('statefulsets', { image: '' }), 'containers[0].image: Required value'],
     ["an autoscaler's target", autoscaler('v1'), 'apiVersion must specify API group'],
     ['PreferSameNode', service({ trafficDistribution: 'PreferSameNode' }), /^201/],
+    ['hints for nodes', slice, 'forNodes[1].name: Duplicate value'],
     ['a headless Service', service({ clusterIP: 'None', sessionAffinity: 'ClientIP' }), 'ignored for headless services'],
     ['a class of attributes', claim('silver'), '"volumeAttributesClassName":"silver"'],
     ['a quota for a class of attributes', claim('gold'), 'exceeded quota'],
