@@ -82,7 +82,10 @@ function groupsOf(chunks) {
     const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
     return { name, test: (id) => modules.has(id) };
   };
-  return { includeDependenciesRecursively: false, groups: [group('foundation', common), group('node', ofNode)] };
+  // The schema's tables grow with every release, and import nothing.
+  const foundation = group('foundation', common);
+  const tables = { name: 'tables', test: (id) => id.endsWith('.json') && foundation.test(id) };
+  return { includeDependenciesRecursively: false, groups: [tables, foundation, group('node', ofNode)] };
 }
 
 /** The chunks of all workers, as modules of a format; nothing is written. */

@@ -33,6 +33,7 @@ export {
   numberToIpv4,
 } from './ip.ts';
 export { loadRegexps } from './load-regexps.ts';
+export { memoize } from './memoize.ts';
 export { PatternError } from './pattern-error.ts';
 export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './patterns.ts';
 export { int64Of, type Int64 } from './int64.ts';

@@ -25,7 +25,7 @@ const REWORDINGS: Partial<Record<Change, readonly Rewording[]>> = {
   EnvFiles: [['`configMapKeyRef` or `secretKeyRef`', '`configMapKeyRef`, `secretKeyRef` or `fileKeyRef`']],
 };
 
-export function inWordsOf(release: Release, errors: readonly FieldError[]): FieldError[] {
+export function rewordFor(release: Release, errors: readonly FieldError[]): FieldError[] {
   if (errors.length === 0) return [];
   const rewordings = Object.entries(REWORDINGS).flatMap(([change, list]) => (release.has(change as Change) ? list : []));
   return errors.map(({ reason, field, message, jsonMessage = message }) => ({

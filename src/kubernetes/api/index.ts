@@ -8,7 +8,7 @@ export { encodeProtobuf } from './protobuf/encoding.ts';
 export { layoutOf } from './protobuf/wire.ts';
 export * from './strategy.ts';
 export { normalizedTemplate } from './stored-objects.ts';
-export { inWordsOf } from './error-wording.ts';
+export { rewordFor } from './error-wording.ts';
 export { tableOf } from './tables.ts';
 export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
 export { podTotals } from './core/pod-resources.ts';

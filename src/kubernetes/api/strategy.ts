@@ -7,7 +7,7 @@ import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
-import { inWordsOf } from './error-wording.ts';
+import { rewordFor } from './error-wording.ts';
 
 /** A generated name is a prefix cut to this and a random suffix, 63 characters at most. */
 const maxGeneratedPrefix = 58;
@@ -33,7 +33,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
-  return inWordsOf(context.release, [...validateNewMetadata(kind, object.metadata), ...(kind.strategy.validate?.(object, context) ?? [])]);
+  return rewordFor(context.release, [...validateNewMetadata(kind, object.metadata), ...(kind.strategy.validate?.(object, context) ?? [])]);
 }
 
 /** Whether anything changed that generation counts: all but metadata and status. */
@@ -87,7 +87,7 @@ export function beforeUpdate<T extends KubeObject>(
     validate,
     subresource?.name === 'status' ? validate : validatorOf(kind.strategy),
   );
-  return inWordsOf(context.release, errors);
+  return rewordFor(context.release, errors);
 }
 
 function putBack<K extends keyof ObjectMeta>(metadata: ObjectMeta, kept: ObjectMeta, key: K): void {

@@ -1,7 +1,7 @@
 /** Validation of SubjectAccessReview and its local and self variants (apis/authorization/validation). */
 import { goValue, invalid, invalidObject, path, required, validateLabelSelector, type FieldError, type LabelSelector } from '#apimachinery';
 import type { Release } from '#releases';
-import { inWordsOf } from '#api';
+import { rewordFor } from '#api';
 
 interface SelectorAttributes {
   rawSelector?: string;
@@ -67,5 +67,5 @@ export function checkAccessReview(release: Release, kind: string, metadata: Read
     refuse('spec.resourceAttributes.namespace', resourceAttributes.namespace ?? '', 'must match metadata.namespace');
   if (isLocal && nonResourceAttributes) refuse('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request');
   // Kubernetes has lost the name of the kind by then.
-  if (errors.length > 0) throw invalidObject({ group: 'authorization.k8s.io', kind: '' }, '', inWordsOf(release, errors));
+  if (errors.length > 0) throw invalidObject({ group: 'authorization.k8s.io', kind: '' }, '', rewordFor(release, errors));
 }

@@ -118,7 +118,7 @@ function keepObservedGenerations({ status }: Pod, old: Pod): void {
 }
 
 const statusRules = statusSubresource<Pod>('Pod', validateStatus, ['ownerReferences']);
-const status: Subresource<Pod> = {
+const podStatus: Subresource<Pod> = {
   ...statusRules,
   strategy: {
     ...statusRules.strategy,
@@ -152,7 +152,7 @@ export const pod = defineKind<Pod>({
     { name: 'portforward', kind: 'PodPortForwardOptions', verbs: streamVerbs },
     { name: 'proxy', kind: 'PodProxyOptions', verbs: ['create', 'delete', 'get', 'patch', 'update'] },
     { name: 'resize', kind: 'Pod', verbs: readWriteVerbs, strategy: resizeStrategy },
-    status,
+    podStatus,
   ],
   strategy: {
     tracksGeneration: true,

@@ -1,9 +1,10 @@
 // Compiles the published schema facts (facts.json, made by scripts/api-facts.mjs, which describes the format) into nodes.
 import type { ListType } from '#apimachinery';
-import { MINORS, type Minor, type Release } from '#releases';
+import { MINORS, type Minor, type Release, releaseNamed } from '#releases';
 import facts from './facts.json' with { type: 'json' };
 import { goTraitsOf, unsetValuesOf } from './go-fields.ts';
 import type { ScalarType, SchemaNode } from './schema-node.ts';
+import { memoize } from '#stdlib';
 
 interface SchemaFacts {
   f?: Record<string, string>;
@@ -252,7 +253,7 @@ class CompiledNode implements SchemaNode {
   }
 }
 
-const compilers = new Map<Minor | undefined, ReturnType<typeof compiled>>();
+const compilerOf = memoize((minor: Minor | undefined) => compiled(minor && releaseNamed(minor)));
 
 /** The part of schema names the facts leave out. */
 const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.pkg\.apis|kube-aggregator\.pkg\.apis)\./;
@@ -265,9 +266,7 @@ export function hasSchema(name: string, release: Release): boolean {
 
 /** Returns a type such as "io.k8s.api.core.v1.Pod" as one release knows it, or with the fields of all. Throws for an unknown name. */
 export function schemaNamed(name: string, release?: Release): SchemaNode {
-  let schemaOf = compilers.get(release?.minor);
-  if (!schemaOf) compilers.set(release?.minor, (schemaOf = compiled(release)));
-  const node = schemaOf(name.replace(sharedPrefix, ''));
+  const node = compilerOf(release?.minor)(name.replace(sharedPrefix, ''));
   if (!node) throw new Error(`there is no schema named ${name}`);
   return node;
 }

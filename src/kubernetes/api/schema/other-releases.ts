@@ -3,6 +3,7 @@
 import type { Release } from '#releases';
 import { schemaNamed } from './compile.ts';
 import type { SchemaNode } from './schema-node.ts';
+import { memoize } from '#stdlib';
 
 /** A step names a field that the release lacks, one that it omits while it's null, or one that leads to more steps. */
 interface Step {
@@ -11,14 +12,15 @@ interface Step {
 }
 
 /** Only a few paths of an object differ between releases, so they're found once for each struct of a release. */
-const stepsByStruct = new WeakMap<SchemaNode['fields'], Step[]>();
+const planOf = memoize<SchemaNode['fields'], { steps?: Step[] }>(() => ({}));
 
 function stepsOf(node: SchemaNode): readonly Step[] {
   const inner = node.items ?? node.values;
   if (node.type !== 'struct') return inner ? stepsOf(inner) : [];
-  let steps = stepsByStruct.get(node.fields);
-  if (steps) return steps;
-  stepsByStruct.set(node.fields, (steps = []));
+  const plan = planOf(node.fields);
+  if (plan.steps) return plan.steps;
+  // Types refer to each other in circles, so the list is stored before it's filled.
+  const steps: Step[] = (plan.steps = []);
   const whole = schemaNamed(node.structName);
   for (const field of whole.fields.keys()) {
     const own = node.field(field);

@@ -19,7 +19,9 @@ function withTaintKeys(reason: string, spec: PodObject['spec'], nodes: readonly 
     .filter((node) => !node.spec?.unschedulable)
     .flatMap((node) => node.spec?.taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(spec, taint))?.key ?? []);
   if (keys.length !== Number.parseInt(reason)) return [reason];
-  return [...new Set(keys)].map((key) => `${keys.filter((each) => each === key).length} node(s) had untolerated taint {${key}: }`);
+  return [...new Set(keys)].map((key) =>
+    reason.replace(/^\d+/, String(keys.filter((each) => each === key).length)).replace(/\(s\)\.?$/, () => ` {${key}: }`),
+  );
 }
 
 function explainReason(reason: string): string | undefined {

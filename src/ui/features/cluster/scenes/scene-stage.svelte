@@ -8,7 +8,7 @@
   import { SCENE_NAMES, type Scene } from '../../../state/router/route.ts';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import ToggleGroup from '../../../components/toggle-group.svelte';
   import Menu from '../../../components/menu.svelte';
   import Button from '../../../components/button.svelte';
@@ -19,6 +19,9 @@
   const loadReplay = () => import('../replay/replay.svelte');
   const exists = (show: Scene['show']): boolean => show !== 'output' || learning.output !== undefined;
   const shown = $derived(exists(router.scene.show) ? router.scene.show : 'cluster');
+  $effect(() => {
+    if (shown !== router.scene.show) untrack(() => router.adjust({ scene: { show: shown } }));
+  });
   /** The last scene stays in the switch, so that one click returns to it from the cluster. */
   let recent = $state.raw<Scene['show'][]>([]);
   $effect.pre(() => {

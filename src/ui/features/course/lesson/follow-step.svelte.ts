@@ -116,6 +116,13 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   const hasTimeBar = followTime(views, view);
   const hasOutput = $derived(view.commands.some(({ key }) => view.runs.runOf(key)));
   $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar(), output: hasOutput ? output : undefined }));
+  // Until a command has run, the cluster is shown in place of the Output scene.
+  $effect(() => {
+    if (!learning.output) return;
+    untrack(() => {
+      if (view.step?.scene?.show === 'output' && router.scene.show === 'cluster') router.adjust({ scene: { show: 'output' } });
+    });
+  });
   const fileAt = $derived(
     view.file && (view.isOpen || view.isPassed) && !layout.isOneColumn && !router.isOnList && parameters.panels.some(isView) ? view.at : -1,
   );

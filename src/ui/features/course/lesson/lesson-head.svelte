@@ -8,9 +8,10 @@
   import Stepper from './stepper.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import { simulatedText } from '../../../model/versions.ts';
 
   const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
-  const { router, layout, parameters } = getViews();
+  const { lab, router, layout, parameters } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().lesson);
   const { id, title } = $derived(view.lesson);
@@ -31,7 +32,7 @@
     {/if}
     <div class="title">
       <h2 class="truncated" {title}>{title}</h2>
-      {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{frameTexts().head.simulated}</Button>{/if}
+      {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulatedText(lab.versions)}</Button>{/if}
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}
       <Button variant="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</Button>

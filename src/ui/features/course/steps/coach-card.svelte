@@ -65,7 +65,7 @@
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check && !explanation}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if explanation}<FoundExpected {...explanation} />{/if}
-      {#each pod ? explainPod(pod, []) : [] as text (text)}<p><Marked {text} /></p>{/each}
+      {#each pod ? explainPod(pod, [], lab.nodes.all) : [] as text (text)}<p><Marked {text} /></p>{/each}
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
       {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}

@@ -76,7 +76,7 @@
     {#if decision}<FilterTable pod={pod.metadata.name} {decision} />
     {:else}<div class="tile">
         <h3>{pod.metadata.name}</h3>
-        {#each nodeName ? [texts.notRecorded] : explainScheduling(pod) as text (text)}<p><Marked {text} /></p>{/each}
+        {#each nodeName ? [texts.notRecorded] : explainScheduling(pod, lab.nodes.all) as text (text)}<p><Marked {text} /></p>{/each}
       </div>{/if}
     {#if decision?.node}<ScoreTable {decision} />{/if}
     {#if victims.length > 0 || noPreemption}<div class="tile" data-preemption>
