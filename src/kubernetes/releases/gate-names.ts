@@ -1,6 +1,6 @@
 /** These are the names that each release added to the components' `--feature-gates`, or removed. The lab can't switch a gate. */
 import { removalWarning, type Release } from './release.ts';
-import { MINORS, type Minor } from './table.ts';
+import { MINORS, UNVERSIONED, type Minor } from './table.ts';
 
 const GATE_NAMES: Partial<Record<Minor, Record<'added' | 'removed', string>>> = {
   '1.34': {
@@ -32,7 +32,8 @@ export function checkGateNames(release: Release, gates: readonly string[]): stri
   return gates.flatMap((gate) => {
     const [added, removed] = [minorThat('added', gate), minorThat('removed', gate)];
     const isRemoved = removed && release.includes(removed);
-    const isTooNew = added && !release.includes(added);
+    // A cluster that was stored without a version may name any gate, and it must still start.
+    const isTooNew = added && !release.includes(added) && release.minor !== UNVERSIONED;
     if ((isRemoved || isTooNew) && !release.keepsRemoved) throw new Error(`unrecognized feature gate: ${gate}`);
     return isRemoved ? removalWarning(`The feature gate ${gate}`, removed) : [];
   });

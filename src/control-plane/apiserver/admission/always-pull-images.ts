@@ -8,8 +8,10 @@ export const alwaysPullImages: AdmissionPlugin = {
   async admit({ kind, subresource, operation, object }) {
     if (kind.group !== '' || kind.plural !== 'pods' || !['', 'ephemeralcontainers'].includes(subresource)) return;
     if (operation !== 'CREATE' && operation !== 'UPDATE') return;
-    const { initContainers, containers, ephemeralContainers } = (object as Pod).spec ?? {};
+    const { initContainers, containers, ephemeralContainers, volumes } = (object as Pod).spec ?? {};
     for (const container of [...(initContainers ?? []), ...(containers ?? []), ...(ephemeralContainers ?? [])])
       container.imagePullPolicy = 'Always';
+    // The volumes of an existing pod can't change.
+    if (operation === 'CREATE') for (const { image } of volumes ?? []) if (image) image.pullPolicy = 'Always';
   },
 };

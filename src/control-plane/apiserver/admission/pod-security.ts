@@ -1,6 +1,7 @@
 /** PodSecurity: pods keep to the standard that their namespace's labels ask for; workloads that would make others are warned of. */
 import { kindByGroupKind, storageKey, type Namespace, type Pod, type PodSpec, type PodTemplateSpec } from '#api';
 import { invalidObject } from '#apimachinery';
+import { releaseNamed, removalWarning } from '#releases';
 import type { Core } from '../core.ts';
 import { detailText, levels, levelText, policyOf, violations, type LevelVersion } from '../pod-security/policy.ts';
 import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
@@ -39,8 +40,14 @@ function judgePod(core: Core, attributes: AdmissionAttributes): void {
   const { policy } = policyOf(labelsOf(core, attributes.namespace));
   const { annotations = {} } = pod.metadata;
   if (!pod.spec) return;
-  const found = violations(core.config.release, policy.enforce, pod.spec, annotations);
-  if (found.length > 0) throw refuse(attributes, `violates PodSecurity "${levelText(policy.enforce)}": ${detailText(found)}`);
+  const { release } = core.config;
+  const found = violations(release, policy.enforce, pod.spec, annotations);
+  if (found.length > 0) {
+    const standard = `PodSecurity "${levelText(policy.enforce)}"`;
+    const isKept = release.keepsRemoved && violations(releaseNamed(), policy.enforce, pod.spec, annotations).length === 0;
+    if (!isKept) throw refuse(attributes, `violates ${standard}: ${detailText(found)}`);
+    attributes.warnings.add(removalWarning(`Support for a probe or lifecycle host under ${standard}`, 'podSecurityChecksProbeHosts'));
+  }
   warn(core, attributes, policy.warn, pod.spec, annotations);
 }
 

@@ -30,7 +30,9 @@ const containersOf = ({ spec }: Pod): Container[] => [
 
 /** Whether a selector is that of the ConfigMaps which define one of a pod's images. */
 const selectsImageOf = (pod: Pod, selector: string): boolean =>
-  containersOf(pod).some(({ image = '' }) => ownImageOf(image)?.labelSelector === selector);
+  [...containersOf(pod).map(({ image }) => image), ...(pod.spec?.volumes ?? []).map(({ image }) => image?.reference)].some(
+    (image = '') => ownImageOf(image)?.labelSelector === selector,
+  );
 
 /** Whether a pod names a Secret, ConfigMap or claim of its namespace. */
 function podNames(pod: Pod, resource: string, name: string): boolean {

@@ -1,4 +1,5 @@
 // Defaults of pods and pod templates (apis/core/v1 defaults.go): values the published schema does not state.
+import type { Release } from '#releases';
 import type { Container, EphemeralContainer, LifecycleHandler, PersistentVolumeClaimSpec, Pod, PodSpec, Probe, Volume } from '../types.ts';
 import { defaultPodResources } from './pod-resources.ts';
 
@@ -110,7 +111,7 @@ function defaultPodIps(status: Pod['status']): void {
 }
 
 /** Fills what a pod leaves open: as for templates, and what holds only for pods. */
-export function defaultPod(pod: Pod): void {
+export function defaultPod(pod: Pod, release?: Release): void {
   const { spec } = pod;
   if (!spec) return;
   defaultPodSpec(spec);
@@ -118,7 +119,7 @@ export function defaultPod(pod: Pod): void {
     requestsFromLimits(container);
     if (spec.hostNetwork) for (const port of container.ports ?? []) if (port.containerPort) port.hostPort ||= port.containerPort;
   }
-  defaultPodResources(spec);
+  if (!release || release.has('PodLevelResources')) defaultPodResources(spec);
   defaultPodIps(pod.status);
   spec.enableServiceLinks ??= true;
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;

@@ -7,6 +7,7 @@ import { settle, startLab, type Lab } from './lab/server.ts';
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const PODS = '/api/v1/namespaces/default/pods';
 const ROLES = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
+const BINDINGS = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings';
 const FLOW_SCHEMAS = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas';
 const DEVICES = '/apis/resource.k8s.io/v1';
 const CLAIMS = `${DEVICES}/namespaces/default/resourceclaims`;
@@ -50,8 +51,10 @@ beforeAll(async () => {
   await post(v33, '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   await patch(v33, `${ROLES}/system:node`, { metadata: { annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'false' } } });
   await patch(v33, `${ROLES}/system:monitoring`, { rules: [{ verbs: ['get'], nonResourceURLs: ['/own'] }] });
-  await patch(v33, '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:monitoring', { subjects: null });
+  await patch(v33, `${BINDINGS}/system:monitoring`, { subjects: null });
   await patch(v33, `${FLOW_SCHEMAS}/endpoint-controller`, { metadata: { annotations: { 'apf.kubernetes.io/autoupdate-spec': 'false' } } });
+  await v33.ask({ method: 'DELETE', path: `${BINDINGS}/system:basic-user` });
+  await post(v33, BINDINGS, { metadata: { name: 'system:basic-user' }, roleRef: { kind: 'ClusterRole', name: 'cluster-admin' } });
   v34 = await start('1.34', v33);
   v35 = await start('1.35', v33);
 });
@@ -120,7 +123,12 @@ describe('a newer server', () => {
     expect(grants('system:monitoring', '/livez')).toEqual([true, true, true]);
     expect(grants('system:monitoring', '/own')).toEqual([false, true, true]);
     expect(grants('system:node', 'resourceclaims')).toEqual([false, false, false]);
-    expect((await get(v35, '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:monitoring')).json.subjects).toHaveLength(1);
+    expect((await get(v35, `${BINDINGS}/system:monitoring`)).json.subjects).toHaveLength(1);
+  });
+
+  it('adds no subjects to a binding that now names another role', async () => {
+    const { roleRef, subjects } = (await get(v35, `${BINDINGS}/system:basic-user`)).json;
+    expect([roleRef.name, subjects]).toEqual(['cluster-admin', undefined]);
   });
 
   it('deletes a retired FlowSchema unless an administrator took it over', async () => {

@@ -101,6 +101,7 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: As
       pod(limits('1Gi'), { resources: { requests: { cpu: '100m' } } }),
       '"requests":{"cpu":"100m","memory":"1Gi"}',
     ],
+    ["the owner of a pod's default requests", pod(limits('1Gi')), '"f:requests"'],
     ["a pod's QoS class", pod(limits('1Gi')), '"qosClass":"Guaranteed"'],
     ["a container above its pod's limit", pod(limits('1Gi'), limits('2Gi')), 'must be less than or equal to pod limits of 1Gi'],
     ["a pod's limit in a quota", pod(limits('2Gi'), {}, 'counted'), 'requested: limits.memory=2Gi'],

@@ -38,6 +38,26 @@ it('keeps to the version of the Pod Security Standards that a namespace pins', a
   expect((await (await labOf('1.35')).ask(request)).status).toBe(201);
 });
 
+it("only warns of a probe's host if the cluster names no version", async () => {
+  const lab = await prepared('1.35', true);
+  const probe = { livenessProbe: { tcpSocket: { host: 'example.com', port: 80 } } };
+  expect((await lab.ask(pod({ hostPID: true }, probe, 'guarded'))).status).toBe(403);
+  const { status, header } = await lab.ask(pod({}, probe, 'guarded'));
+  expect([status, header('warning')]).toEqual([201, expect.stringContaining('removed with Kubernetes 1.34')]);
+});
+
+it("treats a volume's image like a container's", async () => {
+  const lab = await startLab({ config: { release: releaseNamed('1.35'), enabledAdmission: ['AlwaysPullImages'] } });
+  await lab.ask(create('/api/v1/namespaces/default/serviceaccounts', 'default'));
+  const volumes = [{ name: 'data', image: { reference: 'lab.local/site:1' } }];
+  const { json } = await lab.ask(pod({ nodeName: 'one', volumes }, {}, 'default'));
+  expect.soft(json.spec.volumes[0].image.pullPolicy).toBe('Always');
+  await settle();
+  const as = { name: 'system:node:one', groups: ['system:nodes'] };
+  for (const [image, status] of Object.entries({ site: 200, other: 403 }))
+    expect((await lab.ask({ path: `/api/v1/configmaps?labelSelector=tabernetes.dev/image=${image}`, as })).status).toBe(status);
+});
+
 it('streams a list through a watch from 1.34', async () => {
   const path = '/api/v1/nodes?watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true';
   expect((await (await labOf('1.33')).ask({ path })).status).toBe(422);

@@ -36,6 +36,10 @@ describe('flags and feature gates', () => {
     expect(start(component, flag, since)).toEqual([]);
   });
 
+  it('1.33 still starts with a later gate, which a stored cluster may have in a manifest', () => {
+    expect(start('kube-apiserver', '--feature-gates=ContainerRestartRules=true', '1.33')).toEqual([]);
+  });
+
   it.each([
     ['featureGates: { SizeMemoryBackedVolumes: true }', 'unrecognized feature gate: SizeMemoryBackedVolumes'],
     ['crashLoopBackOff: { maxContainerRestartPeriod: 10m }', 'must be set between 1s and 300s'],
