@@ -3,7 +3,7 @@
  * skipped, and one command for each phase: `kubeadm WORKFLOW phase NAME [PART]`.
  */
 import { BrokenPipeError } from '#host';
-import { availableIn, releaseOf, type Change, type Release } from '#releases';
+import { availableIn, isRemovedIn, releaseOf, removalWarning, type Change, type Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import { CommandError } from './command-error.ts';
 import type { Invocation, KubeadmCommand } from './commands/command.ts';
@@ -15,6 +15,8 @@ export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usa
   readonly isHidden?: boolean;
   /** The phase is hidden in the releases before this change. */
   readonly shownSince?: Change;
+  /** The step with this path used to do the phase's work. With `keepsRemoved`, skipping that step skips this phase too. */
+  readonly splitFrom?: string;
   /** What the phase does, before its parts if it has any. */
   run?(run: Run): Promise<void> | undefined;
   /** Parts that can each run alone, or together as `all`, which takes the flags of all of them unless the phase names its own. */
@@ -56,13 +58,19 @@ const isWithin = (path: string, parent: string): boolean => path === parent || p
 async function runPhases<Run extends WorkflowRun>(workflow: Workflow<Run>, invocation: Invocation, only?: string): Promise<string> {
   const { flags, process } = invocation;
   const run = workflow.plan(invocation, only === undefined);
-  const steps = stepsOf(releaseOf(process), workflow.phases);
+  const release = releaseOf(process);
+  const steps = stepsOf(release, workflow.phases);
   const skipped = flags.list('skip-phases').length > 0 ? flags.list('skip-phases') : run.skipPhases;
   const unknown = skipped.find((name) => !steps.some(({ path }) => path === name));
   if (unknown !== undefined) throw new CommandError(`invalid phase name: ${unknown}`);
+  const isSkipped = (path: string): boolean => skipped.some((name) => isWithin(path, name));
+  for (const { path, phase } of steps)
+    if (isSkipped(path) && isRemovedIn(release, phase))
+      await process.stderr.write(`W ${removalWarning(`The phase ${path}`, phase.until!)}\n`);
   if (only === undefined && workflow.opening) await process.stdout.write(workflow.opening(run));
   for (const { path, phase } of steps) {
-    if ((only !== undefined && !isWithin(path, only)) || skipped.some((name) => isWithin(path, name))) continue;
+    if ((only !== undefined && !isWithin(path, only)) || isSkipped(path)) continue;
+    if (release.keepsRemoved && phase.splitFrom && isSkipped(phase.splitFrom)) continue;
     try {
       await phase.run?.(run);
     } catch (error) {

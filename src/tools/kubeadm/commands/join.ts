@@ -93,7 +93,12 @@ const waitBootstrap: JoinPhase = {
   about: 'Wait until the kubelet has its certificate and has registered its node',
   flags: 'config cri-socket dry-run',
   since: 'kubeadmWaitBootstrapPhase',
-  run: (run) => run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run)),
+  splitFrom: 'kubelet-start',
+  async run(run) {
+    // An older script may add the etcd member later, and the node can't register before that. mark-control-plane waits for it anyway.
+    if (run.isWhole && run.isControlPlane && releaseOf(run.process).keepsRemoved) return;
+    await run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run));
+  },
 };
 
 const WORKER_JOINED = `
