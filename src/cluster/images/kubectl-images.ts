@@ -13,7 +13,10 @@ const REPOSITORIES: readonly string[] = [
   'registry.k8s.io/kubectl',
 ];
 
-/** The tag chooses kubectl's release. A tag that is older than the table of releases behaves like its oldest one. */
+/**
+ * The tag chooses kubectl's release. A tag that is older than the table of releases behaves like its oldest one. `latest` has the
+ * release that its node was installed with, so that a new release of the lab doesn't change what a script prints.
+ */
 export const kubectlImages = (): readonly CatalogImage[] => {
   const programs = userland({
     system: 'debian',
@@ -22,12 +25,12 @@ export const kubectlImages = (): readonly CatalogImage[] => {
   });
   return REPOSITORIES.map((repository) => ({
     repository,
-    releases: [],
+    releases: [{ version: 'latest', tags: ['latest'] }],
     versions: {
       lines: `${PATCHES} 1.32:11 1.31:14 1.30:14 1.29:15 1.28:15 1.27:16 1.26:15 1.25:16 1.24:17 1.23:17 1.22:17 1.21:14 1.20:15 1.19:16 1.18:20`,
       prefix: 'v?',
     },
-    envOfVersion: releaseEnvironment,
+    envOfVersion: (version) => (version === 'latest' ? {} : releaseEnvironment(version)),
     sizeBytes: 57_671_680,
     entrypoint: ['kubectl'],
     cmd: ['--help'],

@@ -58,6 +58,14 @@ async function bind(client: RestClient, volume: PersistentVolume, claim: Persist
     await ignoringChanges(client.updateStatus(resources.persistentvolumeclaims, { ...named, status: boundStatus(volume) }));
 }
 
+/** The lab's drivers can neither create a volume with attributes nor modify them, so a claim that expects this gets a warning. */
+function warnOfUnappliedAttributes(events: EventRecorder, claim: PersistentVolumeClaim): void {
+  const name = claim.spec?.volumeAttributesClassName;
+  if (!name || claim.status?.phase !== 'Bound' || name === claim.status.currentVolumeAttributesClassName) return;
+  const message = `The VolumeAttributesClass "${name}" has no effect, because no storage driver in this lab supports volume attributes.`;
+  events.event(claim, 'Warning', 'LabLimitation', message);
+}
+
 /** Binds a claim to the volume that it names, or reports why that isn't possible. */
 async function syncNamedVolume(
   { client, events }: ControllerContext,
@@ -206,6 +214,7 @@ export const persistentVolumeBinder: ManagerController = defineController({
       const all = volumes.lister.list();
       const { volumeName } = claim.spec ?? {};
       if (volumeName || wasBound(claim)) {
+        warnOfUnappliedAttributes(events, claim);
         await syncNamedVolume(context, claim, volumeName ? volumes.lister.get(volumeName) : undefined);
         return undefined;
       }

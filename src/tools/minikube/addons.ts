@@ -22,6 +22,8 @@ export function resolveAddon({ addons }: Invocation, name: string): string {
 
 export async function enableAddon(invocation: Invocation, name: string): Promise<void> {
   const addon = resolveAddon(invocation, name);
+  if (addon === 'ingress')
+    await invocation.note('! This addon is modeled on ingress-nginx, which is retired. Choose a maintained controller for a real cluster.');
   if (!BUILT_IN.includes(addon)) {
     await invocation.print(`* Running kubectl apply -f ~/addons/${addon}.yaml ...`);
     const admin = await asAdmin(invocation);

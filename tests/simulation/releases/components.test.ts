@@ -16,6 +16,8 @@ const wait = (seconds: number) => student.simulation.run(seconds * 1000);
 const events = (name: string): Promise<string> => sh(`kubectl events --for ${name}`);
 const journal = (): Promise<string> => sh('ssh worker-1 journalctl -u kubelet --no-pager');
 const outcome = (name: string): Promise<string> => get(`pod ${name}`, '{.status.phase} {.status..restartCount}');
+const kubectlVersionOf = (image: string): Promise<string> =>
+  sh(`kubectl run client --attach --rm --restart=Never --image=${image} -- version --client`);
 
 const scratch = { volumes: [{ name: 'data', emptyDir: {} }] };
 const mounted = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
@@ -172,6 +174,26 @@ describe('Kubernetes 1.35', () => {
     expect(await sh('kubectl delete pvc fast >&2; sleep 1; kubectl get vac -o name')).toBe('');
   });
 
+  it("says that no driver applies a claim's VolumeAttributesClass", async () => {
+    await create('storage.k8s.io/v1', 'StorageClass', 'now', { provisioner: 'k8s.io/minikube-hostpath' });
+    const spec = { storageClassName: 'now', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    await create('v1', 'PersistentVolumeClaim', 'created', { spec: { ...spec, volumeAttributesClassName: 'gold' } });
+    await create('v1', 'PersistentVolumeClaim', 'modified', { spec });
+    await wait(2);
+    expect(await events('pvc/created')).toMatch(/LabLimitation.*"gold" has no effect/);
+    expect(await events('pvc/modified')).not.toContain('LabLimitation');
+    await sh(`kubectl patch pvc modified -p '{"spec":{"volumeAttributesClassName":"silver"}}' && sleep 1`);
+    expect(await events('pvc/modified')).toMatch(/LabLimitation.*"silver" has no effect/);
+  });
+
+  it('says that ingress-nginx is retired', async () => {
+    expect(await sh('minikube addons enable ingress 2>&1')).toContain('ingress-nginx, which is retired');
+  });
+
+  it("gives an untagged kubectl image the cluster's release", async () => {
+    expect(await kubectlVersionOf('bitnami/kubectl')).toContain('v1.35.6');
+  });
+
   it('warns that IPVS is deprecated', async () => {
     expect(await switchToIpvs()).toContain('The ipvs proxier is now deprecated');
     expect(await sh('kubectl get events')).toContain('IPVSDeprecation');
@@ -226,6 +248,11 @@ describe('Kubernetes 1.33', () => {
     expect(await get('pods -A', '{..observedGeneration}')).toBe('');
     expect(await get('deployments -A', '{..terminatingReplicas}')).toBe('');
     expect(await sh('kubectl -n kube-system logs kube-controller-manager-control-plane')).not.toMatch(/claims|resourceclaim|attributes/i);
+  });
+
+  it("gives kubectl:latest the cluster's release, even on a node that has a newer tag", async () => {
+    expect(await kubectlVersionOf('bitnami/kubectl:1.35')).toContain('v1.35');
+    expect(await kubectlVersionOf('bitnami/kubectl:latest')).toContain('v1.33.1\n');
   });
 
   it('accepts a newer kubelet, and drops the fields that it reports', async () => {

@@ -11,7 +11,7 @@ export const addons: Catalogue['addons'] = {
     monitoring:
       'Kubernetes hebt seine Metriken nicht auf. Prometheus sammelt sie bei allen Komponenten, speichert sie für Diagramme und schlägt Alarm.',
     ingress:
-      'Ein Ingress tut von allein nichts. Dieser Controller liest ihn und reicht Anfragen von außen an Pods weiter, nach Host und Pfad.',
+      'Ein Ingress tut von allein nichts. Dieser Controller liest ihn und reicht Anfragen von außen an Pods weiter, nach Host und Pfad. Sein Vorbild ingress-nginx wurde im März 2026 eingestellt.',
     gateway:
       'Die Gateway API ist der Nachfolger von Ingress. Dieses Add-on installiert ihre CRDs und einen Controller, der jedem Gateway eine IP-Adresse gibt und Anfragen nach den HTTPRoutes weiterleitet.',
     storage:

@@ -10,7 +10,8 @@ export const english = {
       'Each kubelet measures its pods’ CPU and memory usage. metrics-server collects the latest metrics for kubectl top, autoscalers and this dashboard.',
     monitoring:
       'Kubernetes doesn’t keep a history of its metrics. Prometheus scrapes them from all components, stores them for charts, and raises alerts.',
-    ingress: 'An Ingress does nothing by itself. This ingress controller reads it and routes external requests to pods, by host and path.',
+    ingress:
+      'An Ingress does nothing by itself. This ingress controller reads it and routes external requests to pods, by host and path. It’s modeled on ingress-nginx, which was retired in March 2026.',
     gateway:
       'The Gateway API is the successor to Ingress. This add-on installs its CRDs and a controller that gives each Gateway an IP address and routes requests by its HTTPRoutes.',
     storage:
