@@ -69,6 +69,8 @@ export interface PodObject extends KubeObject {
     readonly schedulerName?: string;
     readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
     readonly restartPolicy?: string;
+    readonly resources?: ContainerSpec['resources'];
+    readonly volumes?: readonly { readonly name: string; readonly image?: object }[];
     readonly containers: readonly ContainerSpec[];
     readonly initContainers?: readonly ContainerSpec[];
   };

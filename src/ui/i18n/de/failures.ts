@@ -30,6 +30,8 @@ export const failures: Catalogue['failures'] = {
       limit
         ? `Dem Container \`${name}\` ging der Arbeitsspeicher aus, und er wurde beendet (OOMKilled). Erhöhe sein Limit von ${limit} oder suche nach einem Speicherleck.`
         : `Der Container \`${name}\` wurde beendet, weil seinem Node der Arbeitsspeicher ausging (OOMKilled). Setze Request und Limit für den Speicher oder suche nach einem Speicherleck.`,
+    podOutOfMemory: (name, limit) =>
+      `Der Container \`${name}\` wurde beendet, weil seinem Pod der Arbeitsspeicher ausging (OOMKilled). Erhöhe das Pod-Limit von ${limit} oder suche nach einem Speicherleck.`,
     notStarted: (name) => `Die Runtime konnte den Container \`${name}\` nicht starten. Prüfe sein \`command\` und seine Volume-Mounts.`,
     hook: (name) =>
       `Das Kubelet hat den Container \`${name}\` gestoppt, weil sein \`postStart\`-Hook fehlschlug. Prüfe den Befehl des Hooks.`,

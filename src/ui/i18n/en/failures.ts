@@ -31,6 +31,8 @@ export const english = {
       limit
         ? `The container \`${name}\` ran out of memory and was killed (OOMKilled). Raise its limit of ${limit}, or look for a memory leak.`
         : `The container \`${name}\` was killed because its node ran out of memory (OOMKilled). Set a memory request and limit, or look for a memory leak.`,
+    podOutOfMemory: (name: string, limit: string) =>
+      `The container \`${name}\` was killed because its pod ran out of memory (OOMKilled). Raise the pod’s limit of ${limit}, or look for a memory leak.`,
     notStarted: (name: string) => `The runtime couldn’t start the container \`${name}\`. Check its \`command\` and its volume mounts.`,
     hook: (name: string) =>
       `The kubelet stopped the container \`${name}\` because its \`postStart\` hook failed. Check the hook’s command.`,

@@ -24,7 +24,13 @@ function logsCommand({ pod, spec }: Subject, isPrevious = false): string {
   return [`kubectl logs ${name}`, ...flags].filter(Boolean).join(' ');
 }
 
-function explainPull({ spec: { image = '' }, status, events }: Subject): string {
+/** A container also waits for the images of its volumes. The kubelet's message quotes the one that failed. */
+function failedImage({ pod, spec, status }: Subject): string {
+  const quoted = /image (?:tag )?"([^"]+)"/.exec(status.state?.waiting?.message ?? '')?.[1];
+  return (pod.spec.volumes?.some(({ image }) => image) && quoted) || (spec.image ?? '');
+}
+
+function explainPull({ status, events }: Subject, image: string): string {
   const texts = failureTexts().image;
   const rules = [
     [/pull access denied/, texts.noRepository(image)],
@@ -38,8 +44,9 @@ function explainPull({ spec: { image = '' }, status, events }: Subject): string 
 
 function explainWaiting(subject: Subject, reason: string): string {
   const { image: imageTexts, config } = failureTexts();
-  const { name, image = '' } = subject.spec;
-  if (reason === 'ErrImagePull' || reason === 'ImagePullBackOff') return explainPull(subject);
+  const { name } = subject.spec;
+  const image = failedImage(subject);
+  if (reason === 'ErrImagePull' || reason === 'ImagePullBackOff') return explainPull(subject, image);
   if (reason === 'InvalidImageName') return imageTexts.invalid(image);
   if (reason === 'ErrImageNeverPull') return imageTexts.neverPull(image);
   const message = subject.status.state?.waiting?.message;
@@ -74,14 +81,16 @@ function explainExit(subject: Subject, exit: Exit): string | undefined {
   const texts = failureTexts().exit;
   const { pod, spec, status, isInit } = subject;
   const { name } = spec;
-  if (exit.reason === 'OOMKilled') return texts.outOfMemory(name, spec.resources?.limits?.memory);
+  const [limit, podLimit] = [spec, pod.spec].map(({ resources }) => resources?.limits?.memory);
+  if (exit.reason === 'OOMKilled') return podLimit && !limit ? texts.podOutOfMemory(name, podLimit) : texts.outOfMemory(name, limit);
   if (exit.reason === 'StartError')
     return /not found|no such file/.test(exit.message ?? '') ? texts.notFound(name) : texts.notStarted(name);
   // The runtime lost track of the container, usually because its node restarted.
   if (exit.reason?.endsWith('Unknown')) return undefined;
   const kill = explainKill(subject, exit);
   if (kill) return kill;
-  if (exit.exitCode === 0) return !isInit && pod.spec.restartPolicy === 'Always' && !status.ready ? texts.finished(name) : undefined;
+  if (exit.exitCode === 0)
+    return !isInit && (spec.restartPolicy ?? pod.spec.restartPolicy) === 'Always' && !status.ready ? texts.finished(name) : undefined;
   const known = {
     [NOT_EXECUTABLE]: texts.notExecutable,
     [NOT_FOUND]: texts.notFound,
