@@ -4,6 +4,7 @@ import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { clientVersionOf } from '../version.ts';
+import { minorNumber } from '#releases';
 
 interface ServerVersion {
   readonly gitVersion: string;
@@ -12,8 +13,8 @@ interface ServerVersion {
 const SUPPORTED_SKEW = 1;
 
 function skewMessage(client: string, server: string): string | undefined {
-  const [own, other] = [client, server].map((text) => /\d+\.(\d+)/.exec(text));
-  if (!own || !other || Math.abs(Number(own[1]) - Number(other[1])) <= SUPPORTED_SKEW) return undefined;
+  const [own, other] = [client, server].map((text) => /\d+\.\d+/.exec(text));
+  if (!own || !other || Math.abs(minorNumber(client) - minorNumber(server)) <= SUPPORTED_SKEW) return undefined;
   return `version difference between client (${own[0]}) and server (${other[0]}) exceeds the supported minor version skew of +/-${SUPPORTED_SKEW}`;
 }
 
