@@ -227,3 +227,29 @@ test.each(['task', 'lesson'])(
     expect(device.storage.recovered).toEqual(['a.txt: old']);
   },
 );
+
+test('a lesson says which version it needs, until a link names that one', async () => {
+  const device = createDevice({ files: { 'own.md': OWN.replace('{ ', '{ kubernetesVersion: 1.33, ') } });
+  const seen = [];
+  for (const kubernetesVersion of [CURRENT, undefined, '1.33']) {
+    const tab = await Object.assign(device, { kubernetesVersion }).openTab();
+    await tab.settle(tab.course.resume('own.md'));
+    await tab.run('touch a.txt');
+    const { neededVersion, loss } = tab.course.attempts.current!.subject;
+    seen.push({ neededVersion, loss });
+    await tab.close();
+  }
+  expect(seen).toEqual([{ neededVersion: '1.33' }, { neededVersion: '1.33' }, { loss: 'version' }]);
+});
+
+test("an exam leaves out the tasks that need another version than the URL's", async () => {
+  const { practice } = await createDevice({ kubernetesVersion: '1.34' }).openTab();
+  const ids = (await practice.examHeads()).map(({ id }) => id);
+  expect((await taskHeads()).map(({ id }) => id).filter((id) => !ids.includes(id))).toEqual(['upgrade-to-the-next-patch']);
+});
+
+test('a task says which version it needs, even if its setup fails on another', async () => {
+  const { settle, practice, course } = await createDevice({ kubernetesVersion: CURRENT }).openTab();
+  await expect(settle(practice.resume('upgrade-to-the-next-patch', 1))).rejects.toThrow('was not found');
+  expect(course.attempts.current!.subject.neededVersion).toBe('1.33');
+});

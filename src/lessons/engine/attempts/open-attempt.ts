@@ -19,7 +19,9 @@ export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'f
   /** This is the stored attempt that it continues. */
   readonly from: AttemptHead | undefined;
   /** Says why an earlier attempt couldn't be resumed. */
-  readonly loss: 'gone' | 'changed' | undefined;
+  readonly loss: 'gone' | 'changed' | 'version' | undefined;
+  /** It's written for this Kubernetes version, and a URL gave its cluster another one. */
+  readonly neededVersion?: string | undefined;
   /** Returns what is stored beside a snapshot of `wallMs`. */
   state(wallMs: number): unknown;
   /** Returns a small value that changes whenever the state needs to be saved. */

@@ -1,5 +1,5 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
-import { matchesVersion } from './explicit-version.ts';
+import { matchesVersion, neededVersion } from './explicit-version.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
@@ -38,6 +38,7 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   isResumed: stored !== undefined,
   from: stored?.head,
   loss,
+  neededVersion: neededVersion(lesson.cluster, lab.spec),
   state: (wallMs) => session.storedMark(wallMs),
   summary() {
     const { step, answer, hasActed, yourTurn, checks } = session.state;
@@ -97,8 +98,9 @@ export class LessonAttempts {
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
     if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) return this.replay(id, step);
-    if (lessonFingerprint(lesson) !== head.fingerprint || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
-      return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: 'changed' };
+    const hasChanged = lessonFingerprint(lesson) !== head.fingerprint;
+    if (hasChanged || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
+      return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
     // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.

@@ -86,11 +86,11 @@ export function weighTasks<T extends { readonly group: string; readonly of: numb
 /** Draws the tasks, each in one of its variants. */
 export async function taskItems(
   kind: 'full' | 'short',
-  practice: Pick<Practice, 'heads' | 'task' | 'clusterOf'>,
+  practice: Pick<Practice, 'examHeads' | 'task' | 'clusterOf'>,
   seed: number,
 ): Promise<ExamItem[]> {
   const random = randomFrom(seed);
-  const items = drawTasks(kind, await practice.heads(), random).map(async ({ id, domain }) => {
+  const items = drawTasks(kind, await practice.examHeads(), random).map(async ({ id, domain }) => {
     const variant = Math.floor(random() * 1_000_000);
     const task = await practice.task(id, variant);
     const { kubernetesVersion, keepsRemoved } = practice.clusterOf(task);

@@ -4,7 +4,7 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
-import { matchesVersion, withExplicitVersion } from '../course/explicit-version.ts';
+import { matchesVersion, neededVersion, withExplicitVersion } from '../course/explicit-version.ts';
 import { blocksText } from '../file/plain-text.ts';
 import { readTask } from '../file/read-task.ts';
 import type { Task, TaskHead } from '../file/task.ts';
@@ -109,6 +109,14 @@ export class Practice implements Tasks {
     return task;
   }
 
+  /** An exam leaves out the tasks that need another version than the URL's. */
+  async examHeads(): Promise<readonly TaskHead[]> {
+    const [heads, { kubernetesVersion }] = [await this.heads(), this.options];
+    if (kubernetesVersion === undefined) return heads;
+    const tasks = await Promise.all(heads.map(({ id }) => this.task(id)));
+    return tasks.filter(({ cluster }) => !neededVersion(cluster, { kubernetesVersion }));
+  }
+
   clusterOf(task: Task): Task['cluster'] {
     return withExplicitVersion(task.cluster, this.options.kubernetesVersion);
   }
@@ -151,8 +159,8 @@ export class Practice implements Tasks {
       const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
       if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[unless]) {
         const task = await this.task(id, from.head.seed);
-        const isSame = taskFingerprint(task) === from.head.fingerprint && matchesVersion(from.snapshot, this.options.kubernetesVersion);
-        return [task, from.head.seed, isSame ? { from } : { loss: 'changed' }];
+        if (taskFingerprint(task) !== from.head.fingerprint) return [task, from.head.seed, { loss: 'changed' }];
+        return [task, from.head.seed, matchesVersion(from.snapshot, this.options.kubernetesVersion) ? { from } : { loss: 'version' }];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
@@ -236,6 +244,7 @@ export class Practice implements Tasks {
       seed,
       fingerprint: taskFingerprint(task),
       lab: session.lab,
+      neededVersion: neededVersion(task.cluster, session.lab.spec),
       from: from?.head,
       isResumed: from !== undefined,
       loss,

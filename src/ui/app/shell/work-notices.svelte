@@ -10,6 +10,7 @@
   import { savingTexts } from '../../i18n/en/saving.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import { getViews } from '../../state/context.ts';
+  import { readParameters, urlWith } from '../../state/parameters.ts';
   import { placeOf } from '../../state/place.ts';
 
   const views = getViews();
@@ -41,6 +42,12 @@
     isTakingOver = false;
   }
 
+  /** Beside other fields of the spec, the version wouldn't apply to a lesson or task. */
+  function reopenWith(kubernetesVersion: string): void {
+    const dropped = Object.fromEntries(Object.keys(readParameters(location.search).spec).map((name) => [name, undefined]));
+    location.replace(urlWith(location.href, { ...dropped, kubernetesVersion }));
+  }
+
   function onClose(answer: string): void {
     answered = learning.attempt;
     if (answer) void takeOver();
@@ -68,6 +75,13 @@
   >
 {:else if drafts.length > 0}
   {@render dismissible(texts.recovered.hasDrafts(namesOf(drafts)), () => recovered.acknowledge(drafts))}
+{/if}
+{#if learning.attempt?.subject.neededVersion}
+  {@const needed = learning.attempt.subject.neededVersion}
+  <Notice isBanner>
+    <p role="alert">{texts.needsVersion(needed, learning.attempt.subject.lab.spec.kubernetesVersion)}</p>
+    {#if !learning.isExam}<Button onclick={() => reopenWith(needed)}>{texts.useVersion(needed)}</Button>{/if}
+  </Notice>
 {/if}
 {#if loss}{@render dismissible(texts.lost[learning.lesson ? 'lesson' : 'task'][loss], () => (dismissed = learning.attempt))}{/if}
 

@@ -7,12 +7,17 @@ export const saving: Catalogue['saving'] = {
     lesson: {
       gone: 'Dein Cluster für diese Lektion ist hier nicht gespeichert. Das Lab spielt deine bestandenen Schritte auf einem neuen nach.',
       changed: 'Diese Lektion hat sich geändert. Das Lab spielt deine bestandenen Schritte auf einem neuen Cluster nach.',
+      version: 'Die URL nennt eine andere Kubernetes-Version. Das Lab spielt deine bestandenen Schritte auf einem neuen Cluster nach.',
     },
     task: {
       gone: 'Der Cluster dieser Aufgabe ist nicht mehr im Speicher des Browsers, daher beginnt sie von vorn.',
       changed: 'Diese Aufgabe hat sich geändert, daher beginnt sie von vorn.',
+      version: 'Die URL nennt eine andere Kubernetes-Version, daher beginnt diese Aufgabe von vorn.',
     },
   },
+  needsVersion: (needed, actual) =>
+    `Diese Anleitung gilt für Kubernetes ${needed}, aber ein Link hat für diesen Cluster ${actual} gewählt. Du kannst sie vielleicht nicht abschließen.`,
+  useVersion: (needed) => `Mit ${needed} neu öffnen`,
   resetElsewhere: 'Dein Fortschritt wurde in einem anderen Tab zurückgesetzt. Das hat die Lektion oder Aufgabe hier geschlossen.',
   copy: {
     elsewhere: (title) => `„${title}“ ist in einem anderen Tab geöffnet.`,

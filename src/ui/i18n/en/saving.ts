@@ -7,12 +7,17 @@ export const english = {
     lesson: {
       gone: 'Your cluster for this lesson isn’t stored here, so the lab replays your passed steps on a new one.',
       changed: 'This lesson has changed, so the lab replays your passed steps on a new cluster.',
+      version: 'The URL names another Kubernetes version, so the lab replays your passed steps on a new cluster.',
     },
     task: {
       gone: 'This task’s saved cluster is no longer in the browser’s storage, so the task starts over.',
       changed: 'This task has changed, so it starts over.',
+      version: 'The URL names another Kubernetes version, so this task starts over.',
     },
   },
+  needsVersion: (needed: string, actual: string) =>
+    `These instructions are for Kubernetes ${needed}, but a link chose ${actual} for this cluster. You may not be able to finish them.`,
+  useVersion: (needed: string) => `Reopen with ${needed}`,
   resetElsewhere: 'Your progress was reset in another tab, which closed the lesson or task here.',
   copy: {
     elsewhere: (title: string) => `“${title}” is open in another tab.`,
