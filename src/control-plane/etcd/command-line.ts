@@ -71,8 +71,10 @@ export function parseEtcdFlags(argv: readonly string[], release: Release): Flags
   return flags;
 }
 
-function deprecationOf(name: string): string | undefined {
-  if (name === 'snapshot-count' || name === 'max-snapshots') return `--${name} is deprecated in 3.6 and will be decommissioned in 3.7.`;
+function deprecationOf(name: string, release: Release): string | undefined {
+  const keepsCount = release.has('etcdKeepsSnapshotCount');
+  if ((name === 'snapshot-count' && !keepsCount) || name === 'max-snapshots')
+    return `--${name} is deprecated in 3.6 and will be decommissioned in ${keepsCount ? '3.8' : '3.7'}.`;
   if (name === 'v2-deprecation')
     return `--${name} is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.`;
   if (!name.startsWith(EXPERIMENTAL) || QUIETLY_DEPRECATED.test(name)) return undefined;
@@ -84,5 +86,5 @@ function deprecationOf(name: string): string | undefined {
 export const flagWarnings = (flags: Flags, release: Release): string[] =>
   flags.names.flatMap((name) => {
     if (isV2Flag(name)) return release.has('etcdV2Removed') ? removalWarning(`etcd --${name}`, 'etcdV2Removed') : [];
-    return release.has('etcdGraduatedFlags') ? (deprecationOf(name) ?? []) : [];
+    return release.has('etcdGraduatedFlags') ? (deprecationOf(name, release) ?? []) : [];
   });

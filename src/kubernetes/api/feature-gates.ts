@@ -30,6 +30,7 @@ function dropOfPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
   drop('DynamicResourceAllocation', spec, 'resourceClaims');
   drop('HostnameOverride', spec, 'hostnameOverride');
   drop(OFF, spec, 'workloadRef');
+  drop(OFF, spec, 'schedulingGroup');
   const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? []), ...(spec.ephemeralContainers ?? [])];
   for (const container of containers) {
     const { resources, env = [], lifecycle } = container;
@@ -56,10 +57,14 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
   Pod({ spec, status = {} }: types.Pod, drop) {
     dropOfPodSpec(spec, drop);
     for (const field of ['extendedResourceClaimStatus', 'resources', 'allocatedResources'] as const) drop(OFF, status, field);
+    drop(OFF, status, 'nodeAllocatableResourceClaimStatuses');
     drop('DynamicResourceAllocation', status, 'resourceClaimStatuses');
     for (const holder of [status, ...(status.conditions ?? [])]) drop('PodObservedGenerationTracking', holder, 'observedGeneration');
     for (const list of [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses])
-      for (const container of list ?? []) drop(OFF, container, 'allocatedResourcesStatus');
+      for (const container of list ?? []) {
+        drop(OFF, container, 'allocatedResourcesStatus');
+        for (const mount of container.volumeMounts ?? []) drop(OFF, mount, 'volumeStatus');
+      }
   },
   DeviceClass: dropDisabledDeviceFields,
   ResourceClaim: dropDisabledDeviceFields,
@@ -96,7 +101,10 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
     drop(OFF, spec, 'strategy');
     drop(OFF, spec, 'preferredHolder');
   },
-  CSIDriver: ({ spec }: types.CSIDriver, drop) => drop('MutableCSINodeAllocatableCount', spec, 'nodeAllocatableUpdatePeriodSeconds'),
+  CSIDriver({ spec }: types.CSIDriver, drop) {
+    drop('MutableCSINodeAllocatableCount', spec, 'nodeAllocatableUpdatePeriodSeconds');
+    drop(OFF, spec, 'preventPodSchedulingIfMissing');
+  },
   VolumeAttachment({ status }: types.VolumeAttachment, drop) {
     for (const error of [status?.attachError, status?.detachError]) drop('MutableCSINodeAllocatableCount', error, 'errorCode');
   },

@@ -62,7 +62,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   /** Texts for Warning headers. */
   warnings?(object: T, old: T | undefined, release: Release): string[];
   /** Checks metadata.name; returns messages without path. Default: DNS-1123 subdomain. `prefix` is true for a generateName. */
-  validateName?(name: string, prefix: boolean): string[];
+  validateName?(name: string, prefix: boolean, release: Release): string[];
   /** The fields that nobody comes to own through the main resource. Default: status, if it has a subresource. */
   resetFields?: readonly (readonly string[])[];
   /** PUT of a missing object creates it. Default false. */

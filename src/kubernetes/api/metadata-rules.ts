@@ -1,5 +1,7 @@
 // The rules for metadata that differ from kind to kind. The lists follow what kube-apiserver 1.33 does.
 import {
+  isDns1035Label,
+  isDns1123Label,
   isDns1123Subdomain,
   isPathSegmentName,
   path,
@@ -9,6 +11,7 @@ import {
   type FieldError,
   type ObjectMeta,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { validateFormat } from './field-rules.ts';
 import type { Kind } from './kind.ts';
 
@@ -32,10 +35,13 @@ const kindsWithAnyPrefix: ReadonlySet<string> = new Set(
 Lease PodDisruptionBudget PodTemplate PriorityClass ResourceQuota Role RoleBinding ServiceCIDR StatefulSet`.split(/\s/),
 );
 
-function nameRuleOf({ strategy }: Rules): (name: string, prefix: boolean) => string[] {
+export const isServiceName = (name: string, release: Release): string[] =>
+  release.has('RelaxedServiceNameValidation') ? isDns1123Label(name) : isDns1035Label(name);
+
+function nameRuleOf({ strategy }: Rules, release: Release): (name: string, prefix: boolean) => string[] {
   const rule = strategy.validateName ?? ((name: string) => isDns1123Subdomain(name));
   // A prefix may end in a dash, because the random suffix follows it.
-  return (name, prefix) => rule(prefix && name.length > 1 && name.endsWith('-') ? `${name.slice(0, -1)}a` : name, prefix);
+  return (name, prefix) => rule(prefix && name.length > 1 && name.endsWith('-') ? `${name.slice(0, -1)}a` : name, prefix, release);
 }
 
 function validateFinalizers({ group, kind, ownSchema }: Rules, { finalizers }: ObjectMeta): FieldError[] {
@@ -44,14 +50,17 @@ function validateFinalizers({ group, kind, ownSchema }: Rules, { finalizers }: O
 }
 
 /** Checks the metadata of a new object. */
-export function validateNewMetadata(kind: Rules, metadata: ObjectMeta): FieldError[] {
-  return [...validateObjectMeta(metadata, kind.scope === 'Namespaced', nameRuleOf(kind), at), ...validateFinalizers(kind, metadata)];
+export function validateNewMetadata(kind: Rules, metadata: ObjectMeta, release: Release): FieldError[] {
+  return [
+    ...validateObjectMeta(metadata, kind.scope === 'Namespaced', nameRuleOf(kind, release), at),
+    ...validateFinalizers(kind, metadata),
+  ];
 }
 
 /** Checks the metadata of an update. */
-export function validateChangedMetadata(kind: Rules, metadata: ObjectMeta, old: ObjectMeta): FieldError[] {
+export function validateChangedMetadata(kind: Rules, metadata: ObjectMeta, old: ObjectMeta, release: Release): FieldError[] {
   const errors = [...validateObjectMetaUpdate(metadata, old, at), ...validateFinalizers(kind, metadata)];
   if (metadata.generateName === old.generateName) return errors;
-  const rule = kind.ownSchema || kindsWithAnyPrefix.has(kind.kind) ? isPathSegmentName : nameRuleOf(kind);
+  const rule = kind.ownSchema || kindsWithAnyPrefix.has(kind.kind) ? isPathSegmentName : nameRuleOf(kind, release);
   return [...errors, ...validateFormat(at.child('generateName'), metadata.generateName, (prefix) => rule(prefix, true))];
 }

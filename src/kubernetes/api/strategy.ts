@@ -33,7 +33,10 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
-  return rewordFor(context.release, [...validateNewMetadata(kind, object.metadata), ...(kind.strategy.validate?.(object, context) ?? [])]);
+  return rewordFor(context.release, [
+    ...validateNewMetadata(kind, object.metadata, context.release),
+    ...(kind.strategy.validate?.(object, context) ?? []),
+  ]);
 }
 
 /** Whether anything changed that generation counts: all but metadata and status. */
@@ -74,7 +77,7 @@ export function beforeUpdate<T extends KubeObject>(
   const validatorOf =
     (rules: Pick<Strategy<T>, 'validateUpdate'>) =>
     (now: T, before: T): FieldError[] => [
-      ...validateChangedMetadata(kind, now.metadata, before.metadata),
+      ...validateChangedMetadata(kind, now.metadata, before.metadata, context.release),
       ...(rules.validateUpdate?.(now, before, context) ?? []),
     ];
   const validate = validatorOf(strategy ?? kind.strategy);

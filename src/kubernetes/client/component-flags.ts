@@ -48,6 +48,12 @@ const CHANGED_FLAGS: readonly (Availability & { readonly components: readonly st
     since: 'minCompatibilityVersionFlag',
     flags: { list: 'min-compatibility-version' },
   },
+  { components: ['kube-controller-manager'], since: 'resourceClaimSyncsFlag', flags: { int32: 'concurrent-resourceclaim-syncs' } },
+  {
+    components: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
+    since: 'tlsCurvesFlag',
+    flags: { list: 'tls-curve-preferences' },
+  },
 ];
 
 const changedFlagsOf = (component: string, release: Release): (FlagSpec & Availability)[] =>

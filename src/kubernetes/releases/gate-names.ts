@@ -22,6 +22,16 @@ const GATE_NAMES: Partial<Record<Minor, Record<'added' | 'removed', string>>> = 
     removed: `ComponentSLIs SizeMemoryBackedVolumes StrictCostEnforcementForVAP StrictCostEnforcementForWebhooks
       UserNamespacesPodSecurityStandards`,
   },
+  '1.36': {
+    added: `AtomicFIFO ClientsAllowCARotation ClientsAllowTLSCacheGC DRAListTypeAttributes DRANodeAllocatableResources
+      DRAResourcePoolStatus ExtendWebSocketsToKubelet ImageVolumeWithDigest ManifestBasedAdmissionControlConfig
+      PLEGOnDemandRelist PersistentVolumeClaimUnusedSinceTime ReloadKubeletClientCAFile ServiceCIDRStatusFieldWiping
+      StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob TopologyAwareWorkloadScheduling
+      UnlockWhileProcessingFIFO WorkloadAwarePreemption`,
+    removed: `AllowServiceLBStatusOnNonLB CSIMigrationPortworx CronJobsScheduledAnnotation InTreePluginPortworxUnregister
+      LoadBalancerIPMode MemoryManager PodIndexLabel ServiceTrafficDistribution StatefulSetAutoDeletePVC
+      StructuredAuthorizationConfiguration TopologyAwareHints WatchFromStorageWithoutResourceVersion`,
+  },
 };
 
 const minorThat = (verb: 'added' | 'removed', gate: string): Minor | undefined =>

@@ -53,6 +53,17 @@ export const RELEASES = {
     images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
     etcdBuild: { commit: 'd2809cf', go: 'go1.24.10' },
   },
+  '1.36': {
+    patch: 2,
+    newestPatch: 3,
+    go: 'go1.26.4',
+    cniPlugins: '1.9.1',
+    coreDnsBuild: 'go1.26.1, dd1df4f',
+    kustomize: 'v5.8.1',
+    helmKubeVersion: 'v1.36.0',
+    images: { etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
+    etcdBuild: { commit: '4e814e2', go: 'go1.24.13' },
+  },
 } as const satisfies Record<string, ReleaseRow>;
 
 export type Minor = keyof typeof RELEASES;

@@ -184,9 +184,15 @@ export function controllerManagerPod(cluster: ClusterConfiguration): Pod {
     'use-service-account-credentials': 'true',
   };
   const target: ProbeTarget = { host: '127.0.0.1', port: 10257, scheme: 'HTTPS' };
+  const flexVolume: HostVolume = {
+    name: 'flexvolume-dir',
+    path: '/usr/libexec/kubernetes/kubelet-plugins/volume/exec',
+    type: 'DirectoryOrCreate',
+    readOnly: false,
+  };
   const volumes: HostVolume[] = [
     ...certificateVolumes,
-    { name: 'flexvolume-dir', path: '/usr/libexec/kubernetes/kubelet-plugins/volume/exec', type: 'DirectoryOrCreate', readOnly: false },
+    ...(clusterRelease(cluster).has('kubeadmDropsFlexVolume') ? [] : [flexVolume]),
     { name: 'kubeconfig', path: kubeconfig, type: 'FileOrCreate', readOnly: true },
   ];
   return staticPod(cluster, 'kube-controller-manager', {}, volumes, {

@@ -1,6 +1,6 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, type Process, type Program } from '#host';
-import { releaseOf } from '#releases';
+import { isRemovedIn, releaseOf, removalWarning } from '#releases';
 import { withStdinFile } from '#shell';
 import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
@@ -51,6 +51,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   const flags = parseCommandFlags(rest, specs);
   const notices = deprecationNotices(flags, specs);
   if (notices) await process.stderr.write(notices);
+  if (isRemovedIn(releaseOf(process), command)) await process.stderr.write(`Warning: ${removalWarning(path, command.until!)}\n`);
   if (flags.on('help')) {
     await process.stdout.write(withKyamlListed(process, helpText(command, path)));
     return 0;

@@ -88,7 +88,10 @@ export function containerNames(pod: Pod): { init: string[]; regular: string[]; e
 /** The container to use; tells on stderr which one when there was a choice. Throws CommandError for an unknown one. */
 export async function containerOf(session: Session, pod: Pod, requested: string, quiet: boolean): Promise<string> {
   const { init, regular, ephemeral, all } = containerNames(pod);
+  const list = [...regular, ...ephemeral.map((name) => `${name} (ephem)`), ...init.map((name) => `${name} (init)`)].join(', ');
   if (requested) {
+    if (!all.includes(requested) && session.release.has('wrongContainerListsNames'))
+      throw new CommandError(`container ${requested} is not valid for pod ${pod.metadata.name} out of: ${list}`);
     if (!all.includes(requested)) throw new CommandError(`container ${requested} not found in pod ${pod.metadata.name}`);
     return requested;
   }
@@ -96,9 +99,6 @@ export async function containerOf(session: Session, pod: Pod, requested: string,
   if (annotated && all.includes(annotated)) return annotated;
   const [first] = regular;
   if (first === undefined) throw new CommandError(`pod ${pod.metadata.name} has no containers`);
-  if (all.length > 1 && !quiet) {
-    const list = [...regular, ...ephemeral.map((name) => `${name} (ephem)`), ...init.map((name) => `${name} (init)`)].join(', ');
-    await session.err(`Defaulted container "${first}" out of: ${list}\n`);
-  }
+  if (all.length > 1 && !quiet) await session.err(`Defaulted container "${first}" out of: ${list}\n`);
   return first;
 }

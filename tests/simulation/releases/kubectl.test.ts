@@ -26,6 +26,7 @@ beforeAll(async () => {
 afterAll(() => student.lab.close());
 
 const ALIAS = `printf 'apiVersion: kubectl.config.k8s.io/v1beta1\\nkind: Preference\\naliases: [{name: p, command: get, prependArgs: [pod]}]' > rc`;
+const AS_YAML = '--dry-run=client -o yaml';
 const AUTOSCALE = 'kubectl autoscale deployment app --max=3 --dry-run=server -o yaml';
 
 it.each<[Minor, string, before: RegExp, after: RegExp]>([
@@ -76,6 +77,31 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
   ['1.35', 'KUBE_EDITOR=cat kubectl edit pod web -o kyaml', /unable to match/, /#\n---\n\{/],
   ['1.35', 'kubectl auth whoami -o kyaml', /unable to match/, /kind.*apiVersion.*username.*groups/s],
   ['1.35', 'kubectl alpha', /unknown command/, /kuberc/],
+  ['1.36', 'kubectl alpha', /kuberc/, /unknown command/],
+  ['1.36', 'kubectl kuberc -h', /unknown command/, /^Manage kuberc/],
+  ['1.36', 'kubectl explain pod.spec.os -R', /unknown shorthand/, /FIELDS/],
+  ['1.36', `kubectl create secret generic a --from-literal=b=c ${AS_YAML} | kubectl diff --show-secrets -f -`, /unknown flag/, /b: Yw==/],
+  ['1.36', 'kubectl describe pod/web service/app', /Pulling/, /^Name(?!.*Pulling)/s],
+  ['1.36', 'kubectl describe pod we; kubectl describe pod we --show-events', /Events:.*Events:/s, /^(?!.*Events:.*Events:).*Events:/s],
+  ['1.36', 'kubectl describe node worker-1', /Kube-Proxy Version(?![^]* web .*100Mi)/, /Kubelet Version.*\nPodCIDR[^]* web .*100Mi/],
+  ['1.36', 'kubectl describe flowschema probes', /Ur Ls/, /Non Resource URLs/],
+  ['1.36', 'kubectl create cronjob a --image=b --schedule=@yearly; kubectl describe cj a', /False\nSuccessful/, /Time Zone: +<unset>/],
+  [
+    '1.36',
+    `kubectl patch svc app -p '{"spec":{"ports":[{"port":80,"appProtocol":"http"}]}}'; kubectl describe svc app`,
+    /TCP\nEndpoints/,
+    /AppProtocol: +http/,
+  ],
+  ['1.36', 'kubectl logs web -c a; kubectl exec web -c a -- ls', /^(.*for pod web\n){2}/, /^(error: .* out of: web\n){2}/],
+  ['1.36', 'kubectl label deployment app a=b app- --dry-run=client', / labeled/, / modified/],
+  ['1.36', 'kubectl drain worker-1 --dry-run=server', /cannot delete cannot/, /\ncannot delete Pods that declare/],
+  [
+    '1.36',
+    `kubectl create deploy b --image=b -r 0 ${AS_YAML} | kubectl apply -f -; kubectl rollout undo deploy/b`,
+    /created\nerror/,
+    /Warning: resource deployments\/b was/,
+  ],
+  ['1.36', 'kubectl debug web --image=busybox; kubectl get pod web -o yaml', /^--profile=legacy(?!.*SYS_PTRACE)/s, /SYS_PTRACE/],
 ])('%s changed: %s', async (minor, line, before, after) => {
   expect(await outputOn(MINORS[MINORS.indexOf(minor) - 1]!, line)).toMatch(before);
   expect(await outputOn(minor, line)).toMatch(after);

@@ -186,6 +186,22 @@ function withSchedulingOf(old: JobSpec['template'], target: JobSpec['template'])
   } as JobSpec['template'];
 }
 
+/** Returns the old template with those of the changes that a suspended Job allows. */
+function allowedWhileSuspended(
+  old: JobSpec['template'],
+  target: JobSpec['template'],
+  { status }: Job,
+  release: Release,
+): JobSpec['template'] {
+  const allowed = withSchedulingOf(old, target);
+  if (!release.has('MutablePodResourcesForSuspendedJobs')) return status?.startTime ? old : allowed;
+  const hasStopped = status?.conditions?.some((each) => each.type === 'Suspended' && each.status === 'True');
+  if (status?.active || (status?.startTime && !hasStopped)) return old;
+  const resized = (list: 'containers' | 'initContainers') =>
+    old.spec?.[list]?.map((container, at) => ({ ...container, resources: target.spec?.[list]?.[at]?.resources }));
+  return { ...allowed, spec: { ...allowed.spec, containers: resized('containers') ?? [], initContainers: resized('initContainers') } };
+}
+
 const immutable = [
   ['completionMode', '*s'],
   ['podFailurePolicy', '*batch.PodFailurePolicy'],
@@ -201,7 +217,7 @@ export function validateJobUpdate(object: Job, old: Job, context: ValidationCont
   const errors = [...validateJob(object, context), ...validateCompletions(target, before)];
   if (!semanticEqual(target.selector, before.selector))
     errors.push(invalid(spec.child('selector'), goSyntax('*v1.LabelSelector', target.selector), immutableFieldMessage));
-  const template = before.suspend && !old.status?.startTime ? withSchedulingOf(before.template, target.template) : before.template;
+  const template = before.suspend ? allowedWhileSuspended(before.template, target.template, old, context.release) : before.template;
   if (!equalAs('core.v1.PodTemplateSpec', target.template, template))
     errors.push(invalid(spec.child('template'), goPodTemplate(target.template), immutableFieldMessage));
   for (const [name, type] of immutable) {

@@ -1,9 +1,10 @@
 // Service: a stable address in front of pods (registry/core/service). Cluster addresses and node ports are given out by the API server.
 import { defineKind } from '../define-kind.ts';
+import { isServiceName } from '../metadata-rules.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Service } from '../types.ts';
-import { isDns1035Label, path, selectorFromMap } from '#apimachinery';
+import { path, selectorFromMap } from '#apimachinery';
 import type { Release } from '#releases';
 import { cidrWarnings, ipWarnings } from '../address-rules.ts';
 import { completeAddresses } from './service-addresses.ts';
@@ -68,6 +69,9 @@ function warnings({ metadata, spec }: Service, _old: Service | undefined, releas
     ...(spec?.clusterIPs ?? []).flatMap((address, index) => ipWarnings(path('spec', 'clusterIPs').index(index), address)),
     ...(release.has('warnsOfHeadlessServiceFields') ? headlessWarnings(spec) : []),
     ...(spec?.externalIPs ?? []).flatMap((address, index) => ipWarnings(path('spec', 'externalIPs').index(index), address)),
+    ...(spec?.externalIPs?.length && release.has('deprecatesExternalIps')
+      ? ['spec.externalIPs is deprecated and may no longer be implemented in some clusters']
+      : []),
     ...ipWarnings(path('spec', 'loadBalancerIP'), spec?.loadBalancerIP),
     ...(spec?.loadBalancerSourceRanges ?? []).flatMap((range, index) =>
       cidrWarnings(path('spec', 'loadBalancerSourceRanges').index(index), range),
@@ -96,7 +100,7 @@ export const service = defineKind<Service>({
     statusSubresource<Service>('Service', validateServiceStatus),
   ],
   strategy: {
-    validateName: isDns1035Label,
+    validateName: (name, _prefix, release) => isServiceName(name, release),
     setDefaults,
     prepareForCreate(object) {
       object.status = { loadBalancer: {} };

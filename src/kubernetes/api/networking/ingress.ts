@@ -2,7 +2,6 @@
 import {
   goValue,
   invalid,
-  isDns1035Label,
   isDns1123Subdomain,
   isPathSegmentName,
   isValidPortName,
@@ -14,9 +13,12 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
+import type { Release } from '#releases';
 import { isLegacyIp, isLoadBalancerHostname } from '../address-rules.ts';
 import { defineKind } from '../define-kind.ts';
 import { validateFormat } from '../field-rules.ts';
+import type { ValidationContext } from '../kind.ts';
+import { isServiceName } from '../metadata-rules.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Ingress, IngressBackend } from '../types.ts';
@@ -44,14 +46,14 @@ export function validateResource({ apiGroup, kind, name }: NonNullable<IngressBa
   return errors;
 }
 
-function validateBackend({ service, resource }: IngressBackend, at: FieldPath): FieldError[] {
+function validateBackend({ service, resource }: IngressBackend, at: FieldPath, release: Release): FieldError[] {
   if (service && resource) return [invalid(at, '', 'cannot set both resource and service backends')];
   if (resource) return validateResource(resource, at.child('resource'));
   if (!service) return [invalid(at, '', 'resource or service backend is required')];
   const errors: FieldError[] = [];
   const field = at.child('service');
   if (!service.name) errors.push(required(field.child('name')));
-  else errors.push(...isDns1035Label(service.name).map((message) => invalid(field.child('name'), service.name, message)));
+  else errors.push(...isServiceName(service.name, release).map((message) => invalid(field.child('name'), service.name, message)));
   const { name = '', number = 0 } = service.port ?? {};
   if (name && number) errors.push(invalid(at, '', 'cannot set both port name & port number'));
   else if (name) errors.push(...isValidPortName(name).map((message) => invalid(field.child('port', 'name'), name, message)));
@@ -66,7 +68,7 @@ const badEnds = ['/..', '/.'];
 
 type HttpPath = NonNullable<NonNullable<NonNullable<Ingress['spec']>['rules']>[number]['http']>['paths'][number];
 
-function validatePath({ path: given = '', pathType, backend }: HttpPath, at: FieldPath): FieldError[] {
+function validatePath({ path: given = '', pathType, backend }: HttpPath, at: FieldPath, release: Release): FieldError[] {
   if (pathType === undefined) return [required(at.child('pathType'), 'pathType must be specified')];
   const errors: FieldError[] = [];
   const wrong = (detail: string): void => void errors.push(invalid(at.child('path'), given, detail));
@@ -77,20 +79,20 @@ function validatePath({ path: given = '', pathType, backend }: HttpPath, at: Fie
     for (const text of badSequences) if (given.includes(text)) wrong(`must not contain '${text}'`);
     for (const text of badEnds) if (given.endsWith(text)) wrong(`cannot end with '${text}'`);
   }
-  return [...errors, ...validateBackend(backend, at.child('backend'))];
+  return [...errors, ...validateBackend(backend, at.child('backend'), release)];
 }
 
-function validate(object: Ingress): FieldError[] {
+function validate(object: Ingress, { release }: ValidationContext): FieldError[] {
   const { rules = [], defaultBackend, tls = [], ingressClassName } = object.spec ?? {};
   const errors: FieldError[] = [];
   if (rules.length === 0 && !defaultBackend)
     errors.push(invalid(spec, goValue('[]networking.IngressRule(nil)', 'null'), 'either `defaultBackend` or `rules` must be specified'));
-  if (defaultBackend) errors.push(...validateBackend(defaultBackend, spec.child('defaultBackend')));
+  if (defaultBackend) errors.push(...validateBackend(defaultBackend, spec.child('defaultBackend'), release));
   rules.forEach((rule, index) => {
     const at = spec.child('rules').index(index);
     if (rule.host) errors.push(...validateHost(rule.host, at.child('host')));
     if (rule.http && !rule.http.paths?.length) errors.push(required(at.child('http', 'paths')));
-    rule.http?.paths?.forEach((each, position) => errors.push(...validatePath(each, at.child('http', 'paths').index(position))));
+    rule.http?.paths?.forEach((each, position) => errors.push(...validatePath(each, at.child('http', 'paths').index(position), release)));
   });
   tls.forEach(({ hosts = [], secretName }, index) => {
     const at = spec.child('tls').index(index);
@@ -105,9 +107,9 @@ function validate(object: Ingress): FieldError[] {
 }
 
 /** A new Ingress may name its class twice, but not two classes. */
-function validateCreate(object: Ingress): FieldError[] {
+function validateCreate(object: Ingress, context: ValidationContext): FieldError[] {
   const [annotated, named] = [object.metadata.annotations?.[classAnnotation], object.spec?.ingressClassName];
-  const errors = validate(object);
+  const errors = validate(object, context);
   if (annotated !== undefined && named !== undefined && annotated !== named) {
     const at = path('annotations').child(classAnnotation);
     errors.push(invalid(at, annotated, 'must match `ingressClassName` when both are specified'));
@@ -158,7 +160,7 @@ export const ingress = defineKind<Ingress>({
     },
     prepareForUpdate: keepOldStatus,
     validate: validateCreate,
-    validateUpdate: validate,
+    validateUpdate: (object, _old, context) => validate(object, context),
     warnings: ({ metadata, spec }, old) =>
       !old && metadata.annotations?.[classAnnotation] !== undefined && !spec?.ingressClassName
         ? [`annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`]

@@ -6,7 +6,8 @@ const BINDING = 'bindingConditions bindingFailureConditions';
 const DISABLED: Readonly<Record<string, string>> = {
   AllocatedDeviceStatus: 'shareID',
   AllocationResult: 'allocationTimestamp',
-  Device: `taints consumesCounters nodeName nodeSelector allNodes allowMultipleAllocations bindsToNode ${BINDING}`,
+  Device: `taints consumesCounters nodeName nodeSelector allNodes allowMultipleAllocations bindsToNode nodeAllocatableResourceMappings ${BINDING}`,
+  DeviceAttribute: 'ints bools strings versions',
   DeviceCapacity: 'requestPolicy',
   DeviceClassSpec: 'extendedResourceName',
   DeviceRequestAllocationResult: `shareID consumedCapacity ${BINDING}`,

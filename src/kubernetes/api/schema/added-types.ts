@@ -1,12 +1,52 @@
 // These types and fields are newer than the kubernetes-models package. scripts/api-release.mjs generates this file.
+import type * as admissionregistrationv1 from 'kubernetes-models/admissionregistration.k8s.io/v1';
 import type * as corev1 from 'kubernetes-models/v1';
 import type * as metav1 from '#apimachinery';
 
 export interface Added {
+  'admissionregistration.v1.ApplyConfiguration': { expression?: string };
+  'admissionregistration.v1.JSONPatch': { expression?: string };
+  'admissionregistration.v1.MutatingAdmissionPolicy': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec?: Added['admissionregistration.v1.MutatingAdmissionPolicySpec'];
+  };
+  'admissionregistration.v1.MutatingAdmissionPolicyBinding': {
+    apiVersion?: string;
+    kind?: string;
+    metadata?: metav1.ObjectMeta;
+    spec?: Added['admissionregistration.v1.MutatingAdmissionPolicyBindingSpec'];
+  };
+  'admissionregistration.v1.MutatingAdmissionPolicyBindingSpec': {
+    matchResources?: admissionregistrationv1.IMatchResources;
+    paramRef?: admissionregistrationv1.IParamRef;
+    policyName?: string;
+  };
+  'admissionregistration.v1.MutatingAdmissionPolicySpec': {
+    failurePolicy?: string;
+    matchConditions?: admissionregistrationv1.IMatchCondition[];
+    matchConstraints?: admissionregistrationv1.IMatchResources;
+    mutations?: Added['admissionregistration.v1.Mutation'][];
+    paramKind?: admissionregistrationv1.IParamKind;
+    reinvocationPolicy?: string;
+    variables?: admissionregistrationv1.IVariable[];
+  };
+  'admissionregistration.v1.Mutation': {
+    applyConfiguration?: Added['admissionregistration.v1.ApplyConfiguration'];
+    jsonPatch?: Added['admissionregistration.v1.JSONPatch'];
+    patchType: string;
+  };
   'core.v1.ContainerExtendedResourceRequest': { containerName: string; requestName: string; resourceName: string };
   'core.v1.ContainerRestartRule': { action: string; exitCodes?: Added['core.v1.ContainerRestartRuleOnExitCodes'] };
   'core.v1.ContainerRestartRuleOnExitCodes': { operator: string; values?: number[] };
   'core.v1.FileKeySelector': { key: string; optional?: boolean; path: string; volumeName: string };
+  'core.v1.ImageVolumeStatus': { imageRef: string };
+  'core.v1.NodeAllocatableResourceClaimStatus': {
+    containers?: string[];
+    resourceClaimName: string;
+    resources: Record<string, string | number>;
+  };
   'core.v1.PodCertificateProjection': {
     certificateChainPath?: string;
     credentialBundlePath?: string;
@@ -20,6 +60,8 @@ export interface Added {
     requestMappings: Added['core.v1.ContainerExtendedResourceRequest'][];
     resourceClaimName: string;
   };
+  'core.v1.PodSchedulingGroup': { podGroupName?: string };
+  'core.v1.VolumeStatus': { image?: Added['core.v1.ImageVolumeStatus'] };
   'core.v1.WorkloadReference': { name: string; podGroup: string; podGroupReplicaKey?: string };
   'resource.v1.AllocatedDeviceStatus': {
     conditions?: metav1.Condition[];
@@ -55,6 +97,7 @@ export interface Added {
     capacity?: Record<string, Added['resource.v1.DeviceCapacity']>;
     consumesCounters?: Added['resource.v1.DeviceCounterConsumption'][];
     name: string;
+    nodeAllocatableResourceMappings?: Record<string, Added['resource.v1.NodeAllocatableResourceMapping']>;
     nodeName?: string;
     nodeSelector?: corev1.INodeSelector;
     taints?: Added['resource.v1.DeviceTaint'][];
@@ -68,7 +111,16 @@ export interface Added {
     config?: Added['resource.v1.DeviceAllocationConfiguration'][];
     results?: Added['resource.v1.DeviceRequestAllocationResult'][];
   };
-  'resource.v1.DeviceAttribute': { bool?: boolean; int?: number; string?: string; version?: string };
+  'resource.v1.DeviceAttribute': {
+    bool?: boolean;
+    bools?: boolean[];
+    int?: number;
+    ints?: number[];
+    string?: string;
+    strings?: string[];
+    version?: string;
+    versions?: string[];
+  };
   'resource.v1.DeviceCapacity': { requestPolicy?: Added['resource.v1.CapacityRequestPolicy']; value: string | number };
   'resource.v1.DeviceClaim': {
     config?: Added['resource.v1.DeviceClaimConfiguration'][];
@@ -129,6 +181,7 @@ export interface Added {
     tolerations?: Added['resource.v1.DeviceToleration'][];
   };
   'resource.v1.NetworkDeviceData': { hardwareAddress?: string; interfaceName?: string; ips?: string[] };
+  'resource.v1.NodeAllocatableResourceMapping': { allocationMultiplier?: string | number; capacityKey?: string };
   'resource.v1.OpaqueDeviceConfiguration': { driver: string; parameters: unknown };
   'resource.v1.ResourceClaim': {
     apiVersion?: string;
@@ -210,6 +263,7 @@ declare module 'kubernetes-models/v1/NodeStatus' {
 declare module 'kubernetes-models/v1/PodSpec' {
   interface IPodSpec {
     hostnameOverride?: string;
+    schedulingGroup?: Added['core.v1.PodSchedulingGroup'];
     workloadRef?: Added['core.v1.WorkloadReference'];
   }
 }
@@ -217,7 +271,18 @@ declare module 'kubernetes-models/v1/PodStatus' {
   interface IPodStatus {
     allocatedResources?: Record<string, string | number>;
     extendedResourceClaimStatus?: Added['core.v1.PodExtendedResourceClaimStatus'];
+    nodeAllocatableResourceClaimStatuses?: Added['core.v1.NodeAllocatableResourceClaimStatus'][];
     resources?: corev1.IResourceRequirements;
+  }
+}
+declare module 'kubernetes-models/v1/ResourceHealth' {
+  interface IResourceHealth {
+    message?: string;
+  }
+}
+declare module 'kubernetes-models/v1/VolumeMountStatus' {
+  interface IVolumeMountStatus {
+    volumeStatus?: Added['core.v1.VolumeStatus'];
   }
 }
 declare module 'kubernetes-models/v1/VolumeProjection' {
@@ -227,6 +292,7 @@ declare module 'kubernetes-models/v1/VolumeProjection' {
 }
 declare module 'kubernetes-models/storage.k8s.io/v1/CSIDriverSpec' {
   interface ICSIDriverSpec {
+    preventPodSchedulingIfMissing?: boolean;
     serviceAccountTokenInSecrets?: boolean;
   }
 }

@@ -22,4 +22,5 @@ export const API_CHANGES = {
   showsValueOfBrokenRule: '1.35',
   serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
+  deprecatesExternalIps: '1.36',
 } as const satisfies Changes;

@@ -17,4 +17,6 @@ export const COMPONENTS_CHANGES = {
   minCompatibilityVersionFlag: '1.35',
   podInfraImageFlagRemoved: '1.35',
   resizeProgressEvents: '1.35',
+  resourceClaimSyncsFlag: '1.36',
+  tlsCurvesFlag: '1.36',
 } as const satisfies Changes;

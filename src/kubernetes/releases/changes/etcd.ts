@@ -18,4 +18,5 @@ export const ETCD_CHANGES = {
   etcdutlHashKv: '1.34',
   etcdutlCountsLiveKeys: '1.34',
   etcdReportsDefaultQuota: '1.35',
+  etcdKeepsSnapshotCount: '1.36',
 } as const satisfies Changes;

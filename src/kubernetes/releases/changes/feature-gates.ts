@@ -21,4 +21,7 @@ export const FEATURE_GATES = {
   HostnameOverride: '1.35',
   HPAConfigurableTolerance: '1.35',
   ImageVolume: '1.35',
+  /** This also stands for MutableSchedulingDirectivesForSuspendedJobs. */
+  MutablePodResourcesForSuspendedJobs: '1.36',
+  RelaxedServiceNameValidation: '1.36',
 } as const satisfies Changes;

@@ -13,4 +13,6 @@ export const KUBEADM_CHANGES = {
   kubeadmUploadHint: '1.34',
   kubeadmDropsPauseFlag: '1.35',
   kubeadmWaitBootstrapPhase: '1.35',
+  kubeadmDropsFlexVolume: '1.36',
+  kubeadmKeepsKubeletFlags: '1.36',
 } as const satisfies Changes;

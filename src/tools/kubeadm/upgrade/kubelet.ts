@@ -66,7 +66,8 @@ export async function upgradeKubeletConfig(run: UpgradeRun): Promise<void> {
 /** The kubelet of kubeadm's release wouldn't start with the flag that this removes. */
 export async function removeObsoleteFlags(run: UpgradeRun): Promise<void> {
   const { process, changes } = run;
-  if (!releaseOf(process).has('kubeadmDropsPauseFlag')) return;
+  const release = releaseOf(process);
+  if (!release.has('kubeadmDropsPauseFlag') || release.has('kubeadmKeepsKubeletFlags')) return;
   const flags = readFlags(run).filter((flag) => !flag.startsWith('--pod-infra-container-image='));
   await backUp(run, 'env', KUBELET_FLAGS);
   await changes.write([kubeletFlagsFile(flags)]);

@@ -32,12 +32,13 @@ async function attachTo(session: Session, pod: Pod, { container, stdin, tty, qui
   ];
   const path = `/api/v1/namespaces/${pod.metadata.namespace ?? session.namespace}/pods/${pod.metadata.name}/attach`;
   await runRemote(session, path, query, { stdin, tty });
-  const again = `'kubectl attach ${pod.metadata.name} -c ${container} -i -t'`;
+  const namespace = session.release.has('attachHintNamesNamespace') ? ` -n ${pod.metadata.namespace ?? session.namespace}` : '';
+  const again = `'kubectl attach ${pod.metadata.name} -c ${container}${namespace} -i -t'`;
   if (tty && stdin && !quiet)
     await session.out(
       pod.spec?.ephemeralContainers?.some(({ name }) => name === container)
         ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${again} if it is still running\n`
-        : `Session ended, resume using ${again} command when the pod is running\n`,
+        : `Session ended, resume using ${again} command${namespace ? '' : ' when the pod is running'}\n`,
     );
 }
 

@@ -48,18 +48,22 @@ async function run(invocation: Invocation): Promise<void> {
   const targets = await readTargets(invocation, { allowCollections: true });
   const infos: Info[] = [];
   const errors: unknown[] = [];
+  let hasMissed = false;
   for (const target of targets) {
     const fetched = await fetchInfos(invocation, [target]);
     infos.push(...fetched.infos);
     for (const error of fetched.errors) {
+      hasMissed = true;
       const near = isNotFound(error) && target.name !== undefined && target.source === undefined ? await byPrefix(invocation, target) : [];
       if (near.length) infos.push(...near);
       else errors.push(error);
     }
   }
+  const isOneObject = infos.length === 1 && !hasMissed;
+  const hasEvents = isOneObject || flags.given('show-events') || !session.release.has('describeEventsOfOneObject');
   for (const [at, info] of infos.entries()) {
     const writer = new DescriptionWriter(session.release);
-    const events = await eventsAbout(invocation, info);
+    const events = hasEvents ? await eventsAbout(invocation, info) : undefined;
     await descriptionOf(info.resource.group, info.resource.kind)(writer, info.object as KubeObject, {
       session,
       events,

@@ -111,7 +111,10 @@ async function run(invocation: Invocation): Promise<void> {
   const compare = (target: Target, live: KubeObject | undefined, merged: KubeObject | undefined): void => {
     const { group, version, kind } = target.resource;
     const name = `${group ? `${group}.` : ''}${version}.${kind}.${target.namespace ?? ''}.${target.name ?? ''}`;
-    const [before, after] = [masked(live, merged, 'before'), masked(merged, live, 'after')];
+    const [before, after] =
+      session.release.has('diffShowsSecrets') && flags.on('show-secrets')
+        ? [live, merged]
+        : [masked(live, merged, 'before'), masked(merged, live, 'after')];
     const labels = { from: `${from}/${name}\t${time}`, to: `${to}/${name}\t${time}` };
     const showManaged = flags.on('show-managed-fields');
     const text = unifiedDiff(printed(before, showManaged), printed(after, showManaged), labels);
@@ -148,6 +151,7 @@ export const diff: Command = {
     pruneAllowlistFlag,
     defineFlag('server-side', 'bool', 'If true, apply runs in the server instead of the client.'),
     defineFlag('show-managed-fields', 'bool', 'If true, include managed fields in the diff.'),
+    defineFlag('show-secrets', 'bool', 'If true, show the values of Secrets instead of masking them.', { since: 'diffShowsSecrets' }),
   ],
   run: (invocation) =>
     run(invocation).catch((error: unknown) => {

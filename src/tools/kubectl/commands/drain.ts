@@ -48,7 +48,8 @@ function sortPods({ session, flags }: Invocation, pods: readonly Pod[]): Sorted 
     }
     if (!isFinished(pod) && controllerOf(pod) === undefined) {
       if (!flags.on('force')) {
-        note(refusals, 'cannot delete cannot delete Pods that declare no controller (use --force to override)', pod);
+        const doubled = session.release.has('drainShortensRefusal') ? '' : 'cannot delete ';
+        note(refusals, `${doubled}cannot delete Pods that declare no controller (use --force to override)`, pod);
         return false;
       }
       note(warnings, 'deleting Pods that declare no controller', pod);

@@ -104,7 +104,9 @@ async function run(invocation: Invocation): Promise<void> {
   if (phase === 'Succeeded' || phase === 'Failed')
     throw new CommandError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   // A name that is given is not looked at here: the server says that it is not valid.
-  const container = flags.text('container') || (await containerOf(session, pod, '', flags.on('quiet')));
+  const named = flags.text('container');
+  const isLeftToServer = named !== '' && !session.release.has('wrongContainerListsNames');
+  const container = isLeftToServer ? named : await containerOf(session, pod, named, flags.on('quiet'));
   const stdin = flags.on('stdin');
   const tty = await terminalFor(session, { stdin, tty: flags.on('tty'), quiet: flags.on('quiet') });
   const query: [string, string][] = [

@@ -76,7 +76,9 @@ export const explain: Command = {
       short: 'o',
       initial: 'plaintext',
     }),
-    defineFlag('recursive', 'bool', 'When true, print the name of all the fields recursively.'),
+    defineFlag('recursive', 'bool', 'When true, print the name of all the fields recursively.', {
+      changes: { explainShorthand: { short: 'R' } },
+    }),
   ],
   run,
 };

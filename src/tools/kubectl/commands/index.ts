@@ -19,7 +19,7 @@ import { exec } from './exec.ts';
 import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
-import { alpha } from './kuberc.ts';
+import { alpha, kuberc } from './kuberc.ts';
 import { kustomize } from './kustomize.ts';
 import { logs } from './logs.ts';
 import { annotate, label } from './metadata.ts';
@@ -79,6 +79,7 @@ export const commands: readonly Command[] = [
   apiResources,
   apiVersions,
   config,
+  kuberc,
   plugin,
   version,
   options,

@@ -1,4 +1,4 @@
-/** `kubectl alpha kuberc` shows and changes the file with a user's aliases and default flags. */
+/** `kubectl kuberc` shows and changes the file with a user's aliases and default flags. */
 import type { KubeObject } from '#apimachinery';
 import { directoryName } from '#shell';
 import { quoteGo } from '#stdlib';
@@ -89,8 +89,9 @@ function set(invocation: Invocation): Promise<void> {
 
 const fileFlag = defineFlag('kuberc', 'string', 'The kuberc file to use instead of ~/.kube/kuberc.');
 
-const kuberc: Command = {
+export const kuberc: Command = {
   name: 'kuberc',
+  since: 'kubercLeavesAlpha',
   short: 'Manage kuberc configuration files',
   usage: 'SUBCOMMAND [options]',
   commands: [
@@ -118,6 +119,7 @@ export const alpha: Command = {
   name: 'alpha',
   short: 'Commands for features in alpha',
   since: 'kubercCommand',
+  until: 'kubercLeavesAlpha',
   alone: { onStdout: true, exitCode: 0 },
-  commands: [kuberc],
+  commands: [{ ...kuberc, since: undefined, commands: kuberc.commands!.map((each) => ({ ...each, until: 'kubercLeavesAlpha' })) }],
 };

@@ -48,7 +48,7 @@ async function sourcesOf(invocation: Invocation): Promise<Source[]> {
   for (const pod of pods) {
     if (flags.on('all-containers')) sources.push(...containerNames(pod).all.map((container) => ({ pod, container })));
     else {
-      if (requested && !containerNames(pod).all.includes(requested))
+      if (requested && !containerNames(pod).all.includes(requested) && !session.release.has('wrongContainerListsNames'))
         throw new CommandError(`container ${requested} is not valid for pod ${pod.metadata.name}`);
       sources.push({ pod, container: await containerOf(session, pod, requested, false) });
     }

@@ -126,7 +126,10 @@ async function changeOne(invocation: Invocation, info: Info, kind: Kind, change:
   }
   const removedOnly = Object.keys(change.set).length === 0;
   const unchanged = Object.keys(patch).length === 0;
-  const done = kind.noun === 'annotation' ? 'annotated' : unchanged ? 'not labeled' : removedOnly ? 'unlabeled' : 'labeled';
+  const values = Object.values(patch);
+  const isMixed = session.release.has('labelSaysModified') && values.includes(null) && values.some((value) => value !== null);
+  const changed = isMixed ? 'modified' : removedOnly ? 'unlabeled' : 'labeled';
+  const done = kind.noun === 'annotation' ? 'annotated' : unchanged ? 'not labeled' : changed;
   await session.out(`${printedName(info.resource, info.name)} ${done}${dryRunSuffix(dryRun)}\n`);
   return object;
 }

@@ -6,6 +6,7 @@ import type { Command, Invocation } from '../command.ts';
 import { groupResource } from '../discovery.ts';
 import { dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
+import { LAST_APPLIED } from '../last-applied.ts';
 import { DescriptionWriter } from '../describe/writer.ts';
 import { writePodTemplate } from '../describe/workloads.ts';
 import { PATCH_TYPES, patchFlags, report, sendPatch, type Templated } from '../patches.ts';
@@ -119,11 +120,15 @@ function chosen(revisions: readonly Revision[], requested: number, info: Info): 
 }
 
 async function undo(invocation: Invocation, info: Info): Promise<void> {
-  const { flags } = invocation;
+  const { session, flags } = invocation;
+  if (session.release.has('undoWarnsOfApply') && info.object.metadata.annotations?.[LAST_APPLIED] !== undefined)
+    await session.err(
+      `Warning: resource ${info.resource.plural}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+    );
   const { spec } = info.object as KubeObject & { spec?: { paused?: boolean } };
   if (spec?.paused)
     throw new CommandError(`you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`);
-  const revisions = await historyOf(invocation.session, info, 'undoing');
+  const revisions = await historyOf(session, info, 'undoing');
   const target = chosen(revisions, flags.number('to-revision'), info);
   if (revisions.at(-1) === target)
     return report(invocation, info, info.object, `skipped rollback (current template already matches revision ${target.revision})`);

@@ -112,9 +112,10 @@ export const describeService: Description<Service> = async (writer, object, { se
   const ingress = object.status?.loadBalancer?.ingress ?? [];
   const addresses = ingress.map(({ ip, ipMode, hostname = '' }) => (ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname));
   if (ingress.length) writer.line(0, `LoadBalancer Ingress:\t${addresses.join(', ')}`);
-  for (const { name, port, protocol = 'TCP', targetPort, nodePort } of spec.ports ?? []) {
+  for (const { name, port, protocol = 'TCP', targetPort, nodePort, appProtocol } of spec.ports ?? []) {
     writer.line(0, `Port:\t${name || '<unset>'}\t${port}/${protocol}`);
     writer.line(0, `TargetPort:\t${String(targetPort ?? port)}/${protocol}`);
+    if (appProtocol && writer.release.has('describeAppProtocol')) writer.line(0, `AppProtocol:\t${appProtocol}`);
     if (nodePort) writer.line(0, `NodePort:\t${name || '<unset>'}\t${nodePort}/${protocol}`);
     writer.line(0, `Endpoints:\t${endpointsOf(slices.items, name)}`);
   }
@@ -158,9 +159,10 @@ const ACRONYMS = ['API', 'URL', 'UID', 'OSB', 'GUID'];
 /** A field's name as a label: its words apart, where it is made of letters alone. A plural of capitals comes apart as well: `URLs` is `UR Ls`. */
 function heading({ release }: DescriptionWriter, key: string): string {
   if (!/^[\p{L}-]+$/u.test(key)) return key;
-  const words = key.match(/[A-Z]+(?![a-z])|[A-Z][a-z]+|[a-z]+|-+/g) ?? [key];
+  const joins = release.has('describeJoinsCapitals');
+  const words = key.match(joins ? /[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-+/g : /[A-Z]+(?![a-z])|[A-Z][a-z]+|[a-z]+|-+/g) ?? [key];
   return words
-    .map((word) => (release.has('describeTitleCase') ? word.toLowerCase() : word))
+    .map((word) => (release.has('describeTitleCase') && !joins ? word.toLowerCase() : word))
     .map((word) => (ACRONYMS.includes(word.toUpperCase()) ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1)))
     .join(' ');
 }

@@ -17,7 +17,7 @@ function addTo(totals: Totals, amounts: Amounts | undefined): void {
 }
 
 /** What a pod asks for: the sum of its containers, or its greediest init container where that is more, and its overhead. */
-function podTotals(pod: Pod, field: 'requests' | 'limits'): Totals {
+function podTotals(pod: Pod, field: 'requests' | 'limits', { release }: DescriptionWriter): Totals {
   const totals: Totals = new Map();
   for (const { resources } of pod.spec?.containers ?? []) addTo(totals, resources?.[field] as Amounts | undefined);
   for (const { resources, restartPolicy } of pod.spec?.initContainers ?? []) {
@@ -30,6 +30,8 @@ function podTotals(pod: Pod, field: 'requests' | 'limits'): Totals {
       }
     }
   }
+  if (release.has('describeCountsPodResources'))
+    for (const [name, amount] of Object.entries((pod.spec?.resources?.[field] ?? {}) as Amounts)) totals.set(name, parseQuantity(amount));
   if (field === 'requests' || totals.size > 0) addTo(totals, pod.spec?.overhead as Amounts | undefined);
   return totals;
 }
@@ -47,12 +49,12 @@ function writePods(writer: DescriptionWriter, pods: readonly Pod[], allocatable:
   for (const pod of pods) {
     const cells = (['cpu', 'memory'] as const).flatMap((name) =>
       (['requests', 'limits'] as const).map((field) => {
-        const amount = podTotals(pod, field).get(name) ?? zeroQuantity;
+        const amount = podTotals(pod, field, writer).get(name) ?? zeroQuantity;
         return `${formatQuantity(amount)} (${share(amount, allocatable[name])}%)`;
       }),
     );
     for (const field of ['requests', 'limits'] as const) {
-      for (const [name, amount] of podTotals(pod, field)) {
+      for (const [name, amount] of podTotals(pod, field, writer)) {
         const known = sums[field].get(name);
         sums[field].set(name, known ? addQuantity(known, amount) : amount);
       }
@@ -99,7 +101,7 @@ function writeSystem(writer: DescriptionWriter, node: Node): void {
   writer.line(1, `Architecture:\t${info?.architecture ?? ''}`);
   writer.line(1, `Container Runtime Version:\t${info?.containerRuntimeVersion ?? ''}`);
   writer.line(1, `Kubelet Version:\t${info?.kubeletVersion ?? ''}`);
-  writer.line(1, `Kube-Proxy Version:\t${info?.kubeProxyVersion ?? ''}`);
+  if (!writer.release.has('describeOmitsProxyVersion')) writer.line(1, `Kube-Proxy Version:\t${info?.kubeProxyVersion ?? ''}`);
   if (node.spec?.podCIDR) writer.line(0, `PodCIDR:\t${node.spec.podCIDR}`);
   if (node.spec?.podCIDRs?.length) writer.line(0, `PodCIDRs:\t${node.spec.podCIDRs.join(',')}`);
   if (node.spec?.providerID) writer.line(0, `ProviderID:\t${node.spec.providerID}`);

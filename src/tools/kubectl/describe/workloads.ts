@@ -221,6 +221,7 @@ export const describeCronJob: Description<CronJob> = (writer, object, { events, 
   writer.line(0, `Schedule:\t${spec?.schedule ?? ''}`);
   writer.line(0, `Concurrency Policy:\t${spec?.concurrencyPolicy ?? ''}`);
   writer.line(0, `Suspend:\t${spec?.suspend ? 'True' : 'False'}`);
+  if (writer.release.has('describeTimeZone')) writer.line(0, `Time Zone:\t${spec?.timeZone ?? '<unset>'}`);
   writer.line(0, `Successful Job History Limit:\t${spec?.successfulJobsHistoryLimit ?? '<unset>'}`);
   writer.line(0, `Failed Job History Limit:\t${spec?.failedJobsHistoryLimit ?? '<unset>'}`);
   writer.line(

@@ -3,6 +3,7 @@ import type { Ask } from './lab/server.ts';
 
 const inNamespace = (plural: string, namespace = 'plain', root = '/api/v1'): string => `${root}/namespaces/${namespace}/${plural}`;
 export const PODS = inNamespace('pods');
+export const JOBS = inNamespace('jobs', 'plain', '/apis/batch/v1');
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
@@ -40,6 +41,12 @@ const quota = (namespace: string, name: string, amount: string, scopeSelector?: 
   create(inNamespace('resourcequotas', namespace), 'all', { spec: { hard: { [name]: amount }, scopeSelector } }),
   patch(inNamespace('resourcequotas/all/status', namespace), { status: { hard: { [name]: amount }, used: { [name]: '0' } } }),
 ];
+const suspendedJob = (name: string, active: number): Ask[] => [
+  create(JOBS, name, { spec: { suspend: true, template: { spec: podSpec({ restartPolicy: 'Never' }) } } }),
+  patch(`${JOBS}/${name}/status`, {
+    status: { active, startTime: '2025-01-01T00:00:00Z', conditions: [{ type: 'Suspended', status: 'True' }] },
+  }),
+];
 function definition(plural: string, kind: string, size: object): Ask {
   const schema = { openAPIV3Schema: { type: 'object', properties: { size } } };
   const versions = [{ name: 'v1', served: true, storage: true, schema }];
@@ -65,6 +72,8 @@ export const SETUP: readonly Ask[] = [
   create('/api/v1/nodes', 'one', {}, { 'topology.kubernetes.io/zone': 'east' }),
   create(PODS, 'sized', { spec: podSpec({}, { resources: { requests: { memory: '1Mi' }, limits: { memory: '2Gi' } } }) }),
   create(PODS, 'shared', { spec: podSpec(limits('1Gi')) }),
+  ...suspendedJob('stopped', 0),
+  ...suspendedJob('stopping', 1),
   ...quota('counted', 'limits.memory', '1Gi'),
   ...quota('plain', 'requests.storage', '1Mi', {
     matchExpressions: [{ scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] }],
@@ -90,9 +99,12 @@ const slice = create(inNamespace('endpointslices', 'plain', '/apis/discovery.k8s
   addressType: 'IPv4',
   endpoints: [{ addresses: ['10.0.0.1'], hints: { forNodes: [{ name: 'one' }, { name: 'one' }] } }],
 });
+const ingress = create(inNamespace('ingresses', 'plain', '/apis/networking.k8s.io/v1'), 'web', {
+  spec: { defaultBackend: { service: { name: '1st', port: { number: 80 } } } },
+});
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
 
-export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: Ask, answer: string | RegExp][]> = {
+export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36', [name: string, request: Ask, answer: string | RegExp][]> = {
   '1.34': [
     ['values as JSON', workload('deployments', {}, { app: 'other' }), 'Invalid value: {"app":"web"}'],
     ['differences as JSON', patch(`${PODS}/sized`, { spec: { hostname: 'a' } }), '- "Hostname": "",\n+ "Hostname": "a",'],
@@ -141,5 +153,14 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35', [name: string, request: As
     ['PreferClose', service({ trafficDistribution: 'PreferClose' }), 'is deprecated'],
     ['label keys', pod({ nodeSelector: { 'a/b/c': 'd' } }), 'a valid label key must'],
     ["a broken rule's value", shirt, 'Invalid value: 7'],
+  ],
+  '1.36': [
+    ['externalIPs', service({ externalIPs: ['192.0.2.1'] }), 'spec.externalIPs is deprecated'],
+    ["a digit starts a Service's name", create(inNamespace('services'), '1st', { spec: { ports: [{ port: 80 }] } }), /^201/],
+    ["a digit starts a backend's name", ingress, /^201/],
+    ["a suspended Job's resources", patch(`${JOBS}/stopped`, { spec: { template: resized } }), /^200/],
+    ["a suspended Job's nodes", patch(`${JOBS}/stopped`, { spec: { template: { spec: { nodeSelector: labels } } } }), /^200/],
+    ['workloadRef is gone', pod({ workloadRef: { name: 'a', podGroup: 'b' } }), 'unknown field'],
+    ['schedulingGroup is known and dropped', pod({ schedulingGroup: { podGroupName: 'a' } }), /^201(?!.*[".]schedulingGroup)/s],
   ],
 };

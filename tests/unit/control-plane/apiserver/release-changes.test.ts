@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MINORS, releaseNamed, type Minor } from '#releases';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
-import { CHANGED_ANSWERS, create, patch, pod, PODS, SETUP, workload } from './release-cases.ts';
+import { CHANGED_ANSWERS, create, JOBS, patch, pod, PODS, SETUP, workload } from './release-cases.ts';
 
 async function prepared(minor: Minor, keepsRemoved = false): Promise<Lab> {
   const lab = await startLab({ config: { release: releaseNamed(minor, keepsRemoved) } });
@@ -22,7 +22,7 @@ const labOf = (minor: Minor): Promise<Lab> => (labs[minor] ??= prepared(minor));
 const beside = ({ etcd, clock }: Lab, minor: Minor): Promise<Lab> =>
   startLab({ etcd, clock, seed: minor, config: { release: releaseNamed(minor) } });
 
-describe.each(['1.34', '1.35'] as const)('new in %s', (minor) => {
+describe.each(['1.34', '1.35', '1.36'] as const)('new in %s', (minor) => {
   it.each(CHANGED_ANSWERS[minor])('%s', async (_name, request, expected) => {
     const answerOf = async (each: Minor): Promise<string> => {
       const { status, json, text, header } = await (await labOf(each)).ask({ ...request, path: `${request.path}?dryRun=All` });
@@ -31,6 +31,11 @@ describe.each(['1.34', '1.35'] as const)('new in %s', (minor) => {
     expect(await answerOf(minor)).toMatch(expected);
     expect(await answerOf(MINORS[MINORS.indexOf(minor) - 1]!)).not.toMatch(expected);
   });
+});
+
+it("doesn't change the template of a suspended Job that still has pods", async () => {
+  const request = patch(`${JOBS}/stopping`, { spec: { template: { spec: { nodeSelector: { a: 'b' } } } } });
+  expect((await (await labOf('1.36')).ask(request)).json.message).toContain('field is immutable');
 });
 
 it('keeps to the version of the Pod Security Standards that a namespace pins', async () => {

@@ -21,6 +21,7 @@ describe('flags and feature gates', () => {
     ['kubelet', '--register-schedulable', '1.33', '1.34'],
     ['kube-proxy', '--feature-gates=AllBeta=true,ElasticIndexedJob=true', '1.33', '1.34'],
     ['kube-apiserver', '--feature-gates=kube:ComponentSLIs=true', '1.34', '1.35'],
+    ['kubelet', '--feature-gates=CSIMigrationPortworx=true', '1.35', '1.36'],
   ])('%s takes %s in %s, and in %s only without a chosen version', (component, flag, before, since) => {
     expect(start(component, flag, before)).toEqual([]);
     expect(() => start(component, flag, since)).toThrow(/^(unknown flag|unrecognized feature gate): /);
@@ -31,6 +32,9 @@ describe('flags and feature gates', () => {
     ['kube-apiserver', '--coordinated-leadership-retry-period=2s', '1.33', '1.34'],
     ['kube-scheduler', '--min-compatibility-version=1.34', '1.34', '1.35'],
     ['kube-controller-manager', '--feature-gates=GangScheduling=true', '1.34', '1.35'],
+    ['kube-controller-manager', '--concurrent-resourceclaim-syncs=5', '1.35', '1.36'],
+    ['kube-apiserver', '--tls-curve-preferences=23', '1.35', '1.36'],
+    ['kube-scheduler', '--feature-gates=AtomicFIFO=true', '1.35', '1.36'],
   ])('%s refuses %s in %s, and takes it in %s', (component, flag, before, since) => {
     expect(() => start(component, flag, before)).toThrow(/^(unknown flag|unrecognized feature gate): /);
     expect(start(component, flag, since)).toEqual([]);

@@ -211,7 +211,9 @@ async function run(invocation: Invocation): Promise<void> {
   readCustomProfile(invocation);
   if (flags.text('profile') === 'legacy')
     await session.err(
-      '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
+      session.release.has('debugDefaultsToGeneral')
+        ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+        : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
     );
   const words = (dashAt < 0 ? args : args.slice(0, dashAt)).map((word) => (word.includes('/') ? word : `pods/${word}`));
   for (const target of await readTargets(invocation, { args: words, allowCollections: false })) {
@@ -260,6 +262,7 @@ export const debug: Command = {
     ),
     defineFlag('profile', 'string', 'Options are "legacy", "general", "baseline", "netadmin", "restricted" or "sysadmin".', {
       initial: 'legacy',
+      changes: { debugDefaultsToGeneral: { initial: 'general' } },
     }),
     defineFlag('quiet', 'bool', 'If true, suppress informational messages.', { short: 'q' }),
     defineFlag('replace', 'bool', "When used with '--copy-to', delete the original Pod."),
