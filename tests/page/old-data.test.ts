@@ -33,6 +33,7 @@ test('the cluster has its object and its file, and its named snapshot can be res
   expect(await homework()).toBe('final\nfinal');
   await tab.page.evaluate(async () => lab.snapshots.restore((await lab.snapshots.list()).find(({ name }) => name === 'first draft')!.id));
   expect(await homework()).toBe('draft\ndraft');
+  expect(await tab.sh('kubectl version')).toContain('Server Version: v1.33.');
   expect(tab.errors).toEqual([]);
 });
 

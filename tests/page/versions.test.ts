@@ -28,3 +28,14 @@ test('the page follows its components from one version to another', async () => 
   expect(await tab.page.evaluate(() => [lab.cluster, lab.spec.kubernetesVersion])).toEqual(['default', CURRENT]);
   expect(tab.errors).toEqual([]);
 });
+
+test('a lesson that a link opens on the wrong version offers the right one', async () => {
+  const tab = await openLab('?lesson=upgrade-without-downtime&kubernetesVersion=1.35');
+  onTestFinished(() => tab.close());
+  const reopen = tab.page.getByRole('button', { name: 'Reopen with 1.34' });
+  await reopen.click({ timeout: PATIENCE_MS });
+  await tab.page.locator('header .simulated', { hasText: '1.34' }).waitFor({ timeout: PATIENCE_MS });
+  await tab.page.locator('.lesson-column [data-step]').first().waitFor({ timeout: PATIENCE_MS });
+  expect(await reopen.count()).toBe(0);
+  expect(tab.errors).toEqual([]);
+});
