@@ -55,7 +55,7 @@ describe('the registries', () => {
     ['node:26-slim', '26.0.0-slim'],
     ['python:3.16-slim-forky', '3.16.0-slim'],
     ['traefik:v2.10', '2.10.0'],
-    ['k8s.gcr.io/pause', '3.10.1'],
+    ['k8s.gcr.io/pause', '3.10.2'],
     ['public.ecr.aws/docker/library/busybox:1.31.0', '1.31.0'],
     ['k8s.gcr.io/e2e-test-images/agnhost:2.33', '2.33'],
     ['registry.k8s.io/e2e-test-images/httpd:2.4.38-4', '2.4.38-4'],
