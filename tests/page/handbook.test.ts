@@ -116,7 +116,7 @@ describe('learning without a lesson', () => {
     await part('[data-topic="glossary/quorum"]').waitFor();
     expect(await seriousViolations(open.page)).toEqual([]);
     await open.page.emulateMedia({ media: 'print' });
-    expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.33\.$/);
+    expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.35\.$/);
     expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
     await open.page.emulateMedia({ media: 'screen' });
   });

@@ -96,7 +96,7 @@ describe('undo', () => {
     await button('Compare from here', history()).first().click();
     const side = (name: string) => tab.page.getByRole('region', { name, exact: true });
     await side('Cluster B').getByRole('switch', { name: 'Power switch for worker-1' }).click();
-    await type('kubectl -n shop delete cm stock', /deleted \S+\$$/, 0);
+    await type('kubectl -n shop delete cm stock', /deleted from shop namespace \S+\$$/, 0);
     await type('kubectl -n shop get cm stock --show-labels', /<none> \S+\$$/, 1);
     await textOf(side('Cluster B')).toContain('worker-1 is off');
     await textOf(side('Cluster A')).not.toContain('worker-1 is off');
