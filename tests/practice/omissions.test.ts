@@ -47,7 +47,7 @@ const OPTIONAL: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Each omission replays three upgrades, so only `EVERY_LESSON=1` runs this task. */
 const SLOW_TASK = 'upgrade-to-the-next-minor';
-const SLOW_TASK_OPTIONS = { timeout: 900_000 };
+const UPGRADE_OPTIONS = { timeout: 900_000 };
 
 const known: string[] = [];
 for (const { id, domain } of await taskHeads()) {
@@ -59,7 +59,7 @@ for (const { id, domain } of await taskHeads()) {
     const name = `${id}/${task.variant!.id}`;
     test(
       `${name} gives fewer points if a change is left out, unless it's listed as optional`,
-      id === SLOW_TASK ? SLOW_TASK_OPTIONS : {},
+      id.startsWith('upgrade-to-') ? UPGRADE_OPTIONS : {},
       async () => {
         const optional = Object.keys({ ...OPTIONAL[id], ...OPTIONAL[name] }).sort();
         expect((await unnoticedOmissions(task, optional)).sort()).toEqual(optional);
