@@ -1,5 +1,6 @@
 /** Works out which versions the header and the map show. They come from the components, so they follow an upgrade. */
 import type { MachineInfo } from '#lab';
+import { compareVersions } from '#releases';
 import { frameTexts } from '../i18n/en/frame.ts';
 import { stateStyle } from './state-styles.ts';
 
@@ -18,10 +19,9 @@ export interface ClusterVersions {
 }
 
 const minorOf = (version: string): string => version.replace(/\.\d+$/, '');
-const sortKey = (version: string): string => version.replace(/\d+/g, (digits) => digits.padStart(4, '0'));
 
 const distinct = (parts: readonly { version: string }[]): string[] =>
-  [...new Set(parts.map(({ version }) => version))].sort((one, other) => (sortKey(one) < sortKey(other) ? -1 : 1));
+  [...new Set(parts.map(({ version }) => version))].sort(compareVersions);
 
 /** Leaves out the patch, unless it's needed to tell two versions apart. */
 const shortened = (version: string, all: readonly string[]): string =>
