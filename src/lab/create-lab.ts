@@ -2,8 +2,9 @@
  * Makes a lab over a data centre: plans the machines of a spec, sees them boot, keeps what must outlive a reload, and offers the
  * public contract. It decides nothing about Kubernetes; it only operates the power switches.
  */
+import type { downloads } from '#contracts';
 import { faultActs } from '#lab/faults';
-import { ignoreFailure } from '#stdlib';
+import { ignoreFailure, serveNumbered } from '#stdlib';
 import { addMachine, removeMachine, type MachineChanges } from './machines/add-and-remove.ts';
 import { createCertificates, freshCertificates, type Certificates } from './machines/certificates.ts';
 import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
@@ -14,6 +15,7 @@ import { buildable, planMachines, whySpecInvalid, withVersion, type ClusterSpec,
 import { Clusters } from './clusters/clusters.ts';
 import { createConnections } from './workstation/connections.ts';
 import { subscribeToReports } from './machines/data-centre-reports.ts';
+import { answerDownload } from './api/downloads.ts';
 import { createEvents } from './api/events.ts';
 import { createFiles } from './api/files.ts';
 import type { Lab } from './api/lab.ts';
@@ -42,6 +44,7 @@ class RunningLab implements Lab {
   readonly storage: Lab['storage'];
   #plan: readonly PlannedMachine[];
   #isClosed = false;
+  #withdrawDownloads: (() => void) | undefined;
   /** The lab was opened with an explicit version. That switches off a stored cluster's `keepsRemoved`, but only for this visit. */
   #isStrict: boolean;
   readonly #boot: ClusterBoot;
@@ -53,7 +56,11 @@ class RunningLab implements Lab {
   readonly #terminals = createTerminals(
     () => this.#power.workstation(),
     () => this.#power.running.get('workstation'),
-    (request) => answerWorkstation(this, this.#events, request),
+    (machine) => {
+      const uplink = serveNumbered((request: downloads.Request, signal) => answerDownload(this.#options, request, signal));
+      this.#withdrawDownloads = uplink.abortAll;
+      return machine.connectLab((request) => answerWorkstation(this, this.#events, request), uplink.receive);
+    },
   );
   readonly #time: LabTime;
   readonly #state: LabState;
@@ -179,11 +186,16 @@ class RunningLab implements Lab {
       takeMemory: (name) => this.#boot.takeMemory(name),
       onUserChange: ({ planned }) => this.#events.emit('change', { machine: planned.name }),
       onChange: (machine) => {
-        if (!machine.management) this.#skews.onPowerCut(machine.planned.name);
+        if (!machine.management) this.#onPowerCut(machine.planned.name);
         this.#events.emit('machine', machine.info);
       },
     };
-    return createRoster(environment, (name) => this.#skews.onPowerCut(name));
+    return createRoster(environment, (name) => this.#onPowerCut(name));
+  }
+
+  #onPowerCut(name: string): void {
+    this.#skews.onPowerCut(name);
+    if (name === 'workstation') this.#withdrawDownloads?.();
   }
 
   /** Stores the plan and tells every machine that is on. */

@@ -4,6 +4,7 @@ export { catchUpClock, createLab, internalsOf } from './create-lab.ts';
 export { homeFilesIn, type HomeFile } from './storage/home-files.ts';
 export { DEFAULT_SPEC, MAX_MACHINES, planMachines, whySpecInvalid, type ClusterSpec, type MachineRole } from './spec/cluster-spec.ts';
 export type { Classroom, LessonOptions } from './api/classroom.ts';
+export type { Downloads, MissingFile, RequestFile } from './api/downloads.ts';
 export type { Lessons } from './api/lessons.ts';
 export type { TaskGrade, Tasks } from './api/tasks.ts';
 export type { LabFact } from './spec/facts.ts';

@@ -45,3 +45,4 @@ export { parseGoBool, StrconvError } from './strconv.ts';
 export { characterWidth, textWidth, truncateToWidth } from './text-width.ts';
 export { timeZoneNamed, type TimeZone } from './time-zones.ts';
 export { splitUrl, type UrlParts } from './url.ts';
+export { sendNumbered, serveNumbered } from './numbered-calls.ts';

@@ -6,9 +6,10 @@ import type { Program } from '#host';
 import { kubeadmWith } from '#kubeadm';
 import { kubectl, kubectlCompleter } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
-import { installedRelease, nodeTools, packaged, packageRepositoryPage, ssh, sudo } from '#node-tools';
+import { installedRelease, nodeTools, packaged, ssh, sudo } from '#node-tools';
 import { curlWith, download, genericPrograms, manWith, shell, waitingEdit, wgetWith, yq, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
+import { builtInPage } from './built-in-pages.ts';
 import { nodeHint } from './missing-commands.ts';
 
 const KUBELET: ComponentManual = {
@@ -43,8 +44,8 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   programs.set('yq', yq);
   programs.set('man', manWith(programs));
   programs.set('pager', programs.get('less')!);
-  programs.set('curl', curlWith(packageRepositoryPage));
-  programs.set('wget', wgetWith(packageRepositoryPage));
+  programs.set('curl', curlWith(builtInPage));
+  programs.set('wget', wgetWith(builtInPage));
   // Debian's etcd-client is too old, so etcd's tools follow the release of kubectl.
   programs.set('etcdctl', packaged('kubectl', etcdctl(programs)));
   if (programs.has('etcdutl')) programs.set('etcdutl', packaged('kubectl', programs.get('etcdutl')!));

@@ -3,31 +3,17 @@ import { addonManifests } from '#addons';
 import type { workstation } from '#contracts';
 import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
-import { examplePage, kubectl, kubectlCompleter, kustomize } from '#kubectl';
-import { commonTools, packageRepositoryPage, ssh, sudo } from '#node-tools';
-import {
-  curlWith,
-  download,
-  edit,
-  genericPrograms,
-  manWith,
-  shell,
-  wgetWith,
-  yq,
-  type Completer,
-  type Outside,
-  type Programs,
-} from '#shell';
+import { kubectl, kubectlCompleter, kustomize } from '#kubectl';
+import { commonTools, ssh, sudo } from '#node-tools';
+import { curlWith, download, edit, genericPrograms, manWith, shell, wgetWith, yq, type Completer, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
+import { builtInPage } from './built-in-pages.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
-import { chartRepositoryPage, completeHelm, helm } from './helm-tools.ts';
+import { completeHelm, helm } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
 import { addPackageTools, upgradable } from './workstation-packages.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
-
-const heldPage: Outside = async (process, url) =>
-  (await chartRepositoryPage(process, url)) ?? (await packageRepositoryPage(process, url)) ?? examplePage(process, url);
 
 /** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = (request) =>
@@ -38,8 +24,8 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
   for (const [name, program] of commonTools()) programs.set(name, program);
   programs.set('kubectl', kubectl);
-  programs.set('curl', curlWith(heldPage));
-  programs.set('wget', wgetWith(heldPage));
+  programs.set('curl', curlWith(builtInPage));
+  programs.set('wget', wgetWith(builtInPage));
   programs.set('k', kubectl);
   programs.set('etcdctl', etcdctl(programs));
   programs.set('benchmark', benchmark);

@@ -8,3 +8,4 @@ export type * as cri from './cri.ts';
 export type * as management from './management.ts';
 export type * as workstation from './workstation.ts';
 export type * as page from './page.ts';
+export type * as downloads from './downloads.ts';

@@ -1,4 +1,5 @@
 /** The wire between page and workstation: shell lines, terminals, and HTTP requests sent from there. Types only; crosses comlink, callbacks by proxy. */
+import type { NumberedUplink } from './downloads.ts';
 import type { RequestHandler } from './page.ts';
 import type { FileOperations, FileResponse } from './workstation-files.ts';
 
@@ -38,7 +39,7 @@ export type AskLab = (request: LabRequest) => Promise<readonly LabMachine[]>;
 /** What the workstation does for the page. */
 export interface WorkstationManagement {
   /** Tells the workstation where its programs' requests go. The lab calls it before the first shell of each boot. */
-  connectLab(askLab: AskLab): Promise<void>;
+  connectLab(askLab: AskLab, uplink: NumberedUplink): Promise<void>;
   /** Runs a line in the session's shell (created when first named). Resolves when it has ended; output comes before, in order, awaited. */
   run(
     id: string,
@@ -57,7 +58,7 @@ export interface WorkstationManagement {
     hasMarks?: boolean,
     onRequest?: RequestHandler,
   ): Promise<void>;
-  terminalInput(id: string, data: string): Promise<void>;
+  terminalInput(id: string, data: string, isTyped: boolean): Promise<void>;
   terminalResize(id: string, size: { readonly columns: number; readonly rows: number }): Promise<void>;
   closeTerminal(id: string): Promise<void>;
   /**

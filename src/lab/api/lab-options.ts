@@ -3,6 +3,7 @@ import type { management, workstation } from '#contracts';
 import type { LessonOptions } from './classroom.ts';
 import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { DownloadOptions } from './downloads.ts';
 import type { Lab } from './lab.ts';
 import type { LabStore } from '../storage/lab-store.ts';
 import type { FileFormat } from '../storage/saved-cluster.ts';
@@ -18,7 +19,7 @@ export interface PreparedClusterCache {
 }
 
 /** What a lab is made from. */
-export interface LabOptions {
+export interface LabOptions extends DownloadOptions {
   /** Used for a fresh cluster; a stored one keeps its own. */
   readonly spec?: Partial<ClusterSpec>;
   readonly dataCentre: management.DataCentre;

@@ -58,7 +58,8 @@ export interface RunOptions {
 
 /** A terminal on the workstation. */
 export interface TerminalSession {
-  write(data: string): void;
+  /** `isTyped` says that the keys come from the learner's keyboard. Only such commands may ask to download from another host. */
+  write(data: string, options?: { readonly isTyped?: boolean }): void;
   resize(columns: number, rows: number): void;
   close(): void;
 }

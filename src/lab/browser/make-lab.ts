@@ -12,7 +12,7 @@ const HEAD_START_MS = 60_000;
 export const realWallMs = (): number => Date.now();
 
 /** What one lab of this page has of its own. */
-export interface MadeLab extends Pick<LabOptions, 'from' | 'mayStart' | 'onDiscard'> {
+export interface MadeLab extends Pick<LabOptions, 'from' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile'> {
   readonly spec: Partial<ClusterSpec>;
   readonly cluster: string;
   readonly storage: 'indexeddb' | 'memory';
@@ -55,6 +55,7 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
     assets: {
       explain: new URL('../../kubernetes/api/schema/descriptions.json', import.meta.url).href,
       'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
+      'ingress-nginx': new URL('../../addons/ingress/manifest.yaml', import.meta.url).href,
       examples: new URL('../../tools/kubectl/documentation/examples.txt', import.meta.url).href,
     },
     headStartMs: HEAD_START_MS,

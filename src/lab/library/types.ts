@@ -2,6 +2,7 @@
 export type {
   ClusterSpec,
   ComponentInfo,
+  Downloads,
   FileData,
   FileEntry,
   FilesError,

@@ -5,6 +5,7 @@ import {
   memoryStore,
   type ClusterSpec,
   type Lab,
+  type LabOptions,
   type LabStore,
   completeSpec,
   type ClusterSnapshot,
@@ -24,6 +25,7 @@ function asset(name: string): Promise<string> {
   const assets: Readonly<Record<string, Record<string, string>>> = {
     explain: import.meta.glob<string>('../../kubernetes/api/schema/descriptions.json', { eager: true, query: '?raw', import: 'default' }),
     'gateway-crds': import.meta.glob<string>('../../addons/gateway/crds.yaml', { eager: true, query: '?raw', import: 'default' }),
+    'ingress-nginx': import.meta.glob<string>('../../addons/ingress/manifest.yaml', { eager: true, query: '?raw', import: 'default' }),
     examples: import.meta.glob<string>('../../tools/kubectl/documentation/examples.txt', { eager: true, query: '?raw', import: 'default' }),
   };
   const [text] = Object.values(assets[name] ?? {});
@@ -44,7 +46,7 @@ export interface SimulatedLab {
 }
 
 /** How a simulated lab starts. Without these, it boots at a fixed date. */
-export interface SimulatedStart {
+export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile'> {
   /** The cluster starts from here, unless its spec names a seed. */
   readonly prepared?: PreparedClusterCache | undefined;
   readonly from?: ClusterSnapshot;
@@ -56,7 +58,7 @@ export async function simulatedLab(
   seed: string,
   spec: Partial<ClusterSpec> = {},
   store: LabStore = memoryStore(),
-  { prepared, from, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
+  { prepared, from, downloads, requestFile, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
 ): Promise<SimulatedLab> {
   const simulation = createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
   // Simulated time would run on while another simulation prepares the cluster, so that comes first.
@@ -73,6 +75,8 @@ export async function simulatedLab(
     realWallMs: () => wallMs,
     prepared: (wanted) => (snapshot && shapeKey(wanted) === shapeKey(shape) ? () => Promise.resolve(snapshot) : undefined),
     from,
+    downloads: downloads && ((url) => simulation.outsideTime(async () => await downloads(url))),
+    requestFile,
     fetchThrough: labFetch,
     file: labFile,
   });

@@ -31,12 +31,12 @@ interface OpenTerminal {
   /** It grows whenever the terminal leaves a shell, whose last output may still be on its way. */
   generation: number;
   /** The keys that haven't been sent to the shell yet. */
-  typed: string;
+  readonly keys: { readonly data: string; readonly isTyped: boolean }[];
 }
 
 const sessionOf = (terminal: OpenTerminal, flush: () => void, forget: () => void): TerminalSession => ({
-  write(data) {
-    terminal.typed += data;
+  write(data, options) {
+    if (data !== '') terminal.keys.push({ data, isTyped: options?.isTyped === true });
     flush();
   },
   resize(columns, rows) {
@@ -66,12 +66,14 @@ function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Promise<
   );
 }
 
+type ConnectLab = (machine: workstation.WorkstationManagement) => Promise<void>;
+
 /** Wraps `current` so that it connects each boot of the workstation to the lab once. */
-function connecting(current: () => workstation.WorkstationManagement, askLab: workstation.AskLab): typeof current {
+function connecting(current: () => workstation.WorkstationManagement, connectLab: ConnectLab): typeof current {
   const connected = new WeakSet<object>();
   return () => {
     const machine = current();
-    if (!connected.has(machine)) unanswered(machine.connectLab(askLab));
+    if (!connected.has(machine)) unanswered(connectLab(machine));
     connected.add(machine);
     return machine;
   };
@@ -81,19 +83,19 @@ function connecting(current: () => workstation.WorkstationManagement, askLab: wo
 export function createTerminals(
   currentMachine: () => workstation.WorkstationManagement,
   running: () => unknown,
-  askLab: workstation.AskLab,
+  connectLab: ConnectLab,
 ): Terminals {
-  const current = connecting(currentMachine, askLab);
+  const current = connecting(currentMachine, connectLab);
   let nextId = 1;
   // Terminals have numbers of their own, so that a page's first terminal is the same one after a reload.
   let nextTerminal = 1;
   const terminals = new Set<OpenTerminal>();
   let isHeld = false;
   const flush = (terminal: OpenTerminal): void => {
-    if (isHeld || terminal.isDetached || terminal.typed === '') return;
-    const { typed } = terminal;
-    terminal.typed = '';
-    unanswered(terminal.machine.terminalInput(terminal.id, typed));
+    if (isHeld || terminal.isDetached || terminal.keys.length === 0) return;
+    const keys = terminal.keys.splice(0);
+    const isTyped = keys.every((each) => each.isTyped);
+    unanswered(terminal.machine.terminalInput(terminal.id, keys.map(({ data }) => data).join(''), isTyped));
   };
   const reconnect = async (terminal: OpenTerminal): Promise<void> => {
     const machine = (terminal.machine = current());
@@ -160,7 +162,7 @@ export function createTerminals(
         machine: current(),
         isDetached: false,
         generation: 0,
-        typed: '',
+        keys: [],
       };
       await connect(terminal, terminals);
       terminals.add(terminal);

@@ -58,6 +58,8 @@ class InteractiveShell {
   async runJob(text: string, work?: Work): Promise<number> {
     const { state } = this.session;
     const terminal = terminalForJob(this.terminal, () => job);
+    // A hook, such as PROMPT_COMMAND, may have been set by any earlier command.
+    if (work) terminal.isTyped = false;
     const io = new Map(standardDescriptors(terminal.input, keptOpen(this.options.stdout ?? terminal.output), terminal.output));
     // What `exec 3>file` has opened stays open. Each job reads the terminal as its own.
     for (const [fd, open] of this.#lastIo) if (fd > 2) io.set(fd, open.reader?.terminal ? { ...open, reader: terminal.input } : open);
@@ -132,6 +134,7 @@ class InteractiveShell {
     const prompt = await this.#prompt();
     if (this.session.hasExited) return '';
     this.#print(marks?.prompt);
+    this.terminal.isTyped = true;
     let [text, entry] = ['', ''];
     let open: ReturnType<typeof unfinishedPart>;
     let isOnlyPrinted = false;
@@ -173,6 +176,7 @@ export async function runInteractive(session: ShellSession, given: Terminal, opt
   // The shell is a job of its own, so that Ctrl+C between two commands ends neither it nor the command that started it.
   const terminal = given.forJob(() => undefined);
   terminal.toForeground();
+  terminal.isTyped = false;
   state.isInteractive = true;
   process.onSignal('TERM', () => undefined);
   const isResumed = await keepShellState(session);

@@ -1,5 +1,5 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
-import type { workstation } from '#contracts';
+import type { downloads, workstation } from '#contracts';
 import {
   createPipe,
   createPseudoTerminal,
@@ -20,7 +20,7 @@ import {
   type ShellSession,
   keepShellState,
 } from '#shell';
-import { errorMessage } from '#stdlib';
+import { errorMessage, sendNumbered } from '#stdlib';
 import { provideAddonFiles } from './addon-files.ts';
 import { serveFiles } from './files/operations.ts';
 import { startAddons } from './ordered-addons.ts';
@@ -55,14 +55,18 @@ const ENVIRONMENT = {
 };
 
 /** A process that lives until told: the holder of a session or a terminal. */
-function startHolder(init: Process, checkpointKey: string): Promise<{ process: Process; end: (code: number) => void }> {
+function startHolder(
+  init: Process,
+  uplink: downloads.Uplink,
+  checkpointKey: string,
+): Promise<{ process: Process; end: (code: number) => void }> {
   return new Promise((resolve) => {
     init.spawn(
       (process) =>
         new Promise<number>((end) => {
           resolve({ process, end });
         }),
-      { name: 'bash', argv: ['bash'], isUser: true, checkpointKey, env: ENVIRONMENT, cwd: HOME },
+      { name: 'bash', argv: ['bash'], isUser: true, uplink, checkpointKey, env: ENVIRONMENT, cwd: HOME },
     );
   });
 }
@@ -97,11 +101,11 @@ interface HeldSession {
   readonly end: (code: number) => void;
 }
 
-function createRuns(init: Process, programs: () => Programs): Pick<Workstation, 'run' | 'interrupt'> {
+function createRuns(init: Process, uplink: downloads.Uplink, programs: () => Programs): Pick<Workstation, 'run' | 'interrupt'> {
   const sessions = new Map<string, Promise<HeldSession>>();
   const runs = new Map<string, AbortController>();
   const open = async (name: string): Promise<HeldSession> => {
-    const { process, end } = await startHolder(init, `session/${name}`);
+    const { process, end } = await startHolder(init, uplink, `session/${name}`);
     const shell = createShellSession(process, { programs: programs() });
     await keepShellState(shell);
     return { shell, end };
@@ -150,6 +154,7 @@ function createRuns(init: Process, programs: () => Programs): Pick<Workstation, 
 
 function createTerminals(
   init: Process,
+  uplink: downloads.Uplink,
   programs: () => Programs,
   completer: Completer,
 ): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
@@ -158,7 +163,7 @@ function createTerminals(
     async openTerminal(id, size, onOutput, onExit, hasMarks, onRequest) {
       const screen = writerTo(1, (_, text) => onOutput(text));
       const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
-      const { process, end } = await startHolder(init, id);
+      const { process, end } = await startHolder(init, uplink, id);
       const session = createShellSession(process, { programs: programs() });
       open.set(id, pty);
       // The shell uses the terminal directly and not through its process, so that you can type while the cluster is paused.
@@ -168,8 +173,8 @@ function createTerminals(
         onExit(code);
       });
     },
-    async terminalInput(id, data) {
-      await open.get(id)?.keyboard.write(data);
+    async terminalInput(id, data, isTyped) {
+      await open.get(id)?.keyboard.write(data, isTyped);
     },
     terminalResize(id, size) {
       open.get(id)?.resize(size);
@@ -223,14 +228,16 @@ export async function createWorkstation(
   );
   let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
   const programs = (): Programs => programsWith((request) => askLab(request));
-  const runs = createRuns(init, programs);
+  let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);
+  const uplink = sendNumbered((id, request?: downloads.Request) => askForFile(id, request));
+  const runs = createRuns(init, uplink, programs);
   return {
-    connectLab(connected) {
-      askLab = connected;
+    connectLab(...connected) {
+      [askLab, askForFile] = connected;
       return Promise.resolve();
     },
     ...runs,
-    ...createTerminals(init, programs, completer),
+    ...createTerminals(init, uplink, programs, completer),
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),

@@ -6,9 +6,9 @@ import { createTerminals } from '../../../src/lab/workstation/terminals.ts';
 
 test('the old shell can neither draw on the screen nor end the terminal after a restore', async () => {
   const openTerminal = vi.fn<workstation.WorkstationManagement['openTerminal']>(async () => undefined);
-  const machine = { openTerminal, connectLab: async () => undefined } as unknown as workstation.WorkstationManagement;
+  const machine = { openTerminal } as unknown as workstation.WorkstationManagement;
   const current = () => machine;
-  const terminals = createTerminals(current, current, vi.fn());
+  const terminals = createTerminals(current, current, async () => undefined);
   const [onOutput, onExit] = [vi.fn(), vi.fn()];
   await terminals.open({ columns: 80, rows: 24 }, onOutput, onExit);
   terminals.detach();

@@ -2,6 +2,7 @@
  * What a program is and what it may touch. A process is everything a component or a container has of its machine;
  * SIGKILL takes all of it back at once (see `life.ts`), so nothing a program holds can outlive it.
  */
+import type { downloads } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
 import type { Clock } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
@@ -87,6 +88,8 @@ export interface SpawnOptions {
   readonly checkpointKey?: string;
   /** A user has started the child, so what it and its children change counts as the user's change. */
   readonly isUser?: boolean;
+  /** The workstation gives one to its shells, and sshd to a login whose client has one. Children inherit it. */
+  readonly uplink?: downloads.Uplink | undefined;
 }
 
 /** The processes of a container, as one inside sees and reaches them. */
@@ -145,6 +148,8 @@ export interface Process {
   readonly disk: Disk;
   /** Its network namespace. */
   readonly network: Network;
+  /** Asks the lab for a file from outside. Pods and services have none. The end of the process withdraws its requests. */
+  readonly uplink: downloads.Uplink | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly crypto: Crypto;

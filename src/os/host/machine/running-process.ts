@@ -119,6 +119,22 @@ function guardFiles(scope: ProcessScope, files: Files): Files {
   };
 }
 
+function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNullable<Process['uplink']>): typeof uplink {
+  return (request, signal) => {
+    const aborter = new AbortController();
+    const withdraw = (): void => aborter.abort();
+    const letGo = scope.hold('pipe', withdraw);
+    signal?.addEventListener('abort', withdraw, { once: true });
+    // The result comes from outside the machine, so it waits for the machine's next turn.
+    const nextTurn = (): Promise<void> => new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()));
+    return scope.guard(
+      uplink(request, aborter.signal)
+        .finally(letGo)
+        .then((result) => nextTurn().then(() => result)),
+    );
+  };
+}
+
 function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
   return {
     ...kernel,
@@ -202,9 +218,10 @@ function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: Process
 /** What a child inherits beside environment and directory. */
 const surroundingsOf = ({
   kernel,
-  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, isUser },
+  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, isUser, uplink },
 }: ProcessParts) => ({
   ...(isUser ? { isUser } : {}),
+  ...(uplink ? { uplink } : {}),
   files: files ?? kernel.root,
   namespace: namespace ?? 'host',
   ...(hostname ? { hostname } : {}),
@@ -255,6 +272,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     fileSpace: parts.space.measure,
     disk: guardDisk(scope, parts.disk),
     network: parts.stack.networkFor(scope, options.namespace ?? 'host'),
+    uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
     clock,
     random,
     crypto: parts.crypto,

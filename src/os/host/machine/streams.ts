@@ -64,6 +64,13 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
   readonly output: ByteWriter;
   /** Keys have been typed that no program has read yet. */
   readonly hasInput: boolean;
+  /**
+   * The learner typed this job's command, and every key that the job has read. A new job inherits this from the one that creates it.
+   * An interactive shell sets it before it reads a command.
+   */
+  isTyped: boolean;
+  /** The learner typed the keys that were read last. */
+  readonly wasReadTyped: boolean;
   readonly cursorColumn: number;
   readonly mode: TerminalMode;
   /** These two are `input` as text. */

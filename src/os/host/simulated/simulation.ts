@@ -60,6 +60,8 @@ export interface Simulation {
   heal(): void;
   /** Runs until `predicate` holds; rejects after `limitMs` of lab time, with `what` in its message. */
   until(predicate: () => boolean, limitMs: number, what: string): Promise<void>;
+  /** Does real work, such as reading a file, while lab time stands still. */
+  outsideTime<T>(work: () => Promise<T>): Promise<T>;
   /** Runs for `ms` of lab time. */
   run(ms: number): Promise<void>;
   /** Runs until `promise` has settled and gives its outcome; rejects after `limitMs` of lab time. */
@@ -249,7 +251,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
             if (target?.machine) machine.queue.enqueue(() => target.machine && link(powered, target));
           },
           asset: options.asset ?? ((name) => Promise.reject(new Error(`no asset ${name}`))),
-          load: (importer) => new Promise((resolve, reject) => loads.push(() => importer().then(resolve, reject))),
+          load: (importer) => simulation.outsideTime(importer),
           onTimerSet: () => undefined,
         },
       );
@@ -303,6 +305,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
         deadlineMs: events.nowMs + limitMs,
         timeoutError: () => new Error(`${what}: not within ${limitMs} ms of lab time`),
       }),
+    outsideTime: (work) => new Promise((resolve, reject) => loads.push(() => work().then(resolve, reject))),
     run: (ms) => waitFor({ predicate: () => false, deadlineMs: events.nowMs + ms, timeoutError: undefined }),
     async settle(promise, limitMs, what) {
       let isSettled = false;

@@ -20,6 +20,7 @@ const [LF, CR] = [10, 13];
 
 interface Job {
   mode: TerminalMode;
+  isTyped: boolean;
   readonly onSignal: (signal: TerminalSignal) => void;
   /** This is the shell that created the job, and that shell's own job. */
   readonly creator?: { readonly scope: ProcessScope | undefined; readonly job: Job };
@@ -40,6 +41,9 @@ function withCarriageReturns(chunk: Uint8Array | string): Uint8Array | string {
 class Device {
   size = DEFAULT_SIZE;
   isInputEnded = false;
+  /** All the input that waits to be read has come from the learner's keyboard. */
+  isInputTyped = false;
+  wasReadTyped = false;
   onStarved: (() => void) | undefined;
   readonly cursor = new Cursor();
   readonly resizeListeners = new Set<() => void>();
@@ -153,6 +157,18 @@ class OpenTerminal implements Terminal {
     return this.device.discipline.hasInput;
   }
 
+  get isTyped(): boolean {
+    return this.job.isTyped;
+  }
+
+  set isTyped(isTyped: boolean) {
+    this.job.isTyped = isTyped;
+  }
+
+  get wasReadTyped(): boolean {
+    return this.device.wasReadTyped;
+  }
+
   get cursorColumn(): number {
     return this.device.cursor.column;
   }
@@ -215,6 +231,10 @@ class OpenTerminal implements Terminal {
     for (await this.#guard(Promise.resolve()); !signal?.aborted; await this.#guard(device.nextChange())) {
       const text = this.#isForeground ? device.discipline.take() : undefined;
       device.flushEcho();
+      if (text !== undefined) {
+        device.wasReadTyped = device.isInputTyped;
+        this.job.isTyped &&= device.isInputTyped;
+      }
       if (text !== undefined || device.isInputEnded) return text || undefined;
       if (this.#isForeground) device.onStarved?.();
       else this.job.onSignal('TTIN');
@@ -223,6 +243,7 @@ class OpenTerminal implements Terminal {
   }
 
   unread(text: string): void {
+    if (text !== '') this.device.isInputTyped &&= this.job.isTyped;
     this.device.discipline.unread(text);
   }
 
@@ -244,7 +265,11 @@ class OpenTerminal implements Terminal {
   }
 
   forJob(onSignal: Job['onSignal']): Terminal {
-    return new OpenTerminal(this.device, { mode: this.mode, onSignal, creator: { scope: this.scope, job: this.job } }, this.scope);
+    return new OpenTerminal(
+      this.device,
+      { mode: this.mode, isTyped: this.isTyped, onSignal, creator: { scope: this.scope, job: this.job } },
+      this.scope,
+    );
   }
 
   forProcess(scope: ProcessScope): Terminal {
@@ -262,7 +287,7 @@ export interface PseudoTerminal {
     readonly stderr: ByteWriter;
   };
   /** It takes the keys. After it's closed, programs read the end of their input. */
-  readonly keyboard: ByteWriter;
+  readonly keyboard: { write(keys: Uint8Array | string, isTyped?: boolean): Promise<void>; close(): void };
   /** Resolves when a program next waits for input. */
   untilStarved(): Promise<void>;
   resize(size: TerminalSize): void;
@@ -272,14 +297,20 @@ export interface PseudoTerminal {
 
 export interface PseudoTerminalOptions extends TerminalAbilities {
   readonly size?: TerminalSize;
+  /** The learner typed the first job's command. */
+  readonly isTyped?: boolean | undefined;
   /** It signals the first process and its children, unless a shell has put another job in the foreground. */
   readonly onSignal?: (signal: 'INT' | 'QUIT' | 'HUP') => void;
 }
 
-export function createPseudoTerminal(screen: ByteWriter, { size, onSignal, ...abilities }: PseudoTerminalOptions = {}): PseudoTerminal {
+export function createPseudoTerminal(
+  screen: ByteWriter,
+  { size, onSignal, isTyped = false, ...abilities }: PseudoTerminalOptions = {},
+): PseudoTerminal {
   // As on Linux, the first job can't be stopped, because no shell could continue it.
   const job: Job = {
     mode: DEFAULT_TERMINAL_MODE,
+    isTyped,
     onSignal: (signal) => void (signal !== 'STOP' && signal !== 'TTIN' && onSignal?.(signal)),
   };
   const device = new Device(screen, abilities, job);
@@ -289,7 +320,8 @@ export function createPseudoTerminal(screen: ByteWriter, { size, onSignal, ...ab
   return {
     stdio: { terminal, stdin: terminal.input, stdout: terminal.output, stderr: terminal.output },
     keyboard: {
-      write(keys) {
+      write(keys, areTyped = false) {
+        device.isInputTyped = areTyped && (device.isInputTyped || !device.discipline.hasInput);
         device.discipline.receive(typeof keys === 'string' ? keys : decoder.decode(keys, { stream: true }));
         device.notify();
         return Promise.resolve();

@@ -24,7 +24,7 @@ const ADDONS: readonly (readonly [address: RegExp, path: string])[] = [
   ],
 ];
 
-/** ingress-nginx publishes one for each provider. All lead to the add-on, as the workstation has it. */
+/** ingress-nginx publishes one for each provider. All lead to the add-on. */
 const INGRESS_NGINX =
   /^https:\/\/(?:raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.+\/deploy\/static\/provider\/.+\/deploy|kind\.sigs\.k8s\.io\/examples\/ingress\/deploy-ingress-nginx)\.yaml$/;
 /** The Gateway API publishes its standard CRDs with each release. All of these URLs serve the lab's own CRDs. */
@@ -32,11 +32,10 @@ const GATEWAY_API =
   /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:latest\/download|download\/v1\.\d+\.\d+)\/standard-install\.yaml$/;
 /** Matches the hosts of all these addresses. Every curl asks, and nearly all of them are for the cluster. */
 const PUBLISHERS = /\.(?:io|com)$/;
-const INGRESS_ADDON = '/usr/share/addons/ingress.yaml';
 
 /** The path of an example (`pods/simple-pod.yaml`) that an address means; undefined for other addresses. */
 export function examplePath(url: URL): string | undefined {
-  const address = `${url.origin}${decodeURIComponent(url.pathname)}`;
+  const address = `${url.origin}${url.pathname}`;
   const addon = ADDONS.find(([pattern]) => pattern.test(address));
   return addon ? addon[1] : ADDRESSES.map((pattern) => pattern.exec(address)?.[1]).find((path) => path !== undefined);
 }
@@ -44,7 +43,7 @@ export function examplePath(url: URL): string | undefined {
 /** The example at an address; undefined where the lab holds none. */
 export async function examplePage(process: Process, url: URL): Promise<string | undefined> {
   if (!PUBLISHERS.test(url.hostname)) return undefined;
-  if (INGRESS_NGINX.test(url.href) && process.files.stat(INGRESS_ADDON)) return process.files.readText(INGRESS_ADDON);
+  if (INGRESS_NGINX.test(url.href)) return process.asset('ingress-nginx');
   if (GATEWAY_API.test(url.href)) return process.asset('gateway-crds');
   const path = examplePath(url);
   if (path === undefined) return undefined;

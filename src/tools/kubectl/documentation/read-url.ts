@@ -1,6 +1,6 @@
-/** -f with an address: the examples of the documentation, and whatever a server in the lab's own network has. */
+/** -f with an address: a file from outside the lab, or whatever a server in the lab's own network has. */
 import { createHttpClient, DnsError, header, HTTP_REASONS, lookUp, NetworkError, type Process } from '#host';
-import { isBeyondLab, NO_INTERNET } from '#shell';
+import { DownloadError, isBeyondLab, NO_INTERNET, pageResponse, resolveOutside } from '#shell';
 import { CommandError } from '../errors.ts';
 import { examplePage, examplePath } from './pages.ts';
 
@@ -41,18 +41,18 @@ export async function readUrl(process: Process, given: string): Promise<string> 
   const refusalOf = (cause: string): CommandError => new CommandError(`unable to read URL "${given}", ${cause}`);
   let url = parsed(given);
   for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
-    const held = await examplePage(process, url);
-    if (held !== undefined) return held;
-    if (examplePath(url) !== undefined) throw refusalOf(`${NO_INTERNET}, and this is none of the examples it holds`);
-    if (isBeyondLab(url.hostname)) throw refusalOf(NO_INTERNET);
     try {
+      const page = await resolveOutside(process, url, examplePage);
+      if (page !== undefined) return await pageResponse(page).text();
+      if (examplePath(url) !== undefined) throw refusalOf(`${NO_INTERNET}, and this is none of the examples it holds`);
+      if (isBeyondLab(url.hostname)) throw refusalOf(NO_INTERNET);
       const answer = await sendRequest(process, url);
       if ('text' in answer) return answer.text;
       if ('refusal' in answer) throw refusalOf(answer.refusal);
       url = answer.location;
     } catch (error) {
       if (error instanceof DnsError) throw refusalOf(`lookup ${url.hostname}: no such host`);
-      if (error instanceof NetworkError) throw refusalOf(error.message);
+      if (error instanceof NetworkError || error instanceof DownloadError) throw refusalOf(error.message);
       throw error;
     }
   }

@@ -1,5 +1,5 @@
 /** What ssh and sshd say to each other after their certificates: one streaming call per session. Not SSH's own protocol, whose encryption the lab has no use for. */
-import type { page } from '#contracts';
+import type { downloads, page } from '#contracts';
 
 /** Where sshd listens. */
 export const SSH_PORT = 22;
@@ -27,11 +27,16 @@ export interface OpenRequest {
   /** The command line, as one text; none: a login shell. */
   readonly command?: string;
   readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean; readonly hasPage?: boolean };
+  /** The client can ask the lab for files from outside. */
+  readonly hasUplink: boolean;
+  /** The learner typed the ssh command. */
+  readonly isTyped: boolean;
   readonly env: Readonly<Record<string, string>>;
 }
 /** From the client, after the first message. */
 export type FromClient =
-  | { readonly stdin: Uint8Array }
+  | { readonly stdin: Uint8Array; readonly isTyped?: boolean }
+  | { readonly download: number; readonly result?: downloads.Result }
   | { readonly stdinEnd: true }
   | { readonly resize: { readonly columns: number; readonly rows: number } }
   | { readonly id: number; readonly reply: page.Reply };
@@ -39,6 +44,7 @@ export type FromClient =
 export type FromServer =
   | { readonly stdout: Uint8Array }
   | { readonly stderr: Uint8Array }
+  | { readonly download: number; readonly wanted?: downloads.Request }
   | { readonly wantsInput: true }
   | { readonly exitCode: number }
   | { readonly id: number; readonly request: page.Request };

@@ -23,6 +23,7 @@ import {
   type FromServer,
   type OpenRequest,
 } from './protocol.ts';
+import { uplinkForServer } from './uplink.ts';
 
 /** ServerAliveInterval and what three unanswered ones come to. */
 const ALIVE_EVERY_MS = 15_000;
@@ -95,7 +96,10 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   });
   const tty = request.terminal !== undefined;
   let stopInput: Stop | undefined;
-  const startInput = (): void => void (stopInput ??= forwardInput(process, { stdin: withInput, tty }, (message) => stream.send(message)));
+  const forwardDownload = uplinkForServer(process, tty, (message) => stream.send(message));
+  const isTyped = (): boolean => process.stdin.terminal?.wasReadTyped ?? process.terminal?.isTyped ?? false;
+  const sendInput = (message: FromClient): Promise<void> => stream.send('stdin' in message ? { ...message, isTyped: isTyped() } : message);
+  const startInput = (): void => void (stopInput ??= forwardInput(process, { stdin: withInput, tty }, sendInput));
   try {
     await stream.send(request);
     // Keys stay here until the command reads, so that `ssh worker-1 sleep 5` doesn't swallow what is typed ahead.
@@ -105,6 +109,7 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
       if ('stdout' in message) await process.stdout.write(message.stdout);
       else if ('stderr' in message) await process.stderr.write(message.stderr);
       else if ('request' in message) forwardRequest(process, stream, message);
+      else if ('download' in message) forwardDownload(message.download, message.wanted);
       else if ('wantsInput' in message) startInput();
       else {
         stopInput?.();
@@ -181,6 +186,8 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       user,
       ...(command === undefined ? {} : { command }),
       ...(wantsTerminal ? { terminal: { columns, rows, ...abilities } } : {}),
+      hasUplink: process.uplink !== undefined,
+      isTyped: process.terminal?.isTyped ?? false,
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

@@ -10,6 +10,7 @@ import {
   type Child,
   type Process,
   type Program,
+  type PseudoTerminal,
   type RpcCall,
   type RpcStream,
 } from '#host';
@@ -24,6 +25,7 @@ import {
   type FromServer,
   type OpenRequest,
 } from './protocol.ts';
+import { uplinkToClient } from './uplink.ts';
 
 const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 
@@ -75,26 +77,23 @@ async function serveSession(
   if (!opening) return;
   if (opening.user !== 'root') throw new RpcError('PermissionDenied', 'Permission denied (publickey).');
   const { requestPage, onReply } = pageRequests((message) => stream.send(message));
+  const downloads = uplinkToClient((message) => stream.send(message));
   const encoder = new TextEncoder();
   const writer = (name: 'stdout' | 'stderr'): ByteWriter => ({
-    write: (chunk) =>
-      stream.send(
-        (name === 'stdout'
-          ? { stdout: typeof chunk === 'string' ? encoder.encode(chunk) : chunk }
-          : { stderr: typeof chunk === 'string' ? encoder.encode(chunk) : chunk }) as FromServer,
-      ),
+    write: (chunk) => stream.send({ [name]: typeof chunk === 'string' ? encoder.encode(chunk) : chunk } as FromServer),
     close: () => undefined,
   });
   const pty =
     opening.terminal &&
     createPseudoTerminal(writer('stdout'), {
       size: opening.terminal,
+      isTyped: opening.isTyped,
       wantsMarks: opening.terminal.wantsMarks,
       requestPage: opening.terminal.hasPage ? requestPage : undefined,
       onSignal: (signal) => child.killGroup(signal),
     });
   const pipe = createPipe();
-  const input = pty?.keyboard ?? pipe.writer;
+  const input: PseudoTerminal['keyboard'] = pty?.keyboard ?? pipe.writer;
   let asked: Promise<void> | undefined;
   const askForInput = (): Promise<void> => (asked ??= stream.send({ wantsInput: true }).catch(() => input.close()));
   const stdin: ByteReader = { ...pipe.reader, read: () => askForInput().then(() => pipe.reader.read()) };
@@ -107,16 +106,19 @@ async function serveSession(
     ...(pty?.stdio ?? { stdin, stdout: writer('stdout'), stderr: writer('stderr') }),
     privileged: true,
     isUser: true,
+    uplink: opening.hasUplink ? downloads.uplink : undefined,
     ...(opening.login === undefined ? {} : { checkpointKey: `login/${opening.login}` }),
   });
   const hangUp = (): void => {
+    downloads.close();
     pty?.hangUp();
     child.kill('HUP');
   };
   call.signal.addEventListener('abort', hangUp, { once: true });
   const pump = async (): Promise<void> => {
     for (let message = await stream.receive(); message; message = await stream.receive()) {
-      if ('stdin' in message) await input.write(message.stdin);
+      if ('stdin' in message) await input.write(message.stdin, message.isTyped);
+      else if ('download' in message) downloads.onResult(message.download, message.result);
       else if ('stdinEnd' in message) input.close();
       else if ('resize' in message) pty?.resize(message.resize);
       else if ('reply' in message) onReply(message.id, message.reply);
@@ -126,6 +128,7 @@ async function serveSession(
   // What the client sends into a shell that has ended, or stops sending, is its own affair.
   pump().catch(() => input.close());
   const { code } = await child.exit;
+  downloads.close();
   await stream.send({ exitCode: code });
 }
 

@@ -19,7 +19,8 @@ import { encodeBase64 } from '#stdlib';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
-import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
+import { NO_INTERNET, nothingOutside, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { unpaced } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
@@ -168,6 +169,19 @@ interface Fetched {
   readonly close: () => void;
 }
 
+/** Only a plain download is resolved outside the lab, and only if the command doesn't say where to connect. */
+async function outsidePage(process: Process, url: URL, options: GivenOptions, builtIn: Outside): Promise<Page | undefined> {
+  if (options.has('resolve') || options.has('connect-to') || !['GET', 'HEAD'].includes(options.value('X') ?? 'GET')) return undefined;
+  try {
+    return await resolveOutside(process, url, builtIn);
+  } catch (error) {
+    if (!(error instanceof DownloadError)) throw error;
+    if (error.status) throw new CurlError(22, `The requested URL returned error: ${error.status}\n(${error.message})`);
+    if (error.message.startsWith(NO_INTERNET)) throw new CurlError(6, `Could not resolve host: ${url.hostname}\n(${error.message})`);
+    throw new CurlError(7, `Failed to connect to ${url.hostname}: ${error.message}`);
+  }
+}
+
 async function fetchOnce(
   process: Process,
   url: URL,
@@ -176,7 +190,7 @@ async function fetchOnce(
   outside: Outside,
   traced: Traced,
 ): Promise<Fetched> {
-  const page = body === undefined ? await outside(process, url) : undefined;
+  const page = body === undefined ? await outsidePage(process, url, options, outside) : undefined;
   if (page !== undefined) return { response: pageResponse(page), url, close: () => undefined };
   const method = options.value('X') ?? (options.has('I') ? 'HEAD' : body === undefined ? 'GET' : 'POST');
   const given = options

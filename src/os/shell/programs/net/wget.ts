@@ -11,7 +11,8 @@ import {
 } from '#host';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
 import { openForWriting } from '../../io.ts';
-import { nothingOutside, pageResponse, withCause, type Outside } from '../../outside.ts';
+import { NO_INTERNET, nothingOutside, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
 import { traceFetch, type Traced } from './tracing.ts';
@@ -49,8 +50,20 @@ function complaint(error: NetworkError, address: string): UsageError {
   return new UsageError('error getting response');
 }
 
+async function outsidePage(process: Process, url: URL, builtIn: Outside): Promise<Page | undefined> {
+  try {
+    return await resolveOutside(process, url, builtIn);
+  } catch (error) {
+    if (!(error instanceof DownloadError)) throw error;
+    const { message } = error;
+    throw new UsageError(
+      message.startsWith(NO_INTERNET) ? `bad address '${url.hostname}'\n(${message})` : `can't download '${url.href}': ${message}`,
+    );
+  }
+}
+
 async function sendRequest(process: Process, url: URL, options: GivenOptions, outside: Outside, traced: Traced): Promise<Answer> {
-  const page = await outside(process, url);
+  const page = options.has('post-data') ? undefined : await outsidePage(process, url, outside);
   if (page !== undefined) return { response: pageResponse(page), url, close: () => undefined };
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const [address] = await addressesOf(process, url.hostname);

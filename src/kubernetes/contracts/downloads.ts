@@ -1,0 +1,23 @@
+/** What a command asks of the lab when it needs a file from outside. Machines never fetch anything themselves. */
+
+/** A file that was neither supplied nor built in. */
+export interface MissingFile {
+  /** A browser could read the file here. It has no credentials, query or fragment. */
+  readonly url: string;
+  /** The learner typed the command. It didn't come from a link, a lesson, the bridge or an embedding page. */
+  readonly isTyped: boolean;
+  /** The command is trying several names, so this one may well not exist. */
+  readonly isGuess: boolean;
+}
+
+/** `error` is a clause that the command prints, and `status` is set if the host has responded. */
+export type Result = { readonly bytes: Uint8Array } | { readonly error: string; readonly status?: number };
+
+/** `supplied` looks among the files that the lab was given. Only `missing` can lead to a dialog and to another host. */
+export type Request = { readonly kind: 'supplied'; readonly url: string } | ({ readonly kind: 'missing' } & MissingFile);
+
+/** Resolves to undefined if the lab has no such file, or no page to ask. It never rejects, and `signal` withdraws the request. */
+export type Uplink = (request: Request, signal?: AbortSignal) => Promise<Result | undefined>;
+
+/** An uplink as it crosses threads and ssh, where a signal can't go. A call without a request withdraws the one with that ID. */
+export type NumberedUplink = (id: number, request?: Request) => Promise<Result | undefined>;

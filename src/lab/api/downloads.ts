@@ -1,0 +1,37 @@
+/** How a lab gets files from outside for its commands. The lab itself contacts no host: it only calls these functions. */
+import type { downloads } from '#contracts';
+import { errorMessage } from '#stdlib';
+
+/** Returns the file at a URL, or undefined if it has none. A rejection fails the command with its message. */
+export type Downloads = (url: string) => Promise<Uint8Array | string | undefined>;
+
+export type MissingFile = downloads.MissingFile;
+
+/** Tries to get a file that the lab doesn't have. `signal` aborts when the command no longer waits for it. */
+export type RequestFile = (file: MissingFile, signal: AbortSignal) => Promise<downloads.Result>;
+
+export interface DownloadOptions {
+  /** Its files take precedence over the built-in ones. */
+  readonly downloads?: Downloads | undefined;
+  readonly requestFile?: RequestFile | undefined;
+}
+
+export async function answerDownload(
+  options: DownloadOptions,
+  request: downloads.Request,
+  signal: AbortSignal,
+): Promise<downloads.Result | undefined> {
+  const { url } = request;
+  try {
+    if (request.kind === 'missing') return await options.requestFile?.({ url, isTyped: request.isTyped, isGuess: request.isGuess }, signal);
+    const file = await options.downloads?.(url);
+    if (file === undefined) return undefined;
+    if (typeof file === 'string') return { bytes: new TextEncoder().encode(file) };
+    // The copy keeps the caller's array, which may be a Node Buffer, out of a machine's files.
+    return ArrayBuffer.isView(file)
+      ? { bytes: new Uint8Array(file) }
+      : { error: 'the downloads function has to return a string, a Uint8Array or undefined' };
+  } catch (error) {
+    return { error: errorMessage(error) };
+  }
+}

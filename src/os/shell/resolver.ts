@@ -1,0 +1,58 @@
+/**
+ * Resolves a URL outside the lab for kubectl, kustomize, curl, wget and Helm. It tries the files that the lab was given, then the built-in
+ * ones, and then it asks the page. A process in a pod has no uplink, so it gets only what its program has built in.
+ */
+import { localAddressOf, type Process } from '#host';
+import { isBeyondLab, type Outside, type Page } from './outside.ts';
+import { addressesOf } from './resolve.ts';
+
+export const GITHUB_FILES = 'https://raw.githubusercontent.com';
+
+/** These hosts redirect, or don't let a browser read their files, so the same file is taken from its repository. */
+const MAPPINGS: readonly (readonly [RegExp, string])[] = [
+  [/^https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/examples\//, `${GITHUB_FILES}/kubernetes/website/main/content/en/examples/`],
+  [
+    /^https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/([a-z]{2}(?:-[a-z]{2})?)\/examples\//,
+    `${GITHUB_FILES}/kubernetes/website/main/content/$1/examples/`,
+  ],
+  [/^https?:\/\/(?:www\.)?github\.com\/([^/]+\/[^/]+)\/(?:blob|raw)\//, `${GITHUB_FILES}/$1/`],
+  [/^http:\/\/(raw\.githubusercontent\.com|[^/.]+\.github\.io)\//, 'https://$1/'],
+];
+
+/** A name without a dot, or with one of these endings, can only be a machine's or a Service's. */
+const INNER_NAME = /^[^.]*$|\.(?:svc|local)\.?$/;
+
+/** The message is the cause. `status` is set if the real host has responded. */
+export class DownloadError extends Error {
+  constructor(
+    cause: string,
+    readonly status?: number,
+  ) {
+    super(cause);
+  }
+}
+
+function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Page | undefined {
+  if (result && 'error' in result) throw new DownloadError(result.error, result.status);
+  return result && { status: 200, contentType: 'application/octet-stream', bytes: result.bytes };
+}
+
+/** Returns undefined if the URL is left to the lab's own network. Throws DownloadError. */
+export async function resolveOutside(process: Process, url: URL, builtIn: Outside, isGuess = false): Promise<Page | undefined> {
+  const { uplink } = process;
+  const { hostname } = url;
+  if (!uplink || INNER_NAME.test(hostname) || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
+  const given = url.origin + url.pathname;
+  const mapped = MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), given);
+  const urls = new Set([given, mapped]);
+  for (const each of urls) {
+    const supplied = pageOf(await uplink({ kind: 'supplied', url: each }));
+    if (supplied) return supplied;
+  }
+  for (const each of urls) {
+    const page = await builtIn(process, new URL(each));
+    if (page !== undefined) return page;
+  }
+  if (!isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
+  return pageOf(await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess }));
+}

@@ -1,0 +1,34 @@
+/** An AbortSignal can't cross a thread or a connection. So each request gets a number, and that number alone withdraws the request. */
+
+type Abortable<Request, Reply> = (request: Request, signal: AbortSignal) => Promise<Reply>;
+type Numbered<Request, Reply> = (id: number, request?: Request) => Promise<Reply | undefined>;
+
+/** This is the caller's side. `send` must not reject. */
+export function sendNumbered<Request, Reply>(send: Numbered<Request, Reply>) {
+  let nextId = 1;
+  return (request: Request, signal?: AbortSignal): Promise<Reply | undefined> => {
+    const id = nextId++;
+    const withdraw = (): void => void send(id);
+    signal?.addEventListener('abort', withdraw, { once: true });
+    return send(id, request).finally(() => signal?.removeEventListener('abort', withdraw));
+  };
+}
+
+/** This is the other side. `abortAll` is for a caller that has gone without a word. */
+export function serveNumbered<Request, Reply>(
+  handle: Abortable<Request, Reply>,
+): {
+  readonly receive: Numbered<Request, Reply>;
+  readonly abortAll: () => void;
+} {
+  const open = new Map<number, AbortController>();
+  return {
+    async receive(id, request) {
+      if (request === undefined) return void open.get(id)?.abort();
+      const aborter = new AbortController();
+      open.set(id, aborter);
+      return await handle(request, aborter.signal).finally(() => open.delete(id));
+    },
+    abortAll: () => open.forEach((aborter) => aborter.abort()),
+  };
+}

@@ -1,0 +1,44 @@
+/** Carries a login's requests for outside files to the ssh client, which passes them on through its own uplink. */
+import type { downloads } from '#contracts';
+import type { Process } from '#host';
+import { ignoreFailure, sendNumbered, serveNumbered } from '#stdlib';
+import type { FromClient, FromServer } from './protocol.ts';
+
+const CLOSED: downloads.Result = { error: 'the ssh connection that started this command is closed' };
+
+/** This is sshd's side. `close` fails the requests of the processes that outlive the login. */
+export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
+  const pending = new Map<number, (result: downloads.Result | undefined) => void>();
+  let isClosed = false;
+  const onResult = (id: number, result: downloads.Result | undefined): void => {
+    pending.get(id)?.(result);
+    pending.delete(id);
+  };
+  const ask: downloads.NumberedUplink = (id, wanted) =>
+    new Promise((resolve) => {
+      pending.set(id, resolve);
+      if (isClosed) onResult(id, CLOSED);
+      else send({ download: id, ...(wanted && { wanted }) }).catch(() => onResult(id, CLOSED));
+    });
+  const request = sendNumbered(ask);
+  // Without a connection, the built-in files still work.
+  const uplink: downloads.Uplink = (wanted, signal) =>
+    request(wanted, signal).then((result) => (result === CLOSED && wanted.kind === 'supplied' ? undefined : result));
+  const close = (): void => {
+    isClosed = true;
+    for (const id of pending.keys()) onResult(id, CLOSED);
+  };
+  return { uplink, onResult, close };
+}
+
+/** This is the client's side. A remote terminal knows who typed its commands. Without one, they count as the ssh command does. */
+export function uplinkForServer(process: Process, hasTerminal: boolean, send: (message: FromClient) => Promise<void>) {
+  const { receive } = serveNumbered(async (wanted: downloads.Request, signal) => {
+    const isTyped = process.terminal?.isTyped ?? false;
+    return await process.uplink?.(hasTerminal || wanted.kind === 'supplied' ? wanted : { ...wanted, isTyped }, signal);
+  });
+  return (id: number, wanted: downloads.Request | undefined): void => {
+    const answered = receive(id, wanted).then((result) => send({ download: id, ...(result && { result }) }));
+    void ignoreFailure(answered, 'the session reports a closed connection');
+  };
+}
