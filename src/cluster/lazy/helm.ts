@@ -1,2 +1,2 @@
-/** Lazy code: Helm, which only the workstation has. */
+/** Lazy code: Helm. */
 export { helm, labRepositoryPage } from '#helm';

@@ -1,4 +1,4 @@
-/** Helm, its Tab completion and its chart repository on the workstation. Each loads Helm's code on first use. */
+/** Helm, its Tab completion and its chart repository. Each loads Helm's code on first use. */
 import { lazyProgram, type Program } from '#host';
 import { CHART_REPOSITORY_URL, cobraCompleter } from '#kubectl';
 import type { Completer, Outside } from '#shell';
@@ -7,7 +7,8 @@ const loadHelm = () => import('../lazy/helm.ts');
 
 export const helm: Program = lazyProgram(loadHelm, (loaded) => loaded.helm);
 
-export const completeHelm: Completer = cobraCompleter('helm', helm);
+/** Completes Helm's arguments, and leaves those of other programs to `others`. */
+export const withHelmCompletion = (others: Completer): Completer => (request) => (request.words[0] === 'helm' ? cobraCompleter('helm', helm) : others)(request);
 
 /** Serves the lab's chart repository to curl and wget. */
 export const chartRepositoryPage: Outside = async (process, url) =>

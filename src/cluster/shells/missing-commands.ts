@@ -18,7 +18,7 @@ const ON_WORKSTATION: Hints = [
 
 const ON_NODE: Hints = [
   ['docker podman buildah nerdctl', () => `The nodes run containerd, so try "crictl ps". ${BUILDS} on the workstation.`],
-  ['helm minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
+  ['minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
 ];
 
 const hintIn =

@@ -10,6 +10,7 @@ import { installedRelease, nodeTools, packaged, ssh, sudo } from '#node-tools';
 import { curlWith, download, genericPrograms, manWith, shell, waitingEdit, wgetWith, yq, type Programs } from '#shell';
 import type { NodeServices } from '#systemd';
 import { builtInPage } from './built-in-pages.ts';
+import { helm, withHelmCompletion } from './helm-tools.ts';
 import { nodeHint } from './missing-commands.ts';
 
 const KUBELET: ComponentManual = {
@@ -41,6 +42,7 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   programs.set('crictl', packaged('cri-tools', crictl));
   programs.set('edit', waitingEdit);
   programs.set('download', download);
+  programs.set('helm', helm);
   programs.set('yq', yq);
   programs.set('man', manWith(programs));
   programs.set('pager', programs.get('less')!);
@@ -59,6 +61,6 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
-  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: kubectlCompleter(packaged('kubectl', kubectl)) }));
+  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: withHelmCompletion(kubectlCompleter(packaged('kubectl', kubectl))) }));
   return programs;
 }

@@ -9,15 +9,14 @@ import { curlWith, download, edit, genericPrograms, manWith, shell, wgetWith, yq
 import { lazyTool } from '../lazy/programs.ts';
 import { builtInPage } from './built-in-pages.ts';
 import { etcdSnapshotTool } from './etcd-tools.ts';
-import { completeHelm, helm } from './helm-tools.ts';
+import { helm, withHelmCompletion } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
 import { addPackageTools, upgradable } from './workstation-packages.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
 
 /** Tab completion for the workstation's programs. */
-export const workstationCompleter: Completer = (request) =>
-  (request.words[0] === 'helm' ? completeHelm : kubectlCompleter(upgradable('kubectl', kubectl)))(request);
+export const workstationCompleter: Completer = withHelmCompletion(kubectlCompleter(upgradable('kubectl', kubectl)));
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {

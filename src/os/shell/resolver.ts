@@ -37,8 +37,11 @@ function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Pa
   return result && { status: 200, contentType: 'application/octet-stream', bytes: result.bytes };
 }
 
-/** Returns undefined if the URL is left to the lab's own network. Throws DownloadError. */
-export async function resolveOutside(process: Process, url: URL, builtIn: Outside, isGuess = false): Promise<Page | undefined> {
+/**
+ * Returns undefined if the URL is left to the lab's own network. `ifMissing` says whether to ask the page, and `guess` asks for a file
+ * that may well not exist. Throws DownloadError.
+ */
+export async function resolveOutside(process: Process, url: URL, builtIn: Outside, ifMissing: 'ask' | 'guess' | 'skip' = 'ask'): Promise<Page | undefined> {
   const { uplink } = process;
   const { hostname } = url;
   if (!uplink || INNER_NAME.test(hostname) || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
@@ -53,6 +56,6 @@ export async function resolveOutside(process: Process, url: URL, builtIn: Outsid
     const page = await builtIn(process, new URL(each));
     if (page !== undefined) return page;
   }
-  if (!isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
-  return pageOf(await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess }));
+  if (ifMissing === 'skip' || !isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
+  return pageOf(await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess: ifMissing === 'guess' }));
 }

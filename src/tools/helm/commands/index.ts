@@ -66,7 +66,7 @@ To install a chart from the lab's repository:
   helm search repo lab
   helm install web lab/hello
 
-To start your own chart, run "helm create NAME". The lab has no Internet access,
-so upload any other chart: use the Files view, or drop it on the page.`,
+To start your own chart, run "helm create NAME". If the lab can't download a chart,
+upload it: use the Files view, or drop it on the page.`,
   commands,
 };

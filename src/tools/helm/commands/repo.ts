@@ -32,7 +32,7 @@ async function passwordOf({ process, flags }: Invocation): Promise<string> {
 const add: HelmCommand = {
   name: 'add',
   short: 'add a chart repository',
-  long: `Save a repository's URL under a name, and download its index. The lab has no Internet access, but it has a repository:\n\n  ${ADD_LAB_REPOSITORY}`,
+  long: `Save a repository's URL under a name, and download its index. The lab can't reach most repositories, but it has one of its own:\n\n  ${ADD_LAB_REPOSITORY}`,
   usage: '[NAME] [URL]',
   argCount: [2, 2],
   flags: [

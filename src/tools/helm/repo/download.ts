@@ -1,4 +1,4 @@
-/** Downloads files from the lab's repository, or over HTTP from a server inside the lab (pkg/getter). */
+/** Downloads files from outside the lab, from its own repository, or over HTTP from a server inside the lab (pkg/getter). */
 import {
   createHttpClient,
   DnsError,
@@ -11,8 +11,8 @@ import {
   type HttpTarget,
   type Process,
 } from '#host';
-import { CHART_REPOSITORY_URL } from '#kubectl';
-import { isBeyondLab, pageResponse } from '#shell';
+import { CHART_REPOSITORY_URL, examplePage } from '#kubectl';
+import { DownloadError, isBeyondLab, NO_INTERNET, pageResponse, resolveOutside, type Outside } from '#shell';
 import { concatBytes, encodeBase64 } from '#stdlib';
 import { HelmError } from '../command.ts';
 import { USER_AGENT } from '../version.ts';
@@ -52,14 +52,12 @@ function parseUrl(text: string, base?: URL): URL {
   }
 }
 
-/** Parses the URL of a repository or a chart. Throws HelmError unless it can be reached from the lab with HTTP. */
+/** Parses the URL of a repository or a chart. Throws HelmError unless it's an HTTP or HTTPS URL. */
 export function reachableUrl(text: string): URL {
   const scheme = /^([a-z][a-z\d+.-]*):/i.exec(text)?.[1]?.toLowerCase() ?? '';
   if (scheme === 'oci') throw new NoInternetError(text);
   if (scheme !== 'http' && scheme !== 'https') throw new HelmError(`could not find protocol handler for: ${scheme}`);
-  const url = parseUrl(text);
-  if (isBeyondLab(url.hostname)) throw new NoInternetError(text);
-  return url;
+  return parseUrl(text);
 }
 
 /** Resolves a reference from an index, such as `index.yaml` or `hello-1.0.0.tgz`, against its repository's URL. */
@@ -106,9 +104,13 @@ async function readResponse(url: URL, response: HttpResponse): Promise<Uint8Arra
   return concatBytes(chunks);
 }
 
+const builtInPage: Outside = (process, url) =>
+  url.host === new URL(CHART_REPOSITORY_URL).host ? labRepositoryPage(process, url.pathname) : examplePage(process, url);
+
 async function request(process: Process, url: URL, access: Access): Promise<Uint8Array | URL> {
-  if (url.host === new URL(CHART_REPOSITORY_URL).host)
-    return readResponse(url, pageResponse(await labRepositoryPage(process, url.pathname)));
+  const page = await resolveOutside(process, url, builtInPage);
+  if (page !== undefined) return readResponse(url, pageResponse(page));
+  if (isBeyondLab(url.hostname)) throw new NoInternetError(url.href);
   const isTls = url.protocol === 'https:';
   const [address] = await lookUp(process, url.hostname);
   if (address === undefined) throw new HelmError(`Get "${url.href}": dial tcp: lookup ${url.hostname}: no such host`);
@@ -131,7 +133,8 @@ export async function download(process: Process, address: string, access: Access
       if (!(result instanceof URL)) return result;
     }
   } catch (error) {
-    if (error instanceof NetworkError || error instanceof DnsError) throw new HelmError(`Get "${address}": ${error.message}`);
+    if (error instanceof DownloadError && error.message.startsWith(NO_INTERNET)) throw new NoInternetError(address);
+    if (error instanceof NetworkError || error instanceof DownloadError || error instanceof DnsError) throw new HelmError(`Get "${address}": ${error.message}`);
     throw error;
   }
   throw new HelmError(`Get "${address}": stopped after ${REDIRECTS_MAX} redirects`);

@@ -1,6 +1,6 @@
 /**
- * The example manifests of Kubernetes' documentation, and the pod network that its page on kubeadm leads to, by their addresses. The lab has no Internet: it holds files of its own of the same names,
- * kinds and fields (examples.txt), fetched when the first one is asked for.
+ * The built-in manifests, by their URLs. Most of examples.txt is adapted from the examples of the Kubernetes documentation
+ * (© The Kubernetes Authors, CC BY 4.0), and docs/reference/DIFFERENCES.md lists the changes. A machine loads it on first use.
  */
 import type { Process } from '#host';
 
@@ -30,6 +30,10 @@ const INGRESS_NGINX =
 /** The Gateway API publishes its standard CRDs with each release. All of these URLs serve the lab's own CRDs. */
 const GATEWAY_API =
   /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:latest\/download|download\/v1\.\d+\.\d+)\/standard-install\.yaml$/;
+/** These kustomizations, of the Gateway API and of NGINX Gateway Fabric, install the same CRDs. */
+const GATEWAY_BASES =
+  /^https:\/\/raw\.githubusercontent\.com\/(?:kubernetes-sigs\/gateway-api\/(?!v0\.)[^/]+\/config\/crd|nginx(?:inc)?\/nginx-gateway-fabric\/[^/]+\/config\/crd\/gateway-api\/standard)\/kustomization\.yaml$/;
+const GATEWAY_KUSTOMIZATION = 'resources:\n- https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml\n';
 /** Matches the hosts of all these addresses. Every curl asks, and nearly all of them are for the cluster. */
 const PUBLISHERS = /\.(?:io|com)$/;
 
@@ -45,6 +49,7 @@ export async function examplePage(process: Process, url: URL): Promise<string | 
   if (!PUBLISHERS.test(url.hostname)) return undefined;
   if (INGRESS_NGINX.test(url.href)) return process.asset('ingress-nginx');
   if (GATEWAY_API.test(url.href)) return process.asset('gateway-crds');
+  if (GATEWAY_BASES.test(url.href)) return GATEWAY_KUSTOMIZATION;
   const path = examplePath(url);
   if (path === undefined) return undefined;
   const text = `\n${await process.asset('examples')}`;

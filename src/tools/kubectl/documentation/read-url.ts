@@ -1,6 +1,6 @@
 /** -f with an address: a file from outside the lab, or whatever a server in the lab's own network has. */
 import { createHttpClient, DnsError, header, HTTP_REASONS, lookUp, NetworkError, type Process } from '#host';
-import { DownloadError, isBeyondLab, NO_INTERNET, pageResponse, resolveOutside } from '#shell';
+import { DownloadError, isBeyondLab, NO_INTERNET, resolveOutside } from '#shell';
 import { CommandError } from '../errors.ts';
 import { examplePage, examplePath } from './pages.ts';
 
@@ -36,18 +36,18 @@ async function sendRequest(process: Process, url: URL): Promise<Answer> {
   }
 }
 
-/** The text at an address. Throws CommandError with the cause where there is none. */
-export async function readUrl(process: Process, given: string): Promise<string> {
+/** Returns the file at a URL. Throws CommandError with the cause if there is none. */
+export async function readUrlBytes(process: Process, given: string): Promise<Uint8Array> {
   const refusalOf = (cause: string): CommandError => new CommandError(`unable to read URL "${given}", ${cause}`);
   let url = parsed(given);
   for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
     try {
       const page = await resolveOutside(process, url, examplePage);
-      if (page !== undefined) return await pageResponse(page).text();
+      if (page !== undefined) return typeof page === 'string' ? new TextEncoder().encode(page) : page.bytes;
       if (examplePath(url) !== undefined) throw refusalOf(`${NO_INTERNET}, and this is none of the examples it holds`);
       if (isBeyondLab(url.hostname)) throw refusalOf(NO_INTERNET);
       const answer = await sendRequest(process, url);
-      if ('text' in answer) return answer.text;
+      if ('text' in answer) return new TextEncoder().encode(answer.text);
       if ('refusal' in answer) throw refusalOf(answer.refusal);
       url = answer.location;
     } catch (error) {
@@ -58,3 +58,5 @@ export async function readUrl(process: Process, given: string): Promise<string> 
   }
   throw refusalOf(`stopped after ${REDIRECTS_MAX} redirects`);
 }
+
+export const readUrl = async (process: Process, given: string): Promise<string> => new TextDecoder().decode(await readUrlBytes(process, given));

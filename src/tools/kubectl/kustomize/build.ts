@@ -1,17 +1,18 @@
 /** A kustomization's build: resources and bases accumulated, generators, components and transformers run, names and references fixed. */
 import type { JsonObject, KubeObject } from '#apimachinery';
 import type { Process } from '#host';
-import { NO_INTERNET, resolvePath } from '#shell';
+import { resolvePath } from '#shell';
 import { parseDocuments } from '../documents.ts';
 import { readUrl } from '../documentation/read-url.ts';
 import { CommandError } from '../errors.ts';
 import { missingText, rootDirectory, rootFile } from './files.ts';
 import { runGenerators } from './generators.ts';
 import { contentHash } from './hash.ts';
-import { loadKustomization, type Kustomization } from './kustomization.ts';
+import { parseKustomization, readKustomization, type Kustomization } from './kustomization.ts';
 import { inOrder } from './order.ts';
 import { runJsonPatches, runPatches } from './patches.ts';
 import { fixReferences } from './references.ts';
+import { directoryUrl, downloadKustomization, fileUrl, isUrl, refuseOtherRepository, withDownloads } from './remote.ts';
 import { runReplacements } from './replacements.ts';
 import { identityOf, identityText, isObject, isSameIdentity, rememberIdentity, resourceOf, type Resource } from './resource.ts';
 import { affixNames, setAnnotations, setImages, setLabels, setNamespace, setReplicas } from './transformers.ts';
@@ -46,10 +47,8 @@ function checked(value: unknown): JsonObject[] {
   return [value];
 }
 
-/** Bases in repositories elsewhere are out of reach. */
-function refuseRemote(path: string): void {
-  if (/^(https?:\/\/|ssh:\/\/|git@|git::|github\.com\/)/.test(path)) throw new CommandError(`${path}: ${NO_INTERNET}`);
-}
+const loadKustomization = async (process: Process, root: string): Promise<Kustomization> =>
+  parseKustomization(process, root, isUrl(root) ? await downloadKustomization(process, root) : readKustomization(process, root));
 
 /** One build: what it reads with, and the directories it is in the middle of. */
 interface Build {
@@ -59,7 +58,8 @@ interface Build {
 
 /** The resources of a file. Throws CommandError; `malformed` where the file is there and is no YAML. */
 async function resourcesOfFile({ process }: Build, root: string, path: string): Promise<Resource[]> {
-  const text = /^https?:\/\//.test(path) ? await readUrl(process, path) : process.files.readText(rootFile(process, root, path));
+  const url = fileUrl(root, path);
+  const text = url ? await readUrl(process, url) : process.files.readText(rootFile(process, root, path));
   try {
     return parseDocuments(text, path).flatMap(checked).map(resourceOf);
   } catch (error) {
@@ -103,17 +103,19 @@ async function accumulateDirectory(build: Build, resources: Resource[], director
 }
 
 async function accumulateResource(build: Build, root: string, path: string, resources: Resource[]): Promise<void> {
+  const remote = directoryUrl(root, path);
+  if (remote) return accumulateDirectory(build, resources, remote, false);
   let refusal: CommandError;
   try {
     return append(resources, await resourcesOfFile(build, root, path));
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     refusal = new CommandError(`accumulating resources from '${path}': ${error.message}`);
-    if (error.message.startsWith('MalformedYAMLError')) throw refusal;
+    if (error.message.startsWith('MalformedYAMLError') || isUrl(root) || isUrl(path)) throw refusal;
   }
   try {
     const absolute = resolvePath(root, path);
-    refuseRemote(path);
+    refuseOtherRepository(path);
     await accumulateDirectory(build, resources, rootDirectory(build.process, root, absolute), false);
   } catch (error) {
     throw withPrefix(`accumulation err='${refusal.message}'`, error);
@@ -130,10 +132,13 @@ async function accumulate(build: Build, root: string, kustomization: Kustomizati
       throw withPrefix('accumulating resources', error);
     }
   }
-  runGenerators(process, root, kustomization, resources);
+  const files = await withDownloads(process, root, kustomization);
+  runGenerators(process, files, kustomization, resources);
   for (const path of kustomization.components ?? []) {
-    const absolute = resolvePath(root, path);
-    if (!process.files.stat(absolute))
+    const remote = directoryUrl(root, path);
+    if (!remote) refuseOtherRepository(path);
+    const absolute = remote ?? resolvePath(root, path);
+    if (!remote && (isUrl(root) || !process.files.stat(absolute)))
       throw new CommandError(
         `accumulating components: loader.New "must build at directory: not a valid directory: ${missingText(process, absolute, absolute)}"`,
       );
@@ -144,15 +149,15 @@ async function accumulate(build: Build, root: string, kustomization: Kustomizati
       throw new CommandError(`accumulating components: accumulateDirectory: ${JSON.stringify(error.message)}`);
     }
   }
-  await runPatches(process, root, kustomization, resources);
+  await runPatches(process, files, kustomization, resources);
   setNamespace(resources, kustomization.namespace);
   affixNames(resources, kustomization);
   setLabels(resources, kustomization);
   setAnnotations(resources, kustomization);
-  await runJsonPatches(process, root, kustomization, resources);
+  await runJsonPatches(process, files, kustomization, resources);
   setReplicas(resources, kustomization);
   setImages(resources, kustomization);
-  await runReplacements(process, root, kustomization, resources);
+  await runReplacements(process, files, kustomization, resources);
 }
 
 const LOCAL = 'config.kubernetes.io/local-config';
@@ -162,8 +167,9 @@ const LOCAL = 'config.kubernetes.io/local-config';
  * Deprecated fields are warned of on stderr. Throws CommandError in kustomize's words.
  */
 export async function buildKustomization(process: Process, path: string): Promise<KubeObject[]> {
-  refuseRemote(path);
-  const root = rootDirectory(process, process.cwd, path);
+  const remote = directoryUrl(process.cwd, path);
+  if (!remote) refuseOtherRepository(path);
+  const root = remote ?? rootDirectory(process, process.cwd, path);
   const kustomization = await loadKustomization(process, root);
   const resources: Resource[] = [];
   await accumulate({ process, visiting: [root] }, root, kustomization, resources);

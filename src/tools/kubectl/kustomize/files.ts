@@ -3,6 +3,12 @@ import type { Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
 import { CommandError } from '../errors.ts';
 
+/** A kustomization's directory, and its remote files by the paths that it gives them. */
+export interface Root {
+  readonly directory: string;
+  readonly downloaded: ReadonlyMap<string, Uint8Array>;
+}
+
 /** `evalsymlink failure on '/a/b' : lstat /a: no such file or directory`: the first part of the path that is missing. */
 export function missingText(process: Process, told: string, absolute: string): string {
   let missing = absolute;
@@ -21,13 +27,13 @@ export function rootFile(process: Process, root: string, path: string): string {
 }
 
 /** The content of a file in or below a root. */
-export function readRootFile(process: Process, root: string, path: string): Uint8Array {
-  return process.files.readBytes(rootFile(process, root, path));
+export function readRootFile(process: Process, root: Root, path: string): Uint8Array {
+  return root.downloaded.get(path) ?? process.files.readBytes(rootFile(process, root.directory, path));
 }
 
 /** The text of a file in or below a root. */
-export function readRootText(process: Process, root: string, path: string): string {
-  return process.files.readText(rootFile(process, root, path));
+export function readRootText(process: Process, root: Root, path: string): string {
+  return new TextDecoder().decode(readRootFile(process, root, path));
 }
 
 /** The directory to build. Throws CommandError where it is none. */

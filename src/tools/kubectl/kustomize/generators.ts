@@ -4,7 +4,7 @@ import type { Process } from '#host';
 import { baseName } from '#shell';
 import { encodeBase64 } from '#stdlib';
 import { CommandError } from '../errors.ts';
-import { readRootFile } from './files.ts';
+import { readRootFile, type Root } from './files.ts';
 import type { GeneratorArgs, GeneratorOptions, Kustomization } from './kustomization.ts';
 import { identitiesOf, isObject, isSameIdentity, resourceOf, type Identity, type Resource } from './resource.ts';
 
@@ -30,7 +30,7 @@ function literalPair(text: string): Pair {
   return [text.slice(0, equals), encoder.encode(quoted && value.length > 1 ? quoted[2]! : value)];
 }
 
-function filePair(process: Process, root: string, text: string): Pair {
+function filePair(process: Process, root: Root, text: string): Pair {
   const equals = text.indexOf('=');
   if (text.indexOf('=', equals + 1) > equals && equals >= 0) throw new CommandError("key names or file paths cannot contain '='");
   const path = text.slice(equals + 1);
@@ -55,7 +55,7 @@ function environmentPairs(process: Process, text: string): Pair[] {
   return pairs;
 }
 
-function pairsOf(process: Process, root: string, args: GeneratorArgs, kind: string): Pair[] {
+function pairsOf(process: Process, root: Root, args: GeneratorArgs, kind: string): Pair[] {
   const { literals = [], files = [], envs = [], env } = args;
   const environments = env === undefined ? envs : [...envs, env];
   const goList = (list: readonly string[]): string => `[${list.join(' ')}]`;
@@ -108,7 +108,7 @@ function optionsOf(own: GeneratorOptions = {}, shared: GeneratorOptions = {}): G
   };
 }
 
-function generated(process: Process, root: string, kind: string, args: GeneratorArgs, shared: GeneratorOptions | undefined): Resource {
+function generated(process: Process, root: Root, kind: string, args: GeneratorArgs, shared: GeneratorOptions | undefined): Resource {
   if (!args.name) throw new CommandError(`a ${kind.toLowerCase()} must have a name`);
   const options = optionsOf(args.options, shared);
   const resource = resourceOf({
@@ -166,7 +166,7 @@ function absorb(resources: Resource[], made: Resource, behaviour: string): void 
 }
 
 /** Runs the generators of a kustomization over what its resources gave. Throws CommandError in kustomize's words. */
-export function runGenerators(process: Process, root: string, kustomization: Kustomization, resources: Resource[]): void {
+export function runGenerators(process: Process, root: Root, kustomization: Kustomization, resources: Resource[]): void {
   const { configMapGenerator = [], secretGenerator = [], generatorOptions } = kustomization;
   for (const [kind, list] of [
     ['ConfigMap', configMapGenerator],

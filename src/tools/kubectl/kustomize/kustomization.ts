@@ -122,7 +122,7 @@ const UNSUPPORTED =
     ' ',
   );
 
-const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+export const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 const DEPRECATED: readonly (readonly [field: string, instead: string])[] = [
   ['bases', 'resources'],
@@ -222,14 +222,18 @@ function checkShape(value: unknown, shape: Shape, path: string): void {
   }
 }
 
-/** Reads the kustomization of a directory and warns of deprecated fields. Throws CommandError in kustomize's words. */
-export async function loadKustomization(process: Process, root: string): Promise<Kustomization> {
-  const { files } = process;
+/** Returns the text of a local directory's kustomization. */
+export function readKustomization({ files }: Process, root: string): string {
   const found = FILE_NAMES.filter((name) => files.stat(joinPath(root, name))?.kind === 'file');
   if (found.length === 0)
     throw new CommandError(`unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root}'`);
   if (found.length > 1) throw new CommandError(`Found multiple kustomization files under: ${root}\n`);
-  const value = parse(files.readText(joinPath(root, found[0]!)), found[0]!);
+  return files.readText(joinPath(root, found[0]!));
+}
+
+/** Parses a kustomization and warns of deprecated fields. Throws CommandError in kustomize's words. */
+export async function parseKustomization(process: Process, root: string, text: string): Promise<Kustomization> {
+  const value = parse(text, FILE_NAMES[0]!);
   for (const [field, instead] of DEPRECATED)
     if (field in value)
       await process.stderr.write(

@@ -6,7 +6,7 @@ import { loadRegexps } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
-import { readRootText } from './files.ts';
+import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Patch } from './kustomization.ts';
 import {
   identitiesOf,
@@ -113,7 +113,7 @@ function mergeByName(resources: Resource[], merges: readonly JsonObject[], optio
   }
 }
 
-function textOf(process: Process, root: string, patch: Patch, configured: () => string): string {
+function textOf(process: Process, root: Root, patch: Patch, configured: () => string): string {
   if (patch.patch !== undefined && patch.path !== undefined)
     throw new CommandError(`${configured()}patch and path can't be set at the same time`);
   if (patch.patch !== undefined) return patch.patch;
@@ -126,7 +126,7 @@ function textOf(process: Process, root: string, patch: Patch, configured: () => 
   }
 }
 
-async function runPatch(process: Process, root: string, resources: Resource[], patch: Patch): Promise<void> {
+async function runPatch(process: Process, root: Root, resources: Resource[], patch: Patch): Promise<void> {
   const configured = (): string => `trouble configuring builtin PatchTransformer with config: \`\n${writeYaml(patch)}\`: `;
   const text = textOf(process, root, patch, configured);
   const told = patch.path === undefined ? `patch: ${JSON.stringify(text.trim())}` : `path: ${JSON.stringify(patch.path)}`;
@@ -148,7 +148,7 @@ function strategicRefusal(paths: readonly string[], why: string): CommandError {
   return new CommandError(`trouble configuring builtin PatchStrategicMergeTransformer with config: \`\n${writeYaml({ paths })}\`: ${why}`);
 }
 
-function strategicFile(process: Process, root: string, path: string, paths: readonly string[]): string {
+function strategicFile(process: Process, root: Root, path: string, paths: readonly string[]): string {
   try {
     return readRootText(process, root, path);
   } catch (error) {
@@ -158,7 +158,7 @@ function strategicFile(process: Process, root: string, path: string, paths: read
 }
 
 /** Strategic patches and patches with targets: they see names before this kustomization's prefix. */
-export async function runPatches(process: Process, root: string, kustomization: Kustomization, resources: Resource[]): Promise<void> {
+export async function runPatches(process: Process, root: Root, kustomization: Kustomization, resources: Resource[]): Promise<void> {
   const { patchesStrategicMerge = [], patches = [] } = kustomization;
   for (const entry of patchesStrategicMerge) {
     const isInline = entry.includes('\n') || /^\s*\{/.test(entry);
@@ -175,7 +175,7 @@ export async function runPatches(process: Process, root: string, kustomization: 
 /** patchesJson6902, which run after names, labels and annotations are set. */
 export async function runJsonPatches(
   process: Process,
-  root: string,
+  root: Root,
   { patchesJson6902 = [] }: Kustomization,
   resources: Resource[],
 ): Promise<void> {

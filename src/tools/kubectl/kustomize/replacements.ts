@@ -4,7 +4,7 @@ import type { Process } from '#host';
 import { loadRegexps, type Regexps } from '#stdlib';
 import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
-import { readRootText } from './files.ts';
+import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Replacement, ReplacementOptions, ReplacementTarget, Selector } from './kustomization.ts';
 import { identitiesOf, isObject, type Resource } from './resource.ts';
 import { isSelected } from './selection.ts';
@@ -134,7 +134,7 @@ function replace(resources: readonly Resource[], { source, targets }: Replacemen
 /** Runs the replacements of a kustomization. Throws CommandError in kustomize's words. */
 export async function runReplacements(
   process: Process,
-  root: string,
+  root: Root,
   { replacements = [] }: Kustomization,
   resources: readonly Resource[],
 ): Promise<void> {
