@@ -8,7 +8,10 @@ const loadHelm = () => import('../lazy/helm.ts');
 export const helm: Program = lazyProgram(loadHelm, (loaded) => loaded.helm);
 
 /** Completes Helm's arguments, and leaves those of other programs to `others`. */
-export const withHelmCompletion = (others: Completer): Completer => (request) => (request.words[0] === 'helm' ? cobraCompleter('helm', helm) : others)(request);
+export const withHelmCompletion =
+  (others: Completer): Completer =>
+  (request) =>
+    (request.words[0] === 'helm' ? cobraCompleter('helm', helm) : others)(request);
 
 /** Serves the lab's chart repository to curl and wget. */
 export const chartRepositoryPage: Outside = async (process, url) =>

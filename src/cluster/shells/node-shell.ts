@@ -61,6 +61,7 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
-  for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: withHelmCompletion(kubectlCompleter(packaged('kubectl', kubectl))) }));
+  for (const name of ['sh', 'bash'])
+    programs.set(name, shell({ programs, completer: withHelmCompletion(kubectlCompleter(packaged('kubectl', kubectl))) }));
   return programs;
 }

@@ -19,8 +19,8 @@ const MAPPINGS: readonly (readonly [RegExp, string])[] = [
   [/^http:\/\/(raw\.githubusercontent\.com|[^/.]+\.github\.io)\//, 'https://$1/'],
 ];
 
-/** A name without a dot, or with one of these endings, can only be a machine's or a Service's. */
-const INNER_NAME = /^[^.]*$|\.(?:svc|local)\.?$/;
+/** A name without a dot, or with one of these endings, belongs to a machine, a Service or the lab's chart repository. */
+const INNER_NAME = /^[^.]*$|\.(?:svc|local|tabernetes\.example)\.?$/;
 
 /** The message is the cause. `status` is set if the real host has responded. */
 export class DownloadError extends Error {
@@ -41,10 +41,16 @@ function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Pa
  * Returns undefined if the URL is left to the lab's own network. `ifMissing` says whether to ask the page, and `guess` asks for a file
  * that may well not exist. Throws DownloadError.
  */
-export async function resolveOutside(process: Process, url: URL, builtIn: Outside, ifMissing: 'ask' | 'guess' | 'skip' = 'ask'): Promise<Page | undefined> {
+export async function resolveOutside(
+  process: Process,
+  url: URL,
+  builtIn: Outside,
+  ifMissing: 'ask' | 'guess' | 'skip' = 'ask',
+): Promise<Page | undefined> {
   const { uplink } = process;
   const { hostname } = url;
-  if (!uplink || INNER_NAME.test(hostname) || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
+  const isInner = INNER_NAME.test(hostname) || (url.protocol === 'http:' && !isBeyondLab(hostname));
+  if (!uplink || isInner || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
   const given = url.origin + url.pathname;
   const mapped = MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), given);
   const urls = new Set([given, mapped]);
@@ -57,5 +63,7 @@ export async function resolveOutside(process: Process, url: URL, builtIn: Outsid
     if (page !== undefined) return page;
   }
   if (ifMissing === 'skip' || !isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
-  return pageOf(await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess: ifMissing === 'guess' }));
+  return pageOf(
+    await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess: ifMissing === 'guess' }),
+  );
 }

@@ -134,7 +134,8 @@ export async function download(process: Process, address: string, access: Access
     }
   } catch (error) {
     if (error instanceof DownloadError && error.message.startsWith(NO_INTERNET)) throw new NoInternetError(address);
-    if (error instanceof NetworkError || error instanceof DownloadError || error instanceof DnsError) throw new HelmError(`Get "${address}": ${error.message}`);
+    if (error instanceof NetworkError || error instanceof DownloadError || error instanceof DnsError)
+      throw new HelmError(`Get "${address}": ${error.message}`);
     throw error;
   }
   throw new HelmError(`Get "${address}": stopped after ${REDIRECTS_MAX} redirects`);

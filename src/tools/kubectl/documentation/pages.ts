@@ -33,7 +33,8 @@ const GATEWAY_API =
 /** These kustomizations, of the Gateway API and of NGINX Gateway Fabric, install the same CRDs. */
 const GATEWAY_BASES =
   /^https:\/\/raw\.githubusercontent\.com\/(?:kubernetes-sigs\/gateway-api\/(?!v0\.)[^/]+\/config\/crd|nginx(?:inc)?\/nginx-gateway-fabric\/[^/]+\/config\/crd\/gateway-api\/standard)\/kustomization\.yaml$/;
-const GATEWAY_KUSTOMIZATION = 'resources:\n- https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml\n';
+const GATEWAY_KUSTOMIZATION =
+  'resources:\n- https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml\n';
 /** Matches the hosts of all these addresses. Every curl asks, and nearly all of them are for the cluster. */
 const PUBLISHERS = /\.(?:io|com)$/;
 

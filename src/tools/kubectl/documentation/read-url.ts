@@ -59,4 +59,5 @@ export async function readUrlBytes(process: Process, given: string): Promise<Uin
   throw refusalOf(`stopped after ${REDIRECTS_MAX} redirects`);
 }
 
-export const readUrl = async (process: Process, given: string): Promise<string> => new TextDecoder().decode(await readUrlBytes(process, given));
+export const readUrl = async (process: Process, given: string): Promise<string> =>
+  new TextDecoder().decode(await readUrlBytes(process, given));

@@ -17,13 +17,15 @@ const REPOSITORY = /^https:\/\/(?:[^/]+\/){4}/;
 
 export const isUrl = (path: string): boolean => /^https?:\/\//.test(path);
 
-const urlIn = (root: string, path: string): string => new URL(path.split('/').map(encodeURIComponent).join('/'), `${root}/`).href.replace(/\/+$/, '');
+const urlIn = (root: string, path: string): string =>
+  new URL(path.split('/').map(encodeURIComponent).join('/'), `${root}/`).href.replace(/\/+$/, '');
 
 /** Returns the URL of a remote file, and undefined for a local one. Throws CommandError if a remote base reaches out of its root. */
 export function fileUrl(root: string, path: string): string | undefined {
   if (isUrl(path)) return path;
   if (!isUrl(root)) return undefined;
-  if (path.startsWith('/') || !urlIn(root, path).startsWith(`${root}/`)) throw new CommandError(`security; file '${path}' is not in or below '${root}'`);
+  if (path.startsWith('/') || !urlIn(root, path).startsWith(`${root}/`))
+    throw new CommandError(`security; file '${path}' is not in or below '${root}'`);
   return urlIn(root, path);
 }
 
@@ -39,7 +41,9 @@ export function directoryUrl(root: string, path: string): string | undefined {
   if (!isUrl(root) || isUrl(path) || MANIFEST.test(path)) return undefined;
   refuseOtherRepository(path);
   if (path.startsWith('/') || !`${urlIn(root, path)}/`.startsWith(REPOSITORY.exec(`${root}/`)?.[0] ?? root))
-    throw new CommandError(`security; bases in kustomizations found in cloned git repos must be within the repo, but base '${path}' is outside`);
+    throw new CommandError(
+      `security; bases in kustomizations found in cloned git repos must be within the repo, but base '${path}' is outside`,
+    );
   return urlIn(root, path);
 }
 
