@@ -9,10 +9,8 @@ const ON_WORKSTATION: Hints = [
     'systemctl journalctl crictl ctr kubelet containerd iptables iptables-save ipvsadm nft service reboot poweroff shutdown halt',
     (name) => `${name} is on the nodes. Log in to one with "ssh NODE"; "kubectl get nodes" lists them.`,
   ],
-  ['docker podman buildah nerdctl', () => `The lab has no Docker. ${BUILDS}. The nodes have crictl.`],
+  ['docker docker-compose podman buildah nerdctl', () => `The lab has no Docker. ${BUILDS}. The nodes have crictl.`],
   ['kind k3d k3s microk8s eksctl gcloud aws az', () => 'The lab already has a cluster. Try "kubectl get nodes".'],
-  ['code gedit emacs notepad', () => 'Use "edit FILE", nano or vi.'],
-  ['git', () => 'The lab has no Internet access. Download the files yourself, and drop them on this page.'],
   ['kubectx kubens', () => 'Use "kubectl config use-context NAME" and "kubectl config set-context --current --namespace=NAME".'],
 ];
 
@@ -21,10 +19,24 @@ const ON_NODE: Hints = [
   ['minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
 ];
 
+const lacks = (advice: string) => (name: string) => `The lab doesn't simulate ${name}. ${advice}`.trim();
+
+const EVERYWHERE: Hints = [
+  ['code gedit emacs notepad', () => 'Use "edit FILE", nano or vi.'],
+  ['git gh svn', lacks('Download the files yourself, and drop them on this page.')],
+  ['python python2 python3 pip pip3 pipx perl ruby gem php node npm npx yarn', lacks('Scripts can use bash, awk, sed, jq and yq.')],
+  ['go gcc cc g++ make cargo rustc java javac mvn gradle dotnet', lacks("It can't build programs or run compiled ones.")],
+  ['cfssl cfssljson easyrsa keytool certbot mkcert', lacks('Use openssl for keys and certificates.')],
+  ['brew snap yum dnf zypper', lacks('Its machines use apt-get.')],
+  ['ab hey wrk siege', lacks('To generate load, run curl or wget in a loop.')],
+  ['k9s stern kompose skaffold tilt telepresence istioctl linkerd cilium calicoctl argocd flux velero terraform ansible', lacks('')],
+  ['cosign trivy falco kube-bench kubesec strace gdb nmap mtr tshark socat tmux screen', lacks('')],
+];
+
 const hintIn =
   (hints: Hints) =>
   (name: string): string | undefined =>
-    hints.find(([names]) => names.split(' ').includes(name))?.[1](name);
+    [...hints, ...EVERYWHERE].find(([names]) => names.split(' ').includes(name))?.[1](name);
 
 export const workstationHint = hintIn(ON_WORKSTATION);
 export const nodeHint = hintIn(ON_NODE);

@@ -82,7 +82,8 @@ function assemble({ system, own = {}, with: extra = [], unknownCommand }: Userla
   const generic = genericPrograms(byFile);
   Object.assign(programs, Object.fromEntries(generic));
   const installed = system === 'busybox' || system === 'alpine' ? busyboxPrograms(byFile) : generic;
-  if (system === 'alpine') for (const name of [...ALPINE_ONLY, ...extra]) installed.set(name, generic.get(name)!);
+  if (system === 'alpine')
+    for (const [name, program] of generic) if (ALPINE_ONLY.includes(name) || extra.includes(name)) installed.set(name, program);
   for (const [name, program] of installed) {
     const path = pathOf(system, name, extra);
     if (path !== undefined) programs[path] = program;
@@ -93,8 +94,10 @@ function assemble({ system, own = {}, with: extra = [], unknownCommand }: Userla
     isLenient: system === 'tools',
   });
   const sh = unknownCommand ? withUnknownScripts(plain, unknownCommand) : plain;
-  for (const name of ['sh', 'ash', 'bash', 'dash', 'zsh']) programs[name] = sh;
-  for (const name of SHELLS[system]) programs[`/bin/${name}`] = sh;
+  for (const name of ['sh', 'ash', 'bash', 'dash', 'zsh']) {
+    programs[name] = sh;
+    if (SHELLS[system].includes(name) || extra.includes(name)) programs[`/bin/${name}`] = sh;
+  }
   return Object.assign(programs, own);
 }
 

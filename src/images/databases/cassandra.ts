@@ -1,5 +1,5 @@
 /** Cassandra's ring: nodes hear of one another through their seeds, and nodetool shows who answers. It holds no data. */
-import type { Process, Program } from '#host';
+import { FileError, type Process, type Program } from '#host';
 import { DATABASES } from '../facts/databases.ts';
 import { readCommandLine } from './command-line.ts';
 import { openStore } from './data-directory.ts';
@@ -17,6 +17,19 @@ interface Member {
 const [CQL_PORT, GOSSIP_PORT, JMX_PORT] = DATABASES['library/cassandra'].ports;
 const GOSSIP_EVERY_MS = 5_000;
 const GOSSIP_TIMEOUT_MS = 500;
+const LOG_DIRECTORY = '/var/log/cassandra';
+
+/** Logs to the console and to system.log. Cassandra keeps running if it can't write the file. */
+async function log(process: Process, messages: readonly string[]): Promise<void> {
+  const text = messages.map((message) => `INFO  [main] ${plainTime(process)} ${message}\n`).join('');
+  await process.stdout.write(text);
+  try {
+    process.files.append(`${LOG_DIRECTORY}/system.log`, text);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    await print(process, `WARN  [main] ${plainTime(process)} Cannot write ${LOG_DIRECTORY}/system.log: ${error.message}`);
+  }
+}
 
 const request = (process: Process, verb: string, host = '127.0.0.1', port: number = JMX_PORT) =>
   clientOf<string, string[]>(process, 'cassandra', host, port).once(verb);
@@ -110,13 +123,12 @@ async function start(process: Process, version: string, directory: string): Prom
   ];
   await serve(process, JMX_PORT, protocol);
   void gossipWithSeeds();
-  for (const line of [
+  await log(process, [
     `Cassandra version: ${version}`,
     `Node /${self.address}:${GOSSIP_PORT} state jump to NORMAL`,
     `Starting listening for CQL clients on /0.0.0.0:${CQL_PORT} (unencrypted)...`,
     'Startup complete',
-  ])
-    await print(process, `INFO  [main] ${plainTime(process)} ${line}`);
+  ]);
   return undefined;
 }
 
@@ -128,7 +140,7 @@ export function cassandra({ repository, publisher, version = '5.0.5' }: Edition)
     name: 'cassandra',
     ports: [CQL_PORT, GOSSIP_PORT, JMX_PORT],
     commands: ['cassandra', ...ENTRY_SCRIPTS],
-    files: { [directory]: WRITABLE },
+    files: { [directory]: WRITABLE, [LOG_DIRECTORY]: WRITABLE },
     tools: () => ({ ...installed({ nodetool, cqlsh }), '/ready-probe.sh': readyProbe }),
     start: (process) => start(process, version, directory),
   };

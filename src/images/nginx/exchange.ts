@@ -57,12 +57,16 @@ export type Outcome = Reply | string;
 
 export const statusReply = (status: number, headers: HeaderPairs = []): Reply => ({ status, headers });
 
+export const schemeOf = ({ port, request }: Exchange): string => (port.tls && !request.peer.skippedTls ? 'https' : 'http');
+
 /** Redirects the client. A path becomes an absolute URL with the port on which nginx listens. */
-export function redirectReply({ scope, port, host, instance }: Exchange, status: number, target: string): Reply {
+export function redirectReply(exchange: Exchange, status: number, target: string): Reply {
+  const { scope, port, host, instance } = exchange;
+  const scheme = schemeOf(exchange);
   if (!target.startsWith('/') || !scope.isOn('absolute_redirect', true)) return statusReply(status, [['location', target]]);
-  const suffix = port.number === (port.tls ? 443 : 80) || !scope.isOn('port_in_redirect', true) ? '' : `:${port.number}`;
+  const suffix = port.number === (scheme === 'https' ? 443 : 80) || !scope.isOn('port_in_redirect', true) ? '' : `:${port.number}`;
   const name = host || (instance.process.network.addresses[0] ?? '127.0.0.1');
-  return statusReply(status, [['location', `${port.tls ? 'https' : 'http'}://${name}${suffix}${target}`]]);
+  return statusReply(status, [['location', `${scheme}://${name}${suffix}${target}`]]);
 }
 
 /** Tests a pattern and keeps its groups as `$1` and as named variables. Throws PatternError if matching takes too long. */

@@ -133,8 +133,16 @@ const REASONS: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
+/** nginx's internal status for a plain request to a TLS port. `error_page` can catch it, and the client sees 400. */
+export const PLAIN_TO_TLS = 497;
+
+export const sentStatus = (status: number): number => (status === PLAIN_TO_TLS ? 400 : status);
+
 /** nginx's built-in page of a status. */
 export function statusPage(status: number, product: string): string {
-  const title = `${status} ${REASONS[status] ?? ''}`.trim();
-  return `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>${product}</center>\r\n</body>\r\n</html>\r\n`;
+  const code = sentStatus(status);
+  const heading = `${code} ${REASONS[code] ?? ''}`.trim();
+  const cause = status === PLAIN_TO_TLS ? 'The plain HTTP request was sent to HTTPS port' : '';
+  const [title, detail] = cause ? [`${code} ${cause}`, `<center>${cause}</center>\r\n`] : [heading, ''];
+  return `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${heading}</h1></center>\r\n${detail}<hr><center>${product}</center>\r\n</body>\r\n</html>\r\n`;
 }

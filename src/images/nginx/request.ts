@@ -13,7 +13,7 @@ import { byteLength, PatternError } from '#stdlib';
 import { checkAccess } from './access.ts';
 import { sizeBytes } from './arguments.ts';
 import { redirectReply, splitTarget, statusReply, type Exchange, type Instance, type Outcome, type Reply } from './exchange.ts';
-import { statusPage } from './files.ts';
+import { PLAIN_TO_TLS, sentStatus, statusPage } from './files.ts';
 import { logAccess, logError } from './logs.ts';
 import type { Location, Port } from './model.ts';
 import { proxy } from './proxy.ts';
@@ -125,7 +125,7 @@ async function withErrorPage(exchange: Exchange, reply: Reply): Promise<Reply> {
   exchange.status = reply.status;
   const replaced = await follow(exchange, target);
   if (replaced.body === undefined || override === '') return replaced;
-  const status = Number(override ?? reply.status);
+  const status = Number(override ?? sentStatus(reply.status));
   const headers = replaced.headers.filter(([name]) => status === 200 || (name !== 'accept-ranges' && name !== 'last-modified'));
   return { ...replaced, status, headers: [...headers, ...reply.headers] };
 }
@@ -155,14 +155,14 @@ async function* logged(exchange: Exchange, body: AsyncIterable<BodyChunk>): Asyn
 
 async function finish(exchange: Exchange, reply: Reply): Promise<HttpAnswer> {
   const { instance, scope, request } = exchange;
-  const { status } = reply;
+  const status = reply.body === undefined ? sentStatus(reply.status) : reply.status;
   exchange.status = status;
   if (status === 444 && reply.body === undefined) {
     await logAccess(exchange);
     throw new NetworkError('ECONNRESET', 'EOF');
   }
   const product = scope.isOn('server_tokens', true) ? `nginx/${instance.version}` : 'nginx';
-  const body = reply.body ?? (status < 300 ? '' : statusPage(status, product));
+  const body = reply.body ?? (status < 300 ? '' : statusPage(reply.status, product));
   const isWhole = typeof body === 'string' || body instanceof Uint8Array;
   const headers: (readonly [string, string])[] = [
     ['server', product],
@@ -178,7 +178,7 @@ async function finish(exchange: Exchange, reply: Reply): Promise<HttpAnswer> {
   const sent = request.method === 'HEAD' || status === 204 ? '' : body;
   exchange.sentBytes = byteLength(sent);
   await logAccess(exchange);
-  return { ...reply, headers, body: sent };
+  return { ...reply, status, headers, body: sent };
 }
 
 /** Answers one request that arrived on a port. */
@@ -214,7 +214,9 @@ export async function handleRequest(instance: Instance, port: Port, request: Inc
   counters.active++;
   try {
     if (port.servers.length > 1 || configuration.patterns.size > 0) exchange.server = findServer(configuration, port, host, exchange);
-    reply = uri === undefined ? statusReply(400) : await follow(exchange, enter(exchange, undefined));
+    exchange.scope = exchange.server.scope;
+    if (uri === undefined) reply = statusReply(400);
+    else reply = request.peer.skippedTls ? statusReply(PLAIN_TO_TLS) : await follow(exchange, enter(exchange, undefined));
     if (reply.body === undefined) reply = await withErrorPage(exchange, reply);
   } catch (error) {
     if (!(error instanceof PatternError)) throw error;

@@ -48,7 +48,7 @@ function listenOptions(configuration: Configuration, port: Port): ListenOptions 
   if (!port.tls) return address;
   const identityFor: ListenOptions['identityFor'] = (name) =>
     port.identities.get(findServer(configuration, port, name, { captures: [], values: new Map() }));
-  return { ...address, identity: identityFor('') ?? [...port.identities.values()][0]!, identityFor };
+  return { ...address, identity: identityFor('') ?? [...port.identities.values()][0]!, identityFor, acceptsPlain: true };
 }
 
 /** Returns why the process may not bind a port. */

@@ -2,7 +2,7 @@
 import { header } from '#host';
 import type { Pattern } from '#stdlib';
 import { ConfigurationError, type Warn } from './errors.ts';
-import { capture, rootOf, type Exchange } from './exchange.ts';
+import { capture, rootOf, schemeOf, type Exchange } from './exchange.ts';
 import type { Directive } from './syntax.ts';
 
 const REFERENCE = /\$(?:([1-9])|\{(\w+)\}|(\w+))/g;
@@ -37,7 +37,7 @@ const BUILT_IN: ReadonlyMap<string, (exchange: Exchange) => string | number | un
     document_uri: ({ uri }) => uri,
     host: ({ host, server }) => host || server.names[0],
     hostname: ({ instance }) => instance.process.hostname,
-    https: ({ port }) => (port.tls ? 'on' : ''),
+    https: (exchange) => (schemeOf(exchange) === 'https' ? 'on' : ''),
     is_args: ({ args }) => (args ? '?' : ''),
     msec: (exchange) => (wallMs(exchange) / 1000).toFixed(3),
     nginx_version: ({ instance }) => instance.version,
@@ -56,7 +56,7 @@ const BUILT_IN: ReadonlyMap<string, (exchange: Exchange) => string | number | un
     request_method: ({ request }) => request.method,
     request_time: (exchange) => ((wallMs(exchange) - exchange.startMs) / 1000).toFixed(3),
     request_uri: ({ request }) => request.path,
-    scheme: ({ port }) => (port.tls ? 'https' : 'http'),
+    scheme: schemeOf,
     server_addr: ({ instance, request }) => (request.peer.address === '127.0.0.1' ? '127.0.0.1' : instance.process.network.addresses[0]),
     server_name: ({ server }) => server.names[0],
     server_port: ({ port }) => port.number,

@@ -74,7 +74,9 @@ export function standInImage(reference: ImageReference): CatalogImage | undefine
   const application = unknownCommand({ repository, tag, software, facts, ports: ports ?? [] }, () => programs);
   const fallback = BARE_SYSTEM.test(onHub) ? undefined : application;
   const simulated = { ...interpretersOf(onHub, version, facts, application, () => programs), ...software?.tools() };
-  const copying = ['cp', 'install'].map((name) => [`/usr/bin/${name}`, copyingOwnFiles(() => executablesOf(programs)[name]!)] as const);
+  const copying = ['cp', 'install'].map(
+    (name) => [`/usr/bin/${name}`, copyingOwnFiles(() => executablesOf(programs)[name]!, facts)] as const,
+  );
   const everything = userland({
     system: 'tools',
     ...(fallback ? { unknownCommand: missingInShell(facts, fallback) } : {}),

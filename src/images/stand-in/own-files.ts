@@ -1,8 +1,9 @@
 /** Lets a stand-in copy files out of its own image, as init containers do. The real image has files that the lab doesn't know. */
 import { cleanPath, FileError, isWithin, type Process, type Program } from '#host';
 import { baseName, executableText, resolvePath } from '#shell';
+import type { ImageFacts } from '../facts/index.ts';
 import { SERVER_PATH } from './commands.ts';
-import { MAIN_VARIABLE, readHints } from './hints.ts';
+import { isOfConfigMap, MAIN_VARIABLE, mentions, readHints, scriptsOf, type Hints } from './hints.ts';
 
 /** These options of `install` take a value. */
 const VALUE_OPTION = /^-[a-zA-Z]*[mog]$/;
@@ -17,18 +18,29 @@ function copyPlaceholder({ files, argv }: Process, source: string, target: strin
   if (!files.stat(path)) files.write(path, executableText(SERVER_PATH), { mode: 0o755 });
 }
 
-/** Wraps `cp` or `install`. A missing source on a volume is still an error, because the image wouldn't supply it. */
+/** Returns whether a pattern could have matched the output of one of the image's own programs, which the lab only pretends to run. */
+function mayBeGenerated({ files }: Process, facts: ImageFacts | undefined, hints: Hints, path: string): boolean {
+  if (!facts?.binaries || !path.includes('*') || isOfConfigMap(hints, path)) return false;
+  const scripts = scriptsOf(files, hints);
+  return facts.binaries
+    .trim()
+    .split(/\s+/)
+    .some((name) => mentions(scripts, name));
+}
+
+/** Wraps `cp` or `install`. A missing source on a volume is still an error, unless the image could have generated it. */
 export const copyingOwnFiles =
-  (tool: () => Program): Program =>
+  (tool: () => Program, facts: ImageFacts | undefined): Program =>
   async (process) => {
     const { argv, cwd, files, name, stderr } = process;
     if (!(MAIN_VARIABLE in process.env) || argv.some((word) => OTHER_FORM.test(word))) return tool()(process);
-    const { mountPaths } = readHints(files);
+    const hints = readHints(files);
     const sources = argv.filter((word, at) => !word.startsWith('-') && !(name === 'install' && VALUE_OPTION.test(argv[at - 1] ?? '')));
     const target = resolvePath(cwd, sources.pop() ?? '.');
     const own = sources.filter((source) => {
       const path = resolvePath(cwd, source);
-      return !files.stat(path) && !mountPaths.some((mount) => isWithin(path, cleanPath(mount)));
+      if (files.stat(path)) return false;
+      return !hints.mountPaths.some((mount) => isWithin(path, cleanPath(mount))) || mayBeGenerated(process, facts, hints, path);
     });
     if (own.length === 0) return tool()(process);
     for (const source of own) {

@@ -87,6 +87,8 @@ export async function runProgram(
   const launch = prepareLaunch(name, argv, programs, place);
   if (launch?.program) return (await spawnChild(process, launch, options).exit).code;
   await process.stderr.write(`${process.name}: ${launch ? `${name}: ${launch.reason}` : notFoundText(process, name)}\n`);
+  const hint = process.terminal && !launch && programs.hintFor?.(name);
+  if (hint) await process.stderr.write(`${hint}\n`);
   return launch?.code ?? 127;
 }
 

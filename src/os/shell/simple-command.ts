@@ -11,6 +11,7 @@ import { fileErrorText } from './messages.ts';
 import { unitsOf } from './pace.ts';
 import { keptReading, readerOf, writerOf } from './io.ts';
 import { prepareLaunch, type Launch } from './launch.ts';
+import { baseName } from './paths.ts';
 import { endingOnBrokenPipe } from './program.ts';
 import { quoteForShell } from './parameter.ts';
 import { RedirectionError, reportRedirection } from './redirect.ts';
@@ -219,7 +220,7 @@ export async function runNamed(
   const reason = launch?.reason;
   const plain = reason === undefined || launch?.code === 127 ? 'not found' : reason === 'Is a directory' ? 'Permission denied' : reason;
   await shell.complain({ bash: `${name}: ${reason ?? 'command not found'}`, dash: `${name}: ${plain}` });
-  const hint = shell.terminal && !launch ? shell.host.programs.hintFor?.(name) : undefined;
+  const hint = shell.terminal && (launch?.code ?? 127) === 127 ? shell.host.programs.hintFor?.(baseName(name)) : undefined;
   if (hint !== undefined) await writerOf(shell.io, 2).write(`${hint}\n`);
   return launch?.code ?? 127;
 }

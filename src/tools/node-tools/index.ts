@@ -15,7 +15,6 @@ import { scp } from './ssh/scp.ts';
 import { ctr } from './system/ctr.ts';
 import { hostnamectl, timedatectl, whereis } from './system/machine.ts';
 import { lsmod, modprobe, rmmod } from './system/modules.ts';
-import { tcpdump } from './system/no-packets.ts';
 import { conntrack, lsof } from './system/sockets.ts';
 import { fallocate, mkswap, swapoff, swapon } from './system/swap.ts';
 import { service } from './systemctl/service.ts';
@@ -73,7 +72,6 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['mkswap', mkswap],
     ['swapoff', swapoff],
     ['swapon', swapon],
-    ['tcpdump', tcpdump],
     ['whereis', whereis],
     ['iptables', iptables],
     ['iptables-save', iptablesSave],

@@ -48,7 +48,8 @@ describe('the programs of a container', () => {
     expect(await sh('apt-get update && apt-get install -y procps && ps -ef | tail -1')).toMatch(
       /Setting up procps \.\.\.\nroot .* ps -ef\n$/,
     );
-    expect(await sh('apt-get install -y tcpdump')).toContain('The lab has no Internet');
+    expect(await sh('apt-get install -y nmap')).toContain('The lab has no Internet');
+    expect(await sh('apt-get -qq install -y tcpdump && tcpdump')).toMatch(/^tcpdump: there are no packets.*\n$/);
   });
 
   it('ask before they install, and go when they are removed', async () => {

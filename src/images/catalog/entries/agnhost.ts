@@ -89,7 +89,11 @@ const agnhostProgram: Program = async (process) => {
   return process.exec(program, { name: 'agnhost', argv });
 };
 
-const programs = userland({ system: 'alpine', with: ['curl', 'dig', 'host'], own: { '/agnhost': agnhostProgram } });
+const programs = userland({
+  system: 'alpine',
+  with: ['bash', 'curl', 'dig', 'host', 'ip', 'nslookup', 'ss'],
+  own: { '/agnhost': agnhostProgram },
+});
 
 export const agnhost: CatalogImage = {
   repository: 'registry.k8s.io/e2e-test-images/agnhost',

@@ -46,10 +46,30 @@ const bootcamp: Program = async (process) => {
   });
 };
 
+/** Learners read this file in the container. It was written for the lab, and describes what `bootcamp` does. */
+const BOOTCAMP_SOURCE = String.raw`// This file shows what the simulated server does. Editing it has no effect.
+const { createServer } = require('http');
+
+const pod = require('os').hostname();
+const started = new Date();
+let count = 0;
+
+createServer((request, response) => {
+  const now = new Date();
+  console.log('Running On:', pod, '| Total Requests:', ++count,
+    '| App Uptime:', (now - started) / 1000, 'seconds | Log Time:', now.toUTCString());
+  response.setHeader('Content-Type', 'text/plain; charset=utf-8');
+  response.end('Hello Kubernetes bootcamp! | Running on: ' + pod + ' | v=' + process.env.BOOTCAMP_VERSION + '\n');
+}).listen(8080, () => {
+  console.log('Kubernetes Bootcamp App Started At:', started, '| Running On: ', pod, '\n');
+});
+`;
+
 /** gcr.io/google-samples/kubernetes-bootcamp. */
 export const kubernetesBootcamp: CatalogImage = {
   repository: 'gcr.io/google-samples/kubernetes-bootcamp',
   ...imageConfig(BOOTCAMP),
+  files: { '/server.js': { content: BOOTCAMP_SOURCE, mode: 0o644 } },
   releases: [
     { version: 'v2', tags: ['v2'], env: { BOOTCAMP_VERSION: '2' } },
     { version: 'v1', tags: ['v1', 'latest'], env: { BOOTCAMP_VERSION: '1' } },

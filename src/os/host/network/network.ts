@@ -36,6 +36,8 @@ export interface Peer {
   readonly certificate: Certificate | undefined;
   /** Why a presented certificate does not count (listener with `clientAuth: 'request'`), in crypto/x509's words. */
   readonly certificateProblem?: string;
+  /** The client connected without TLS to a port with `acceptsPlain`. */
+  readonly skippedTls?: boolean;
 }
 
 /** An established connection. A connection of a dead process resets; of a dead machine it stalls until a deadline. */
@@ -87,6 +89,8 @@ export interface ListenOptions {
   readonly identity?: Identity;
   /** Another identity for the name that a client asks for (SNI). Since it may change, such a port resumes no sessions. Without any, the handshake fails. */
   readonly identityFor?: (serverName: string) => Identity | undefined;
+  /** A TLS port accepts plain connections too, so that the server can send its own error. See `Peer.skippedTls`. */
+  readonly acceptsPlain?: boolean;
   /** CAs that sign client certificates. */
   readonly clientCas?: readonly Certificate[];
   /** `require`: no connection without a valid client certificate; `request`: verified if given. Default `request`. */

@@ -111,7 +111,14 @@ export function createListeners(parts: StackParts): Listeners {
     client?: ServerSession,
   ): void => {
     const problem = client?.problem === undefined ? {} : { certificateProblem: client.problem };
-    const peer: Peer = { address: syn.mask ?? syn.source.address, port: syn.source.port, certificate: client?.certificate, ...problem };
+    const plain = listener.options.acceptsPlain && !syn.hello ? { skippedTls: true } : {};
+    const peer: Peer = {
+      address: syn.mask ?? syn.source.address,
+      port: syn.source.port,
+      certificate: client?.certificate,
+      ...problem,
+      ...plain,
+    };
     const namespace = namespaces.at(syn.destination.address)?.name ?? 'host';
     const relay = syn.relay === undefined ? undefined : { gate: parts.relays.gate(syn.relay) };
     const { scope } = listener;
@@ -145,7 +152,8 @@ export function createListeners(parts: StackParts): Listeners {
     const alert = (message: string): void => listener.scope.deliver(() => transmit(machine, { t: 'alert', to: packet.from, message }));
     const id = connections.newId();
     const { hello } = packet;
-    if (!listener.options.identity && !listener.options.identityFor) {
+    const { identity, identityFor, acceptsPlain } = listener.options;
+    if ((!identity && !identityFor) || (acceptsPlain && !hello)) {
       if (hello) return alert('tls: first record does not look like a TLS handshake');
       transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address });
       return listener.scope.deliver(() => accept(listener, packet, machine, id));

@@ -24,6 +24,7 @@ import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { unpaced } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
+import { plainToTlsResponse } from './plain-to-tls.ts';
 import { traceFetch, type Traced } from './tracing.ts';
 import { readPassword } from '../../terminal/prompts.ts';
 
@@ -222,10 +223,12 @@ async function fetchOnce(
   const client = createHttpClient({ dial }, process.clock, { ...target, traceparent: traced.traceparent });
   if (method !== 'GET' && method !== 'HEAD') process.network.noteChange?.();
   try {
-    const response = await client.request(
-      { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body === undefined ? {} : { body }) },
-      { timeoutMs },
-    );
+    const response = await client
+      .request(
+        { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body === undefined ? {} : { body }) },
+        { timeoutMs },
+      )
+      .catch(plainToTlsResponse);
     if (options.has('v'))
       await process.stderr.write(
         headText(response)

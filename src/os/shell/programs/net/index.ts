@@ -7,6 +7,7 @@ import { arp, bridge, ifconfig, ip, route } from './interfaces.ts';
 import { nc } from './nc.ts';
 import { ping } from './ping.ts';
 import { netstat, ss, telnet, traceroute } from './sockets.ts';
+import { tcpdump } from './tcpdump.ts';
 import { wget } from './wget.ts';
 
 /** Name → program, in the order one learns them; nc finds what it is to run in `programs`. */
@@ -27,4 +28,5 @@ export const netPrograms = (programs: Programs): readonly (readonly [string, Pro
   ['arp', arp],
   ['netstat', netstat],
   ['ss', ss],
+  ['tcpdump', tcpdump],
 ];

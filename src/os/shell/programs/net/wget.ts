@@ -15,6 +15,7 @@ import { NO_INTERNET, nothingOutside, pageResponse, withCause, type Outside, typ
 import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
+import { plainToTlsResponse } from './plain-to-tls.ts';
 import { traceFetch, type Traced } from './tracing.ts';
 
 const DEFAULT_TIMEOUT_S = 900;
@@ -85,15 +86,17 @@ async function sendRequest(process: Process, url: URL, options: GivenOptions, ou
   const seconds = Number(options.value('T') ?? DEFAULT_TIMEOUT_S);
   if (body !== undefined) process.network.noteChange?.();
   try {
-    const response = await client.request(
-      {
-        method: options.has('spider') ? 'HEAD' : body === undefined ? 'GET' : 'POST',
-        path: `${url.pathname}${url.search}`,
-        headers: traced.headers(headers),
-        ...(body === undefined ? {} : { body }),
-      },
-      { timeoutMs: seconds * 1000 },
-    );
+    const response = await client
+      .request(
+        {
+          method: options.has('spider') ? 'HEAD' : body === undefined ? 'GET' : 'POST',
+          path: `${url.pathname}${url.search}`,
+          headers: traced.headers(headers),
+          ...(body === undefined ? {} : { body }),
+        },
+        { timeoutMs: seconds * 1000 },
+      )
+      .catch(plainToTlsResponse);
     return { response, url, close: () => client.close() };
   } catch (error) {
     client.close();

@@ -20,6 +20,7 @@ dnsutils,bind9-dnsutils,bind-tools,bind9-host: dig host nslookup
 netcat,netcat-openbsd,netcat-traditional,ncat,nmap-ncat: nc netcat
 telnet,inetutils-telnet,busybox-extras: telnet
 traceroute: traceroute
+tcpdump: tcpdump
 vim,vim-tiny: vi vim
 nano: nano
 less: less
