@@ -1,7 +1,7 @@
 /** Commands get outside files from the lab's options. Two maps stand in for the site and the real hosts. */
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { MissingFile } from '#lab';
-import { simulatedLab, type SimulatedLab } from '#lab/simulated';
+import { simulatedLab } from '#lab/simulated';
 import { prepared } from '../student.ts';
 
 const RAW = 'https://raw.githubusercontent.com';
@@ -12,7 +12,7 @@ const configMap = (name: string): string => `{"apiVersion":"v1","kind":"ConfigMa
 const supplied = new Map<string, string | Uint8Array>();
 const hosted = new Map<string, string>();
 const asked: (MissingFile & { signal: AbortSignal })[] = [];
-let site: SimulatedLab;
+let site: Awaited<ReturnType<typeof simulatedLab>>;
 const run = (line: string): Promise<string> => site.run(line).then(({ stdout, stderr }) => stdout + stderr);
 
 beforeAll(async () => {
