@@ -14,7 +14,7 @@ type Syn = Extract<Packet, { t: 'syn' }>;
 /** A handshake half done: our certificate is out, the client's is awaited. */
 interface Accepting {
   readonly listener: BoundListener;
-  readonly syn: Pick<Syn, 'from' | 'source' | 'mask' | 'destination' | 'relay' | 'traceparent'>;
+  readonly syn: Pick<Syn, 'from' | 'hello' | 'source' | 'mask' | 'destination' | 'relay' | 'traceparent'>;
   readonly stopTimer: () => void;
 }
 
