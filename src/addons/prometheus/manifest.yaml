@@ -92,6 +92,8 @@ data:
       - source_labels: [__meta_kubernetes_node_address_InternalIP]
         replacement: $1:9259
         target_label: __address__
+      metric_relabel_configs:
+      - {source_labels: [__name__], regex: kubernetes_feature_enabled, action: drop}
     - job_name: kube-controller-manager
       scheme: https
       tls_config: {insecure_skip_verify: true}
@@ -106,7 +108,7 @@ data:
         target_label: __address__
       metric_relabel_configs:
       - source_labels: [__name__]
-        regex: workqueue_.*_bucket
+        regex: workqueue_.*_bucket|kubernetes_feature_enabled
         action: drop
     # External etcd hosts aren't nodes, so the API doesn't list them and no pod runs there.
     # Open the metrics port on one host at a time, because the member restarts:
@@ -124,6 +126,8 @@ data:
       tls_config: {insecure_skip_verify: true}
       authorization: {credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token}
       kubernetes_sd_configs: [{role: node}]
+      metric_relabel_configs:
+      - {source_labels: [__name__], regex: kubernetes_feature_enabled, action: drop}
     - job_name: cadvisor
       metrics_path: /metrics/cadvisor
       scheme: https

@@ -15,6 +15,7 @@ export interface ApiServerConfig {
   readonly hostname: string;
   readonly advertiseAddress: string;
   readonly release: Release;
+  readonly flagz?: string | undefined;
   readonly securePort: number;
   /** --service-cluster-ip-range, one IPv4 range: 10.96.0.0/12. */
   readonly serviceClusterIpRange: string;

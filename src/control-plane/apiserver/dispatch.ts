@@ -1,5 +1,6 @@
 /** Leads a request that may be served to what answers it: the registry for resources, the server itself for health, metrics, discovery and OpenAPI. */
 import { resourceNotServed } from '#apimachinery';
+import { featureMetric } from '#client';
 import type { HttpAnswer } from '#host';
 import { remoteVersions, serveRemotely } from './aggregation/remote.ts';
 import type { Core, Exchange } from './core.ts';
@@ -22,7 +23,10 @@ async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const { path, query } = exchange.info;
   const health = await core.health.serve(path, query);
   if (health) return health;
-  const metrics = path === '/metrics' ? core.metrics.text() : path === '/metrics/slis' ? core.health.metricsText() : undefined;
+  const { release, flagz } = core.config;
+  if (path === '/flagz' && flagz) return { status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: flagz };
+  const metrics =
+    path === '/metrics' ? core.metrics.text() + featureMetric(release) : path === '/metrics/slis' ? core.health.metricsText() : undefined;
   if (metrics !== undefined) return { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: metrics };
   const remote = /^\/apis(\/[^/]+)?\/?$/.test(path) ? await remoteVersions(core) : [];
   return (

@@ -1,6 +1,6 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
-import { checkReleaseFlags, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
-import { releaseOf } from '#releases';
+import { configuredRelease, flagzText, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
+import { releaseOf, type Release } from '#releases';
 import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
@@ -97,12 +97,13 @@ function portRange(text: string | undefined): readonly [number, number] {
 
 const listOr = (values: readonly string[], fallback: readonly string[]): readonly string[] => (values.length > 0 ? values : fallback);
 
-function readConfig(process: Process, flags: Flags, files: FileReader): ApiServerConfig {
+function readConfig(process: Process, flags: Flags, files: FileReader, release: Release): ApiServerConfig {
   const issuers = listOr(flags.list('service-account-issuer'), defaultConfig.issuers);
   const signingPem = files.text('service-account-signing-key-file');
   return {
     hostname: process.hostname,
-    release: releaseOf(process),
+    release,
+    flagz: flagzText('kube-apiserver', release, flags),
     advertiseAddress: flags.get('advertise-address') ?? process.network.addresses[0] ?? defaultConfig.advertiseAddress,
     securePort: flags.number('secure-port', defaultConfig.securePort),
     serviceClusterIpRange: (flags.get('service-cluster-ip-range') ?? defaultConfig.serviceClusterIpRange).split(',')[0]!,
@@ -169,15 +170,15 @@ function readEncryption({ files, random }: Process, flags: Flags): readonly Encr
 
 /** Reads the command line of a process. Throws an Error with the text the real program would end with. */
 export function readSettings(process: Process): ServerSettings {
-  const release = releaseOf(process);
-  const flags = parseComponentFlags('kube-apiserver', release, process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
-  const removals = checkReleaseFlags('kube-apiserver', release, flags);
+  const flags = parseComponentFlags('kube-apiserver', releaseOf(process), process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
+  const warnings: string[] = [];
+  const release = configuredRelease('kube-apiserver', releaseOf(process), flags, (warning) => warnings.push(warning));
   const files = new FileReader(process, flags);
   const endpoints = flags.list('etcd-servers');
   if (endpoints.length === 0) throw new Error('--etcd-servers must be specified');
   const serving = files.identity('tls-cert-file', 'tls-private-key-file');
   if (!serving) throw new Error('--tls-cert-file and --tls-private-key-file must be specified');
-  const config = readConfig(process, flags, files);
+  const config = readConfig(process, flags, files, release);
   const authorizationFiles = {
     ABAC: flags.get('authorization-policy-file') ?? '',
     Webhook: flags.get('authorization-webhook-config-file') ?? '',
@@ -206,6 +207,6 @@ export function readSettings(process: Process): ServerSettings {
       rootCas: files.certificates('kubelet-certificate-authority'),
     },
     // This comes last, when every other setting has been read.
-    warnings: removals.concat(unusedFlagsWarning(flags) ?? []),
+    warnings: warnings.concat(unusedFlagsWarning(flags) ?? []),
   };
 }

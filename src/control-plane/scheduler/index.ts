@@ -42,7 +42,7 @@ export const kubeScheduler: Program = (process) => {
   return runLeaderComponent(process, flags, {
     name: 'kube-scheduler',
     port: 10259,
-    lead: ({ client, clientFor, telemetry, signal }) =>
+    lead: ({ release, client, clientFor, telemetry, signal }) =>
       startScheduler(
         {
           release,

@@ -99,8 +99,9 @@ export function resourceNotServed(): StatusError {
   return failure(404, 'NotFound', 'the server could not find the requested resource', {});
 }
 /** 409: 'pods "x" already exists'. */
-export function alreadyExists(resource: GroupResource, name: string): StatusError {
-  return failure(409, 'AlreadyExists', `${about(resource, name)} already exists`, detailsOf(resource, name));
+export function alreadyExists(resource: GroupResource, name: string, isTerminating = false): StatusError {
+  const prefix = isTerminating ? 'object is being deleted: ' : '';
+  return failure(409, 'AlreadyExists', `${prefix}${about(resource, name)} already exists`, detailsOf(resource, name));
 }
 /** 409 for a generated name that was taken after all tries. */
 export function generateNameConflict(resource: GroupResource, name: string, retryAfterSeconds: number): StatusError {

@@ -1,5 +1,5 @@
 /** The flags that Kubernetes' components share, with the types of their real `--help`, and how a component reads its command line. */
-import { availableIn, checkGateNames, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
+import { availableIn, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
 import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 
 /** The flags of every component. */
@@ -7,7 +7,8 @@ export const COMPONENT_FLAGS: FlagNames = Object.freeze({
   bool: 'help,h log-json-split-stream log-text-split-stream version',
   level: 'v,v',
   duration: 'log-flush-frequency',
-  string: 'feature-gates log-json-info-buffer-size log-text-info-buffer-size logging-format vmodule',
+  list: 'feature-gates',
+  string: 'log-json-info-buffer-size log-text-info-buffer-size logging-format vmodule',
 });
 
 /** The flags of the control plane's components, which all serve HTTPS. */
@@ -67,12 +68,10 @@ export const componentFlagSpecs = (component: string, release: Release, tables: 
   ...changedFlagsOf(component, release),
 ];
 
-/** Throws an Error for a feature gate that the release lacks. Returns the warnings about removed flags and gates that still work. */
-export function checkReleaseFlags(component: string, release: Release, { entries, names }: Flags): string[] {
-  const pairs = entries.flatMap(([name, value]) => (name === 'feature-gates' ? value.split(',') : []));
-  const gates = pairs.map((pair) => pair.replace(/^kube:|=.*/g, '').trim());
+/** Returns the warnings about removed flags that still work. */
+export function removedFlagWarnings(component: string, release: Release, { names }: Flags): string[] {
   const removed = changedFlagsOf(component, release).filter((flag) => names.includes(flag.name) && isRemovedIn(release, flag));
-  return [...removed.map(({ name, until }) => removalWarning(`The flag --${name}`, until!)), ...checkGateNames(release, gates)];
+  return removed.map(({ name, until }) => removalWarning(`The flag --${name}`, until!));
 }
 
 /** Drops the program's own name from the start of its arguments: the real images run whatever a container's `args` begin with. */

@@ -18,7 +18,9 @@ import {
   type Network,
   type Telemetry,
 } from '#host';
+import type { Release } from '#releases';
 import { errorMessage } from '#stdlib';
+import { featureMetric } from './component-gates.ts';
 import type { RestClient } from './rest-client.ts';
 
 /** What a component's port serves. */
@@ -35,6 +37,9 @@ export interface ComponentServerOptions {
   readonly reviewer?: RestClient;
   /** Named checks of /healthz, /livez and /readyz: resolves to the reason of a failure, or undefined. */
   readonly checks?: Readonly<Record<string, () => string | undefined>>;
+  /** /metrics lists the feature gates of this release. */
+  readonly release?: Release;
+  readonly flagz?: string | undefined;
   /** Further paths. */
   readonly handlers?: Readonly<Record<string, (request: IncomingRequest) => Promise<HttpAnswer>>>;
 }
@@ -125,15 +130,19 @@ export async function delegatedRefusal(
 
 /** Serves a component's port until the process ends. Rejects with NetworkError where the port is taken. */
 export function serveComponent(options: ComponentServerOptions): Promise<Listener> {
-  const { network, telemetry, checks = { ping: () => undefined }, handlers = {}, reviewer } = options;
+  const { network, telemetry, checks = { ping: () => undefined }, handlers = {}, reviewer, release, flagz } = options;
   const handle = async (request: IncomingRequest): Promise<HttpAnswer> => {
     const [path = '/', query = ''] = request.path.split('?');
     if (path === '/healthz' || path === '/livez' || path === '/readyz')
       return handlers[path]?.(request) ?? health(path, checks, new URLSearchParams(query).has('verbose'));
     const refused = reviewer && (await delegatedRefusal(request, path, reviewer));
     if (refused) return refused;
+    if (path === '/flagz' && flagz) return plain(200, flagz);
     if (path === '/metrics')
-      return { ...plain(200, telemetry.metrics.text()), headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']] };
+      return {
+        ...plain(200, telemetry.metrics.text() + (release ? featureMetric(release) : '')),
+        headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']],
+      };
     return handlers[path]?.(request) ?? plain(404, '404 page not found\n');
   };
   const listen = {

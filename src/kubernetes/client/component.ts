@@ -3,7 +3,8 @@
  * kube-scheduler and kube-controller-manager are this and what they do while leading.
  */
 import { randomUid, type Process, type Telemetry, type Identity } from '#host';
-import { checkReleaseFlags, unusedFlagsWarning } from './component-flags.ts';
+import { unusedFlagsWarning } from './component-flags.ts';
+import { configuredRelease, flagzText } from './component-gates.ts';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
 import { eventRecorder } from './event-recorder.ts';
 import { klogTelemetry } from './klog.ts';
@@ -15,6 +16,7 @@ import { errorMessage, type Flags } from '#stdlib';
 
 /** What a leading component is given. */
 export interface LeadingContext {
+  readonly release: Release;
   readonly client: RestClient;
   readonly telemetry: Telemetry;
   /** Aborts when the process is asked to terminate. */
@@ -64,13 +66,20 @@ function keptIdentity({ checkpoint, crypto, clock }: Process, create: () => Iden
   return identity;
 }
 
-async function serve(process: Process, flags: Flags, component: LeaderComponent, telemetry: Telemetry, configAt: ConfigAt): Promise<void> {
+async function serve(
+  process: Process,
+  flags: Flags,
+  component: LeaderComponent,
+  telemetry: Telemetry,
+  configAt: ConfigAt,
+  release: Release,
+): Promise<void> {
   const { files, crypto, network, clock } = process;
   // Both files must load. One client then serves for token reviews and access reviews.
   const [config] = [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')].flatMap((path) =>
     path ? configAt(path) : [],
   );
-  const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, releaseOf(process)) });
+  const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release) });
   const clientCa = flags.get('client-ca-file');
   const port = flags.number('secure-port', component.port);
   if (port === 0) return;
@@ -78,6 +87,8 @@ async function serve(process: Process, flags: Flags, component: LeaderComponent,
     network,
     telemetry,
     port,
+    release,
+    flagz: flagzText(component.name, release, flags),
     address: flags.get('bind-address') ?? '0.0.0.0',
     identity: keptIdentity(process, () =>
       servingIdentity(
@@ -152,8 +163,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
   const terminating = new AbortController();
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
-    const release = releaseOf(process);
-    for (const warning of checkReleaseFlags(component.name, release, flags)) telemetry.log('warning', warning);
+    const release = configuredRelease(component.name, releaseOf(process), flags, (warning) => telemetry.log('warning', warning));
     const path = flags.get('kubeconfig');
     if (!path && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
@@ -163,8 +173,14 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     const clientFor = (suffix: string): RestClient =>
       restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release, suffix) });
     telemetry.log('info', `Starting version="${release.version}"`);
-    await serve(process, flags, component, telemetry, configAt);
-    const end = await elect(process, flags, component, { client: clientFor(''), telemetry, signal: terminating.signal, clientFor });
+    await serve(process, flags, component, telemetry, configAt, release);
+    const end = await elect(process, flags, component, {
+      release,
+      client: clientFor(''),
+      telemetry,
+      signal: terminating.signal,
+      clientFor,
+    });
     if (end === 'released') {
       telemetry.log('info', 'Requested to terminate, exiting');
       return 0;

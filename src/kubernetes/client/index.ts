@@ -22,7 +22,6 @@ export {
 } from './event-recorder.ts';
 export * from './controller.ts';
 export {
-  checkReleaseFlags,
   componentFlagSpecs,
   hasFlag,
   COMPONENT_FLAGS,
@@ -32,6 +31,7 @@ export {
   unusedFlagsWarning,
   withoutProgramName,
 } from './component-flags.ts';
+export * from './component-gates.ts';
 export * from './component-server.ts';
 export * from './scheduling-requirements.ts';
 export * from './known-pod.ts';

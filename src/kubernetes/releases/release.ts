@@ -28,6 +28,8 @@ export interface Release extends ReleaseRow {
   readonly minor: Minor;
   /** Nobody chose the cluster's version, so what a release has removed still works, with a warning. */
   readonly keepsRemoved: boolean;
+  /** A component has set these feature gates to something other than their default. */
+  readonly switchedGates?: ReadonlyMap<string, boolean>;
   has(change: Change): boolean;
   /** Use this only for data that records its own first release, such as the schema. */
   includes(minor: Minor): boolean;

@@ -22,7 +22,7 @@ export interface ProxyConfiguration {
   readonly minSyncPeriodMs: number;
   /** Rules are written at least that often. */
   readonly syncPeriodMs: number;
-  readonly featureGates: readonly string[];
+  readonly featureGates: object;
   /** The fields that the file sets and the lab doesn't act on. */
   readonly ignored: readonly string[];
 }
@@ -50,7 +50,7 @@ const durationOr = (text: string | null | undefined, fallback: string): number =
   parseDuration(text && text !== '0s' && text !== '0' ? text : fallback);
 
 const EFFECTIVE_FIELD =
-  /^(apiVersion|kind|mode|clusterCIDR|hostnameOverride|(healthz|metrics)BindAddress|clientConnection\.kubeconfig|ipvs\.scheduler|\w+\.(minSyncPeriod|syncPeriod|masqueradeAll))$/;
+  /^(apiVersion|kind|mode|featureGates\.\w+|clusterCIDR|hostnameOverride|(healthz|metrics)BindAddress|clientConnection\.kubeconfig|ipvs\.scheduler|\w+\.(minSyncPeriod|syncPeriod|masqueradeAll))$/;
 /** kubeadm writes these values where the default is meant. */
 const DEFAULT_VALUES: readonly unknown[] = [null, false, 0, '', '0', '0s', '0.0.0.0'];
 
@@ -83,7 +83,7 @@ export function parseProxyConfiguration(text: string): ProxyConfiguration {
     metricsBindAddress: file.metricsBindAddress || '127.0.0.1:10249',
     minSyncPeriodMs: durationOr(file[mode]?.minSyncPeriod, '1s'),
     syncPeriodMs: durationOr(file[mode]?.syncPeriod, '30s'),
-    featureGates: Object.keys(file.featureGates ?? {}),
+    featureGates: file.featureGates ?? {},
     ignored: setFields(file).filter((field) => !EFFECTIVE_FIELD.test(field)),
   };
 }

@@ -4,7 +4,8 @@
  */
 import type { Node } from '#api';
 import {
-  checkReleaseFlags,
+  configuredRelease,
+  flagzText,
   inClusterConfig,
   informerFactory,
   klogTelemetry,
@@ -20,7 +21,7 @@ import {
   type InformerFactory,
   type RestConfig,
 } from '#client';
-import { checkGateNames, releaseOf } from '#releases';
+import { releaseOf, type Release } from '#releases';
 import type { HttpAnswer, Process, Program, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
@@ -67,7 +68,14 @@ function healthAnswer(process: Process, health: Health, syncPeriodMs: number, wi
   };
 }
 
-async function serve(process: Process, configuration: ProxyConfiguration, health: Health, telemetry: Telemetry): Promise<void> {
+async function serve(
+  process: Process,
+  configuration: ProxyConfiguration,
+  health: Health,
+  telemetry: Telemetry,
+  release: Release,
+  flagz?: string,
+): Promise<void> {
   const { network } = process;
   const answer = (withEligibility: boolean) => (): Promise<HttpAnswer> =>
     Promise.resolve(healthAnswer(process, health, configuration.syncPeriodMs, withEligibility));
@@ -82,11 +90,12 @@ async function serve(process: Process, configuration: ProxyConfiguration, health
   const { address, port } = splitHostPort(configuration.metricsBindAddress);
   const mode = (): Promise<HttpAnswer> =>
     Promise.resolve({ status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: configuration.mode });
-  await serveComponent({ network, telemetry, port, address, handlers: { '/proxyMode': mode } });
+  await serveComponent({ network, telemetry, port, address, release, flagz, handlers: { '/proxyMode': mode } });
 }
 
 function keepRules(
   process: Process,
+  release: Release,
   configuration: ProxyConfiguration,
   nodeName: string,
   informers: InformerFactory,
@@ -130,7 +139,7 @@ function keepRules(
     const rules = planServiceRules(services.lister.list(), slicesOf, nodeName, {
       ...configuration,
       zone: zoneOf(nodes.lister.get(nodeName)),
-      followsNodeHints: releaseOf(process).has('PreferSameTrafficDistribution'),
+      followsNodeHints: release.has('PreferSameTrafficDistribution'),
     });
     kernel.setServiceRules(OWNER, rules);
     setHealthChecks(planHealthChecks(services.lister.list(), slicesOf, nodeName));
@@ -171,17 +180,16 @@ function watchOwnNode(informers: InformerFactory, nodeName: string, health: Heal
  */
 export const kubeProxy: Program = async (process) => {
   const telemetry = klogTelemetry(process);
-  const release = releaseOf(process);
-  const flags = parseComponentFlags('kube-proxy', release, process.argv, [PROXY_FLAGS]);
+  const flags = parseComponentFlags('kube-proxy', releaseOf(process), process.argv, [PROXY_FLAGS]);
   const terminating = new AbortController();
   const terminated = new Promise<void>((resolve) => terminating.signal.addEventListener('abort', () => resolve(), { once: true }));
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {
     if (!process.kernel) throw new Error('can only be run by root: operation not permitted');
-    for (const warning of checkReleaseFlags('kube-proxy', release, flags)) telemetry.log('warning', warning);
     const file = flags.get('config');
     const configuration = parseProxyConfiguration(file ? process.files.readText(file) : 'kind: KubeProxyConfiguration');
-    for (const warning of checkGateNames(release, configuration.featureGates)) telemetry.log('warning', warning);
+    const warn = (message: string): void => telemetry.log('warning', message);
+    const release = configuredRelease('kube-proxy', releaseOf(process), flags, warn, configuration.featureGates);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
     const { network, clock, files, random } = process;
     const client = restClient({
@@ -209,9 +217,9 @@ export const kubeProxy: Program = async (process) => {
       health,
       process.checkpoint.keep('health', () => health),
     );
-    await serve(process, configuration, health, telemetry);
+    await serve(process, configuration, health, telemetry, release, flagzText('kube-proxy', release, flags));
     const informers = informerFactory({ client, clock, random, telemetry, checkpoint: process.checkpoint });
-    const request = keepRules(process, configuration, nodeName, informers, health, telemetry, terminating.signal);
+    const request = keepRules(process, release, configuration, nodeName, informers, health, telemetry, terminating.signal);
     informers.start(terminating.signal);
     void informers.synced().then(request);
     await terminated;

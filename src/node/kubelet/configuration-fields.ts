@@ -101,7 +101,8 @@ export const unknownFields = (file: Readonly<Record<string, unknown>>): string[]
   entriesOf(file).flatMap(([path]) => (TYPES.has(path) ? [] : [path]));
 
 /** The fields that have an effect and no flag in FLAG_FIELDS. */
-const FILE_ONLY_FIELDS = 'apiVersion kind mergeDefaultEvictionSettings nodeLeaseDurationSeconds nodeStatusReportFrequency'.split(' ');
+const FILE_ONLY_FIELDS =
+  'apiVersion kind featureGates mergeDefaultEvictionSettings nodeLeaseDurationSeconds nodeStatusReportFrequency'.split(' ');
 const STRING_MAPS = 'evictionHard evictionSoft evictionSoftGracePeriod kubeReserved systemReserved'.split(' ');
 
 /** Whether a value only asks for the default, as the zeros that kubeadm writes do. */

@@ -1,7 +1,7 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
 import { isQualifiedName, isValidLabelValue } from '#apimachinery';
-import { checkReleaseFlags, componentFlagSpecs } from '#client';
-import { checkGateNames, releaseNamed, type Release } from '#releases';
+import { componentFlagSpecs, configuredRelease, flagzText } from '#client';
+import { releaseNamed, type Release } from '#releases';
 import type { cri } from '#contracts';
 import type { Files, MachineFacts } from '#host';
 import { errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
@@ -20,6 +20,7 @@ export interface KubeletSettings {
   /** Empty: standalone, without API server. */
   readonly kubeconfigPath: string;
   readonly release: Release;
+  readonly flagz?: string | undefined;
   readonly bootstrapKubeconfigPath: string;
   readonly staticPodPath: string;
   readonly clusterDns: readonly string[];
@@ -75,7 +76,7 @@ const API_VERSION = 'kubelet.config.k8s.io/v1beta1';
 const CRI_PORT: cri.Port = 10010;
 /** The flags without a field that need no warning: those that are read below, and one that has no effect on a real node either. */
 const EFFECTIVE_FLAGS =
-  'bootstrap-kubeconfig cloud-provider config hostname-override kubeconfig node-ip node-labels pod-infra-container-image';
+  'bootstrap-kubeconfig cloud-provider config feature-gates hostname-override kubeconfig node-ip node-labels pod-infra-container-image';
 /** A kubelet without a configuration file has the older, open defaults of its flags. */
 const FLAG_DEFAULTS: ConfigurationFile = Object.freeze({
   authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
@@ -88,7 +89,7 @@ const OWN_LABELS =
 export const DEFAULT_RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
 
 /** Reads the configuration file. Throws an Error with the kubelet's text; a field it does not know is only told to `warn`. */
-function readConfiguration(files: Files, path: string, release: Release, warn: (message: string) => void): ConfigurationFile {
+function readConfiguration(files: Files, path: string, warn: (message: string) => void): ConfigurationFile {
   const failure = (reason: string): Error =>
     new Error(`failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${reason}`);
   if (!files.stat(path)) throw failure(`failed to read kubelet config file "${path}", error: open ${path}: no such file or directory`);
@@ -113,7 +114,6 @@ function readConfiguration(files: Files, path: string, release: Release, warn: (
   const unknown = unknownFields(file).map((name) => `unknown field "${name}"`);
   if (unknown.length)
     warn(`"Using lenient decoding as strict decoding failed" err=${JSON.stringify(`strict decoding error: ${unknown.join(', ')}`)}`);
-  for (const name of ignoredFields(file, release)) warn(`"${name}" in ${path} has no effect in this lab`);
   return file;
 }
 
@@ -123,9 +123,9 @@ function maxRestartDelayOf({ crashLoopBackOff }: ConfigurationFile, release: Rel
 }
 
 /** Throws an Error with the kubelet's text for a feature gate that its release lacks. */
-function removalWarnings(release: Release, flags: Flags, file: ConfigurationFile): string[] {
+function gatedRelease(release: Release, flags: Flags, file: ConfigurationFile, warn: (message: string) => void): Release {
   try {
-    return [...checkReleaseFlags('kubelet', release, flags), ...checkGateNames(release, Object.keys(file['featureGates'] ?? {}))];
+    return configuredRelease('kubelet', release, flags, warn, file['featureGates'] ?? {});
   } catch (error) {
     throw new Error(`failed to set feature gates from initial flags-based config: ${errorMessage(error)}`, { cause: error });
   }
@@ -233,11 +233,13 @@ export function readSettings(
   machine: Pick<MachineFacts, 'hostname' | 'address' | 'cpus' | 'memoryBytes' | 'storageBytes'> & { readonly release?: Release },
   warn: (message: string) => void = () => undefined,
 ): KubeletSettings {
-  const { release = releaseNamed() } = machine;
-  const flags = readFlags(argv, release, warn);
+  const { release: installed = releaseNamed() } = machine;
+  const flags = readFlags(argv, installed, warn);
   const configPath = flags.get('config');
-  const file = withFlagValues(configPath ? readConfiguration(files, configPath, release, warn) : FLAG_DEFAULTS, flags);
-  for (const warning of removalWarnings(release, flags, file)) warn(warning);
+  const written = configPath ? readConfiguration(files, configPath, warn) : FLAG_DEFAULTS;
+  const release = gatedRelease(installed, flags, written, warn);
+  for (const name of ignoredFields(written, release)) warn(`"${name}" in ${configPath} has no effect in this lab`);
+  const file = withFlagValues(written, flags);
   checkValues(file, release);
   const cgroupDriver = textOf(file['cgroupDriver'], 'systemd');
   if (!['systemd', 'cgroupfs'].includes(cgroupDriver)) warn(`The cgroup driver "${cgroupDriver}" has no effect in this lab`);
@@ -247,6 +249,7 @@ export function readSettings(
     nodeName: (flags.get('hostname-override') ?? machine.hostname).toLowerCase(),
     nodeIp: nodeIpOf(flags, machine.address, warn),
     release,
+    flagz: flagzText('kubelet', release, flags),
     maxRestartDelayMs: maxRestartDelayOf(file, release),
     kubeconfigPath: flags.get('kubeconfig') ?? '',
     bootstrapKubeconfigPath: flags.get('bootstrap-kubeconfig') ?? '',

@@ -1,6 +1,7 @@
 /** What the node and its pods use: /stats/summary (stats/v1alpha1) and /metrics/resource, from the runtime's figures. */
 import type { Pod } from '#api';
 import { formatTime } from '#apimachinery';
+import { featureMetric } from '#client';
 import type { cri } from '#contracts';
 import { diskSpace, SYSTEM_USAGE } from '#host';
 import { LABEL_CONTAINER_NAME, LABEL_POD_NAME, LABEL_POD_NAMESPACE, LABEL_POD_UID } from './cri-client.ts';
@@ -121,5 +122,5 @@ export async function kubeletMetrics(context: KubeletContext, pods: readonly Pod
   metrics.gauge('kubelet_node_name', "[ALPHA] The node's name. The count is always 1.", ['node']).set(1, context.settings.nodeName);
   const startedSeconds = (context.process.clock.wallMs() - context.process.clock.monotonicMs()) / 1000;
   metrics.gauge('process_start_time_seconds', '[ALPHA] Start time of the process since unix epoch in seconds.').set(startedSeconds);
-  return metrics.text();
+  return metrics.text() + featureMetric(context.settings.release);
 }

@@ -83,7 +83,7 @@ export function unknownFieldsError(document: ConfigDocument, isCounted: (path: s
 /** The parts of a document that are valid but have no effect in the lab. */
 export function ignoredParts(document: ConfigDocument): string[] {
   const kind = document.kind!;
-  if (kind === 'KubeletConfiguration') return [kind];
+  if (kind === 'KubeletConfiguration') return [];
   if (kind !== 'KubeProxyConfiguration') return checkFields(kind, versionOf(document), document).ignored.map((path) => `${kind}.${path}`);
   const hasMore = Object.keys(document).some((name) => !['apiVersion', 'kind', 'mode'].includes(name));
   return hasMore ? [`${kind}, apart from its mode,`] : [];

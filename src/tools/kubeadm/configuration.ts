@@ -21,6 +21,8 @@ export interface ClusterConfiguration {
   readonly dnsDomain: string;
   /** `mode` of the KubeProxyConfiguration; left out, it stays blank, which is iptables. */
   readonly proxyMode?: string;
+  /** These fields of a KubeletConfiguration override kubeadm's defaults. */
+  readonly kubelet?: object;
   /** How long new certificates and new CAs are valid. The defaults are one year and ten years. */
   readonly certificateValidityMs?: number;
   readonly caCertificateValidityMs?: number;

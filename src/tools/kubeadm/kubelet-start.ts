@@ -1,4 +1,5 @@
 /** The kubelet's configuration (kubeadm's phase kubelet-start) and the flags systemd starts it with. */
+import { applyMergePatch } from '#apimachinery';
 import { writeYaml } from '#stdlib/yaml';
 import { addressInSubnet, clusterRelease, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { MANIFESTS_DIRECTORY } from './static-pods.ts';
@@ -13,7 +14,7 @@ const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
 
 /** The KubeletConfiguration of a cluster, as it also stands in the ConfigMap kubelet-config. */
 export function kubeletConfiguration(cluster: ClusterConfiguration): Record<string, unknown> {
-  return {
+  const defaults = {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     authentication: {
       anonymous: { enabled: false },
@@ -48,6 +49,7 @@ export function kubeletConfiguration(cluster: ClusterConfiguration): Record<stri
     syncFrequency: '0s',
     volumeStatsAggPeriod: '0s',
   };
+  return applyMergePatch(defaults, cluster.kubelet ?? {}) as Record<string, unknown>;
 }
 
 /** This file holds the settings of one node, which kubeadm lays over the cluster's KubeletConfiguration. */

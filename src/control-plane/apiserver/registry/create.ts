@@ -91,7 +91,10 @@ export async function admitAndCreate(
     const stored = await createNamed(core, kind, candidate, attributes, context);
     if (stored) return stored;
     const resource = { group: kind.group, resource: kind.plural };
-    if (!isGenerated) throw alreadyExists(resource, object.metadata.name);
+    if (!isGenerated) {
+      const namesake = core.caches.of(kind).get(storageKey(kind, object.metadata.name, attributes.namespace));
+      throw alreadyExists(resource, object.metadata.name, Boolean(namesake?.object.metadata.deletionTimestamp));
+    }
     if (attempt >= NAME_TRIES_MAX) throw generateNameConflict(resource, candidate.metadata.name, 1);
   }
 }

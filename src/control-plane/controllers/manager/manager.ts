@@ -15,16 +15,16 @@ import {
 } from '#client';
 import type { Process, Program } from '#host';
 import { type Flags } from '#stdlib';
-import { availableIn, releaseOf } from '#releases';
+import { availableIn, releaseOf, type Release } from '#releases';
 import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 import { AccountToken } from './account-token.ts';
 
 /** Settings of the controllers from flags. Throws FileError's text for a missing root CA. */
-function settingsOf(flags: Flags, process: Process): ControllerSettings {
+function settingsOf(flags: Flags, process: Process, release: Release): ControllerSettings {
   const rootCaFile = flags.get('root-ca-file');
   return {
-    release: releaseOf(process),
+    release,
     clusterName: flags.get('cluster-name') ?? 'kubernetes',
     rootCa: rootCaFile ? process.files.readText(rootCaFile) : '',
     allocateNodeCidrs: flags.on('allocate-node-cidrs', false),
@@ -90,7 +90,7 @@ export function enabledControllers(controllers: readonly ManagerController[], wo
 async function startAll(process: Process, flags: Flags, leading: LeadingContext, controllers: readonly ManagerController[]): Promise<void> {
   const { clock, random, crypto, files, network } = process;
   const { telemetry, signal } = leading;
-  const settings = settingsOf(flags, process);
+  const settings = settingsOf(flags, process, leading.release);
   const informers = informerFactory({ client: leading.clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
   const root = leading.client;
   const signals = signalTree(signal);

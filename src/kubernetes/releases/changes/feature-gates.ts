@@ -1,4 +1,4 @@
-/** These feature gates are on by default from the named release. */
+/** These feature gates are on by default from the named release. A component can switch them while they are alpha or beta. */
 import type { Changes } from '../table.ts';
 
 export const FEATURE_GATES = {
@@ -11,6 +11,9 @@ export const FEATURE_GATES = {
   PodObservedGenerationTracking: '1.34',
   PreferSameTrafficDistribution: '1.34',
   VolumeAttributesClass: '1.34',
+  PreventStaticPodAPIReferences: '1.34',
+  KubeletCrashLoopBackOffMax: '1.35',
+  KubeletEnsureSecretPulledImages: '1.35',
   ContainerRestartRules: '1.35',
   DeploymentReplicaSetTerminatingReplicas: '1.35',
   AuthorizePodWebsocketUpgradeCreatePermission: '1.35',
@@ -24,4 +27,5 @@ export const FEATURE_GATES = {
   /** This also stands for MutableSchedulingDirectivesForSuspendedJobs. */
   MutablePodResourcesForSuspendedJobs: '1.36',
   RelaxedServiceNameValidation: '1.36',
+  ComponentFlagz: '1.36',
 } as const satisfies Changes;

@@ -159,6 +159,7 @@ function kubeletHandler(options: KubeletServerOptions): HttpHandler {
     const [verb, namespace = '', name = '', ...rest] = parts;
     // With a pod's UID between name and container, as the API server may ask.
     const container = rest.at(-1) ?? '';
+    if (verb === 'flagz' && context.settings.flagz) return text(200, context.settings.flagz);
     switch (verb) {
       case 'healthz':
         return text(200, 'ok');

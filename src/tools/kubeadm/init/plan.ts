@@ -81,6 +81,7 @@ function describe(process: Process, flags: Flags, documents: readonly ConfigDocu
   const proxyMode = documentOf<{ mode?: string }>(documents, 'KubeProxyConfiguration').mode;
   const cluster = {
     ...described,
+    kubelet: documentOf<object>(documents, 'KubeletConfiguration'),
     ...(proxyMode ? { proxyMode } : {}),
     kubernetesVersion: kubernetesVersionOf(process, String(described.kubernetesVersion)),
   };

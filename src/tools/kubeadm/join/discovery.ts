@@ -93,5 +93,7 @@ export async function discover(process: Process, { endpoint, token, caHashes }: 
     );
   const trusted = clientWith(process, { server, rootCas: [ca], token: () => token, namespace: 'default' } as RestConfig);
   const { data } = await readConfigMap(trusted, 'kube-system', 'kubeadm-config');
-  return { cluster: parseClusterConfiguration(data?.['ClusterConfiguration'] ?? ''), caPem };
+  const shared = await readConfigMap(trusted, 'kube-system', 'kubelet-config');
+  const kubelet = readYaml(shared.data?.['kubelet'] ?? '') ?? {};
+  return { cluster: { ...parseClusterConfiguration(data?.['ClusterConfiguration'] ?? ''), kubelet }, caPem };
 }

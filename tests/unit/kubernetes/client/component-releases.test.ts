@@ -1,10 +1,11 @@
 /** The components' flags, feature gates and pure decisions follow their release. */
 import { describe, expect, it } from 'vitest';
 import type { Service } from '#api';
-import { checkReleaseFlags, parseComponentFlags, podKnownTo } from '#client';
-import { releaseNamed } from '#releases';
+import { configuredRelease, featureMetric, parseComponentFlags, podKnownTo } from '#client';
+import { gatesOf, MINORS, releaseNamed, type Change } from '#releases';
 import { planHints } from '../../../../src/control-plane/controllers/services/topology-hints.ts';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
+import { FEATURE_GATES } from '../../../../src/kubernetes/releases/changes/feature-gates.ts';
 import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
 import { findEnvValue } from '../../../../src/node/kubelet/env-files.ts';
 import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
@@ -13,13 +14,15 @@ import { info, pod, profileOf } from '../../control-plane/scheduler/world.ts';
 describe('flags and feature gates', () => {
   function start(component: string, flag: string, minor: string, keepsRemoved = false): string[] {
     const release = releaseNamed(minor, keepsRemoved);
-    return checkReleaseFlags(component, release, parseComponentFlags(component, release, [flag], []));
+    const warnings: string[] = [];
+    configuredRelease(component, release, parseComponentFlags(component, release, [flag], []), (text) => warnings.push(text));
+    return warnings;
   }
 
   it.each([
     ['kubelet', '--pod-infra-container-image=pause', '1.34', '1.35'],
     ['kubelet', '--register-schedulable', '1.33', '1.34'],
-    ['kube-proxy', '--feature-gates=AllBeta=true,ElasticIndexedJob=true', '1.33', '1.34'],
+    ['kube-proxy', '--feature-gates=AllAlpha=false,ElasticIndexedJob=true', '1.33', '1.34'],
     ['kube-apiserver', '--feature-gates=kube:ComponentSLIs=true', '1.34', '1.35'],
     ['kubelet', '--feature-gates=CSIMigrationPortworx=true', '1.35', '1.36'],
   ])('%s takes %s in %s, and in %s only without a chosen version', (component, flag, before, since) => {
@@ -31,7 +34,7 @@ describe('flags and feature gates', () => {
   it.each([
     ['kube-apiserver', '--coordinated-leadership-retry-period=2s', '1.33', '1.34'],
     ['kube-scheduler', '--min-compatibility-version=1.34', '1.34', '1.35'],
-    ['kube-controller-manager', '--feature-gates=GangScheduling=true', '1.34', '1.35'],
+    ['kube-controller-manager', '--feature-gates=GangScheduling=false', '1.34', '1.35'],
     ['kube-controller-manager', '--concurrent-resourceclaim-syncs=5', '1.35', '1.36'],
     ['kube-apiserver', '--tls-curve-preferences=23', '1.35', '1.36'],
     ['kube-scheduler', '--feature-gates=AtomicFIFO=true', '1.35', '1.36'],
@@ -41,7 +44,35 @@ describe('flags and feature gates', () => {
   });
 
   it('1.33 still starts with a later gate, which a stored cluster may have in a manifest', () => {
-    expect(start('kube-apiserver', '--feature-gates=ContainerRestartRules=true', '1.33')).toEqual([]);
+    expect(start('kube-apiserver', '--feature-gates=ContainerRestartRules=true', '1.33')).toEqual([
+      expect.stringContaining('has no feature gate'),
+    ]);
+  });
+
+  it.each([
+    ['1.35', 'EnvFiles=false', 'EnvFiles', false, 'BETA"} 0', false],
+    ['1.34', 'kube:EnvFiles=1', 'EnvFiles', true, 'ALPHA"} 1', false],
+    ['1.34', 'AllAlpha=true', 'EnvFiles', true, 'ALPHA"} 1', true],
+    ['1.35', 'EnvFiles=true,AllBeta=false', 'EnvFiles', true, 'BETA"} 1', true],
+    ['1.36', 'ImageVolume=false', 'ImageVolume', true, '"} 1', true],
+    ['1.33', 'DynamicResourceAllocation=true', 'DynamicResourceAllocation', false, 'BETA"} 1', true],
+  ] as const)('in %s, %s leaves %s at %s', (minor, gates, gate, isOn, sample, warns) => {
+    const flags = parseComponentFlags('kubelet', releaseNamed(minor), [`--feature-gates=${gates}`], []);
+    const warnings: string[] = [];
+    const release = configuredRelease('kubelet', releaseNamed(minor), flags, (text) => warnings.push(text));
+    expect([release.has(gate), warnings.length > 0]).toEqual([isOn, warns]);
+    expect(featureMetric(release)).toContain(`{name="${gate}",stage="${sample}\n`);
+  });
+
+  it.each(MINORS)('the table of gates agrees with what %s does', (minor) => {
+    const release = releaseNamed(minor);
+    const names = Object.keys(FEATURE_GATES) as Change[];
+    expect(names.filter((name) => gatesOf(release).get(name)?.isOn)).toEqual(names.filter(release.has));
+  });
+
+  it('a gate needs a boolean', () => {
+    expect(() => start('kubelet', '--feature-gates=EnvFiles', '1.35')).toThrow('missing bool value for EnvFiles');
+    expect(() => start('kubelet', '--feature-gates=EnvFiles=x', '1.35')).toThrow('invalid value of EnvFiles=x, err: strconv.ParseBool');
   });
 
   it.each([

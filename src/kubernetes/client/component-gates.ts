@@ -1,0 +1,50 @@
+/** A component reads its feature gates from its flags and its configuration file, and shows them at /metrics and /flagz. */
+import { familyText } from '#host';
+import { gatesOf, switchGates, type Release } from '#releases';
+import { errorMessage, parseGoBool, type Flags } from '#stdlib';
+import { removedFlagWarnings } from './component-flags.ts';
+
+function parseGate(pair: string): [string, boolean] {
+  const [name = '', value] = pair.split(/=(.*)/).map((part) => part.trim());
+  if (value === undefined) throw new Error(`missing bool value for ${name}`);
+  try {
+    return [name.replace(/^(kube)?:/, ''), parseGoBool(value)];
+  } catch (error) {
+    throw new Error(`invalid value of ${name}=${value}, err: ${errorMessage(error)}`, { cause: error });
+  }
+}
+
+/**
+ * Returns the release as a component runs it. `--feature-gates` overrides the gates of its configuration file.
+ * It also warns about removed flags that still work. Throws an Error with the components' text for a bad gate.
+ */
+export function configuredRelease(
+  component: string,
+  release: Release,
+  flags: Flags,
+  warn: (message: string) => void,
+  fileGates: object = {},
+): Release {
+  for (const warning of removedFlagWarnings(component, release, flags)) warn(warning);
+  const pairs = [...Object.entries(fileGates).map(([name, value]) => `${name}=${value ?? false}`), ...flags.list('feature-gates')];
+  return switchGates(release, new Map(pairs.map(parseGate)), warn);
+}
+
+/** Returns the metric that lists a component's gates. */
+export function featureMetric(release: Release): string {
+  const gates = [...gatesOf(release)].sort(([one], [other]) => (one < other ? -1 : 1));
+  return familyText(
+    'kubernetes_feature_enabled',
+    '[BETA] The stage of each feature gate, and whether it is enabled.',
+    gates.map(([name, { stage, isOn }]) => [isOn, { name, stage: stage === 'GA' ? '' : stage }]),
+  );
+}
+
+/** Returns the text of /flagz, or undefined if its gate is off. It lists only the flags that were given. */
+export function flagzText(component: string, release: Release, { entries }: Flags): string | undefined {
+  if (!release.has('ComponentFlagz')) return undefined;
+  const warning =
+    'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
+  const lines = entries.map(([name, value]) => `${name}=${value}\n`).sort();
+  return `\n${component} flags\n${warning}\n\n${lines.join('')}`;
+}

@@ -1,0 +1,58 @@
+/** A component's feature gates start from its release's defaults. Switching one changes what `has` answers in that component only. */
+import { FEATURE_GATES } from './changes/feature-gates.ts';
+import { GATE_NAMES } from './gate-names.ts';
+import { removalWarning, type Release } from './release.ts';
+import { MINORS, UNVERSIONED } from './table.ts';
+
+interface Gate {
+  readonly stage: string;
+  readonly isOn: boolean;
+}
+
+/** These gates set every gate of a stage that isn't named itself. */
+const STAGE_GATES: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'AllBeta' };
+/** Before they became stable, these features had beta API versions, which the lab doesn't serve. */
+const NEEDS_BETA_API: readonly string[] = ['DynamicResourceAllocation', 'VolumeAttributesClass'];
+
+const tableRows = () =>
+  MINORS.flatMap((minor) => Object.entries(GATE_NAMES[minor]).map(([state, names]) => ({ minor, state, names: names.split(/\s+/) })));
+
+/** Returns every gate of a component by name. */
+export function gatesOf(release: Release): Map<string, Gate> {
+  const gates = new Map<string, Gate>();
+  for (const { state, names } of tableRows().filter(({ minor }) => release.includes(minor))) {
+    const [stage = '', preset] = state.split(' ');
+    for (const name of names) {
+      if (state === 'removed') gates.delete(name);
+      else gates.set(name, { stage, isOn: release.switchedGates?.get(name) ?? preset === 'on' });
+    }
+  }
+  return gates;
+}
+
+/** Throws the components' error for a gate that only other releases have, unless a stored cluster may rely on it. */
+function missingGateWarning(release: Release, name: string): string {
+  const rows = tableRows().filter(({ names }) => names.includes(name));
+  if (rows.length > 0 && !release.keepsRemoved && release.minor !== UNVERSIONED) throw new Error(`unrecognized feature gate: ${name}`);
+  const removal = rows.find(({ state, minor }) => state === 'removed' && release.includes(minor));
+  if (removal) return removalWarning(`The feature gate ${name}`, removal.minor);
+  return `Kubernetes ${release.minor} has no feature gate ${name}. A real component would refuse to start.`;
+}
+
+/** Returns the release with the requested gates, and warns about those that change nothing. Throws for a gate of another release. */
+export function switchGates(release: Release, requested: ReadonlyMap<string, boolean>, warn: (message: string) => void): Release {
+  if (requested.size === 0) return release;
+  const gates = gatesOf(release);
+  for (const name of requested.keys()) if (!gates.has(name)) warn(missingGateWarning(release, name));
+  const [switchedGates, effective] = [new Map<string, boolean>(), new Map<string, boolean>()];
+  const ignored: string[] = [];
+  for (const [name, { stage, isOn }] of gates) {
+    const value = requested.get(name) ?? requested.get(STAGE_GATES[stage] ?? name) ?? isOn;
+    if (value === isOn) continue;
+    if (stage !== 'GA') switchedGates.set(name, value);
+    if (stage !== 'GA' && name in FEATURE_GATES && !NEEDS_BETA_API.includes(name)) effective.set(name, value);
+    else if (name !== STAGE_GATES[stage]) ignored.push(name);
+  }
+  if (ignored.length > 0) warn(`Switching these feature gates has no effect in this lab: ${ignored.join(', ')}`);
+  return { ...release, switchedGates, has: (change) => effective.get(change) ?? release.has(change) };
+}
