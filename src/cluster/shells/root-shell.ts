@@ -5,7 +5,8 @@ import type { NodeServices } from '#systemd';
 import { lazyTool } from '../lazy/programs.ts';
 
 /** Those of `nodePrograms`; a test holds the two together. */
-const NAMES = `[ apk apt apt-cache apt-get apt-mark arp awk base64 basename bash bc benchmark bridge cat chgrp chmod chown chroot cksum
+const NAMES = `[ aa-status apk apparmor_parser apparmor_status
+apt apt-cache apt-get apt-mark arp awk base64 basename bash bc benchmark bridge cat chgrp chmod chown chroot cksum
 clear cmp column comm conntrack containerd cp crictl ctr curl cut date dd df diff dig dirname download dpkg du echo edit egrep env envsubst
 etcdctl expand expr factor fallocate false find fold free getent gpg grep groups gunzip gzip halt hd head helm hexdump host hostname hostnamectl id
 ifconfig install ip iptables iptables-save ipvsadm join journalctl jq k kill killall kube-proxy kubeadm kubectl kubelet less ln

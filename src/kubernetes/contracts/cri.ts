@@ -148,6 +148,18 @@ export interface ContainerSecurity {
   readonly dropCapabilities?: readonly string[];
   readonly pidMode?: PidMode;
   readonly targetId?: string;
+  readonly noNewPrivs?: boolean;
+  readonly apparmor?: SecurityProfile;
+  readonly seccomp?: SecurityProfile;
+  /** In a user namespace, this is the node's ID for the container's root user. */
+  readonly firstHostId?: number;
+}
+
+export interface SecurityProfile {
+  /** It's `RuntimeDefault`, `Unconfined` or `Localhost`. */
+  readonly profileType: string;
+  /** This is the name of an AppArmor profile, or the path of a seccomp profile. */
+  readonly localhostRef?: string;
 }
 
 /** Whom the first process of a container was started as. */

@@ -20,6 +20,7 @@ import { resolvConfOf } from './sandbox-service.ts';
 import type { Shims } from './shims.ts';
 import { createUsages } from './stats.ts';
 import type { CreateTaskRequest, StartTaskResponse, TaskState } from './task.ts';
+import { demandProfiles } from './confinement.ts';
 
 /** What containers stand on. */
 export interface ContainerServiceOptions {
@@ -84,6 +85,7 @@ function taskOf(
     privileged: config.privileged,
     sandboxId: sandbox.id,
     ...(config.security ? { security: config.security } : {}),
+    cpuLimitMillis: config.cpuLimitMillis,
     memoryLimitBytes: config.memoryLimitBytes,
     ...(sandbox.config.sharedLimits && { podMemoryLimitBytes: sandbox.config.sharedLimits.memoryLimitBytes }),
     stdin: config.stdin,
@@ -143,6 +145,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const task = taskOf(id, request, reference, resolved, sandbox);
     if (!task.argv.length)
       throw new RpcError('Unknown', 'failed to generate container "' + id + '" spec: failed to generate spec: no command specified');
+    demandProfiles(process.files, task);
     const client = shims.client(sandbox);
     if (!client) throw new RpcError('Unknown', `failed to get the shim of sandbox "${sandbox.id}": not found`);
     await client.call('Task/Create', { ...task, mounts: task.mounts.map((mount) => withLocalImage(images, mount)) });
@@ -198,7 +201,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
   };
   const update = async ({ containerId, cpuLimitMillis, memoryLimitBytes, annotations }: UpdateContainerRequest): Promise<object> => {
     const record = require(containerId);
-    await clientOf(record).call('Task/Update', { containerId, memoryLimitBytes });
+    await clientOf(record).call('Task/Update', { containerId, cpuLimitMillis, memoryLimitBytes });
     const { config } = record;
     put({ ...record, config: { ...config, cpuLimitMillis, memoryLimitBytes, annotations: { ...config.annotations, ...annotations } } });
     return {};

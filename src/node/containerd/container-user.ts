@@ -33,8 +33,8 @@ const plainName = (name: string): string => name.toUpperCase().replace(/^CAP_/, 
 /** What a container may have after its pod's wishes. */
 function capabilitiesOf({ addCapabilities = [], dropCapabilities = [] }: ContainerSecurity): readonly string[] {
   const [add, drop] = [addCapabilities.map(plainName), dropCapabilities.map(plainName)];
-  const kept = drop.includes('ALL') ? [] : DEFAULT_CAPABILITIES.filter((name) => !drop.includes(name));
-  return [...new Set([...kept, ...(add.includes('ALL') ? ALL_CAPABILITIES : add)])];
+  const kept = drop.includes('ALL') ? [] : add.includes('ALL') ? ALL_CAPABILITIES : DEFAULT_CAPABILITIES;
+  return [...new Set([...kept, ...add])].filter((name) => name !== 'ALL' && !drop.includes(name));
 }
 
 /** A user as its container has it. */

@@ -1,8 +1,12 @@
 /** The control group of a container (cgroup v2 with memory.oom.group, as the kubelet sets it): what its processes say they use, and the end of all of them beyond the memory limit. */
+import type { cri } from '#contracts';
 import type { Accounting, ResourceUsage } from '#host';
 
 /** runc's init process joins the group before the container's program starts, and it needs about this much. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
+const PAGE_BYTES = 4096;
+const CPU_PERIOD_MICROS = 100_000;
+const CPU_QUOTA_MIN_MICROS = 1_000;
 
 /** Returns runc's error if it can't start any process under a memory limit. A limit of 0 means none. */
 export const initFailure = (memoryLimitBytes: number): string | undefined =>
@@ -12,8 +16,8 @@ export const initFailure = (memoryLimitBytes: number): string | undefined =>
 
 /** What a group is made of. */
 export interface ControlGroupOptions {
-  /** 0: none. */
-  readonly memoryLimitBytes: number;
+  /** A limit of 0 means none. */
+  readonly limits: cri.Limits;
   /** What the container's image is taken to use beside what its processes say. */
   readonly baseMemoryBytes: number;
   /** The sum has changed. */
@@ -26,7 +30,9 @@ export interface ControlGroupOptions {
 
 /** A group whose limit may change while it lives. */
 export interface ControlGroup extends Accounting {
-  limitMemory(bytes: number): void;
+  setLimits(limits: cri.Limits): void;
+  /** Returns the values of its files in /sys/fs/cgroup, by name. */
+  files(): Record<string, string | number>;
   /** Returns the memory that its processes have declared, with the image's. It's 0 if they have declared none, or have been killed. */
   neededBytes(): number;
   killForMemory(): void;
@@ -35,14 +41,8 @@ export interface ControlGroup extends Accounting {
 }
 
 /** Makes the group of one container. */
-export function createControlGroup({
-  memoryLimitBytes: atFirst,
-  baseMemoryBytes,
-  onUsage,
-  onMemory,
-  onOutOfMemory,
-}: ControlGroupOptions): ControlGroup {
-  let memoryLimitBytes = atFirst;
+export function createControlGroup({ limits, baseMemoryBytes, onUsage, onMemory, onOutOfMemory }: ControlGroupOptions): ControlGroup {
+  let { cpuLimitMillis, memoryLimitBytes } = limits;
   const byProcess = new Map<number, ResourceUsage>();
   const members = new Set<number>();
   let isOver = false;
@@ -57,9 +57,18 @@ export function createControlGroup({
     killForMemory,
     neededBytes: () => (isOver ? 0 : neededBytes),
     entered: (pid) => void members.add(pid),
-    limitMemory(bytes) {
-      memoryLimitBytes = bytes;
+    setLimits(changed) {
+      ({ cpuLimitMillis, memoryLimitBytes } = changed);
     },
+    files: () => ({
+      'cgroup.controllers': 'cpu memory pids',
+      'cpu.max': `${cpuLimitMillis ? Math.max(CPU_QUOTA_MIN_MICROS, (cpuLimitMillis * CPU_PERIOD_MICROS) / 1000) : 'max'} ${CPU_PERIOD_MICROS}`,
+      'memory.current': Math.round([...byProcess.values()].reduce((sum, { memoryBytes }) => sum + memoryBytes, baseMemoryBytes)),
+      'memory.max': memoryLimitBytes - (memoryLimitBytes % PAGE_BYTES) || 'max',
+      'memory.oom.group': 1,
+      'memory.swap.max': 0,
+      'pids.current': members.size,
+    }),
     used(pid, usage) {
       if (!usage) members.delete(pid);
       if (!usage && !byProcess.has(pid)) return;

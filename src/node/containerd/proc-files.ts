@@ -1,5 +1,6 @@
-/** /proc of a container, as far as people read it: its mounts and its pod's kernel parameters. The kernel adds the processes. */
-import { networkMountAt, type Kernel, type Mount } from '#host';
+/** /proc and /sys of a container, as far as people read them: its mounts, its limits and its pod's kernel parameters. The kernel adds the processes. */
+import { cleanPath, isWithin, networkMountAt, type Files, type Kernel, type Mount } from '#host';
+import type { ControlGroup } from './control-group.ts';
 import { LazyMount, textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
@@ -31,6 +32,7 @@ function mountsText(kernel: Kernel, { mounts, security }: CreateTaskRequest): st
     mountLine('proc', '/proc', 'proc', 'rw,nosuid,nodev,noexec'),
     mountLine('tmpfs', '/dev', 'tmpfs', 'rw,nosuid,size=65536k,mode=755'),
     mountLine('sysfs', '/sys', 'sysfs', 'ro,nosuid,nodev,noexec'),
+    mountLine('cgroup', '/sys/fs/cgroup', 'cgroup2', 'ro,nosuid,nodev,noexec'),
     ...mounts.map(({ containerPath, hostPath, readOnly, isInMemory }) => {
       const remote = networkMountAt(kernel, hostPath)?.mount;
       if (!remote)
@@ -75,11 +77,24 @@ function meminfoText({ usage, facts }: Kernel): string {
 const liveFile = (kernel: Kernel, name: string, text: () => string): Mount =>
   new LazyMount(kernel, `/proc/${name}`, `/${name}`, (files) => files.write(`/${name}`, text(), { mode: 0o444 }), true);
 
-/** The mounts that make up /proc. */
-export const procMounts = (kernel: Kernel, request: CreateTaskRequest): Mount[] => [
+function cgroupMount(kernel: Kernel, values: ControlGroup['files']): Mount {
+  const fill = (files: Files): void => {
+    for (const [name, value] of Object.entries(values())) files.write(`/${name}`, `${value}\n`, { mode: 0o444 });
+  };
+  return Object.assign(new LazyMount(kernel, '/sys/fs/cgroup', '/', fill, true), { readOnly: true });
+}
+
+/** The mounts that make up /proc and /sys. */
+export const procMounts = (kernel: Kernel, request: CreateTaskRequest, cgroupFiles: ControlGroup['files']): Mount[] => [
   textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
   liveFile(kernel, 'stat', () => statText(kernel)),
   liveFile(kernel, 'meminfo', () => meminfoText(kernel)),
   liveFile(kernel, 'mounts', () => mountsText(kernel, request)),
-  textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
+  Object.assign(
+    textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
+    { readOnly: !request.privileged },
+  ),
+  ...(request.mounts.some(({ containerPath }) => isWithin('/sys/fs/cgroup', cleanPath(containerPath)))
+    ? []
+    : [cgroupMount(kernel, cgroupFiles)]),
 ];

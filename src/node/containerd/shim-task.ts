@@ -38,6 +38,7 @@ import {
 } from './root-filesystem.ts';
 import { resuming } from './resumed-command.ts';
 import type { CreateTaskRequest, TaskState, TaskExecRequest } from './task.ts';
+import { confine } from './confinement.ts';
 
 /** A task in a snapshot. Its layers are the root file system's, followed by those of the image's volumes. */
 export interface SavedTask {
@@ -69,6 +70,8 @@ const execFailed = (id: string, message: string): string =>
 
 /** A command with a terminal waits this long for the client's window size. */
 const SIZE_WAIT_MS = 100;
+/** An OOM kill ends a container with this code, even if its program exits before the signal arrives. */
+const KILLED_EXIT_CODE = 137;
 
 /** These are both ends of a process's standard streams. */
 interface Streams {
@@ -182,7 +185,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     base,
     [
       ...volumes,
-      ...procMounts(kernel, request),
+      ...procMounts(kernel, request, () => accounting.files()),
       ...sandboxMounts(kernel, request, request.mounts),
       ...setupMounts(kernel, setup),
       ...request.mounts.map((mount) => mountOf(surroundings, mount)),
@@ -194,8 +197,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   let child: Child | undefined;
   const main = createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
-  const accounting = createControlGroup({
-    memoryLimitBytes: request.memoryLimitBytes,
+  const accounting: ControlGroup = createControlGroup({
+    limits: { cpuLimitMillis: request.cpuLimitMillis ?? 0, memoryLimitBytes: request.memoryLimitBytes },
     baseMemoryBytes: resolved.image.usage?.memoryBytes ?? 0,
     onUsage(usage) {
       if (state.state !== 'running') return;
@@ -216,9 +219,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     hostname: request.hostname,
     env,
     cwd: request.cwd,
-    files: root,
     namespace,
-    privileged: request.privileged,
+    ...confine(kernel.root, root, credentials.uid, request),
   };
 
   const executableOf = (argv: readonly string[], isMain: boolean): Executable => {
@@ -278,7 +280,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       for (const { files } of volumes) files.discard();
       for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
-      state = { ...state, state: 'stopped', exitCode: status.code, exitedAt: clock.wallMs() };
+      state = { ...state, state: 'stopped', exitCode: state.isOutOfMemory ? KILLED_EXIT_CODE : status.code, exitedAt: clock.wallMs() };
       onChange(state);
       for (const end of ends.splice(0)) end();
     });

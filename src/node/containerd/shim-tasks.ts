@@ -1,4 +1,5 @@
 /** The tasks of one shim, and how they get into a snapshot and back. */
+import type { cri } from '#contracts';
 import type { SavedLayer } from '#host';
 import { createTask, type SavedTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
 import type { CreateTaskRequest, TaskState } from './task.ts';
@@ -64,9 +65,9 @@ export class ShimTasks {
     this.#requests.set(request.containerId, request);
   }
 
-  limitMemory(task: ShimTask, memoryLimitBytes: number): void {
-    task.group.limitMemory(memoryLimitBytes);
-    this.#requests.set(task.request.containerId, { ...task.request, memoryLimitBytes });
+  setLimits(task: ShimTask, limits: cri.Limits): void {
+    task.group.setLimits(limits);
+    this.#requests.set(task.request.containerId, { ...task.request, ...limits });
   }
 
   delete(containerId: string): void {

@@ -95,8 +95,8 @@ async function shimService({ process, kernel, catalog, namespace, shutDown }: Sh
         taskOf(containerId).kill(signal);
         return {};
       },
-      'Task/Update': async ({ containerId, memoryLimitBytes }: UpdateTaskRequest) => {
-        tasks.limitMemory(taskOf(containerId), memoryLimitBytes);
+      'Task/Update': async ({ containerId, ...limits }: UpdateTaskRequest) => {
+        tasks.setLimits(taskOf(containerId), limits);
         return {};
       },
       'Task/Delete': async ({ containerId }: TaskReference) => {

@@ -23,6 +23,7 @@ export interface CreateTaskRequest {
   readonly sandboxId: string;
   /** 0: none. */
   readonly memoryLimitBytes: number;
+  readonly cpuLimitMillis?: number;
   /** The pod's containers share this limit. */
   readonly podMemoryLimitBytes?: number;
   readonly stdin: boolean;
@@ -31,9 +32,10 @@ export interface CreateTaskRequest {
   /** Absolute path of the log; empty: none (the pause container). */
   readonly logPath: string;
 }
-/** `Task/Update`: another memory limit; 0: none. */
+/** `Task/Update`: other limits; 0: none. */
 export interface UpdateTaskRequest {
   readonly containerId: string;
+  readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
 }
 /** `Task/Start`, `Task/Delete`. */

@@ -33,6 +33,8 @@ export function admissionProblem(pod: Pod, others: readonly Pod[], room: NodeFac
     reason: `OutOf${resource}`,
     message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
   });
+  if (pod.spec?.os && pod.spec.os.name !== 'linux')
+    return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
   if (others.length + 1 > maxPods) return short('pods', 1, others.length, maxPods);
   // Critical pods of the machine itself make room for themselves.
   if (!isStaticPod(pod))

@@ -23,6 +23,10 @@ export interface KubeletSettings {
   readonly flagz?: string | undefined;
   readonly bootstrapKubeconfigPath: string;
   readonly staticPodPath: string;
+  readonly staticPodUrl: string;
+  readonly httpCheckFrequencyMs: number;
+  /** This is the file with the flags' values in it, and without defaults. */
+  readonly configuration: ConfigurationFile;
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
   /** `unix:///run/containerd/containerd.sock`. */
@@ -254,6 +258,9 @@ export function readSettings(
     kubeconfigPath: flags.get('kubeconfig') ?? '',
     bootstrapKubeconfigPath: flags.get('bootstrap-kubeconfig') ?? '',
     staticPodPath: textOf(file['staticPodPath'], ''),
+    staticPodUrl: textOf(file['staticPodURL'], ''),
+    httpCheckFrequencyMs: durationMs(file['httpCheckFrequency'], 20_000),
+    configuration: file,
     clusterDns: clusterDnsOf(file, warn),
     clusterDomain: textOf(file['clusterDomain'], ''),
     runtimeEndpoint: textOf(file['containerRuntimeEndpoint'], DEFAULT_RUNTIME_ENDPOINT),

@@ -24,6 +24,7 @@ import { rootProblem, securityOf } from './security.ts';
 import type { KubeletSettings } from './configuration.ts';
 import { isTmpfs, type Volumes } from './volumes/index.ts';
 import { fileKeyReader } from './env-files.ts';
+import { firstHostIdOf } from './user-namespaces.ts';
 
 interface Dns {
   readonly dnsServers: string[];
@@ -61,7 +62,7 @@ function dnsOf(pod: Pod, settings: KubeletSettings, files: Files): Dns {
     dnsServers: [...new Set([...base.dnsServers, ...(own.nameservers ?? [])])],
     dnsSearches: [...new Set([...base.dnsSearches, ...(own.searches ?? [])])],
     dnsOptions: [
-      ...base.dnsOptions,
+      ...base.dnsOptions.filter((option) => !own.options?.some(({ name }) => name === option.split(':')[0])),
       ...(own.options ?? []).map((option) => (option.value ? `${option.name}:${option.value}` : (option.name ?? ''))),
     ],
   };
@@ -72,6 +73,13 @@ function hostnameOf(pod: Pod, settings: KubeletSettings): string {
   if (pod.spec?.hostNetwork) return settings.nodeName;
   if (pod.spec?.hostnameOverride) return pod.spec.hostnameOverride;
   return (pod.spec?.hostname || pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
+}
+
+/** A pod has a fully qualified name only if it has a subdomain. */
+function fqdnOf(pod: Pod, settings: KubeletSettings): string | undefined {
+  const { subdomain, hostnameOverride, hostNetwork } = pod.spec ?? {};
+  if (!subdomain || hostnameOverride || hostNetwork || !settings.clusterDomain) return undefined;
+  return `${hostnameOf(pod, settings)}.${subdomain}.${pod.metadata.namespace}.svc.${settings.clusterDomain}`;
 }
 
 /** Ports of the machine that lead to the pod; with the machine's network its ports are the machine's own. */
@@ -94,7 +102,7 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
   const limits = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].map((each) => limitsOf(pod, each).memoryLimitBytes);
   return {
     metadata: { name, namespace, uid, attempt },
-    hostname: hostnameOf(pod, settings),
+    hostname: (pod.spec?.setHostnameAsFQDN && fqdnOf(pod, settings)) || hostnameOf(pod, settings),
     labels: { ...pod.metadata.labels, [LABEL_POD_NAME]: name, [LABEL_POD_NAMESPACE]: namespace, [LABEL_POD_UID]: uid },
     annotations: { ...pod.metadata.annotations },
     hostNetwork: pod.spec?.hostNetwork === true,
@@ -108,17 +116,16 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
 }
 
 /** /etc/hosts of a pod, managed by the kubelet. */
-function hostsFileOf(pod: Pod, podIp: string, settings: KubeletSettings): string {
+function hostsFileOf(pod: Pod, podIp: string, settings: KubeletSettings, files: Files): string {
   const hostname = hostnameOf(pod, settings);
-  const subdomain =
-    pod.spec?.subdomain && !pod.spec.hostnameOverride && settings.clusterDomain
-      ? `${hostname}.${pod.spec.subdomain}.${pod.metadata.namespace}.svc.${settings.clusterDomain}\t`
-      : '';
+  const fqdn = fqdnOf(pod, settings);
   const aliases = (pod.spec?.hostAliases ?? []).map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`).join('');
+  const added = aliases ? `\n# Entries added by HostAliases.\n${aliases}` : '';
+  if (pod.spec?.hostNetwork) return `# Kubernetes-managed hosts file (host network).\n${files.readText('/etc/hosts')}${added}`;
   return [
     '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::\tip6-localnet\nfe00::\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n',
-    podIp ? `${podIp}\t${subdomain}${hostname}\n` : '',
-    aliases ? `\n# Entries added by HostAliases.\n${aliases}` : '',
+    podIp ? `${podIp}\t${fqdn ? `${fqdn}\t` : ''}${hostname}\n` : '',
+    added,
   ].join('');
 }
 
@@ -180,11 +187,11 @@ function mountsOf(
   if (!files.stat(message)) files.write(message, '', { mode: 0o666 });
   mounts.push({ containerPath: container.terminationMessagePath ?? '/dev/termination-log', hostPath: message, readOnly: false });
   if (!mounts.some((mount) => mount.containerPath === '/etc/hosts')) {
-    if (pod.spec?.hostNetwork) {
+    if (pod.spec?.hostNetwork && !pod.spec.hostAliases?.length) {
       if (files.stat('/etc/hosts')) mounts.push({ containerPath: '/etc/hosts', hostPath: '/etc/hosts', readOnly: false });
     } else {
       const hosts = `${directory}/etc-hosts`;
-      files.write(hosts, hostsFileOf(pod, podIp, context.settings));
+      files.write(hosts, hostsFileOf(pod, podIp, context.settings, files));
       mounts.push({ containerPath: '/etc/hosts', hostPath: hosts, readOnly: false });
     }
   }
@@ -249,7 +256,11 @@ export async function containerConfigOf(
     ...(container.stdinOnce ? { stdinOnce: true } : {}),
     tty: container.tty === true,
     privileged: container.securityContext?.privileged === true,
-    security: { ...(nonRootUid === undefined ? {} : { runAsUser: nonRootUid }), ...securityOf(pod, container, targetId) },
+    security: {
+      ...(nonRootUid === undefined ? {} : { runAsUser: nonRootUid }),
+      ...securityOf(pod, container, targetId),
+      ...(pod.spec?.hostUsers === false ? { firstHostId: firstHostIdOf(context.process.files, uid) } : {}),
+    },
     ...(imageData === undefined ? {} : { imageData }),
     cpuRequestMillis: resources?.requests?.['cpu'] === undefined ? 0 : milliValue(resources.requests['cpu']),
     ...limitsOf(pod, container),

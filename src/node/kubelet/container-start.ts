@@ -99,6 +99,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
       containerId = await cri.createContainer(request.sandboxId, config);
       const notice = last ? undefined : simulationNotice(config);
       if (notice) recorder.event(subject, 'Normal', 'SimulatedImage', notice);
+      if (!last) context.labLimits.checkFields(pod, container);
     } catch (error) {
       const waiting = creationFailed(subject, error);
       context.labLimits.checkError(pod, container.name, waiting.message);

@@ -50,13 +50,14 @@ async function httpGet(
     kept?.get(target) ??
     createHttpClient(network, clock, { address: host, port, ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
   kept?.set(target, client);
-  const headers: [string, string][] = [
+  const defaults: [string, string][] = [
     ['host', `${host}:${port}`],
     ['user-agent', `kube-probe/${context.settings.release.minor}`],
     ['accept', '*/*'],
     ['connection', 'close'],
   ];
-  for (const header of get.httpHeaders ?? []) headers.push([(header.name ?? '').toLowerCase(), header.value ?? '']);
+  const own = (get.httpHeaders ?? []).map(({ name, value }): [string, string] => [(name ?? '').toLowerCase(), value ?? '']);
+  const headers = [...defaults.filter(([name]) => !own.some(([given]) => given === name)), ...own];
   try {
     const response = await client.request({ method: 'GET', path, headers }, { timeoutMs });
     const ok = response.status >= 200 && response.status < 400;

@@ -32,6 +32,8 @@ export interface ImageRequest {
 export interface Images {
   /** Returns the reference to create the container with, and leaves the container's machine in `pulling`. Rejects with ImageError. */
   ensure(request: ImageRequest): Promise<string>;
+  /** Pulls the image volumes that no container mounts. A failure is an Event, and doesn't hold up the pod. */
+  pullUnmounted(pod: Pod): Promise<void>;
 }
 
 /** A container uses its own image, and those of the image volumes that it mounts. */
@@ -65,16 +67,18 @@ export function referenceProblem(image: string): string | undefined {
   return REFERENCE.test(image) ? undefined : 'invalid reference format';
 }
 
+/** A pull that no container waits for has no lifecycle. */
+type PullRequest = Pick<ImageRequest, 'subject' | 'failedPulls'> & Partial<Pick<ImageRequest, 'lifecycle'>>;
 type RecordEvent = (type: EventType, reason: string, message: string) => void;
 
-async function pull(context: KubeletContext, image: string, request: ImageRequest, recordEvent: RecordEvent): Promise<string> {
+async function pull(context: KubeletContext, image: string, request: PullRequest, recordEvent: RecordEvent): Promise<string> {
   const { client, cri } = context;
   const { clock } = context.process;
   const { lifecycle, failedPulls } = request;
-  if (!lifecycle.mayCreate) lifecycle.send({ type: 'PULL' });
+  if (lifecycle && !lifecycle.mayCreate) lifecycle.send({ type: 'PULL' });
   const sharedError = failedPulls.get(image);
-  if (sharedError !== undefined) lifecycle.failPull(sharedError);
-  if (lifecycle.state !== 'pulling') {
+  if (sharedError !== undefined) lifecycle?.failPull(sharedError);
+  if (lifecycle && lifecycle.state !== 'pulling') {
     const message = `Back-off pulling image "${image}"`;
     recordEvent('Normal', 'BackOff', message);
     throw new ImageError('ImagePullBackOff', `${message}: ErrImagePull: ${lifecycle.context.failedPull?.message}`);
@@ -86,7 +90,7 @@ async function pull(context: KubeletContext, image: string, request: ImageReques
     await cri.pullImage(image, own && (await definitionOf(client, own)));
   } catch (error) {
     const message = rpcText(error, true);
-    lifecycle.failPull(message);
+    lifecycle?.failPull(message);
     failedPulls.set(image, message);
     recordEvent('Warning', 'Failed', `Failed to pull image "${image}": ${message}`);
     recordEvent('Warning', 'Failed', 'Error: ErrImagePull');
@@ -102,10 +106,24 @@ async function pull(context: KubeletContext, image: string, request: ImageReques
   return image;
 }
 
+async function pullUnmounted(pod: Pod, ensure: (use: ImageUse, request: PullRequest) => Promise<string>): Promise<void> {
+  const { initContainers = [], containers = [], volumes = [] } = pod.spec ?? {};
+  const mounts = [...initContainers, ...containers].flatMap(({ volumeMounts = [] }) => volumeMounts);
+  for (const { name, image } of volumes) {
+    if (!image || mounts.some((mount) => mount.name === name)) continue;
+    try {
+      await ensure({ image: image.reference, imagePullPolicy: image.pullPolicy }, { subject: pod, failedPulls: new Map() });
+    } catch (error) {
+      // An Event has reported the ImageError.
+      if (!(error instanceof ImageError)) throw error;
+    }
+  }
+}
+
 /** The image manager of a kubelet. */
 export function createImages(context: KubeletContext): Images {
   const { cri, recorder, settings } = context;
-  const ensureOne = async (use: ImageUse, request: ImageRequest): Promise<string> => {
+  const ensureOne = async (use: ImageUse, request: PullRequest): Promise<string> => {
     const { subject, lifecycle } = request;
     const image = use.image ?? '';
     const recordEvent: RecordEvent = (type, reason, message) => recorder.event(subject, type, reason, message);
@@ -131,8 +149,8 @@ export function createImages(context: KubeletContext): Images {
       throw new ImageError('ErrImageNeverPull', message);
     }
     if (isHere && policy !== 'Always') {
-      if (lifecycle.state === 'pull-back-off') lifecycle.send({ type: 'IMAGE_FOUND' });
-      if (!lifecycle.mayCreate) lifecycle.send({ type: 'PULL', detail: { reason: 'AlreadyPresent' } });
+      if (lifecycle?.state === 'pull-back-off') lifecycle.send({ type: 'IMAGE_FOUND' });
+      if (lifecycle && !lifecycle.mayCreate) lifecycle.send({ type: 'PULL', detail: { reason: 'AlreadyPresent' } });
       const access = settings.release.has('KubeletEnsureSecretPulledImages') ? ' and can be accessed by the pod' : '';
       recordEvent('Normal', 'Pulled', `Container image "${image}" already present on machine${access}`);
       return image;
@@ -153,6 +171,7 @@ export function createImages(context: KubeletContext): Images {
     return request.container.image ?? '';
   };
   return {
+    pullUnmounted: (pod) => pullUnmounted(pod, ensureOne),
     ensure(request) {
       const ofVolumes = volumeImagesOf(request);
       return ofVolumes.length > 0 ? ensureAll([...ofVolumes, request.container], request) : ensureOne(request.container, request);

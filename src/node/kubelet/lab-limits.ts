@@ -1,16 +1,19 @@
-/** Records an event when a limit of the lab may have caused a pod's failure, so that learners don't search their manifest for the cause. */
-import type { Pod } from '#api';
+/** Records an event when a limit of the lab affects a pod's field or may have caused its failure, so that learners don't blame their manifest. */
+import type { Container, Pod } from '#api';
 import type { EventRecorder } from '#client';
 import type { Process } from '#host';
 import { containerSubject } from './container-subject.ts';
 import { LABEL_CONTAINER_NAME, type RuntimePod } from './cri-client.ts';
 import { logTail } from './server/log-reader.ts';
+import { fieldLimitations } from './limited-fields.ts';
 
 /** Explains the limit of the lab that may have caused a failure. `text` is an error message or a container's last output. */
 export type LabLimitOf = (pod: Pod, container: string | undefined, text: string) => string | undefined;
 
 /** Receives the failures of a kubelet's pods. */
 export interface LabLimits {
+  /** Reports the fields of a new container and its pod that don't have their real effect. */
+  checkFields(pod: Pod, container: Container): void;
   /** Checks an error message. `container` is undefined when the whole pod is affected. */
   checkError(pod: Pod, container: string | undefined, message: string): void;
   /** Checks the last output of the containers that have exited with an error. */
@@ -42,6 +45,10 @@ export function createLabLimits({ clock, files }: Process, recorder: EventRecord
   };
   return {
     checkError,
+    checkFields(pod, container) {
+      for (const message of fieldLimitations(pod, container))
+        if (isDue(`${pod.metadata.uid} ${message}`)) recorder.event(pod, 'Warning', 'LabLimitation', message);
+    },
     checkExits(pod, runtime) {
       for (const { id, state, exitCode, labels, message, logPath } of runtime?.containers ?? []) {
         if (state !== 'CONTAINER_EXITED' || exitCode === 0 || exitCode > OWN_EXIT_CODE_MAX || !isDue(id)) continue;

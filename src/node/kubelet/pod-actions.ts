@@ -71,6 +71,8 @@ function initProgress(pod: Pod, runtime: RuntimePod | undefined, probes: ProbeRe
         toStart.push(container);
         return { done: false, failed: false, toStart, kills };
       }
+      if (probes.startup(status.id) === false)
+        kills.push({ status, message: `Init container ${container.name} failed startup probe`, reason: 'StartupProbe' });
       if (container.startupProbe && probes.startup(status.id) !== true) return { done: false, failed: false, toStart, kills };
       if (probes.liveness(status.id) === false)
         kills.push({ status, message: `Init container ${container.name} failed liveness probe`, reason: 'LivenessProbe' });

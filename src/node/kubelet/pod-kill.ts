@@ -62,8 +62,10 @@ export async function killContainer(
   const { pod, lifecycle, stopping } = record;
   const container = containerOf(pod, status.labels[LABEL_CONTAINER_NAME] ?? status.metadata.name);
   context.recorder.event(containerSubject(pod, container), 'Normal', 'Killing', message);
+  const probe = reason === 'LivenessProbe' ? container.livenessProbe : reason === 'StartupProbe' ? container.startupProbe : undefined;
+  const seconds = asDouble(probe?.terminationGracePeriodSeconds ?? graceSeconds);
   const stop = (): Promise<void> =>
-    stopGracefully(context, record, container, status.id, graceSeconds, podIp).finally(() => delete stopping[status.id]);
+    stopGracefully(context, record, container, status.id, seconds, podIp).finally(() => delete stopping[status.id]);
   await (lifecycle.container(container.name)?.whileStopping(reason || 'Killing', stop) ?? stop());
 }
 

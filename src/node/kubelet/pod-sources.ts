@@ -1,4 +1,4 @@
-/** Where pods come from: the API (those bound to this node) and files; and what becomes of pods no source knows any more. */
+/** Where pods come from: the API (those bound to this node), files and a URL; and what becomes of pods no source knows any more. */
 import type { Pod } from '#api';
 import { createInformer, podKnownTo, resources, type Lister } from '#client';
 import { errorMessage } from '#stdlib';
@@ -6,8 +6,9 @@ import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
 import { LABEL_CONTAINER_NAME } from './cri-client.ts';
 import type { PodWorkers } from './pod-workers.ts';
-import { createMirrors, fullName, isMirrorPod, watchManifests } from './static-pods.ts';
+import { createMirrors, fullName, isMirrorPod, sourceOf, watchManifests } from './static-pods.ts';
 import type { StatusManager } from './status-manager.ts';
+import { pollManifestUrl } from './manifest-url.ts';
 
 /** What the sources stand on. */
 export interface PodSourcesOptions {
@@ -79,7 +80,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     });
   const lister: Lister<Pod> | undefined = informer?.lister;
   const byUid = new Map<string, Pod>();
-  let filesRead = false;
+  const unread = new Set([...(settings.staticPodPath ? ['file'] : []), ...(settings.staticPodUrl ? ['http'] : [])]);
   /** False while every pod of the runtime is known to have a worker: housekeeping has nothing to ask then. */
   let mayHaveOrphans = true;
   let syncingMirrors = false;
@@ -92,10 +93,13 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     syncingMirrors = true;
     try {
       for (const pod of staticPods.values()) {
+        // Two manifests with one name would replace each other's mirror without end.
+        if (staticByName(fullName(pod)) !== pod) continue;
         await mirrors.ensure(pod, lister?.get(fullName(pod)));
         statuses.reconcile(pod.metadata.uid!);
       }
-      for (const pod of lister?.list() ?? []) if (isMirrorPod(pod) && !staticByName(fullName(pod)) && filesRead) await mirrors.remove(pod);
+      for (const pod of lister?.list() ?? [])
+        if (isMirrorPod(pod) && !staticByName(fullName(pod)) && !unread.has(sourceOf(pod))) await mirrors.remove(pod);
     } catch (error) {
       telemetry.log('warning', `Failed creating a mirror pod: ${errorMessage(error)}`);
       clock.after(MIRROR_RETRY_MS, () => void syncMirrors());
@@ -103,21 +107,23 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       syncingMirrors = false;
     }
   };
-  const takeStatic = (pods: readonly Pod[]): void => {
-    filesRead = true;
-    const wanted = new Map(pods.map((pod) => [pod.metadata.uid!, pod]));
-    for (const [uid, pod] of [...staticPods]) {
-      if (wanted.has(uid)) continue;
-      staticPods.delete(uid);
-      workers.remove(pod);
-    }
-    for (const [uid, pod] of wanted) {
-      if (staticPods.has(uid)) continue;
-      staticPods.set(uid, pod);
-      startStatic(pod);
-    }
-    void syncMirrors();
-  };
+  const takeStatic =
+    (source: string) =>
+    (pods: readonly Pod[]): void => {
+      unread.delete(source);
+      const wanted = new Map(pods.map((pod) => [pod.metadata.uid!, pod]));
+      for (const [uid, pod] of [...staticPods]) {
+        if (wanted.has(uid) || sourceOf(pod) !== source) continue;
+        staticPods.delete(uid);
+        workers.remove(pod);
+      }
+      for (const [uid, pod] of wanted) {
+        if (staticPods.has(uid)) continue;
+        staticPods.set(uid, pod);
+        startStatic(pod);
+      }
+      void syncMirrors();
+    };
   /** A static pod waits for the one of the same name that is still ending, as when its manifest was edited. */
   const startStatic = (pod: Pod): void => {
     const ending = [...living.values()].some((name) => name === fullName(pod));
@@ -155,7 +161,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   };
   /** Ends what runs and no source knows; only when every source has spoken, else a restart would end everything. */
   const houseKeep = async (): Promise<void> => {
-    if (!mayHaveOrphans || !filesRead || (informer && !informer.hasSynced)) return;
+    if (!mayHaveOrphans || unread.size > 0 || (informer && !informer.hasSynced)) return;
     mayHaveOrphans = false;
     const isOrphan = (uid: string): boolean => !byUid.has(uid) && !staticPods.has(uid) && !workers.has(uid);
     try {
@@ -172,10 +178,10 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   return {
     start() {
       if (settings.staticPodPath)
-        watchManifests(context, takeStatic, (path, message) =>
+        watchManifests(context, takeStatic('file'), (path, message) =>
           telemetry.log('error', `"Could not process manifest file" err=${JSON.stringify(message)} path=${JSON.stringify(path)}`),
         );
-      else filesRead = true;
+      if (settings.staticPodUrl) pollManifestUrl(context, takeStatic('http'));
       clock.every(HOUSEKEEPING_MS, () => void houseKeep());
       if (!informer) return;
       informer.addHandler({ added: takeApi, updated: takeApi, deleted: dropApi });

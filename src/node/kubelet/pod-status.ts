@@ -58,7 +58,9 @@ function mountStatuses(container: Container): { volumeMounts?: ContainerStatus['
     volumeMounts: container.volumeMounts.map((mount) => ({
       mountPath: mount.mountPath,
       name: mount.name,
-      ...(mount.readOnly ? { readOnly: true, recursiveReadOnly: mount.recursiveReadOnly ?? 'Disabled' } : {}),
+      ...(mount.readOnly
+        ? { readOnly: true, recursiveReadOnly: (mount.recursiveReadOnly ?? 'Disabled').replace('IfPossible', 'Enabled') }
+        : {}),
     })),
   };
 }

@@ -21,6 +21,7 @@ import type { Probes } from './probes.ts';
 import { planResize, resourcesText, type ResizePlan } from './resize.ts';
 import { MountError, type Volumes } from './volumes/index.ts';
 import { recordResize } from './resize-events.ts';
+import { createImages } from './images.ts';
 
 /** What a sync needs beside the context. */
 export interface PodSyncOptions {
@@ -50,6 +51,7 @@ const SANDBOX_RETRY_MS = 10_000;
 const START_RETRY_MS = 10_000;
 /** Dead instances of a container that are kept for its last state and `logs --previous`. */
 const DEAD_CONTAINERS_KEPT = 1;
+const HOSTNAME_LENGTH_MAX = 64;
 
 const DEADLINE_MESSAGE = 'Pod was active on the node longer than the specified deadline';
 
@@ -103,8 +105,14 @@ async function createSandbox({ cri, recorder, settings, process }: KubeletContex
     recorder.event(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: open ${path}: no such file or directory`);
     return undefined;
   }
+  const config = sandboxConfigOf(pod, attempt, settings, process.files);
+  if (pod.spec?.setHostnameAsFQDN && config.hostname.length > HOSTNAME_LENGTH_MAX) {
+    const reason = `FQDN ${config.hostname} is too long (${HOSTNAME_LENGTH_MAX} characters is the max, ${config.hostname.length} characters requested)`;
+    const message = `Failed to create pod sandbox: failed to construct FQDN from pod hostname and cluster domain, ${reason}`;
+    return void recorder.event(pod, 'Warning', 'FailedCreatePodSandBox', message);
+  }
   try {
-    return await cri.runPodSandbox(sandboxConfigOf(pod, attempt, settings, process.files));
+    return await cri.runPodSandbox(config);
   } catch (error) {
     if (!(error instanceof RpcError) || error.code === 'Unavailable') throw error;
     recorder.event(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${rpcText(error)}`);
@@ -274,6 +282,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       }
       runtime = await cri.pod(uid);
       options.report(record, runtime);
+      if (pod.spec?.volumes?.some(({ image }) => image)) await createImages(context).pullUnmounted(pod);
     }
     let retryMs: number | undefined = Number.isFinite(leftMs) ? leftMs : undefined;
     if (sandboxId) {

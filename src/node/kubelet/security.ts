@@ -19,6 +19,11 @@ export function rootProblem(pod: Pod, container: Container, image: Pick<cri.Imag
   return (image?.uid ?? 0) === 0 ? `container has runAsNonRoot and image will run as root ${where}` : undefined;
 }
 
+const profileOf = ({ type, localhostProfile = '' }: { type: string; localhostProfile?: string }, directory = ''): cri.SecurityProfile => ({
+  profileType: type,
+  ...(type === 'Localhost' ? { localhostRef: directory + localhostProfile } : {}),
+});
+
 /** What the runtime is told. `targetId` is the container whose processes an ephemeral container looks at. */
 export function securityOf(pod: Pod, container: Container, targetId: string | undefined): cri.ContainerSecurity {
   const { securityContext: own } = container;
@@ -26,6 +31,8 @@ export function securityOf(pod: Pod, container: Container, targetId: string | un
   const runAsUser = userOf(pod, container);
   const runAsGroup = own?.runAsGroup ?? ofPod?.runAsGroup;
   const supplementalGroups = [...(ofPod?.supplementalGroups ?? []), ...(ofPod?.fsGroup === undefined ? [] : [ofPod.fsGroup])];
+  const apparmor = own?.appArmorProfile ?? ofPod?.appArmorProfile;
+  const seccomp = own?.seccompProfile ?? ofPod?.seccompProfile;
   const pidMode: cri.PidMode = hostPID ? 'NODE' : shareProcessNamespace ? 'POD' : targetId ? 'TARGET' : 'CONTAINER';
   return {
     ...(runAsUser === undefined ? {} : { runAsUser }),
@@ -35,6 +42,9 @@ export function securityOf(pod: Pod, container: Container, targetId: string | un
     ...(own?.readOnlyRootFilesystem ? { readOnlyRootFilesystem: true } : {}),
     ...(own?.capabilities?.add?.length ? { addCapabilities: own.capabilities.add } : {}),
     ...(own?.capabilities?.drop?.length ? { dropCapabilities: own.capabilities.drop } : {}),
+    ...(own?.allowPrivilegeEscalation === false ? { noNewPrivs: true } : {}),
+    ...(apparmor ? { apparmor: profileOf(apparmor) } : {}),
+    ...(seccomp ? { seccomp: profileOf(seccomp, '/var/lib/kubelet/seccomp/') } : {}),
     pidMode,
     ...(targetId ? { targetId } : {}),
   };

@@ -18,9 +18,10 @@ const ANNOTATION_CONFIG_SOURCE = 'kubernetes.io/config.source';
 const ANNOTATION_CONFIG_SEEN = 'kubernetes.io/config.seen';
 const ANNOTATION_MIRROR = 'kubernetes.io/config.mirror';
 
-/** Whether a pod comes from a file on this node. */
-export const isStaticPod = (pod: Pod): boolean =>
-  pod.metadata.annotations?.[ANNOTATION_CONFIG_SOURCE] === 'file' && pod.metadata.annotations[ANNOTATION_MIRROR] === undefined;
+/** Returns `file` or `http` for a static pod and its mirror. */
+export const sourceOf = (pod: Pod): string => pod.metadata.annotations?.[ANNOTATION_CONFIG_SOURCE] ?? 'api';
+/** Whether a pod comes from this node's files or its manifest URL. */
+export const isStaticPod = (pod: Pod): boolean => ['file', 'http'].includes(sourceOf(pod)) && !isMirrorPod(pod);
 /** Whether a pod of the API is the mirror of a static one. */
 export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[ANNOTATION_MIRROR] !== undefined;
 /** `namespace/name`. */
@@ -40,7 +41,7 @@ function decoded(text: string): Pod {
 }
 
 /** Makes a pod of a manifest. Throws an Error where the text is no pod. The UID is a hash of node, file and content, so that a changed file is another pod. */
-export function podOfManifest(text: string, path: string, nodeName: string, crypto: Crypto, seenMs: number): Pod {
+export function podOfManifest(text: string, path: string, nodeName: string, crypto: Crypto, seenMs: number, source = 'file'): Pod {
   const manifest = decoded(text);
   if (!manifest.metadata?.name) throw new Error('invalid pod: metadata.name: Required value: name or generateName is required');
   if (!manifest.spec?.containers?.length) throw new Error('invalid pod: spec.containers: Required value');
@@ -57,7 +58,7 @@ export function podOfManifest(text: string, path: string, nodeName: string, cryp
       ...pod.metadata.annotations,
       [ANNOTATION_CONFIG_HASH]: hash,
       [ANNOTATION_CONFIG_SEEN]: new Date(seenMs).toISOString().replace('Z', '000000Z'),
-      [ANNOTATION_CONFIG_SOURCE]: 'file',
+      [ANNOTATION_CONFIG_SOURCE]: source,
     },
   };
   pod.spec = { ...pod.spec!, nodeName };
@@ -69,6 +70,16 @@ export function podOfManifest(text: string, path: string, nodeName: string, cryp
     pod.spec.tolerations = [...(pod.spec.tolerations ?? []), { effect: 'NoExecute', operator: 'Exists' }];
   }
   pod.status = { phase: 'Pending' };
+  return pod;
+}
+
+/** Returns a static pod as this kubelet's release runs it, unless the release refuses it. */
+export function acceptedPod({ process, settings }: KubeletContext, given: Pod, onRefused: (message: string) => void): Pod | undefined {
+  const pod = podKnownTo(settings.release, given);
+  const resource = settings.release.has('PreventStaticPodAPIReferences') && referencedResource(pod);
+  if (!resource) return pod;
+  if (!settings.release.keepsRemoved) return void onRefused(`static pods may not reference ${resource}`);
+  process.telemetry.log('warning', removalWarning(`Support for static pods that reference ${resource}`, 'PreventStaticPodAPIReferences'));
   return pod;
 }
 
@@ -85,13 +96,6 @@ export function watchManifests(
   const directory = settings.staticPodPath;
   if (!directory) return () => undefined;
   const seen = new Map<string, { text: string; pod: Pod | undefined }>();
-  const accepted = (pod: Pod, path: string): Pod | undefined => {
-    const resource = settings.release.has('PreventStaticPodAPIReferences') && referencedResource(pod);
-    if (!resource) return pod;
-    if (!settings.release.keepsRemoved) return void onBroken(path, `static pods may not reference ${resource}`);
-    process.telemetry.log('warning', removalWarning(`Support for static pods that reference ${resource}`, 'PreventStaticPodAPIReferences'));
-    return pod;
-  };
   const read = (tree: Files): void => {
     const names = tree.stat(directory)?.kind === 'directory' ? tree.list(directory).filter((name) => !name.startsWith('.')) : undefined;
     if (!tree.stat(directory))
@@ -111,7 +115,7 @@ export function watchManifests(
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);
       }
-      seen.set(path, { text, pod: pod && accepted(podKnownTo(settings.release, pod), path) });
+      seen.set(path, { text, pod: pod && acceptedPod(context, pod, (message) => onBroken(path, message)) });
     }
     for (const path of [...seen.keys()]) if (!present.has(path)) seen.delete(path);
     onPods([...seen.values()].flatMap(({ pod }) => (pod ? [pod] : [])));

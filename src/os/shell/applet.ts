@@ -1,5 +1,5 @@
 /** What the generic programs share: reading options as getopt does, opening their operands, telling failures as coreutils do. */
-import { BrokenPipeError, exhaustionText, FileError, type ByteReader, type Process, type Program } from '#host';
+import { BrokenPipeError, chargeExhaustion, exhaustionText, FileError, type ByteReader, type Process, type Program } from '#host';
 import { busyboxUsage } from './busybox.ts';
 import { openForReading } from './io.ts';
 import { failureText } from './messages.ts';
@@ -50,6 +50,7 @@ export function applet(spec: OptionSpec, run: (process: Tool, options: GivenOpti
         await process.stderr.write(complaint(process, error));
         return codeOf(error.exitCode);
       }
+      chargeExhaustion(process, error);
       await process.stderr.write(`${process.name}: ${exhaustionText(error) ?? describeFailure(process, error)}\n`);
       return codeOf(1);
     }

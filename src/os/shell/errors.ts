@@ -1,4 +1,5 @@
 /** Prints a shell's errors where they happen, and decides how much of the script each one ends. */
+import { chargeExhaustion } from '#host';
 import { Abort, ArithmeticError, ShellError, ShellExit } from './control-flow.ts';
 import { asShellError } from './limits.ts';
 import type { RunningShell } from './running-shell.ts';
@@ -14,6 +15,7 @@ export const isSpecialBuiltin = (state: ShellState, name: string): boolean =>
 
 /** Prints a shell error, and returns what to throw in its place. It returns anything else unchanged. `builtin` is the one that failed. */
 export async function reportError(shell: RunningShell, thrown: unknown, builtin?: string): Promise<unknown> {
+  chargeExhaustion(shell.host.process, thrown);
   const error = asShellError(thrown);
   if (!(error instanceof ShellError)) return error;
   const { state } = shell;

@@ -15,7 +15,7 @@ export { GzipError } from './gzip-format.ts';
 export { isBeyondLab, NO_INTERNET, pageResponse, type Outside, type Page } from './outside.ts';
 export { DownloadError, GITHUB_FILES, resolveOutside } from './resolver.ts';
 export { quoteForShell } from './parameter.ts';
-export { baseName, directoryName, joinPath, resolvePath } from './paths.ts';
+export { canonicalPath, baseName, directoryName, joinPath, resolvePath } from './paths.ts';
 export { executableKey, executableText, type Programs } from './program.ts';
 export { oldNslookup } from './programs/net/busybox-nslookup.ts';
 export { curlWith } from './programs/net/curl.ts';

@@ -1,4 +1,5 @@
 /** Paths as a shell and its programs read them: relative to a working directory, with `.` and `..`, in the Files interface's absolute form. */
+import type { Files } from '#host';
 
 /** What an empty name resolves to. No directory can have a NUL in its name, so nothing exists or can be created there. */
 const NO_SUCH_PATH = '/\0/\0';
@@ -37,4 +38,26 @@ export function directoryName(path: string): string {
 /** A path below a directory, without a doubled slash. */
 export function joinPath(directory: string, name: string): string {
   return directory.endsWith('/') ? `${directory}${name}` : `${directory}/${name}`;
+}
+
+const MAX_LINKS = 40;
+
+/** The path without symbolic links; parts that are not there stay as they are. Undefined where links go round in circles. */
+export function canonicalPath(files: Files, path: string): string | undefined {
+  const waiting = path.split('/').filter((part) => part !== '');
+  let result = '';
+  for (let links = 0; waiting.length > 0;) {
+    const part = waiting.shift()!;
+    const next = `${result}/${part}`;
+    if (files.stat(next, { follow: false })?.kind !== 'symlink') {
+      result = next;
+      continue;
+    }
+    if (++links > MAX_LINKS) return undefined;
+    const target = files.readLink(next);
+    const absolute = resolvePath(result || '/', target);
+    waiting.unshift(...absolute.split('/').filter((one) => one !== ''));
+    result = '';
+  }
+  return result || '/';
 }

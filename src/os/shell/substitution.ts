@@ -1,5 +1,5 @@
 /** Command substitution, `$(…)`, and process substitution, `<(…)`. */
-import { createPipe, INPUT_LENGTH_MAX, readAll, TEXT_LENGTH_MAX } from '#host';
+import { createPipe, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
 import type { CommandExpansionPart, ProcessSubstitutionPart } from 'unbash';
 import { lineOf } from './complaint.ts';
 import { readerOf } from './io.ts';
@@ -29,15 +29,36 @@ async function runSubstitution(shell: RunningShell, { script, text, pos }: Subst
   }
 }
 
+/** Shells drop NUL bytes as they read, so those take no memory. */
+async function readWithoutNul(shell: RunningShell, reader: ByteReader): Promise<string> {
+  let hasNul = false;
+  const read = (): Promise<Uint8Array | undefined> =>
+    reader.read().then((chunk) => {
+      if (!chunk?.includes(0)) return chunk;
+      hasNul = true;
+      const kept = new Uint8Array(chunk.length);
+      let length = 0;
+      for (let at = 0; at < chunk.length; at++) if (chunk[at] !== 0) kept[length++] = chunk[at]!;
+      return kept.subarray(0, length);
+    });
+  const text = await readAll({ ...reader, read }, TEXT_LENGTH_MAX);
+  if (hasNul && shell.state.dialect === 'bash') await shell.complain('warning: command substitution: ignored null byte in input');
+  return text;
+}
+
 /** Runs a script in a subshell and returns its output. */
-export async function substituteCommand(shell: RunningShell, part: Substitution, lengthMax = TEXT_LENGTH_MAX): Promise<string> {
+export async function substituteCommand(
+  shell: RunningShell,
+  part: Substitution,
+  read = (reader: ByteReader) => readWithoutNul(shell, reader),
+): Promise<string> {
   const pipe = createPipe();
   const io = new Map(shell.io).set(1, { writer: pipe.writer });
   const running = shell
     .subshell((inner) => runSubstitution(inner, part), { io, tested: shell.tested && shell.state.dialect === 'bash' })
     .finally(() => pipe.writer.close());
   // When the output is too long, the writer gets a broken pipe.
-  const [status, text] = await Promise.all([running, readAll(pipe.reader, lengthMax).finally(() => pipe.reader.cancel())]);
+  const [status, text] = await Promise.all([running, read(pipe.reader).finally(() => pipe.reader.cancel())]);
   shell.state.substitutionStatus = status;
   if (shell.state.dialect === 'bash') shell.state.status = status;
   return text;
@@ -47,6 +68,6 @@ export async function substituteCommand(shell: RunningShell, part: Substitution,
 export async function substituteProcess(shell: RunningShell, part: Substitution): Promise<string> {
   const path = `/tmp/sh-np-${shell.pid}-${++shell.host.counts.substitutions}`;
   if (!shell.files.stat('/tmp')) shell.files.makeDirectory('/tmp', { recursive: true });
-  shell.files.write(path, await substituteCommand(shell, part, INPUT_LENGTH_MAX));
+  shell.files.write(path, await substituteCommand(shell, part, readAll));
   return path;
 }

@@ -1,6 +1,7 @@
 /** This module has the programs of a node's root shell, such as systemctl, iptables and ssh. */
 import type { Program } from '#host';
 import type { NodeServices } from '#systemd';
+import { apparmorParser, apparmorStatus } from './apparmor/commands.ts';
 import { iptables, iptablesSave } from './iptables.ts';
 import { journalctl } from './journalctl.ts';
 import { openssl } from './openssl/openssl.ts';
@@ -20,6 +21,7 @@ import { fallocate, mkswap, swapoff, swapon } from './system/swap.ts';
 import { service } from './systemctl/service.ts';
 import { systemctl } from './systemctl/systemctl.ts';
 
+export { loadBootProfiles } from './apparmor/profiles.ts';
 export { iptables, iptablesSave } from './iptables.ts';
 export { installedRelease } from './packages/database.ts';
 export { aptGet } from './packages/apt-get.ts';
@@ -61,6 +63,9 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['apt-mark', aptMark],
     ['dpkg', dpkg],
     ['gpg', gpg],
+    ['aa-status', apparmorStatus],
+    ['apparmor_status', apparmorStatus],
+    ['apparmor_parser', apparmorParser],
     ['conntrack', conntrack],
     ['ctr', ctr],
     ['hostnamectl', hostnamectl],

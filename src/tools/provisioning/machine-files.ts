@@ -2,7 +2,16 @@
 import type { management } from '#contracts';
 import { KERNEL_PARAMETERS, type Files, type MachineFacts } from '#host';
 import { writeFiles, type GeneratedFile } from '#kubeadm';
-import { containerdConfiguration, enableSwap, fstabSwap, installCniPlugins, loadBootModules, staticHostname, swapsText } from '#node-tools';
+import {
+  containerdConfiguration,
+  enableSwap,
+  fstabSwap,
+  installCniPlugins,
+  loadBootModules,
+  loadBootProfiles,
+  staticHostname,
+  swapsText,
+} from '#node-tools';
 import { applySysctlFiles } from '#shell';
 
 const KIB = 1024;
@@ -52,7 +61,7 @@ function memoryText(bytes: number): string {
     .join('');
 }
 
-/** What /proc holds before modules are loaded and the sysctl files are applied. */
+/** What /proc and /sys hold before modules are loaded and the sysctl files are applied. */
 const kernelFiles = ({ hostname, cpus, memoryBytes }: MachineFacts): Readonly<Record<string, string>> => ({
   '/proc/cpuinfo': cpuText(cpus),
   '/proc/meminfo': memoryText(memoryBytes),
@@ -79,6 +88,8 @@ const kernelFiles = ({ hostname, cpus, memoryBytes }: MachineFacts): Readonly<Re
   '/proc/sys/net/ipv6/conf/all/disable_ipv6': '0\n',
   '/proc/sys/net/ipv6/conf/all/forwarding': '0\n',
   '/proc/sys/net/netfilter/nf_conntrack_max': `${CONNTRACK_PER_CPU * cpus}\n`,
+  '/sys/fs/cgroup/cgroup.controllers': 'cpuset cpu io memory hugetlb pids rdma misc\n',
+  '/sys/module/apparmor/parameters/enabled': 'Y\n',
 });
 
 const everywhere: Readonly<Record<string, string>> = {
@@ -128,6 +139,7 @@ export function provideMachineFiles(files: Files, role: management.BootMessage['
   // The load balancer forwards its clients' connections, and no file of it says so.
   if (!isNode) files.write(KERNEL_PARAMETERS.ipForward, '1\n');
   loadBootModules(files);
+  if (isNode) loadBootProfiles(files);
   applySysctlFiles(files);
   // As on Linux, an entry that can't be enabled doesn't stop the boot. `swapon -a` shows what is wrong with it.
   for (const { path, priority } of fstabSwap(files)) enableSwap(files, path, priority);

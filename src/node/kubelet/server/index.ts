@@ -22,6 +22,8 @@ export interface KubeletServerOptions {
   readonly status: (uid: string) => PodStatus | undefined;
 }
 
+const loadConfigz = () => import('./configz.ts');
+
 const text = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 const json = (value: unknown): HttpAnswer => ({
   status: 200,
@@ -163,6 +165,8 @@ function kubeletHandler(options: KubeletServerOptions): HttpHandler {
     switch (verb) {
       case 'healthz':
         return text(200, 'ok');
+      case 'configz':
+        return json((await context.process.load(loadConfigz)).configz(context.settings));
       case 'pods':
         return json({
           kind: 'PodList',

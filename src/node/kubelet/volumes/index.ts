@@ -7,7 +7,7 @@ import { podDirectory, type KubeletContext } from '../context.ts';
 import type { NodeFacts } from '../field-values.ts';
 import { writeProjection } from './atomic-writer.ts';
 import { callDriver, driverSpec, expandOnNode, reportDrivers, whyUnregistered } from './csi.ts';
-import { giveToGroup } from './ownership.ts';
+import { applyFsGroup, giveToGroup } from './ownership.ts';
 import { volumeContent, type VolumeContent } from './volume-files.ts';
 
 /** A volume could not be set up; its text is the message of the FailedMount event. */
@@ -79,9 +79,7 @@ async function mountOverNetwork(
       readOnly,
       volumeContext: { ...csi.volumeAttributes },
     });
-    const fsGroup = pod.spec?.securityContext?.fsGroup;
-    if (fsGroup !== undefined && fsGroupPolicy === 'File' && !readOnly)
-      giveToGroup(process.files, process.files.readLink(target), fsGroup, false);
+    if (fsGroupPolicy === 'File' && !readOnly) applyFsGroup(process.files, process.files.readLink(target), pod, false);
     return target;
   } catch (error) {
     throw new MountError(`MountVolume.SetUp failed for volume "${name}" : ${(error as Error).message}`);
@@ -144,8 +142,7 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
   if (bound.metadata.annotations?.[PROVISIONED_BY] && !files.stat(path)) files.makeDirectory(path, { recursive: true, mode: 0o777 });
   checkHostPath(files, { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'Directory' } });
   // A hostPath is nobody's to give away; of other volumes the group becomes the owner.
-  const fsGroup = pod.spec?.securityContext?.fsGroup;
-  if (local && fsGroup !== undefined) giveToGroup(files, path, fsGroup, volume.persistentVolumeClaim?.readOnly === true);
+  if (local) applyFsGroup(files, path, pod, volume.persistentVolumeClaim?.readOnly === true);
   return { path, bound };
 }
 

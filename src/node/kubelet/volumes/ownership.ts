@@ -1,4 +1,5 @@
 /** fsGroup: a volume's files belong to the group, which may do what their owner may; directories hand the group down (SetVolumeOwnership). */
+import type { Pod } from '#api';
 import type { Files } from '#host';
 
 const DIRECTORY_BITS = 0o2110;
@@ -17,4 +18,12 @@ export function giveToGroup(files: Files, path: string, gid: number, isReadOnly:
   const mode = groupMode(stat.mode, stat.kind === 'directory', isReadOnly);
   if (mode !== stat.mode) files.changeMode(path, mode);
   if (stat.kind === 'directory') for (const name of files.list(path)) giveToGroup(files, `${path}/${name}`, gid, isReadOnly);
+}
+
+/** Gives a persistent volume to the pod's fsGroup. With `OnRootMismatch`, a volume whose root is right stays as it is. */
+export function applyFsGroup(files: Files, path: string, { spec }: Pod, isReadOnly: boolean): void {
+  const { fsGroup, fsGroupChangePolicy } = spec?.securityContext ?? {};
+  if (fsGroup === undefined) return;
+  const root = fsGroupChangePolicy === 'OnRootMismatch' ? files.stat(path) : undefined;
+  if (root?.gid !== fsGroup || root.mode !== groupMode(root.mode, true, isReadOnly)) giveToGroup(files, path, fsGroup, isReadOnly);
 }

@@ -1,6 +1,6 @@
 /** Tells running out of something from a defect, so that a program that hits a limit ends with one line instead of a stack trace. */
 import { FileError } from '../storage/files.ts';
-import { ProcessLimitError } from './process.ts';
+import { ProcessLimitError, type Process } from './process.ts';
 import { MemoryExhausted } from './streams.ts';
 
 /** The words of V8, JavaScriptCore and SpiderMonkey. */
@@ -17,4 +17,10 @@ export function exhaustionText(error: unknown): string | undefined {
     return undefined;
   if (STACK_OVERFLOW.test(error.message)) return 'stack overflow: the input is nested too deeply or is too long';
   return TOO_LARGE.test(error.message) ? 'memory exhausted' : undefined;
+}
+
+/** A program that has run out of the lab's memory counts as exceeding any memory limit, so a container that has one is OOM-killed. */
+export function chargeExhaustion(process: Pick<Process, 'declareUsage'>, error: unknown): void {
+  if (exhaustionText(error) !== 'memory exhausted') return;
+  for (const minimumMemoryBytes of [Infinity, 0]) process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes });
 }

@@ -71,7 +71,8 @@ export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces 
             processes: () =>
               [...(namespaces.get(name)?.local ?? [])].flatMap(([pid, local]) => {
                 const info = processes.get(pid)?.info();
-                return info ? [{ ...info, pid: local, parentPid: localPid(name, info.parentPid) ?? 0 }] : [];
+                const uid = processes.get(pid)?.options.credentials?.uid ?? 0;
+                return info ? [{ ...info, uid, pid: local, parentPid: localPid(name, info.parentPid) ?? 0 }] : [];
               }),
             signal(wanted, signal) {
               const member = memberOf(name, wanted);

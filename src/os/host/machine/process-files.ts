@@ -29,6 +29,10 @@ const PROCESS_PATH = /^\/proc\/(self|\d+)(\/.*)?$/;
 const STANDARD_STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 const STREAM_STAT: FileStat = { kind: 'file', sizeBytes: 0, mode: 0o666, modifiedMs: 0, uid: 0, gid: 0 };
 const NAME_LENGTH_MAX = 15;
+/** A pod's user namespace maps this many IDs. */
+export const USER_NAMESPACE_IDS = 65_536;
+/** Linux always gives its first user namespace this inode. */
+const MACHINE_USER_NAMESPACE = 4_026_531_837;
 
 /** /dev/full: a disk without room. */
 const fullWriter: ByteWriter = { write: () => Promise.reject(new FileError('ENOSPC', '/dev/full')), close: () => undefined };
@@ -55,8 +59,8 @@ function statusText(info: ProcessInfo, options: SpawnOptions, isViewer: boolean)
     CapEff: uid === 0 ? bounding : none,
     CapBnd: bounding,
     CapAmb: none,
-    NoNewPrivs: 0,
-    Seccomp: 0,
+    NoNewPrivs: options.confinement?.hasNoNewPrivileges ? 1 : 0,
+    Seccomp: options.confinement?.hasSeccompFilter ? 2 : 0,
   };
   return Object.entries(fields)
     .map(([name, value]) => `${name}:\t${value}\n`)
@@ -73,6 +77,13 @@ function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isVi
   add('/environ', terminated(Object.entries(options.env ?? {}).map((entry) => entry.join('='))), 0o400);
   add('/status', statusText(info, options, isViewer));
   if (root.stat('/proc/mounts')) add('/mounts', root.readText('/proc/mounts'));
+  for (const path of ['/attr', '/ns']) directory.makeDirectory(path);
+  add('/attr/current', `${options.confinement?.appArmorLabel() ?? 'unconfined'}\n`);
+  const firstId = options.confinement?.firstHostId ?? 0;
+  const mapping = [0, firstId, firstId ? USER_NAMESPACE_IDS : 2 ** 32 - 1].map((id) => String(id).padStart(10)).join(' ');
+  for (const path of ['/uid_map', '/gid_map']) add(path, `${mapping}\n`);
+  directory.symlink(`user:[${MACHINE_USER_NAMESPACE + firstId / USER_NAMESPACE_IDS}]`, '/ns/user');
+  if (options.confinement) add('/cgroup', '0::/\n');
   directory.symlink('/', '/root');
   return directory;
 }

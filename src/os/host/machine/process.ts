@@ -44,6 +44,15 @@ export interface Accounting {
   entered?(pid: number): void;
 }
 
+/** The runtime restricts a container's processes in these ways, and /proc shows them. */
+interface Confinement {
+  appArmorLabel(): string;
+  readonly hasSeccompFilter: boolean;
+  readonly hasNoNewPrivileges: boolean;
+  /** In a user namespace, this is the machine's ID for the container's root user. */
+  readonly firstHostId: number | undefined;
+}
+
 /** What a child gets. What is left out is inherited from the parent (files, network, env, cwd) or empty (standard streams). */
 export interface SpawnOptions {
   /** Name as `ps` and the map show it, e.g. `kube-apiserver`. */
@@ -72,6 +81,8 @@ export interface SpawnOptions {
   readonly credentials?: Credentials;
   /** The capabilities of its container, which /proc shows. Children inherit them. The default is all. */
   readonly boundingCapabilities?: readonly string[];
+  /** Children inherit it. */
+  readonly confinement?: Confinement;
   /** The first word of its command line, if that is a path and not just `name`. */
   readonly command?: string;
   /** Whether the child gets the machine's kernel facet (containerd, kubelet, kube-proxy, a root shell). Default false. */

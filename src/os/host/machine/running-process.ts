@@ -9,7 +9,7 @@ import type { Kernel } from './process.ts';
 import { createProcessGroup, type ProcessGroup } from './process-group.ts';
 import { processUsage } from './process-usage.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
-import { exhaustionText } from './exhaustion.ts';
+import { chargeExhaustion, exhaustionText } from './exhaustion.ts';
 import { ProcessScope } from './process-scope.ts';
 
 import { withProcessFiles, type Viewer } from './process-files.ts';
@@ -218,7 +218,7 @@ function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: Process
 /** What a child inherits beside environment and directory. */
 const surroundingsOf = ({
   kernel,
-  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, isUser, uplink },
+  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, confinement, isUser, uplink },
 }: ProcessParts) => ({
   ...(isUser ? { isUser } : {}),
   ...(uplink ? { uplink } : {}),
@@ -227,6 +227,7 @@ const surroundingsOf = ({
   ...(hostname ? { hostname } : {}),
   ...(credentials ? { credentials } : {}),
   ...(boundingCapabilities ? { boundingCapabilities } : {}),
+  ...(confinement ? { confinement } : {}),
   ...(accounting ? { accounting } : {}),
   ...(pidNamespace === undefined ? {} : { pidNamespace }),
 });
@@ -333,6 +334,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   };
   const crash = (error: unknown): void => {
     if (scope.state === 'dead') return;
+    chargeExhaustion({ declareUsage: (usage) => options.accounting?.used(pid, usage) }, error);
     const message = crashMessage(title.name, error);
     recorder.log({ component: source.component, level: 'error', atMs: timers.nowMs, message });
     const written = options.stderr?.write(`${message}\n`) ?? Promise.resolve();
@@ -397,7 +399,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       ...(title.title === undefined ? {} : { title: title.title }),
       state: scope.state === 'stopped' ? 'stopped' : 'running',
       startedMs,
-      uid: (options.credentials ?? ROOT_CREDENTIALS).uid,
+      uid: (options.credentials ?? ROOT_CREDENTIALS).uid + (options.confinement?.firstHostId ?? 0),
       component: options.component,
       namespace: options.namespace ?? 'host',
     }),

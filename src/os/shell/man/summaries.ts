@@ -152,6 +152,8 @@ gpg; turn a signing key into a keyring for apt; --dearmor [--yes] [-o FILE] [FIL
 arp; list the network neighbors
 bridge; show the links of network bridges; link
 chroot; run a command with another root directory
+aa-status apparmor_status; list the loaded AppArmor profiles
+apparmor_parser; load, replace or remove AppArmor profiles; [-a|-r|-R] [FILE]...
 conntrack; list tracked connections; -L
 containerd; run a node's containers; --version | config default
 ctr; list containerd's objects; [-n NAMESPACE] namespaces|containers|tasks|images list

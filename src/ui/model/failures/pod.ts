@@ -35,10 +35,12 @@ export function explainPod(pod: PodObject, allEvents: readonly EventObject[], no
   if (!isReady && conditionHolds(status.conditions, 'ContainersReady') && latestEvent(events, /^NodeNotReady$/))
     return [texts.nodeLost(spec.nodeName)];
   if (metadata.deletionTimestamp) return [];
+  // A notice about a field doesn't explain why a pod isn't ready.
+  const aboutFailures = events.filter(({ message }) => !message?.startsWith('The field '));
   const isPrepared = status.phase !== 'Pending' || conditionHolds(status.conditions, 'PodReadyToStartContainers');
   return [
     ...(isPrepared ? [] : explainSetup(events)),
     ...explainContainers(pod, events),
-    ...(!isReady && latestEvent(events, /^LabLimitation$/) ? [texts.labLimit] : []),
+    ...(!isReady && latestEvent(aboutFailures, /^LabLimitation$/) ? [texts.labLimit] : []),
   ];
 }

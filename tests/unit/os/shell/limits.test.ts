@@ -20,7 +20,7 @@ describe('a refusal', SLOW, () => {
     ['x=a; while true; do x=$x$x; done', EXHAUSTED],
     ['x=a; while true; do x+=$x; done', EXHAUSTED],
     ['x=$(yes)', EXHAUSTED],
-    ['x=$(cat /dev/zero)', EXHAUSTED],
+    ['x=$(yes 0123456789)', EXHAUSTED],
     ['read x < /dev/zero', EXHAUSTED],
     ['x=$(printf %1000000s); while :; do a[i++]=$x$i; done', EXHAUSTED],
     ['set -- {1..600000}; set -- "$@" "$@"', EXHAUSTED],

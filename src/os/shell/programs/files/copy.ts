@@ -4,7 +4,7 @@ import { applet, MisuseError, type GivenOptions, type Tool } from '../../applet.
 import { failureText } from '../../messages.ts';
 import { readKeyword } from '../../options.ts';
 import { createPace, type Pace } from '../../pace.ts';
-import { directoryName, joinPath, resolvePath } from '../../paths.ts';
+import { canonicalPath, directoryName, joinPath, resolvePath } from '../../paths.ts';
 import { mountPointsOf } from '../system/mounts.ts';
 import {
   DESTINATION_OPTIONS,
@@ -16,7 +16,6 @@ import {
   readOverwriting,
   type Overwriting,
 } from './destination.ts';
-import { canonicalPath } from './file-info.ts';
 
 /** One run of cp. */
 interface Copying {

@@ -110,6 +110,9 @@ interface Copied {
 async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, take: (block: Uint8Array) => Promise<void>): Promise<Copied> {
   const size = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const count = given.has('count') ? numberOf(given.get('count'), 0) : Infinity;
+  // An endless device fills the whole buffer, which counts against a container's memory limit.
+  if (count > 0 && /^\/dev\/(zero|u?random)$/.test(given.get('if') ?? ''))
+    process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes: size });
   if (size > INPUT_MAX_BYTES && count > 0)
     throw new DdError(`memory exhausted by input buffer of size ${size} bytes${human(size).replace(/[^(]*, /, '')}`);
   const input = given.get('if');

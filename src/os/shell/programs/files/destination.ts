@@ -3,8 +3,7 @@ import type { Files, FileStat } from '#host';
 import { MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { createConfirm } from '../../confirm.ts';
 import { readKeyword } from '../../options.ts';
-import { baseName, directoryName, joinPath, resolvePath } from '../../paths.ts';
-import { canonicalPath } from './file-info.ts';
+import { baseName, canonicalPath, directoryName, joinPath, resolvePath } from '../../paths.ts';
 
 /** The long options of all three programs. Each also lists `backup` among its optional values. */
 export const DESTINATION_OPTIONS = {

@@ -2,9 +2,10 @@
 import { FileError, type Files, type FileStat } from '#host';
 import { applet, type Tool } from '../../applet.ts';
 import { createPace, type Pace } from '../../pace.ts';
-import { joinPath, resolvePath } from '../../paths.ts';
+import { canonicalPath, joinPath, resolvePath } from '../../paths.ts';
 import { humanSize, inodeOf, modeText, ownerOf } from './attributes.ts';
 import { forEachOperand, needOperands } from './operands.ts';
+import { fileSystemOf } from '../system/mounts.ts';
 
 const KINDS: Readonly<Record<FileStat['kind'], string>> = { file: 'regular file', directory: 'directory', symlink: 'symbolic link' };
 
@@ -64,12 +65,24 @@ function statText(process: Tool, path: string, name: string, stat: FileStat): st
     .join('');
 }
 
-/** stat: -c, --printf, -L, -t is left out. */
+const FILE_SYSTEM_FORMAT =
+  '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a';
+const FILE_SYSTEM_NAMES: Readonly<Record<string, string>> = { ext4: 'ext2/ext3', overlay: 'overlayfs', cgroup2: 'cgroup2fs', nfs4: 'nfs' };
+
+/** Returns the values of `stat -f` by their letters. */
+async function fileSystemFields(process: Tool, path: string, name: string): Promise<Record<string, string>> {
+  const { line, size, available } = await fileSystemOf(process, canonicalPath(process.files, path) ?? path);
+  const blocks = (bytes: number): string => String(Math.floor(bytes / 4096));
+  const type = FILE_SYSTEM_NAMES[line.type] ?? line.type;
+  return { n: name, i: '0', l: '255', s: '4096', S: '4096', T: type, b: blocks(size), f: blocks(available), a: blocks(available) };
+}
+
+/** stat: -f, -c, --printf, -L, -t is left out. */
 export const stat = applet(
-  { flags: 'Lft', values: 'c', longValues: ['printf'], long: { format: 'c', dereference: 'L' } },
+  { flags: 'Lft', values: 'c', longValues: ['printf'], long: { format: 'c', dereference: 'L', 'file-system': 'f' } },
   async (process, options) => {
     needOperands(process, options.operands);
-    const format = options.value('c') ?? options.value('printf');
+    const format = options.value('c') ?? options.value('printf') ?? (options.has('f') ? FILE_SYSTEM_FORMAT : undefined);
     return forEachOperand(
       process,
       options.operands,
@@ -78,8 +91,10 @@ export const stat = applet(
         const found = process.files.stat(path, { follow: options.has('L') });
         if (!found) throw new FileError('ENOENT', path);
         if (format === undefined) return process.stdout.write(statText(process, path, operand, found));
+        const ofFileSystem = options.has('f') ? await fileSystemFields(process, path, operand) : undefined;
         const text = format.replace(/%(-?\d*)([a-zA-Z%])/g, (whole, width: string, letter: string) => {
-          const value = letter === '%' ? '%' : (fieldOf(process, letter, path, operand, found) ?? whole);
+          const value =
+            letter === '%' ? '%' : ofFileSystem ? (ofFileSystem[letter] ?? '?') : (fieldOf(process, letter, path, operand, found) ?? whole);
           return width.startsWith('-') ? value.padEnd(-Number(width)) : value.padStart(Number(width));
         });
         const isPrintf = options.has('printf');
@@ -88,28 +103,6 @@ export const stat = applet(
     );
   },
 );
-
-const MAX_LINKS = 40;
-
-/** The path without symbolic links; parts that are not there stay as they are. Undefined where links go round in circles. */
-export function canonicalPath(files: Files, path: string): string | undefined {
-  const waiting = path.split('/').filter((part) => part !== '');
-  let result = '';
-  for (let links = 0; waiting.length > 0;) {
-    const part = waiting.shift()!;
-    const next = `${result}/${part}`;
-    if (files.stat(next, { follow: false })?.kind !== 'symlink') {
-      result = next;
-      continue;
-    }
-    if (++links > MAX_LINKS) return undefined;
-    const target = files.readLink(next);
-    const absolute = resolvePath(result || '/', target);
-    waiting.unshift(...absolute.split('/').filter((one) => one !== ''));
-    result = '';
-  }
-  return result || '/';
-}
 
 /** readlink: -f, -e, -m, -n. */
 export const readlink = applet({ flags: 'fnemqsvz', long: { canonicalize: 'f', 'no-newline': 'n' } }, async (process, options) => {

@@ -4,10 +4,9 @@ import type { Regexps } from '#stdlib';
 import type { Tool } from '../../applet.ts';
 import type { Confirm } from '../../confirm.ts';
 import type { Pace } from '../../pace.ts';
-import { baseName, directoryName, joinPath } from '../../paths.ts';
+import { baseName, canonicalPath, directoryName, joinPath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
 import { modeText, ownerOf } from './attributes.ts';
-import { canonicalPath } from './file-info.ts';
 
 /** One file that was found. */
 export interface Found {

@@ -2,7 +2,7 @@
  * ping: whether a machine or pod is there and how far away. The lab's network has connections and datagrams but no ICMP, so a
  * probe is a connection to the echo port: a refusal is as good an answer as an echo, and its time is the real round trip.
  */
-import { NetworkError, type Process } from '#host';
+import { isCapable, NetworkError, type Process } from '#host';
 import { applet, UsageError, wholeNumber, type Tool } from '../../applet.ts';
 import { addressesOf } from '../../resolve.ts';
 
@@ -52,6 +52,9 @@ export const ping = applet({ flags: 'q4n', values: 'ciWws' }, async (process, op
   });
   const startMs = process.clock.monotonicMs();
   await process.stdout.write(`PING ${name} (${address})${process.isBusybox ? ': 56 data bytes' : ' 56(84) bytes of data.'}\n`);
+  // BusyBox needs a raw socket. Alpine's build and iputils can use an ICMP socket instead.
+  if (process.isBusybox && !isCapable(process.credentials, 'NET_RAW') && !process.files.stat('/etc/alpine-release'))
+    throw new UsageError('permission denied (are you root?)');
   while (sent < count && !interrupted) {
     sent++;
     const interruption = new Promise<undefined>((resolve) => (wake = () => resolve(undefined)));

@@ -13,6 +13,10 @@ interface MountLine {
 
 const ROOT: MountLine = { device: '/dev/vda1', path: '/', type: 'ext4', options: 'rw,relatime' };
 
+const KERNEL_MOUNTS: readonly MountLine[] = Object.entries({ proc: '/proc', sysfs: '/sys', cgroup2: '/sys/fs/cgroup' }).map(
+  ([type, path]) => ({ device: type, path, type, options: 'rw,nosuid,nodev,noexec,relatime' }),
+);
+
 /** The mounts a process sees; where /proc does not tell them, those of a plain machine or container. */
 function mountsOf({ files, peers }: Process): MountLine[] {
   const text = files.stat('/proc/mounts')?.kind === 'file' ? files.readText('/proc/mounts') : '';
@@ -23,7 +27,11 @@ function mountsOf({ files, peers }: Process): MountLine[] {
     .map(([device = '', path = '', type = '', options = '']) => ({ device, path, type, options }));
   if (told.length) return told;
   const tmpfs = (path: string): MountLine => ({ device: 'tmpfs', path, type: 'tmpfs', options: 'rw,nosuid' });
-  return [peers ? { ...ROOT, device: 'overlay', type: 'overlay' } : ROOT, tmpfs('/dev'), ...(peers ? [] : [tmpfs('/run')])];
+  return [
+    peers ? { ...ROOT, device: 'overlay', type: 'overlay' } : ROOT,
+    tmpfs('/dev'),
+    ...(peers ? [] : [tmpfs('/run'), ...(files.stat('/sys/fs/cgroup') ? KERNEL_MOUNTS : [])]),
+  ];
 }
 
 /** The directories on which a file system is mounted. */
@@ -90,6 +98,7 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
   const space = process.fileSpace();
   const available = isFull ? 0 : space.availableBytes;
   return wanted.flatMap((line) => {
+    if (KERNEL_MOUNTS.some(({ type }) => type === line.type)) return { line, size: 0, used: 0, available: 0 };
     const kib = /\bsize=(\d+)k/.exec(line.options)?.[1];
     if (!kib && line.type !== 'tmpfs' && !line.type.startsWith('nfs'))
       return { line, size: FILE_SPACE_BYTES, used: Math.max(space.usedBytes, FILE_SPACE_BYTES - available), available };
@@ -104,6 +113,13 @@ async function rowsOf(process: Tool, operands: readonly string[], isAll: boolean
     const size = kib ? Number(kib) * 1024 : FILE_SPACE_BYTES;
     return { line, size, used, available: Math.max(0, Math.min(size - used, space.availableBytes)) };
   });
+}
+
+/** Returns the mount that holds a path, with its space. Throws FileError. */
+export async function fileSystemOf(process: Tool, path: string): Promise<Row> {
+  const [row] = await rowsOf(process, [path], true);
+  if (!row) throw new FileError('EIO', path);
+  return row;
 }
 
 /** df: -h, -T, -k, -m, -i is left out, -a. */

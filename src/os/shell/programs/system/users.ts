@@ -2,12 +2,11 @@
 import { FileError, isCapable, lookUp, rootedAt, type Credentials, type Files, type Program } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { runProgram } from '../../launch.ts';
-import { joinPath, resolvePath } from '../../paths.ts';
+import { canonicalPath, joinPath, resolvePath } from '../../paths.ts';
 import type { Programs } from '../../program.ts';
 import { identityOf, nameOfId } from '../files/attributes.ts';
 import { readReference } from '../files/modes.ts';
 import { forEachOperand, needOperands } from '../files/operands.ts';
-import { canonicalPath } from '../files/file-info.ts';
 
 /** The fields of a line of /etc/passwd or /etc/group, by its name. */
 function entryOf(files: Files, path: string, name: string): string[] | undefined {
@@ -156,9 +155,10 @@ export const chroot = (programs: Programs): Program =>
       if (directory === undefined) throw new MisuseError(process.isBusybox ? '' : 'missing operand', 125);
       const path = resolvePath(process.cwd, directory);
       const kind = process.files.stat(path)?.kind;
-      if (kind !== 'directory')
+      const isRefused = process.peers !== undefined && !isCapable(process.credentials, 'SYS_CHROOT');
+      if (kind !== 'directory' || isRefused)
         throw new UsageError(
-          `${process.isBusybox ? "can't change root directory to" : 'cannot change root directory to'} '${directory}': ${kind ? 'Not a directory' : 'No such file or directory'}`,
+          `${process.isBusybox ? "can't change root directory to" : 'cannot change root directory to'} '${directory}': ${kind === 'directory' ? 'Operation not permitted' : kind ? 'Not a directory' : 'No such file or directory'}`,
           125,
         );
       if (options.has('skip') && path !== '/') throw new MisuseError("option --skip-chdir only permitted if NEWROOT is old '/'", 125);

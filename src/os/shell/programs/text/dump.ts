@@ -1,5 +1,4 @@
 /** Bytes as numbers and characters: od, hexdump (hd), xxd, strings. */
-import { MemoryExhausted } from '#host';
 import { binaryString } from '#stdlib';
 import { applet, forEachInput, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { readBytes } from '../../input.ts';
@@ -80,7 +79,7 @@ async function gather(process: Tool, options: GivenOptions): Promise<{ bytes: Ui
       if (!chunk) return;
       parts.push(chunk.subarray(0, left));
       left -= chunk.length;
-      if (limit + skip - Math.max(0, left) > DUMPED_BYTES_MAX) throw new MemoryExhausted();
+      if (limit + skip - Math.max(0, left) > DUMPED_BYTES_MAX) throw new UsageError('memory exhausted');
     }
   });
   const bytes = Uint8Array.from(parts.length === 1 ? parts[0]! : parts.flatMap((part) => [...part]));

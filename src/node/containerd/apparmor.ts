@@ -1,0 +1,76 @@
+/** Enforces the rules of an AppArmor profile for reading and writing a container's files. */
+import { cleanPath, FileError, type AppArmorProfile, type Files } from '#host';
+import { canonicalPath } from '#shell';
+import { compileGlob } from '#stdlib';
+
+/** Any of these permissions grants an access, and the first one denies it. The lab reads a program to run it, so `x` grants reading. */
+const GRANTED_BY = { read: 'rx', write: 'w', append: 'wa' } as const;
+
+/** It tracks every position that the pattern so far can reach, so no pattern makes it backtrack. */
+function matches(pattern: string, path: string): boolean {
+  // A wildcard that makes up a whole name doesn't match an empty one.
+  const tokens = pattern.replace(/\/(\*\*?)(?=\/|$)/g, '/?$1').match(/\*\*?|\[[^\]]+\]|\\?./gs) ?? [];
+  let ends = new Set([0]);
+  for (const token of tokens) {
+    const repeats = token.startsWith('*');
+    const glob = token.startsWith('[') ? compileGlob(token) : undefined;
+    const accepts = (character: string): boolean =>
+      token === '**' || (token === '*' || token === '?' ? character !== '/' : (glob?.matches(character) ?? character === token.at(-1)));
+    const next = repeats ? ends : new Set<number>();
+    for (const at of ends) if (at < path.length && accepts(path[at]!)) next.add(at + 1);
+    if (next.size === 0) return false;
+    ends = next;
+  }
+  return ends.has(path.length);
+}
+
+/** An explicit denial holds in complain mode too. */
+function allows({ mode, rules }: AppArmorProfile, path: string, letters: string, isOwner: boolean): boolean {
+  const applying = rules.filter(
+    ({ patterns, permissions, isDenial, isForOwner }) =>
+      (isOwner || !isForOwner) &&
+      [...(isDenial ? letters.charAt(0) : letters)].some((letter) => permissions.includes(letter)) &&
+      patterns.some((pattern) => matches(pattern, path)),
+  );
+  return !applying.some(({ isDenial }) => isDenial) && (applying.length > 0 || mode === 'complain');
+}
+
+/** Returns `files` for the user `uid` under a profile. A profile can be replaced or removed while its container is running. */
+export function confinedFiles(files: Files, uid: number, currentProfile: () => AppArmorProfile | undefined): Files {
+  /** Returns the path, or throws FileError. Rules see a path with its links resolved, and a directory with a final slash. */
+  function checked(path: string, access: keyof typeof GRANTED_BY, { follow = true, isDirectory = false } = {}): string {
+    const profile = currentProfile();
+    const clean = cleanPath(path);
+    const cut = follow ? clean.length : clean.lastIndexOf('/');
+    const real = cleanPath((canonicalPath(files, clean.slice(0, cut)) ?? clean.slice(0, cut)) + clean.slice(cut));
+    const stat = files.stat(real, { follow: false });
+    if (!profile || (!stat && access === 'read')) return path;
+    const name = real !== '/' && (isDirectory || stat?.kind === 'directory') ? `${real}/` : real;
+    if (!allows(profile, name, GRANTED_BY[access], !stat || stat.uid === uid)) throw new FileError('EACCES', path);
+    return path;
+  }
+  const entry = (path: string): string => checked(path, 'write', { follow: false });
+  function checkRemoval(path: string): void {
+    const kind = files.stat(path, { follow: false })?.kind;
+    if (kind) entry(path);
+    if (kind === 'directory') for (const name of files.list(path)) checkRemoval(`${path}/${name}`);
+  }
+  return {
+    ...files,
+    readText: (path) => files.readText(checked(path, 'read')),
+    readBytes: (path) => files.readBytes(checked(path, 'read')),
+    list: (path) => files.list(checked(path, 'read')),
+    write: (path, content, options) => files.write(checked(path, 'write'), content, options),
+    append: (path, content, options) => files.append(checked(path, 'append'), content, options),
+    makeDirectory: (path, options) => files.makeDirectory(files.stat(path) ? path : checked(path, 'write', { isDirectory: true }), options),
+    remove(path, options) {
+      checkRemoval(path);
+      files.remove(path, options);
+    },
+    rename: (from, to) => files.rename(entry(checked(from, 'read', { follow: false })), entry(to)),
+    symlink: (target, path, options) => files.symlink(target, entry(path), options),
+    changeMode: (path, mode) => files.changeMode(checked(path, 'write'), mode),
+    changeOwner: (path, owner, options) => files.changeOwner(checked(path, 'write', options), owner, options),
+    changeTime: (path, modifiedMs) => files.changeTime(checked(path, 'write'), modifiedMs),
+  };
+}

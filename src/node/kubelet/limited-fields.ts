@@ -1,0 +1,94 @@
+/**
+ * Lists the fields of a pod's spec that don't have their real effect in the lab. A test holds this list, and a list of all other
+ * fields, against the schema of every release.
+ */
+import type { Container, Pod } from '#api';
+
+interface LimitedField {
+  /** Each path leads from the spec, or with `container` from any container, through lists and objects. */
+  readonly paths: readonly string[];
+  /** This finishes a sentence that starts with the field's name. */
+  readonly text: string;
+  /** Tells the values, or a list's items, that do have their effect. */
+  readonly works?: (value: never, container: Container) => boolean;
+}
+
+const inSecurityContexts = (path: string): string[] => [`securityContext.${path}`, `container.securityContext.${path}`];
+const noEffect = (reason: string): string => `has no effect in this lab, because ${reason}.`;
+
+/** A container has these by default. The lab's root can also look into other processes, which is what debuggers add SYS_PTRACE for. */
+const GRANTED_CAPABILITIES =
+  /^(CAP_)?(CHOWN|DAC_OVERRIDE|FSETID|FOWNER|MKNOD|NET_RAW|SET(GID|UID|FCAP|PCAP)|NET_BIND_SERVICE|SYS_(CHROOT|PTRACE)|KILL|AUDIT_WRITE)$/i;
+
+const LIMITED_FIELDS: readonly LimitedField[] = [
+  {
+    paths: inSecurityContexts('appArmorProfile.localhostProfile'),
+    text: 'restricts only reading and writing files in this lab, and not running programs, capabilities or the network.',
+  },
+  {
+    paths: inSecurityContexts('seccompProfile.localhostProfile'),
+    text: "has to exist on the node, but it doesn't block or log anything, because this lab has no system calls.",
+  },
+  {
+    paths: [...inSecurityContexts('seLinuxOptions'), 'securityContext.seLinuxChangePolicy'],
+    text: noEffect("its nodes don't have SELinux"),
+  },
+  { paths: inSecurityContexts('windowsOptions'), text: noEffect('all its nodes run Linux') },
+  {
+    paths: ['container.securityContext.capabilities.add'],
+    text: "shows in /proc, but a capability beyond the runtime's default set doesn't allow anything more in this lab.",
+    works: (name: string, container) =>
+      GRANTED_CAPABILITIES.test(name) || (name === 'NET_ADMIN' && /flanneld$/.test(container.command?.[0] ?? '')),
+  },
+  { paths: ['container.securityContext.procMount'], text: noEffect('its /proc has no masked paths'), works: (type) => type === 'Default' },
+  {
+    paths: ['securityContext.sysctls'],
+    text: "shows in /proc/sys, but this lab's kernel doesn't act on the values.",
+    works: ({ name, value }) => name === 'net.ipv4.ip_unprivileged_port_start' && value === '0',
+  },
+  { paths: ['hostIPC'], text: noEffect("its processes don't share memory or message queues") },
+  {
+    paths: ['runtimeClassName'],
+    text: "affects only scheduling and overhead in this lab. Every pod runs with the node's default runtime.",
+  },
+  { paths: ['imagePullSecrets'], text: noEffect("its registries don't ask for credentials") },
+  { paths: ['container.ports.protocol'], text: 'can only carry TCP or UDP in this lab.', works: (protocol) => protocol !== 'SCTP' },
+  { paths: ['container.volumeDevices'], text: noEffect('it has no block devices') },
+  { paths: ['container.volumeMounts.mountPropagation'], text: noEffect("its mounts don't propagate"), works: (mode) => mode === 'None' },
+  {
+    paths: ['volumes.hostPath.type'],
+    text: "isn't checked, because this lab has no socket files or devices.",
+    works: (type: string) => !/Socket|Device/.test(type),
+  },
+  { paths: ['volumes.emptyDir.medium'], text: noEffect('it has no huge pages'), works: (medium) => medium === 'Memory' },
+  { paths: ['volumes.csi.fsType', 'volumes.csi.nodePublishSecretRef'], text: noEffect("the kubelet doesn't pass it to the driver") },
+  {
+    // The API server drops these, but a static pod can have them.
+    paths: [
+      'workloadRef',
+      'schedulingGroup',
+      'container.lifecycle.stopSignal',
+      'volumes.projected.sources.clusterTrustBundle',
+      'volumes.projected.sources.podCertificate',
+    ],
+    text: noEffect('its feature gate is off'),
+  },
+];
+
+/** Returns the values at a path, without the empty ones. Charts often write `seLinuxOptions: {}`. */
+function valuesAt(value: unknown, path: readonly string[]): unknown[] {
+  if (!value) return [];
+  if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, path));
+  if (path.length > 0) return valuesAt((value as Record<string, unknown>)[path[0]!], path.slice(1));
+  return typeof value === 'object' && !Object.values(value).some(Boolean) ? [] : [value];
+}
+
+/** Returns a sentence for each limited field that a pod or this container of it sets. */
+export function fieldLimitations({ spec }: Pod, container: Container): string[] {
+  const fields = { ...spec, container };
+  return LIMITED_FIELDS.flatMap(({ paths, text, works }) =>
+    paths
+      .filter((path) => valuesAt(fields, path.split('.')).some((value) => !works?.(value as never, container)))
+      .map((path) => `The field ${path.replace(/^container\.(.*)/, `$1 of the container "${container.name}"`)} ${text}`),
+  );
+}

@@ -1,0 +1,48 @@
+/** The kernel keeps its loaded AppArmor profiles under /sys, so a snapshot has them and a reboot loses them. */
+import type { Files } from '../storage/files.ts';
+
+export interface AppArmorRule {
+  /** These path patterns have no variables or alternatives left. */
+  readonly patterns: readonly string[];
+  readonly permissions: string;
+  readonly isDenial?: boolean;
+  /** The rule applies only to the files of the process's user. */
+  readonly isForOwner?: boolean;
+}
+
+/** The lab keeps only the file rules of a profile. */
+export interface AppArmorProfile {
+  readonly name: string;
+  readonly mode: 'enforce' | 'complain';
+  readonly rules: readonly AppArmorRule[];
+}
+
+/** containerd gives this profile to every unprivileged container that doesn't name another. Read-only mounts stand in for its denials. */
+export const RUNTIME_PROFILE: AppArmorProfile = Object.freeze({
+  name: 'cri-containerd.apparmor.d',
+  mode: 'enforce',
+  rules: [{ patterns: ['**'], permissions: 'rw' }],
+});
+
+const DIRECTORY = '/sys/kernel/security/apparmor';
+const POLICY = `${DIRECTORY}/.policy`;
+
+export const profileLabel = (profile: AppArmorProfile | undefined): string =>
+  profile ? `${profile.name} (${profile.mode})` : 'unconfined';
+
+/** Returns a function that lists the loaded profiles. It parses them again only after a change. */
+export function profileReader(files: Files): () => readonly AppArmorProfile[] {
+  let known = { text: '', profiles: [RUNTIME_PROFILE] };
+  return () => {
+    const text = files.stat(POLICY) ? files.readText(POLICY) : '';
+    if (text && text !== known.text) known = { text, profiles: JSON.parse(text) as AppArmorProfile[] };
+    return known.profiles;
+  };
+}
+
+/** Replaces all loaded profiles. */
+export function storeProfiles(files: Files, profiles: readonly AppArmorProfile[]): void {
+  files.makeDirectory(DIRECTORY, { recursive: true });
+  files.write(POLICY, JSON.stringify(profiles), { mode: 0o400 });
+  files.write(`${DIRECTORY}/profiles`, profiles.map((profile) => `${profileLabel(profile)}\n`).join(''), { mode: 0o444 });
+}
