@@ -4,7 +4,13 @@ type Hints = readonly (readonly [names: string, hint: (name: string) => string])
 
 const BUILDS = 'A ConfigMap can define an image instead of "docker build": see the examples in ~/images';
 
+const CERTIFICATE_TOOLS: Hints = [
+  ['cfssl cfssljson easyrsa', (name) => `The lab doesn't simulate ${name}. Create certificates with openssl.`],
+  ['update-ca-certificates', () => 'The lab has no system trust store. Give the CA to each client, as in "curl --cacert FILE".'],
+];
+
 const ON_WORKSTATION: Hints = [
+  ...CERTIFICATE_TOOLS,
   [
     'systemctl journalctl crictl ctr kubelet containerd iptables iptables-save ipvsadm nft service reboot poweroff shutdown halt',
     (name) => `${name} is on the nodes. Log in to one with "ssh NODE"; "kubectl get nodes" lists them.`,
@@ -15,6 +21,7 @@ const ON_WORKSTATION: Hints = [
 ];
 
 const ON_NODE: Hints = [
+  ...CERTIFICATE_TOOLS,
   ['docker podman buildah nerdctl', () => `The nodes run containerd, so try "crictl ps". ${BUILDS} on the workstation.`],
   ['minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
 ];

@@ -1,6 +1,9 @@
 /** This module is a machine's operating system: processes, files, network and clock. The browser and the simulation share it. */
 export * from './machine/clock.ts';
 export * from './crypto/crypto.ts';
+export { EXTENSION_REQUEST } from './crypto/certificate-request.ts';
+export { der, derBits, derInteger, derOid, oidText, readDer, TAG, type DerValue } from './crypto/der.ts';
+export { derExtension, derName, readName } from './crypto/x509.ts';
 export { checkPassword, md5Crypt } from './crypto/htpasswd.ts';
 export * from './storage/disk.ts';
 export * from './network/dns.ts';

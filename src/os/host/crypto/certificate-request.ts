@@ -5,12 +5,14 @@ import { isRsa } from './rsa.ts';
 import { isSignatureOf, signatureAlgorithm, signatureOver } from './signatures.ts';
 import { derName, derPublicKey, derSubjectAltName, publicKeyOf, readExtensions, readName } from './x509.ts';
 
-const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
+export const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 
 /** A request for a certificate over the key's public half, signed by the key. */
 export function makeCertificateRequest(template: CertificateRequestTemplate, key: PrivateKey): Uint8Array {
   const names = derSubjectAltName(template);
-  const attributes = names ? der(0xa0, der(TAG.sequence, derOid(EXTENSION_REQUEST), der(TAG.set, der(TAG.sequence, names)))) : der(0xa0);
+  const list = template.extensions ?? (names ? [names] : []);
+  const attributes =
+    list.length > 0 ? der(0xa0, der(TAG.sequence, derOid(EXTENSION_REQUEST), der(TAG.set, der(TAG.sequence, ...list)))) : der(0xa0);
   const info = der(TAG.sequence, derInteger(Uint8Array.of(0)), derName(template.subject), derPublicKey(key.publicKey), attributes);
   return der(TAG.sequence, info, signatureAlgorithm(key.secret), derBits(signatureOver(info, key.secret)));
 }

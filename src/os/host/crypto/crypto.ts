@@ -42,10 +42,14 @@ export interface CertificateTemplate {
   readonly usages?: readonly ('client auth' | 'server auth')[];
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
+  /** These encoded extensions replace the ones that the fields above describe. An empty list makes a version 1 certificate. */
+  readonly extensions?: readonly Uint8Array[];
+  /** The default is a random number. */
+  readonly serialNumber?: Uint8Array | undefined;
 }
 
 /** What a signing request is made from. */
-export type CertificateRequestTemplate = Pick<CertificateTemplate, 'subject' | 'dnsNames' | 'ipAddresses'>;
+export type CertificateRequestTemplate = Pick<CertificateTemplate, 'subject' | 'dnsNames' | 'ipAddresses' | 'extensions'>;
 
 /** A parsed signing request, whose key has signed it. */
 export type CertificateRequest = Pick<Certificate, 'subject' | 'publicKey' | 'dnsNames' | 'ipAddresses'>;

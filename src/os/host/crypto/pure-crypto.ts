@@ -72,7 +72,7 @@ export function createCrypto(random: Random): Crypto {
     digest: (algorithm, message) => DIGESTS[algorithm](message),
     hmacSha256: (key, message) => hmac(sha256, key, message),
     issueCertificate: (template, publicKey, issuerKey, issuer) =>
-      issueCertificate(template, publicKey, issuerKey, issuer, random.bytes(SERIAL_BYTES)),
+      issueCertificate(template, publicKey, issuerKey, issuer, template.serialNumber ?? random.bytes(SERIAL_BYTES)),
     isSignedBy: (certificate, issuer) => isSignedBy(certificate, issuer),
     parseCertificate,
     certificateRequestToPem: (template, key) => toPem('CERTIFICATE REQUEST', makeCertificateRequest(template, key)),

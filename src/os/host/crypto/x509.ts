@@ -1,4 +1,4 @@
-/** X.509 version 3 certificates with P-256 and RSA keys (RFC 5280, RFC 5480): made, read, and checked for who signed them. */
+/** X.509 certificates with P-256 and RSA keys (RFC 5280, RFC 5480): made, read, and checked for who signed them. */
 import type { Certificate, CertificateTemplate, DistinguishedName, PrivateKey } from './crypto.ts';
 import { der, derBits, derInteger, derOid, derText, derTime, oidText, readDer, TAG, timeMs, type DerValue } from './der.ts';
 import { isRsa } from './rsa.ts';
@@ -54,7 +54,7 @@ export function publicKeyOf(spki: Uint8Array): Uint8Array {
   return bits.content.slice(1);
 }
 
-function extension(oid: string, critical: boolean, value: Uint8Array): Uint8Array {
+export function derExtension(oid: string, critical: boolean, value: Uint8Array): Uint8Array {
   return der(TAG.sequence, derOid(oid), ...(critical ? [der(TAG.boolean, Uint8Array.of(0xff))] : []), der(TAG.octetString, value));
 }
 
@@ -67,22 +67,22 @@ export function derSubjectAltName({
     ...dnsNames.map((name) => der(0x82, new TextEncoder().encode(name))),
     ...ipAddresses.map((address) => der(0x87, Uint8Array.from(address.split('.').map(Number)))),
   ];
-  return names.length > 0 ? extension(OID.subjectAltName, false, der(TAG.sequence, ...names)) : undefined;
+  return names.length > 0 ? derExtension(OID.subjectAltName, false, der(TAG.sequence, ...names)) : undefined;
 }
 
-function extensions(template: CertificateTemplate): Uint8Array {
+function extensions(template: CertificateTemplate): Uint8Array[] {
   const list = [
     // keyUsage: digitalSignature and keyEncipherment; a CA signs certificates as well.
-    extension(OID.keyUsage, true, derBits(Uint8Array.of(template.isCa ? 0xa4 : 0xa0), template.isCa ? 2 : 5)),
-    extension(OID.basicConstraints, true, der(TAG.sequence, ...(template.isCa ? [der(TAG.boolean, Uint8Array.of(0xff))] : []))),
+    derExtension(OID.keyUsage, true, derBits(Uint8Array.of(template.isCa ? 0xa4 : 0xa0), template.isCa ? 2 : 5)),
+    derExtension(OID.basicConstraints, true, der(TAG.sequence, ...(template.isCa ? [der(TAG.boolean, Uint8Array.of(0xff))] : []))),
   ];
   if (template.usages?.length) {
     const oids = template.usages.map((usage) => derOid(usage === 'client auth' ? OID.clientAuth : OID.serverAuth));
-    list.push(extension(OID.extendedKeyUsage, false, der(TAG.sequence, ...oids)));
+    list.push(derExtension(OID.extendedKeyUsage, false, der(TAG.sequence, ...oids)));
   }
   const names = derSubjectAltName(template);
   if (names) list.push(names);
-  return der(0xa3, der(TAG.sequence, ...list));
+  return list;
 }
 
 /** A certificate over `publicKey`, signed by `issuerKey` in the name of `issuer` (undefined: the subject itself). */
@@ -93,16 +93,17 @@ export function issueCertificate(
   issuer: Certificate | undefined,
   serial: Uint8Array,
 ): Certificate {
+  const list = template.extensions ?? extensions(template);
   const tbs = der(
     TAG.sequence,
-    der(0xa0, derInteger(Uint8Array.of(2))),
+    ...(list.length > 0 ? [der(0xa0, derInteger(Uint8Array.of(2)))] : []),
     derInteger(serial),
     signatureAlgorithm(issuerKey.secret),
     derName(issuer?.subject ?? template.subject),
     der(TAG.sequence, derTime(template.notBeforeMs), derTime(template.notAfterMs)),
     derName(template.subject),
     derPublicKey(publicKey),
-    extensions(template),
+    ...(list.length > 0 ? [der(0xa3, der(TAG.sequence, ...list))] : []),
   );
   const signature = signatureOver(tbs, issuerKey.secret);
   return parseCertificate(der(TAG.sequence, tbs, signatureAlgorithm(issuerKey.secret), derBits(signature)));
@@ -155,7 +156,8 @@ export function parseCertificate(bytes: Uint8Array): Certificate {
   const outer = readDer(bytes)[0];
   if (!outer || outer.tag !== TAG.sequence) throw new Error('x509: malformed certificate');
   const fields = readDer(readDer(outer.content)[0]!.content);
-  const [, serial, , issuer, validity, subject, spki] = fields;
+  // A version 1 certificate has no version field.
+  const [serial, , issuer, validity, subject, spki] = fields.slice(fields[0]?.tag === 0xa0 ? 1 : 0);
   if (!serial || !issuer || !validity || !subject || !spki) throw new Error('x509: malformed tbs certificate');
   const [notBefore, notAfter] = readDer(validity.content);
   return {

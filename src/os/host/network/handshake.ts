@@ -37,6 +37,8 @@ function whyUntrusted(
   if (expired) return expired;
   // A certificate that names no usage is good for any.
   if (leaf.usages.length > 0 && !leaf.usages.includes(usage)) return 'x509: certificate specifies an incompatible key usage';
+  // A certificate that is trusted itself needn't be a CA.
+  if (roots.some(({ serial, der }) => serial === leaf.serial && der.join() === leaf.der.join())) return undefined;
   let below = leaf;
   for (let depth = 0; depth < 5; depth++) {
     const child = below;

@@ -1,5 +1,6 @@
 /** How openssl writes names, dates, keys, certificates and requests. */
 import type { Certificate, CertificateRequest, DistinguishedName } from '#host';
+import { certificateExtensions, extensionLines } from './extensions.ts';
 
 const MONTHS: readonly string[] = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
@@ -67,24 +68,18 @@ function keyLines(publicKey: Uint8Array): string[] {
 export const serialPairs = (serial: string): string =>
   (serial.length % 2 ? `0${serial}` : serial).replace(/(..)(?=.)/g, '$1:').toLowerCase();
 
-/** `DNS:web.example, IP Address:10.0.0.1`. */
-export const alternativeNames = ({ dnsNames, ipAddresses }: Pick<Certificate, 'dnsNames' | 'ipAddresses'>): string =>
-  [...dnsNames.map((name) => `DNS:${name}`), ...ipAddresses.map((address) => `IP Address:${address}`)].join(', ');
-
-const USAGES = { 'server auth': 'TLS Web Server Authentication', 'client auth': 'TLS Web Client Authentication' } as const;
-
 /** Which signatures are in a DER: that of the innermost algorithm names. */
 const algorithmOf = (der: Uint8Array): string =>
   pairsOf(der).join('').includes('2a864886f70d01010b') ? 'sha256WithRSAEncryption' : 'ecdsa-with-SHA256';
 
 /** `x509 -text`. */
 export function certificateText(certificate: Certificate): string {
-  const { serial, issuer, subject, notBeforeMs, notAfterMs, publicKey, isCa, usages } = certificate;
-  const names = alternativeNames(certificate);
+  const { serial, issuer, subject, notBeforeMs, notAfterMs, publicKey } = certificate;
+  const extensions = extensionLines(certificateExtensions(certificate), 12);
   return [
     'Certificate:',
     '    Data:',
-    '        Version: 3 (0x2)',
+    `        Version: ${extensions.length > 0 ? '3 (0x2)' : '1 (0x0)'}`,
     `        Serial Number:\n            ${serialPairs(serial)}`,
     `        Signature Algorithm: ${algorithmOf(certificate.der)}`,
     `        Issuer: ${nameText(issuer)}`,
@@ -94,19 +89,12 @@ export function certificateText(certificate: Certificate): string {
     `        Subject: ${nameText(subject)}`,
     '        Subject Public Key Info:',
     ...keyLines(publicKey),
-    '        X509v3 extensions:',
-    `            X509v3 Key Usage: critical\n                ${isCa ? 'Digital Signature, Key Encipherment, Certificate Sign' : 'Digital Signature, Key Encipherment'}`,
-    ...(usages.length > 0
-      ? [`            X509v3 Extended Key Usage: \n                ${usages.map((usage) => USAGES[usage]).join(', ')}`]
-      : []),
-    `            X509v3 Basic Constraints: critical\n                CA:${isCa ? 'TRUE' : 'FALSE'}`,
-    ...(names ? [`            X509v3 Subject Alternative Name: \n                ${names}`] : []),
+    ...(extensions.length > 0 ? ['        X509v3 extensions:', ...extensions] : []),
   ].join('\n');
 }
 
 /** `req -text`. */
-export function requestText(request: CertificateRequest): string {
-  const names = alternativeNames(request);
+export function requestText(request: CertificateRequest, extensions: readonly Uint8Array[]): string {
   return [
     'Certificate Request:',
     '    Data:',
@@ -115,9 +103,9 @@ export function requestText(request: CertificateRequest): string {
     '        Subject Public Key Info:',
     ...keyLines(request.publicKey),
     '        Attributes:',
-    ...(names
-      ? ['            Requested Extensions:', `                X509v3 Subject Alternative Name: \n                    ${names}`]
-      : ['            (none)', '            Requested Extensions:']),
+    ...(extensions.length > 0 ? [] : ['            (none)']),
+    '            Requested Extensions:',
+    ...extensionLines(extensions, 16),
     `    Signature Algorithm: ${modulusOf(request.publicKey) ? 'sha256WithRSAEncryption' : 'ecdsa-with-SHA256'}`,
   ].join('\n');
 }

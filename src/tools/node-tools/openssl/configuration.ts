@@ -1,5 +1,5 @@
 /** openssl's configuration files and -addext, as far as they say what a certificate is for: names, alternative names, usages. */
-import type { CertificateTemplate, DistinguishedName } from '#host';
+import type { DistinguishedName } from '#host';
 import { OpensslError } from './command.ts';
 
 /** Sections of a configuration by name; what stands before the first has the name ''. */
@@ -49,29 +49,6 @@ export function parseSubject(text: string): DistinguishedName {
   return distinguishedName(
     parts.map((part) => [part.slice(0, part.indexOf('=')), part.slice(part.indexOf('=') + 1).replace(/\\(.)/g, '$1')]),
   );
-}
-
-type Extensions = Pick<CertificateTemplate, 'dnsNames' | 'ipAddresses' | 'usages' | 'isCa'>;
-
-const listOf = (text: string): string[] => text.split(',').map((item) => item.trim().replace(/^critical$/, ''));
-
-/** What the extensions of a section mean; `@alt_names` leads to another one. */
-export function extensionsOf(section: ReadonlyMap<string, string>, sections: Sections = new Map()): Extensions {
-  const named = section.get('subjectAltName') ?? '';
-  const names = named.startsWith('@')
-    ? [...(sections.get(named.slice(1)) ?? [])].map(([key, value]) => `${key.replace(/\.\d+$/, '')}:${value}`)
-    : listOf(named);
-  const valuesOf = (kind: string): string[] => names.flatMap((name) => (name.startsWith(`${kind}:`) ? [name.slice(kind.length + 1)] : []));
-  const usages = listOf(section.get('extendedKeyUsage') ?? '');
-  return {
-    dnsNames: valuesOf('DNS'),
-    ipAddresses: valuesOf('IP'),
-    usages: [
-      ...(usages.includes('clientAuth') ? (['client auth'] as const) : []),
-      ...(usages.includes('serverAuth') ? (['server auth'] as const) : []),
-    ],
-    isCa: listOf(section.get('basicConstraints') ?? '').some((item) => /^CA:true$/i.test(item)),
-  };
 }
 
 /** `-addext 'subjectAltName=DNS:web.example'`, any number of them. */

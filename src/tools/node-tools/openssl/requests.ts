@@ -2,10 +2,22 @@
 import { readLines, type CertificateTemplate, type DistinguishedName, type PrivateKey, type Process } from '#host';
 import { nameText, requestText } from './certificate-text.ts';
 import { OpensslError, readInput, readOptions, writeOutput, type Options } from './command.ts';
-import { addedExtensions, distinguishedName, extensionsOf, parseSections, parseSubject, type Sections } from './configuration.ts';
+import { addedExtensions, distinguishedName, parseSections, parseSubject, type Sections } from './configuration.ts';
+import { buildExtensions, extensionSection, requestedExtensions } from './extensions.ts';
 import { newKey, readKey } from './keys.ts';
+import { nextSerial } from './numbers.ts';
 
 const DAY_MS = 86_400_000;
+/** This is the part of the system's openssl.cnf that applies without -config. */
+const DEFAULT_CONFIGURATION = `[req]
+x509_extensions = v3_ca
+[v3_ca]
+subjectKeyIdentifier = hash
+authorityKeyIdentifier = keyid
+basicConstraints = critical, CA:true
+[v3_req]
+basicConstraints = CA:false
+keyUsage = digitalSignature, nonRepudiation, keyEncipherment`;
 const TAKING: readonly string[] = [
   'in',
   'out',
@@ -78,12 +90,12 @@ async function subjectOf(process: Process, options: Options, sections: Sections)
 }
 
 /** The extensions of the configuration's section, with those of -addext over them. */
-function wantedExtensions(options: Options, sections: Sections): ReturnType<typeof extensionsOf> {
+function wantedExtensions(options: Options, sections: Sections): ReadonlyMap<string, string> {
   const request = sections.get('req');
   const name = options.has('x509')
     ? (options.value('extensions') ?? request?.get('x509_extensions'))
     : (options.value('reqexts') ?? request?.get('req_extensions'));
-  return extensionsOf(new Map([...(sections.get(name ?? '') ?? []), ...addedExtensions(options.values('addext'))]), sections);
+  return new Map([...extensionSection(sections, name), ...addedExtensions(options.values('addext'))]);
 }
 
 async function keyFor(process: Process, options: Options): Promise<PrivateKey> {
@@ -106,7 +118,7 @@ async function show(process: Process, options: Options): Promise<number> {
     throw new OpensslError(`Unable to load X509 request\n${error.message}`);
   }
   if (options.has('verify')) await stderr.write('Certificate request self-signature verify OK\n');
-  if (options.has('text')) await stdout.write(`${requestText(request)}\n`);
+  if (options.has('text')) await stdout.write(`${requestText(request, requestedExtensions(pem))}\n`);
   if (options.has('subject')) await stdout.write(`subject=${nameText(request.subject)}\n`);
   if (options.has('pubkey')) await stdout.write(crypto.publicKeyToPem(request.publicKey));
   if (!options.has('noout')) await writeOutput(process, options.value('out'), pem);
@@ -118,20 +130,22 @@ export async function req(process: Process, words: readonly string[]): Promise<n
   const { crypto, clock } = process;
   if (!['new', 'x509', 'newkey'].some((name) => options.has(name))) return show(process, options);
   const path = options.value('config');
-  const sections = path === undefined ? new Map() : parseSections(await readInput(process, path, 'configuration'));
+  const sections = parseSections(path === undefined ? DEFAULT_CONFIGURATION : await readInput(process, path, 'configuration'));
   const subject = await subjectOf(process, options, sections);
-  const extensions = wantedExtensions(options, sections);
+  const settings = wantedExtensions(options, sections);
   const key = await keyFor(process, options);
+  const plan = { settings, sections, subject, publicKey: key.publicKey };
   if (!options.has('x509')) {
-    await writeOutput(process, options.value('out'), crypto.certificateRequestToPem({ subject, ...extensions }, key));
+    const extensions = await buildExtensions(process, plan);
+    await writeOutput(process, options.value('out'), crypto.certificateRequestToPem({ subject, extensions }, key));
     return 0;
   }
   const nowMs = clock.wallMs();
+  const serialNumber = await nextSerial(process, options);
   const template: CertificateTemplate = {
     subject,
-    ...extensions,
-    // As openssl's own configuration has it.
-    isCa: path === undefined || extensions.isCa === true,
+    serialNumber,
+    extensions: await buildExtensions(process, { ...plan, serialNumber }),
     notBeforeMs: nowMs,
     notAfterMs: nowMs + Number(options.value('days') ?? 30) * DAY_MS,
   };

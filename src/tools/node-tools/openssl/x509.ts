@@ -1,9 +1,11 @@
 /** openssl x509: a certificate shown, or with -req one signed for a request. openssl verify: whether an authority signed it. */
 import type { Certificate, CertificateRequest, Process } from '#host';
-import { alternativeNames, certificateText, dateText, modulusText, nameText, serialPairs } from './certificate-text.ts';
+import { certificateText, dateText, modulusText, nameText, serialPairs } from './certificate-text.ts';
 import { OpensslError, readInput, readOptions, writeOutput, type Options } from './command.ts';
-import { extensionsOf, parseSections } from './configuration.ts';
+import { parseSections } from './configuration.ts';
+import { buildExtensions, certificateExtensions, extensionLines, extensionSection, requestedExtensions } from './extensions.ts';
 import { readKey } from './keys.ts';
+import { hexPairs, nextSerial } from './numbers.ts';
 
 const DAY_MS = 86_400_000;
 const TAKING: readonly string[] = [
@@ -46,7 +48,6 @@ const SWITCHES: readonly string[] = [
   'sha512',
 ];
 
-/** The certificates in a file. */
 /** The certificates in a file. There is at least one. */
 export async function readCertificates(process: Process, path: string | undefined): Promise<[Certificate, ...Certificate[]]> {
   const pem = await readInput(process, path, 'certificate');
@@ -63,20 +64,19 @@ export async function readCertificates(process: Process, path: string | undefine
 
 async function sign(process: Process, options: Options): Promise<Certificate> {
   const { crypto, clock, stderr } = process;
+  const pem = await readInput(process, options.value('in'), 'certificate request input');
   let request: CertificateRequest;
   try {
-    request = crypto.certificateRequestFromPem(await readInput(process, options.value('in'), 'certificate request input'));
+    request = crypto.certificateRequestFromPem(pem);
   } catch (error) {
-    if (error instanceof OpensslError || !(error instanceof Error)) throw error;
+    if (!(error instanceof Error)) throw error;
     throw new OpensslError(`Unable to load certificate request input\n${error.message}`);
   }
   const path = options.value('extfile');
-  const sections =
-    path === undefined ? new Map<string, ReadonlyMap<string, string>>() : parseSections(await readInput(process, path, 'extensions'));
-  const section = sections.get(options.value('extensions') ?? sections.get('')?.get('extensions') ?? '');
-  const copied = /^copy(all)?$/.test(options.value('copy_extensions') ?? '')
-    ? { dnsNames: request.dnsNames, ipAddresses: request.ipAddresses }
-    : {};
+  const sections = parseSections(path === undefined ? '' : await readInput(process, path, 'extensions'));
+  if (path === undefined && options.has('extensions')) await stderr.write('Warning: ignoring -extensions option without -extfile\n');
+  const settings = extensionSection(sections, path && (options.value('extensions') ?? sections.get('')?.get('extensions') ?? ''));
+  const copied = /^copy(all)?$/.test(options.value('copy_extensions') ?? '') ? requestedExtensions(pem) : [];
   const own = options.value('signkey') ?? options.value('key');
   const authorityPath = options.value('CA');
   if (authorityPath === undefined && own === undefined) throw new OpensslError('We need a private key to sign with, use -CA or -key');
@@ -86,10 +86,11 @@ async function sign(process: Process, options: Options): Promise<Certificate> {
     throw new OpensslError('CA certificate and CA private key do not match');
   await stderr.write(`Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`);
   const nowMs = clock.wallMs();
+  const serialNumber = await nextSerial(process, options);
   const template = {
     subject: request.subject,
-    ...copied,
-    ...(section ? extensionsOf(section, sections) : {}),
+    serialNumber,
+    extensions: await buildExtensions(process, { ...request, settings, sections, copied, serialNumber, authority }),
     notBeforeMs: nowMs,
     notAfterMs: nowMs + Number(options.value('days') ?? 30) * DAY_MS,
   };
@@ -110,12 +111,11 @@ function linesOf({ crypto }: Process, certificate: Certificate, words: readonly 
     '-enddate': () => [end],
     '-modulus': () => [modulusText(publicKey)],
     '-pubkey': () => [crypto.publicKeyToPem(publicKey).trimEnd()],
-    '-ext': () => [`X509v3 Subject Alternative Name: \n    ${alternativeNames(certificate)}`],
-    '-fingerprint': () => [
-      `sha256 Fingerprint=${Array.from(crypto.sha256(der), (byte) => byte.toString(16).padStart(2, '0'))
-        .join(':')
-        .toUpperCase()}`,
-    ],
+    '-ext': () => {
+      const lines = extensionLines(certificateExtensions(certificate), 0, words[words.lastIndexOf('-ext') + 1]?.split(/, */));
+      return lines.length > 0 ? lines : ['No extensions in certificate'];
+    },
+    '-fingerprint': () => [`sha256 Fingerprint=${hexPairs(crypto.sha256(der))}`],
   };
   return words.flatMap((word) => (Object.hasOwn(shown, word) ? shown[word]!() : []));
 }

@@ -1,4 +1,5 @@
 /** openssl at a prompt: what the files of one command are to the next. */
+import { X509Certificate } from 'node:crypto';
 import { createPipe } from '#host';
 import { createSimulation } from '#host/simulated';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -79,6 +80,41 @@ describe('openssl', () => {
     expect(text).toContain('Subject: C = DE, CN = web');
     expect(text).toContain('TLS Web Server Authentication');
     expect(text).toContain('DNS:web.default.svc');
+  });
+
+  const SIGN = 'x509 -req -in /web.csr -CA /ca.crt -CAkey /ca.key';
+
+  it.each([
+    ['keyUsage', 'dataEncipherment, decipherOnly', 'Key Usage: \n    Data Encipherment, Decipher Only'],
+    ['basicConstraints', 'critical,CA:TRUE,pathlen:2', 'Basic Constraints: critical\n    CA:TRUE, pathlen:2'],
+    ['extendedKeyUsage', 'codeSigning,1.2.3', 'Extended Key Usage: \n    Code Signing, 1.2.3'],
+    ['subjectAltName', 'URI:a://b,IP:::1', 'Subject Alternative Name: \n    URI:a://b, IP Address:0:0:0:0:0:0:0:1'],
+  ])('takes %s from -extfile', async (name, value, printed) => {
+    site.write('/ext', `${name} = ${value}\n`);
+    expect((await site.run(`${SIGN} -extfile /ext -noout -ext ${name}`)).stdout).toBe(`X509v3 ${printed}\n`);
+  });
+
+  it('signs certificates that the real OpenSSL accepts', async () => {
+    site.write('/ext', 'authorityKeyIdentifier = keyid, issuer:always\nkeyUsage = keyAgreement\n');
+    const read = async (line: string) => new X509Certificate((await site.run(line)).stdout);
+    const [ca, leaf] = [await read('x509 -in /ca.crt'), await read(`${SIGN} -extfile /ext -copy_extensions copy -set_serial 255`)];
+    expect([leaf.checkIssued(ca), leaf.checkHost('web.default.svc'), leaf.serialNumber]).toEqual([true, 'web.default.svc', 'FF']);
+    expect((await read(SIGN)).verify(ca.publicKey)).toBe(true);
+  });
+
+  it('counts in the serial file', async () => {
+    site.write('/ca.srl', '0F\n');
+    for (const serial of [10, 11]) expect((await site.run(`${SIGN} -noout -serial`)).stdout).toBe(`serial=${serial}\n`);
+  });
+
+  it.each([
+    ['keyUsage = everything', '', 1, 'unknown bit string argument: everything'],
+    ['subjectAltName = IP:here', '', 1, 'bad ip address: here'],
+    ['', '-extensions absent', 1, 'Error checking extension section absent'],
+    ['nsComment = hello', '', 0, "doesn't support the extension nsComment"],
+  ])('reports the problem with "%s" %s', async (text, options, code, problem) => {
+    site.write('/ext', text);
+    expect(await site.run(`${SIGN} -extfile /ext ${options}`)).toMatchObject({ code, stderr: expect.stringContaining(problem) });
   });
 
   it('asks for a subject that nothing names', async () => {

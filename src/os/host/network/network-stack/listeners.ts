@@ -133,6 +133,7 @@ export function createListeners(parts: StackParts): Listeners {
   const resumable = (listener: BoundListener, ticket: string | undefined): ServerSession | undefined => {
     const session = ticket === undefined || listener.options.identityFor ? undefined : listener.sessions.get(ticket);
     if (!session || (session.certificate && !isWithinValidity(session.certificate, wallMs()))) return undefined;
+    if (session.clientCas !== listener.options.clientCas) return undefined;
     return listener.options.identity!.chain.every((certificate) => isWithinValidity(certificate, wallMs())) ? session : undefined;
   };
   const handshake = (listener: BoundListener, hello: ClientHello, machine: Address | undefined, packet: Syn, id: EndId): void => {
@@ -212,7 +213,7 @@ export function createListeners(parts: StackParts): Listeners {
         const demands = { clientCas, required: clientAuth === 'require' };
         const verdict = checkClient(packet.shown, demands, verifyCache, ignoresDates ? undefined : wallMs());
         if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, message: verdict.alert });
-        const session = { certificate: verdict.certificate, problem: verdict.problem };
+        const session = { certificate: verdict.certificate, problem: verdict.problem, clientCas: listener.options.clientCas };
         // What was wrong with a certificate may be right next time (a clock is set): only a good one is remembered.
         const ticket =
           verdict.problem === undefined ? Array.from(randomBytes(TICKET_BYTES), (byte) => byte.toString(16)).join('.') : undefined;

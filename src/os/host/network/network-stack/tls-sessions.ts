@@ -15,13 +15,18 @@ export interface ClientSession {
 export interface ServerSession {
   readonly certificate: Peer['certificate'];
   readonly problem: string | undefined;
+  /** The session can't be resumed once the listener trusts other CAs than these. */
+  readonly clientCas?: readonly Certificate[] | undefined;
 }
+
+/** The end of its signature identifies a certificate. Its serial number doesn't, because users can choose that. */
+const idOf = (certificate: Certificate | undefined): string => certificate?.der.subarray(-12).join('.') ?? '';
 
 /** What must be the same for a session to be resumed: server, name, own certificate, trust. */
 export function sessionKeyOf(address: string, port: number, options: DialOptions): string {
   const { serverName = '', identity, rootCas, insecureSkipVerify } = options;
-  const trust = insecureSkipVerify ? 'insecure' : (rootCas ?? []).map(({ serial }) => serial).join();
-  return [address, port, serverName, identity?.chain[0]?.serial ?? '', trust].join('|');
+  const trust = insecureSkipVerify ? 'insecure' : (rootCas ?? []).map(idOf).join();
+  return [address, port, serverName, idOf(identity?.chain[0]), trust].join('|');
 }
 
 /** Remembers a session and forgets the oldest beyond the bound. */
