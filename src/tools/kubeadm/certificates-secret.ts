@@ -5,12 +5,13 @@
 import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
-import type { Crypto, Files, Process } from '#host';
+import type { Crypto, Process } from '#host';
 import { concatBytes, decodeBase64, encodeBase64 } from '#stdlib';
 import { writeFiles } from './apply.ts';
 import { createOrUpdate } from './create-objects.ts';
 import { bootstrapTokenSecret, secretReaders } from './bootstrap-objects.ts';
 import { CommandError } from './command-error.ts';
+import type { ClusterConfiguration } from './configuration.ts';
 import { PKI_DIRECTORY } from './pki.ts';
 
 const SECRET = 'kubeadm-certs';
@@ -29,7 +30,6 @@ const EXTERNAL: Readonly<Record<string, string>> = {
   'external-etcd.crt': 'apiserver-etcd-client.crt',
   'external-etcd.key': 'apiserver-etcd-client.key',
 };
-const NAMES: Readonly<Record<string, string>> = { ...Object.fromEntries(SHARED.map((name) => [name, name])), ...STACKED, ...EXTERNAL };
 
 /** A key as `--certificate-key` takes it. */
 export const newCertificateKey = (process: Process): string =>
@@ -72,22 +72,32 @@ function unseal(crypto: Crypto, key: Uint8Array, sealed: string): string {
   return new TextDecoder().decode(streamed(crypto, key, nonce, hidden));
 }
 
-const sharedFiles = (files: Files): readonly (readonly [name: string, path: string])[] =>
-  [...SHARED.map((name) => [name, name] as const), ...Object.entries(files.stat(`${PKI_DIRECTORY}/etcd/ca.key`) ? STACKED : EXTERNAL)].map(
-    ([name, path]) => [name, `${PKI_DIRECTORY}/${path}`],
-  );
+const sharedFiles = ({ etcd }: ClusterConfiguration): readonly (readonly [name: string, path: string])[] =>
+  [...SHARED.map((name) => [name, name] as const), ...Object.entries(etcd.kind === 'local' ? STACKED : EXTERNAL)].map(([name, path]) => [
+    name,
+    `${PKI_DIRECTORY}/${path}`,
+  ]);
 
 /** Stores this control plane's shared certificates for two hours. `token` names the bootstrap token that owns them. */
-export async function uploadCertificates(process: Process, client: RestClient, certificateKey: string, token: string): Promise<void> {
+export async function uploadCertificates(
+  process: Process,
+  client: RestClient,
+  cluster: ClusterConfiguration,
+  certificateKey: string,
+  token: string,
+): Promise<void> {
   const key = keyBytes(certificateKey);
   const data = Object.fromEntries(
-    sharedFiles(process.files).map(([name, path]) => [name, seal(process, key, process.files.readText(path))]),
+    // A missing file, such as the key of an external CA, gets an empty entry.
+    sharedFiles(cluster).map(([name, path]) => [name, process.files.stat(path) ? seal(process, key, process.files.readText(path)) : '']),
   );
   const owner = await client.create(
     resources.secrets,
     bootstrapTokenSecret(token, process.clock.wallMs(), {
       description: 'Proxy for managing TTL for the kubeadm-certs secret',
       ttlMs: TTL_MS,
+      usages: [],
+      groups: [],
     }) as unknown as Secret,
   );
   const { name, uid = '' } = owner.metadata;
@@ -99,7 +109,12 @@ export async function uploadCertificates(process: Process, client: RestClient, c
 }
 
 /** Writes what another control plane has stored to this machine. Rejects with CommandError where it expired or the key is another one. */
-export async function downloadCertificates(process: Process, client: RestClient, certificateKey: string): Promise<void> {
+export async function downloadCertificates(
+  process: Process,
+  client: RestClient,
+  cluster: ClusterConfiguration,
+  certificateKey: string,
+): Promise<void> {
   const key = keyBytes(certificateKey);
   let secret: Secret;
   try {
@@ -110,11 +125,13 @@ export async function downloadCertificates(process: Process, client: RestClient,
       `error downloading certs: error downloading the secret: Secret "${SECRET}" was not found in the "${NAMESPACE}" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
     );
   }
-  const generated = Object.entries(secret.data ?? {}).flatMap(([name, value]) => {
-    const path = NAMES[name];
-    return path === undefined
-      ? []
-      : [{ path: `${PKI_DIRECTORY}/${path}`, content: unseal(process.crypto, key, value), mode: /key$/.test(name) ? 0o600 : 0o644 }];
+  const generated = sharedFiles(cluster).flatMap(([name, path]) => {
+    const value = secret.data?.[name];
+    if (value === undefined)
+      throw new CommandError(
+        `error downloading certs: the Secret does not include the required certificate or key - name: ${name}, path: ${path}`,
+      );
+    return !value ? [] : [{ path, content: unseal(process.crypto, key, value), mode: /key$/.test(name) ? 0o600 : 0o644 }];
   });
   writeFiles(process.files, generated);
   await process.files.sync();

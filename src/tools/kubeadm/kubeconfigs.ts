@@ -1,4 +1,5 @@
 /** Kubeconfig files of a machine (kubeadm's phase kubeconfig): credentials as client certificates, inline. */
+import type { KubeconfigCluster, KubeconfigUser } from '#client';
 import type { Crypto, Identity } from '#host';
 import { encodeBase64 } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
@@ -14,7 +15,6 @@ export function kubeconfigText(
   user: string,
   credentials: Identity | { readonly token: string } | { readonly file: string },
 ): string {
-  const context = `${user}@${clusterName}`;
   const proof =
     'token' in credentials
       ? { token: credentials.token }
@@ -24,14 +24,16 @@ export function kubeconfigText(
             'client-certificate-data': encodeBase64(crypto.certificatesToPem(credentials.chain)),
             'client-key-data': encodeBase64(crypto.keyToPem(credentials.key)),
           };
+  const authority = encodeBase64(crypto.certificatesToPem([pki.ca.certificate]));
+  return kubeconfigOf(clusterName, { 'certificate-authority-data': authority, server }, user, proof);
+}
+
+/** Returns the text of a kubeconfig with the given entries for its cluster and its user. */
+export function kubeconfigOf(clusterName: string, cluster: KubeconfigCluster, user: string, proof: KubeconfigUser): string {
+  const context = `${user}@${clusterName}`;
   return writeYaml({
     apiVersion: 'v1',
-    clusters: [
-      {
-        cluster: { 'certificate-authority-data': encodeBase64(crypto.certificatesToPem([pki.ca.certificate])), server },
-        name: clusterName,
-      },
-    ],
+    clusters: [{ cluster, name: clusterName }],
     contexts: [{ context: { cluster: clusterName, user }, name: context }],
     'current-context': context,
     kind: 'Config',
@@ -43,7 +45,6 @@ export function kubeconfigText(
 interface Account {
   readonly file: string;
   readonly user: string;
-  readonly commonName: string;
   readonly organizations: readonly string[];
   readonly server: string;
 }
@@ -55,7 +56,7 @@ function writeAll(
   cluster: ClusterConfiguration,
   accounts: readonly Account[],
 ): GeneratedFile[] {
-  return accounts.map(({ file, user, commonName, organizations, server }) => ({
+  return accounts.map(({ file, user, organizations, server }) => ({
     path: `/etc/kubernetes/${file}`,
     content: kubeconfigText(
       crypto,
@@ -63,7 +64,7 @@ function writeAll(
       server,
       pki,
       user,
-      issue(crypto, nowMs, pki.ca, { commonName, organizations, usages: ['client auth'] }, cluster.certificateValidityMs),
+      issue(crypto, nowMs, pki.ca, { commonName: user, organizations, usages: ['client auth'] }, cluster.certificateValidityMs),
     ),
     mode: 0o600,
   }));
@@ -100,7 +101,20 @@ export function kubeletCredentials(
 export const kubeletIdentity = (crypto: Crypto, nowMs: number, pki: ClusterPki, { name }: NodeConfiguration): Identity =>
   issue(crypto, nowMs, pki.ca, { commonName: `system:node:${name}`, organizations: ['system:nodes'], usages: ['client auth'] });
 
-/** The kubeconfigs of a control plane. Its own components and its kubelet use its own API server; the administrators use the cluster's endpoint. */
+const ownServer = ({ address }: NodeConfiguration): string => `https://${address}:${API_SERVER_PORT}`;
+
+/** A control plane node's components use its own API server, and the administrators use the cluster's endpoint. */
+export function controlPlaneAccounts(cluster: ClusterConfiguration, node: NodeConfiguration): Account[] {
+  const [own, shared] = [ownServer(node), clusterServer(cluster, node)];
+  return [
+    { file: 'admin.conf', user: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'], server: shared },
+    { file: 'super-admin.conf', user: 'kubernetes-super-admin', organizations: ['system:masters'], server: shared },
+    { file: 'controller-manager.conf', user: 'system:kube-controller-manager', organizations: [], server: own },
+    { file: 'scheduler.conf', user: 'system:kube-scheduler', organizations: [], server: own },
+  ];
+}
+
+/** Returns the kubeconfigs of a control plane node, including its kubelet's. */
 export function controlPlaneKubeconfigs(
   crypto: Crypto,
   nowMs: number,
@@ -108,33 +122,11 @@ export function controlPlaneKubeconfigs(
   cluster: ClusterConfiguration,
   node: NodeConfiguration,
 ): GeneratedFile[] {
-  const own = `https://${node.address}:${API_SERVER_PORT}`;
-  const shared = clusterServer(cluster, node);
-  const accounts = writeAll(crypto, nowMs, pki, cluster, [
-    {
-      file: 'admin.conf',
-      user: 'kubernetes-admin',
-      commonName: 'kubernetes-admin',
-      organizations: ['kubeadm:cluster-admins'],
-      server: shared,
-    },
-    {
-      file: 'super-admin.conf',
-      user: 'kubernetes-super-admin',
-      commonName: 'kubernetes-super-admin',
-      organizations: ['system:masters'],
-      server: shared,
-    },
-    {
-      file: 'controller-manager.conf',
-      user: 'system:kube-controller-manager',
-      commonName: 'system:kube-controller-manager',
-      organizations: [],
-      server: own,
-    },
-    { file: 'scheduler.conf', user: 'system:kube-scheduler', commonName: 'system:kube-scheduler', organizations: [], server: own },
-  ]);
-  return [...accounts, ...kubeletCredentials(crypto, nowMs, pki, cluster, node, own, kubeletIdentity(crypto, nowMs, pki, node))];
+  const accounts = writeAll(crypto, nowMs, pki, cluster, controlPlaneAccounts(cluster, node));
+  return [
+    ...accounts,
+    ...kubeletCredentials(crypto, nowMs, pki, cluster, node, ownServer(node), kubeletIdentity(crypto, nowMs, pki, node)),
+  ];
 }
 
 /** The kubeconfig of a worker's kubelet, which uses the cluster's endpoint. */

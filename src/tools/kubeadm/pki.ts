@@ -139,54 +139,52 @@ export function apiServerNames(cluster: ClusterConfiguration, node: NodeConfigur
   };
 }
 
-/** The certificates of a control plane's API server. */
-export function controlPlaneCertificates(
-  crypto: Crypto,
-  nowMs: number,
-  pki: ClusterPki,
-  cluster: ClusterConfiguration,
-  node: NodeConfiguration,
-): GeneratedFile[] {
-  const sign = (authority: Authority, request: CertificateRequest): Identity =>
-    issue(crypto, nowMs, authority, request, cluster.certificateValidityMs);
+/** A certificate has a path under the PKI directory, without the ending, and a CA that signs it. */
+type PlannedCertificate = readonly [name: string, authority: 'ca' | 'frontProxyCa' | 'etcdCa', request: CertificateRequest];
+
+const client = (commonName: string, ...organizations: string[]): CertificateRequest => ({
+  commonName,
+  organizations,
+  usages: ['client auth'],
+});
+
+export const apiServerRequests = (cluster: ClusterConfiguration, node: NodeConfiguration): PlannedCertificate[] => [
+  ['apiserver', 'ca', { commonName: 'kube-apiserver', usages: ['server auth'], ...apiServerNames(cluster, node) }],
+  ['apiserver-kubelet-client', 'ca', client('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins')],
+  ['front-proxy-client', 'frontProxyCa', client('front-proxy-client')],
+  ['apiserver-etcd-client', 'etcdCa', client('kube-apiserver-etcd-client')],
+];
+
+export function etcdRequests({ name, address }: NodeConfiguration): PlannedCertificate[] {
+  const member: CertificateRequest = {
+    commonName: name,
+    usages: ['server auth', 'client auth'],
+    dnsNames: [name, 'localhost'],
+    ipAddresses: [address, '127.0.0.1'],
+  };
   return [
-    ...pair(crypto, 'apiserver', sign(pki.ca, { commonName: 'kube-apiserver', usages: ['server auth'], ...apiServerNames(cluster, node) })),
-    ...pair(
-      crypto,
-      'apiserver-kubelet-client',
-      sign(pki.ca, {
-        commonName: 'kube-apiserver-kubelet-client',
-        organizations: ['kubeadm:cluster-admins'],
-        usages: ['client auth'],
-      }),
-    ),
-    ...pair(crypto, 'front-proxy-client', sign(pki.frontProxyCa, { commonName: 'front-proxy-client', usages: ['client auth'] })),
-    ...pair(crypto, 'apiserver-etcd-client', sign(pki.etcdCa, { commonName: 'kube-apiserver-etcd-client', usages: ['client auth'] })),
+    ['etcd/server', 'etcdCa', member],
+    ['etcd/peer', 'etcdCa', member],
+    ['etcd/healthcheck-client', 'etcdCa', client('kube-etcd-healthcheck-client')],
   ];
 }
 
+const signing =
+  (plan: typeof apiServerRequests) =>
+  (crypto: Crypto, nowMs: number, pki: ClusterPki, cluster: ClusterConfiguration, node: NodeConfiguration): GeneratedFile[] =>
+    plan(cluster, node).flatMap(([name, authority, request]) =>
+      pair(crypto, name, issue(crypto, nowMs, pki[authority], request, cluster.certificateValidityMs)),
+    );
+
+/** The certificates of a control plane's API server. */
+export const controlPlaneCertificates = signing(apiServerRequests);
+
 /** The certificates of an etcd member's host. */
-export function etcdCertificates(
-  crypto: Crypto,
-  nowMs: number,
-  pki: ClusterPki,
-  cluster: ClusterConfiguration,
-  node: NodeConfiguration,
-): GeneratedFile[] {
-  const sign = (authority: Authority, request: CertificateRequest): Identity =>
-    issue(crypto, nowMs, authority, request, cluster.certificateValidityMs);
-  const both = {
-    commonName: node.name,
-    usages: ['server auth', 'client auth'] as const,
-    dnsNames: [node.name, 'localhost'],
-    ipAddresses: [node.address, '127.0.0.1'],
-  };
-  return [
-    ...pair(crypto, 'etcd/server', sign(pki.etcdCa, both)),
-    ...pair(crypto, 'etcd/peer', sign(pki.etcdCa, both)),
-    ...pair(crypto, 'etcd/healthcheck-client', sign(pki.etcdCa, { commonName: 'kube-etcd-healthcheck-client', usages: ['client auth'] })),
-  ];
-}
+export const etcdCertificates = signing((_, node) => etcdRequests(node));
+
+/** A CA is external if its key is kept elsewhere, as etcd's is on a control plane node with external etcd. */
+export const isExternalCa = (files: Files, name: string): boolean =>
+  files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 
 /** The certificate of the cluster's authority on this machine. Throws FileError where there is none. */
 export const readCa = (files: Files, crypto: Crypto): Certificate =>

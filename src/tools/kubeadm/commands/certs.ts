@@ -11,7 +11,7 @@ import { OUTPUT_FLAGS } from '../flags.ts';
 import { configuredCluster } from '../init/plan.ts';
 import { printerOf } from '../output.ts';
 import { readConfiguration } from '../upgrade/cluster-state.ts';
-import { issue, PKI_DIRECTORY, readAuthority, type Authority } from '../pki.ts';
+import { isExternalCa, issue, PKI_DIRECTORY, readAuthority, type Authority } from '../pki.ts';
 import { writeFiles } from '../apply.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
@@ -73,10 +73,6 @@ function dateText(ms: number): string {
 const residual = (ms: number): string => (ms < 0 ? '<invalid>' : shortHumanDuration(ms));
 const authorityName = (authority: Renewable['authority']): string => authority.replace('/', '-');
 
-/** A CA whose key is kept elsewhere, as etcd's is on a control plane node with external etcd. */
-const isExternal = ({ files }: Process, authority: Renewable['authority']): boolean =>
-  files.stat(`${PKI_DIRECTORY}/${authority}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${authority}.key`);
-
 const CONFIGURATION_TIMEOUT_MS = 2_000;
 
 /** The configuration from --config, or else from the cluster. Certificates have to be renewable while the cluster is down. */
@@ -121,7 +117,7 @@ function expirationOf(process: Process, name: string, certificate: Certificate |
     name,
     expirationDate: new Date(certificate.notAfterMs).toISOString().replace(/\.\d+Z$/, 'Z'),
     residualTime: Math.trunc((certificate.notAfterMs - process.clock.wallMs()) / 1000),
-    externallyManaged: isExternal(process, authority),
+    externallyManaged: isExternalCa(process.files, authority),
     ...(name === authorityName(authority) ? {} : { caName: authorityName(authority) }),
     missing: false,
   };
@@ -183,7 +179,7 @@ function renewedFiles({ files, crypto }: Process, item: Renewable, { chain, key 
 function renew(process: Process, { certificateValidityMs }: ClusterConfiguration, item: Renewable): string {
   const present = certificateOf(process, item);
   if (!present) return `MISSING! ${item.about}\n`;
-  if (isExternal(process, item.authority)) return `Detected external ${item.authority}, ${item.about} can't be renewed\n`;
+  if (isExternalCa(process.files, item.authority)) return `Detected external ${item.authority}, ${item.about} can't be renewed\n`;
   const { subject, usages, dnsNames, ipAddresses } = present;
   const request = { commonName: subject.commonName, organizations: subject.organizations, usages, dnsNames, ipAddresses };
   const identity = issue(process.crypto, process.clock.wallMs(), authorityAt(process, item.authority), request, certificateValidityMs);

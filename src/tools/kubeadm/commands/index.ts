@@ -1,9 +1,9 @@
 /** Every command of kubeadm. */
-import { CommandError } from '../command-error.ts';
 import { certsCommands } from './certs.ts';
 import type { KubeadmCommand } from './command.ts';
 import { completionOf } from './completion.ts';
 import { configCommands } from './config.ts';
+import { generateCsr } from './generate-csr.ts';
 import { initCommands } from './init.ts';
 import { joinCommands } from './join.ts';
 import { kubeconfigCommands } from './kubeconfig.ts';
@@ -27,21 +27,10 @@ const groups: readonly KubeadmCommand[] = [
   { name: 'upgrade', about: 'Move the cluster to a newer version, one node at a time' },
 ];
 
-const unsupported = (command: KubeadmCommand, instead: string): KubeadmCommand => ({
-  ...command,
-  details: "The lab doesn't support this command.\n",
-  run() {
-    throw new CommandError(`"kubeadm ${command.name}" is not simulated: ${instead}`);
-  },
-});
-
 export const commands: readonly KubeadmCommand[] = [
   ...groups,
   ...certsCommands,
-  unsupported(
-    { name: 'certs generate-csr', about: 'Create keys and signing requests for an external CA', flags: 'cert-dir config kubeconfig-dir' },
-    'create a key and a request with "openssl req"',
-  ),
+  generateCsr,
   completionOf(root, () => commands),
   ...configCommands,
   ...initCommands,

@@ -43,7 +43,7 @@ const preflight: JoinPhase = {
     requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion, 'unable to fetch the kubeadm-config ConfigMap: ');
     if (!isControlPlane) return;
     checkStableEndpoint(cluster);
-    if (run.certificateKey === undefined) checkSharedCertificates(process);
+    if (run.certificateKey === undefined) checkSharedCertificates(process, cluster);
     await stdout.write('[preflight] Running pre-flight checks before initializing the new control plane instance\n');
     await reportChecks(
       process,

@@ -60,7 +60,7 @@ export const uploadCerts: InitPhase = {
     if (!flags.on('upload-certs')) return process.stdout.write('[upload-certs] Skipping phase. Please see --upload-certs\n');
     await process.stdout.write('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n');
     await run.changes.perform('upload the certificates', () =>
-      uploadCertificates(process, run.client(), certificateKey, newToken(process)),
+      uploadCertificates(process, run.client(), run.cluster, certificateKey, newToken(process)),
     );
     return flags.on('skip-certificate-key-print')
       ? undefined

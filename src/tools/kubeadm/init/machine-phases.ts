@@ -44,12 +44,23 @@ function requireAuthority({ process, changes }: InitRun, authority: string): voi
   }
 }
 
+/** Throws CommandError if an existing certificate is from another CA than the one on this node. */
+function requireSignedBy({ process: { files, crypto } }: InitRun, name: string, authority: string): void {
+  if (!files.stat(`${PKI_DIRECTORY}/${authority}.crt`)) return;
+  const read = (stem: string) => crypto.certificatesFromPem(files.readText(`${PKI_DIRECTORY}/${stem}.crt`));
+  if (!read(name).some((link) => read(authority).some((ca) => crypto.isSignedBy(link, ca))))
+    throw new CommandError(
+      `[certs] certificate ${name} not signed by CA certificate ${authority}: x509: certificate signed by unknown authority`,
+    );
+}
+
 async function makeCertificate(run: InitRun, path: string, authority: string | undefined): Promise<void> {
   const { files, stdout } = run.process;
   // With external etcd its authority and all it signs come from elsewhere.
   if ((authority ?? path) === 'etcd/ca' && run.cluster.etcd.kind === 'external') return;
   const certificate = `${PKI_DIRECTORY}/${path}.crt`;
   if (files.stat(certificate)) {
+    if (authority !== undefined) requireSignedBy(run, path, authority);
     await stdout.write(`[certs] Using existing ${path} certificate ${authority === undefined ? 'authority' : 'and key on disk'}\n`);
     return;
   }

@@ -29,7 +29,7 @@ export async function controlPlaneFiles(run: JoinRun): Promise<GeneratedFile[]> 
   const { files, crypto, clock } = process;
   const cluster = await run.cluster();
   const [isStacked, nowMs] = [cluster.etcd.kind === 'local', clock.wallMs()];
-  if (!changes.isDryRun) checkSharedCertificates(process);
+  if (!changes.isDryRun) checkSharedCertificates(process, cluster);
   const pki = changes.isDryRun ? readOrCreateClusterPki(files, crypto, nowMs) : readClusterPki(files, crypto, isStacked);
   return provisionControlPlane({ crypto, nowMs, pki, cluster, node }, isStacked ? { members: [], isJoining: true } : undefined);
 }
@@ -37,10 +37,11 @@ export async function controlPlaneFiles(run: JoinRun): Promise<GeneratedFile[]> 
 async function downloadCerts(run: JoinRun): Promise<void> {
   const { process, changes, certificateKey } = run;
   if (certificateKey === undefined) return;
-  const client = bootstrapClient(process, await run.discovered(), run.target());
+  const discovered = await run.discovered();
+  const client = bootstrapClient(process, discovered, run.target());
   await process.stdout.write(`[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n`);
   await changes.perform(`save the certificates to "${PKI_DIRECTORY}"`, async () => {
-    await until(process, () => downloadCertificates(process, client, certificateKey), run.timeouts.kubernetesAPICall);
+    await until(process, () => downloadCertificates(process, client, discovered.cluster, certificateKey), run.timeouts.kubernetesAPICall);
     await process.stdout.write(`[download-certs] Saving the certificates to the folder: "${PKI_DIRECTORY}"\n`);
   });
   client.close();

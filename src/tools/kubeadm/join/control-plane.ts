@@ -18,16 +18,21 @@ export function checkStableEndpoint({ controlPlaneEndpoint }: ClusterConfigurati
     throw unsatisfied("unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address");
 }
 
-/** Throws CommandError where a certificate is missing that control plane nodes share. */
-export function checkSharedCertificates({ files }: Process): void {
-  const missing = ['ca.crt', 'ca.key', 'sa.key', 'front-proxy-ca.crt', 'front-proxy-ca.key', 'etcd/ca.crt'].filter(
-    (name) => !files.stat(`${PKI_DIRECTORY}/${name}`),
-  );
-  if (missing.length === 0) return;
-  const path = `${PKI_DIRECTORY}/${missing[0]!}`;
-  throw unsatisfied(
-    `[failure loading certificate for CA: couldn't load the certificate file ${path}: open ${path}: no such file or directory]`,
-  );
+/** Throws CommandError with a list of the shared certificates and keys that are missing. */
+export function checkSharedCertificates({ files }: Process, { etcd }: ClusterConfiguration): void {
+  const shared = {
+    CA: ['ca.crt', 'ca.key'],
+    'service account': ['sa.key'],
+    'front-proxy CA': ['front-proxy-ca.crt', 'front-proxy-ca.key'],
+    'etcd CA': etcd.kind === 'local' ? ['etcd/ca.crt', 'etcd/ca.key'] : ['etcd/ca.crt'],
+  };
+  const problems = Object.entries(shared).flatMap(([owner, names]) => {
+    const path = names.map((name) => `${PKI_DIRECTORY}/${name}`).find((each) => !files.stat(each));
+    if (path === undefined) return [];
+    const [part, file] = path.endsWith('.key') ? ['key', 'private key'] : ['certificate', 'certificate'];
+    return [`failure loading ${part} for ${owner}: couldn't load the ${file} file ${path}: open ${path}: no such file or directory`];
+  });
+  if (problems.length > 0) throw unsatisfied(problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]!);
 }
 
 /** Brings this machine's etcd member into the running cluster behind `endpoints`: learner, manifest, promotion. Safe to do again. */

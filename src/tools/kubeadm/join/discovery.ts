@@ -84,14 +84,15 @@ export async function discover(process: Process, { endpoint, token, caHashes }: 
     );
   const config = readYaml(text) as Kubeconfig;
   const caPem = decodeBase64Text(config.clusters?.[0]?.cluster['certificate-authority-data'] ?? '');
-  const [ca] = crypto.certificatesFromPem(caPem);
-  if (!ca) throw new CommandError('cluster CA found in cluster-info ConfigMap is invalid');
-  const hash = caCertHash(crypto, ca.publicKey);
-  if (caHashes.length > 0 && !caHashes.includes(hash))
+  // During a CA rotation, cluster-info holds several CAs.
+  const rootCas = crypto.certificatesFromPem(caPem);
+  if (rootCas.length === 0) throw new CommandError('cluster CA found in cluster-info ConfigMap is invalid');
+  const hashes = rootCas.map((ca) => caCertHash(crypto, ca.publicKey));
+  if (caHashes.length > 0 && !hashes.some((hash) => caHashes.includes(hash)))
     throw new CommandError(
-      `couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
+      `couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hashes.join(':')}" are pinned`,
     );
-  const trusted = clientWith(process, { server, rootCas: [ca], token: () => token, namespace: 'default' } as RestConfig);
+  const trusted = clientWith(process, { server, rootCas, token: () => token, namespace: 'default' } as RestConfig);
   const { data } = await readConfigMap(trusted, 'kube-system', 'kubeadm-config');
   const shared = await readConfigMap(trusted, 'kube-system', 'kubelet-config');
   const kubelet = readYaml(shared.data?.['kubelet'] ?? '') ?? {};

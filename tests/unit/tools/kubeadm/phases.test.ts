@@ -135,7 +135,7 @@ describe('kubeadm', () => {
     ['config validate --config /small-subnet.yaml', 'the size of pod subnet with mask 25 is smaller than the size of node subnet'],
     ['config validate --config /no-discovery.yaml', 'bootstrapToken or file must be set'],
     ['certs renew all --dry-run', 'unknown flag: --dry-run'],
-    ['certs generate-csr', 'is not simulated'],
+    ['certs generate-csr', 'file already exists: key or CSR /etc/kubernetes/pki/apiserver'],
     ['init --token=abc', 'the bootstrap token "abc" was not of the form'],
     ['init phase control-plane all --kubernetes-version=banana', 'version "banana" doesn\'t match patterns'],
     ['init phase control-plane all --patches /patches', '--patches is not simulated'],

@@ -26,7 +26,8 @@ describe('kubeadm', () => {
 
   it('issues and renews certificates for the configured periods', async () => {
     const config = document('ClusterConfiguration\ncertificateValidityPeriod: 48h\ncaCertificateValidityPeriod: 96h');
-    for (const name of ['etcd/ca', 'etcd/peer']) for (const ending of ['crt', 'key']) site.machine.files.remove(`${PKI}/${name}.${ending}`);
+    for (const name of ['etcd/ca', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client', 'apiserver-etcd-client'])
+      for (const ending of ['crt', 'key']) site.machine.files.remove(`${PKI}/${name}.${ending}`);
     site.machine.files.remove('/etc/kubernetes/scheduler.conf');
     for (const line of ['init phase certs all', 'init phase kubeconfig scheduler', 'certs renew apiserver']) await runWith(config, line);
     const left: number[] = [];
