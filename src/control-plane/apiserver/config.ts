@@ -29,9 +29,9 @@ export interface ApiServerConfig {
   readonly signingKey: PrivateKey | undefined;
   /** --service-account-key-file: uncompressed public points. */
   readonly verificationKeys: readonly Uint8Array[];
-  readonly clientCas: readonly Certificate[];
+  clientCas: readonly Certificate[];
   /** --requestheader-client-ca-file: callers it signed speak for the user in their X-Remote-* headers. */
-  readonly requestHeaderCas: readonly Certificate[];
+  requestHeaderCas: readonly Certificate[];
   /** --requestheader-allowed-names; empty allows all. */
   readonly requestHeaderNames: readonly string[];
   /** --authorization-mode, in order. */
@@ -62,8 +62,10 @@ export interface ApiServerConfig {
   readonly notReadyTolerationSeconds: number;
   readonly unreachableTolerationSeconds: number;
   /** kube-system's extension-apiserver-authentication ConfigMap; '' leaves a key out. */
-  readonly clientCaPem: string;
-  readonly requestHeaderCaPem: string;
+  clientCaPem: string;
+  requestHeaderCaPem: string;
+  /** --service-account-jwks-uri replaces the server's own URL in the OpenID configuration. */
+  readonly jwksUri?: string | undefined;
 }
 
 /** What kube-apiserver does where nothing is said. */

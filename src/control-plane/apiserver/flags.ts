@@ -5,10 +5,12 @@ import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
 import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
+import type { AuthorityFiles } from './authentication/client-authorities.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';
 import { parseEncryption, type EncryptedKinds } from './encryption/configuration.ts';
 import { defaultConfig, type ApiServerConfig, type StaticToken } from './config.ts';
 import { API_SERVER_FLAGS } from './flag-types.ts';
+import { reloadableFile, type ReloadableFile } from './reloadable-file.ts';
 import type { ServingFiles } from './serving-certificate.ts';
 
 /** What --audit-policy-file and --audit-log-path ask for. */
@@ -24,6 +26,7 @@ export interface ServerSettings {
   readonly config: ApiServerConfig;
   readonly serving: Identity;
   readonly servingFiles: ServingFiles;
+  readonly authorityFiles: AuthorityFiles;
   readonly bindAddress: string | undefined;
   readonly warnings: readonly string[];
   readonly etcd: {
@@ -31,8 +34,9 @@ export interface ServerSettings {
     readonly identity: Identity | undefined;
     readonly rootCas: readonly Certificate[];
   };
-  /** --encryption-provider-config; empty: everything is stored as it is. */
-  readonly encryption: readonly EncryptedKinds[];
+  /** Without --encryption-provider-config, everything is stored as it is. */
+  readonly encryption: ReloadableFile<readonly EncryptedKinds[]> | undefined;
+  readonly reloadsEncryption: boolean;
   /** Absent: nothing is noted. */
   readonly audit: AuditSettings | undefined;
   /** With it the aggregator speaks for users at other API servers. */
@@ -109,6 +113,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
     serviceClusterIpRange: (flags.get('service-cluster-ip-range') ?? defaultConfig.serviceClusterIpRange).split(',')[0]!,
     serviceNodePortRange: portRange(flags.get('service-node-port-range')),
     issuers,
+    jwksUri: flags.get('service-account-jwks-uri'),
     audiences: listOr(flags.list('api-audiences'), issuers.slice(0, 1)),
     signingKey: signingPem ? process.crypto.keyFromPem(signingPem) : undefined,
     verificationKeys: verificationKeys(process, flags),
@@ -155,14 +160,16 @@ function readAudit({ files }: Process, flags: Flags): AuditSettings | undefined 
   return path ? { policy, path, ...sizes } : undefined;
 }
 
-function readEncryption({ files, random }: Process, flags: Flags): readonly EncryptedKinds[] {
+function readEncryption({ files, random }: Process, flags: Flags): ServerSettings['encryption'] {
   const file = flags.get('encryption-provider-config');
-  if (!file) return [];
+  if (!file) return undefined;
   const failed = (why: string): Error => new Error(`error while parsing file: ${why}`);
   if (!files.stat(file))
     throw failed(`error opening encryption provider configuration file "${file}": open ${file}: no such file or directory`);
   try {
-    return parseEncryption(files.readText(file), random.fork('encryption'));
+    const [text, nonces] = [files.readText(file), random.fork('encryption')];
+    const parse = (content: string): EncryptedKinds[] => parseEncryption(content, nonces);
+    return reloadableFile(files, file, { text, value: parse(text) }, parse);
   } catch (error) {
     throw failed(errorMessage(error));
   }
@@ -184,7 +191,14 @@ export function readSettings(process: Process): ServerSettings {
     Webhook: flags.get('authorization-webhook-config-file') ?? '',
   };
   const isRange = isIpv4Cidr(config.serviceClusterIpRange);
+  const reloadsEncryption = flags.on('encryption-provider-config-automatic-reload', false);
   const errors = [
+    ...(reloadsEncryption && !flags.get('encryption-provider-config')
+      ? ['--encryption-provider-config-automatic-reload must be set with --encryption-provider-config']
+      : []),
+    ...(config.jwksUri && !config.jwksUri.startsWith('https://')
+      ? [`service-account-jwks-uri requires https scheme, parsed as: ${config.jwksUri}`]
+      : []),
     ...(isRange ? [] : ['service-cluster-ip-range[0] is not a valid cidr']),
     ...authorizationModeErrors(config.authorizationModes, authorizationFiles),
     ...admissionFlagErrors(config),
@@ -197,9 +211,11 @@ export function readSettings(process: Process): ServerSettings {
     config,
     serving,
     servingFiles: { certificate: flags.get('tls-cert-file')!, key: flags.get('tls-private-key-file')! },
+    authorityFiles: { clientCas: flags.get('client-ca-file'), requestHeaderCas: flags.get('requestheader-client-ca-file') },
     bindAddress: flags.get('bind-address'),
     audit: readAudit(process, flags),
     encryption: readEncryption(process, flags),
+    reloadsEncryption,
     etcd: { endpoints, identity: files.identity('etcd-certfile', 'etcd-keyfile'), rootCas: files.certificates('etcd-cafile') },
     frontProxy: files.identity('proxy-client-cert-file', 'proxy-client-key-file'),
     kubelet: {

@@ -1,14 +1,16 @@
 /** kube-apiserver as a program: reads its flags, connects to etcd, listens with its certificate, runs until SIGTERM. */
 import { createEtcdClient } from '#etcd/client';
-import { createHttpClient, listenHttp, type Process, type Program } from '#host';
+import { createHttpClient, listenHttp, type ListenOptions, type Process, type Program } from '#host';
 import { errorMessage, FlagError, loadRegexps } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
 import { createAuditor } from './audit/auditor.ts';
 import { auditLog } from './audit/log.ts';
+import { followClientAuthorities } from './authentication/client-authorities.ts';
 import { startCompaction } from './compaction.ts';
 import type { ApiServerConfig } from './config.ts';
 import { readSettings, type ServerSettings } from './flags.ts';
 import { withEncryption } from './encryption/encrypted-etcd.ts';
+import { pollEncryption } from './encryption/reload.ts';
 import { createKubeletConnector, probeComponent } from './kubelet-connector.ts';
 import { createApiServer, type ApiServer } from './server.ts';
 import { followServingCertificate } from './serving-certificate.ts';
@@ -67,7 +69,8 @@ function makeServer(
     ...(identity ? { identity } : {}),
     ...(rootCas.length ? { rootCas } : {}),
   });
-  const etcd = withRevisionWatch(withEncryption(etcdConnection(client), settings.encryption), (seen, now) =>
+  const encrypted = withEncryption(etcdConnection(client), () => settings.encryption?.value ?? []);
+  const etcd = withRevisionWatch(encrypted, (seen, now) =>
     onFatal(
       `etcd is at revision ${now} and was at ${seen}: its data were restored from a snapshot, and the watch caches are of another past`,
     ),
@@ -95,6 +98,7 @@ function makeServer(
     onReadiness,
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
   });
+  if (settings.encryption && settings.reloadsEncryption) pollEncryption(server.core, settings.encryption);
   const stopCompaction = startCompaction(etcd, clock, (message) => log('info', message));
   return {
     server,
@@ -102,6 +106,23 @@ function makeServer(
       stopCompaction();
       client.close();
     },
+  };
+}
+
+/** Each handshake uses the newest certificate and CAs. */
+function listenOptions(process: Process, settings: ServerSettings, { core }: ApiServer): ListenOptions {
+  const { bindAddress } = settings;
+  const serving = followServingCertificate(process, settings.servingFiles, settings.serving, (problem) => core.log('error', problem));
+  const authorities = followClientAuthorities(process, core, settings.authorityFiles);
+  return {
+    get identity() {
+      return serving();
+    },
+    get clientCas() {
+      return authorities();
+    },
+    clientAuth: 'request',
+    ...(bindAddress && bindAddress !== '0.0.0.0' ? { address: bindAddress } : {}),
   };
 }
 
@@ -140,9 +161,7 @@ export const kubeApiserver: Program = async (process) => {
     return FATAL_EXIT_CODE;
   }
   const { server, stop } = makeServer(process, settings, log, reportReadiness, fail);
-  const clientCas = [...config.clientCas, ...config.requestHeaderCas];
-  const isAnyAddress = !settings.bindAddress || settings.bindAddress === '0.0.0.0';
-  const serving = followServingCertificate(process, settings.servingFiles, settings.serving, (problem) => log('error', problem));
+  const options = listenOptions(process, settings, server);
   const start = (): Promise<void> =>
     server.start().then(
       () => reportReadiness(true),
@@ -150,19 +169,8 @@ export const kubeApiserver: Program = async (process) => {
     );
   // The kernel holds new connections meanwhile, so that clients don't meet empty caches.
   if (isResumed) await Promise.race([start(), clock.sleep(RESUME_WAIT_MS)]);
-  const listener = await listenHttp(
-    process.network,
-    config.securePort,
-    {
-      get identity() {
-        return serving();
-      },
-      clientAuth: 'request',
-      ...(clientCas.length ? { clientCas } : {}),
-      ...(isAnyAddress ? {} : { address: settings.bindAddress! }),
-    },
-    server.handler,
-    (error) => log('error', `apiserver panic'd on a request: ${errorMessage(error)}`),
+  const listener = await listenHttp(process.network, config.securePort, options, server.handler, (error) =>
+    log('error', `apiserver panic'd on a request: ${errorMessage(error)}`),
   );
   log('info', `Serving securely on [::]:${config.securePort}`);
   const asked = new Promise<'asked'>((resolve) => process.onSignal('TERM', () => resolve('asked')));

@@ -3,10 +3,11 @@
  * other node's range by that node's address. It models a host-gateway network (flannel's host-gw, kindnet), as one program.
  */
 import type { Node } from '#api';
-import { createInformer, loadKubeconfig, resources, restClient, type RestClient } from '#client';
+import { createInformer, resources, type RestClient } from '#client';
 import type { Files, Process, Program, Route } from '#host';
 import { declareFlags, parseFlags } from '#stdlib';
 import { releaseOf } from '#releases';
+import { nodeNetworkClient } from './credentials.ts';
 import { enforcePolicies } from './policy-agent.ts';
 import { CNI_CONFIGURATION_DIRECTORY, CNI_CONFIGURATION_PATH, configurationListOf } from './configuration.ts';
 
@@ -65,9 +66,7 @@ export const nodeNetwork: Program = (process) => {
   const { kernel, files } = process;
   if (!kernel) throw new Error('the node network needs a privileged process');
   const flags = parseFlags(process.argv, declareFlags({ string: 'kubeconfig node-name' }), { keepsUnknown: true });
-  const config = loadKubeconfig(files, flags.text('kubeconfig'), process.crypto);
-  const userAgent = `node-network/v${releaseOf(process).minor}.0`;
-  const client = restClient({ network: process.network, clock: process.clock, files, config, userAgent });
+  const client = nodeNetworkClient(process, flags.text('kubeconfig'), `node-network/v${releaseOf(process).minor}.0`);
   const givenName = (): string => flags.get('node-name') ?? kernel.facts.hostname;
   let nodeName = givenName();
   /** The range that is written down. Once it is, the file is the administrator's: whoever takes it away has a node without a network. */

@@ -6,7 +6,9 @@ export const NODE_NETWORK_USER = 'node-network';
 /** Its kubeconfig, beside the CNI configuration. */
 export const NODE_NETWORK_KUBECONFIG = '/etc/cni/net.d/node-network-kubeconfig';
 
-/** The role and its binding. */
+const IMPERSONATOR = `${NODE_NETWORK_USER}:impersonator`;
+
+/** After a CA rotation, a node impersonates this user. That gives it no new access, because the user's key is on its disk anyway. */
 export const nodeNetworkObjects = (): ApiObject[] =>
   [
     {
@@ -24,5 +26,18 @@ export const nodeNetworkObjects = (): ApiObject[] =>
       metadata: { name: NODE_NETWORK_USER },
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: NODE_NETWORK_USER },
       subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: NODE_NETWORK_USER }],
+    },
+    {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRole',
+      metadata: { name: IMPERSONATOR },
+      rules: [{ apiGroups: [''], resources: ['users'], resourceNames: [NODE_NETWORK_USER], verbs: ['impersonate'] }],
+    },
+    {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRoleBinding',
+      metadata: { name: IMPERSONATOR },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: IMPERSONATOR },
+      subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'system:nodes' }],
     },
   ] as unknown as ApiObject[];

@@ -12,7 +12,7 @@ export function serveOpenId(core: Core, path: string): HttpAnswer | undefined {
   if (path === '/.well-known/openid-configuration') {
     const document = {
       issuer: config.issuers[0],
-      jwks_uri: `https://${config.advertiseAddress}:${config.securePort}/openid/v1/jwks`,
+      jwks_uri: config.jwksUri || `https://${config.advertiseAddress}:${config.securePort}/openid/v1/jwks`,
       response_types_supported: ['id_token'],
       subject_types_supported: ['public'],
       id_token_signing_alg_values_supported: ['ES256'],

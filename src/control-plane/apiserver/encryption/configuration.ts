@@ -1,10 +1,10 @@
-/** --encryption-provider-config: which kinds are encrypted in etcd, and by what (apiserver.config.k8s.io/v1 EncryptionConfiguration). KMS and secretbox are left out. */
+/** --encryption-provider-config: which kinds are encrypted in etcd, and by what (apiserver.config.k8s.io/v1 EncryptionConfiguration). KMS is left out. */
 import { kinds } from '#api';
 import { invalid, path, required, type FieldError, type FieldPath } from '#apimachinery';
 import type { Random } from '#host';
 import { decodeBase64Url } from '#stdlib';
 import { readYamlStrict } from '#stdlib/yaml';
-import { cbcCipher, gcmCipher, type ValueCipher } from './ciphers.ts';
+import { cbcCipher, gcmCipher, secretboxCipher, type ValueCipher } from './ciphers.ts';
 
 /** One key of one provider; without a cipher it leaves values as they are (identity). */
 export interface Provider {
@@ -19,8 +19,8 @@ export interface EncryptedKinds {
   readonly providers: readonly Provider[];
 }
 
-const KEY_BYTES: readonly number[] = [16, 24, 32];
-const ciphers = { aescbc: cbcCipher, aesgcm: gcmCipher } as const;
+const KEY_BYTES = { aescbc: [16, 24, 32], aesgcm: [16, 24, 32], secretbox: [32] } as const;
+const ciphers = { aescbc: cbcCipher, aesgcm: gcmCipher, secretbox: secretboxCipher } as const;
 
 interface KeyText {
   readonly name?: string;
@@ -43,28 +43,28 @@ function prefixesOf(resource: string): string[] {
   return [plural === '*' ? `/registry/${group}/` : `/registry/${group}/${plural}/`];
 }
 
-function keyErrors({ name, secret }: KeyText, at: FieldPath): FieldError[] {
+function keyErrors({ name, secret }: KeyText, sizes: readonly number[], at: FieldPath): FieldError[] {
   const errors = name ? [] : [required(at.child('name'), 'name is a mandatory field for a key')];
   if (!secret) return [...errors, required(at.child('secret'), 'secret is a mandatory field for a key')];
   const bytes = decodeBase64Url(secret);
   const hidden = (detail: string): FieldError => invalid(at.child('secret'), 'REDACTED', detail);
   if (!bytes) return [...errors, hidden('secrets must be base64 encoded')];
-  if (KEY_BYTES.includes(bytes.length)) return errors;
-  return [...errors, hidden(`secret is not of the expected length, got ${bytes.length}, expected one of [${KEY_BYTES.join(' ')}]`)];
+  if (sizes.includes(bytes.length)) return errors;
+  return [...errors, hidden(`secret is not of the expected length, got ${bytes.length}, expected one of [${sizes.join(' ')}]`)];
 }
 
 function providersOf(text: ProviderText, at: FieldPath, random: Random, errors: FieldError[]): Provider[] {
   const [name = '', settings] = Object.entries(text)[0] ?? [];
   if (name === 'identity') return [{ prefix: '' }];
-  if (name !== 'aescbc' && name !== 'aesgcm') {
-    errors.push(invalid(at, name, 'this lab has the providers aescbc, aesgcm and identity'));
+  if (name !== 'aescbc' && name !== 'aesgcm' && name !== 'secretbox') {
+    errors.push(invalid(at, name, 'this lab has the providers aescbc, aesgcm, secretbox and identity'));
     return [];
   }
   const place = at.child(name, 'keys');
   const keys = settings?.keys ?? [];
   if (keys.length === 0) errors.push(required(place, 'at least one keys is required'));
   return keys.flatMap((key, index): Provider[] => {
-    const wrong = keyErrors(key, place.index(index));
+    const wrong = keyErrors(key, KEY_BYTES[name], place.index(index));
     errors.push(...wrong);
     if (wrong.length > 0) return [];
     return [{ prefix: `k8s:enc:${name}:v1:${key.name}:`, cipher: ciphers[name](decodeBase64Url(key.secret!)!, random) }];

@@ -38,9 +38,9 @@ function opened(providers: readonly Provider[], key: string, value: string): str
 const plain: readonly Provider[] = Object.freeze([{ prefix: '' }]);
 
 /** `inner` with the kinds of a configuration encrypted. */
-export function withEncryption(inner: Etcd, configured: readonly EncryptedKinds[]): Etcd {
+export function withEncryption(inner: Etcd, configured: () => readonly EncryptedKinds[]): Etcd {
   const providersFor = (key: string): readonly Provider[] =>
-    configured.find(({ prefixes }) => prefixes.some((prefix) => key.startsWith(prefix)))?.providers ?? plain;
+    configured().find(({ prefixes }) => prefixes.some((prefix) => key.startsWith(prefix)))?.providers ?? plain;
   const outdated = new WeakSet<etcd.KeyValue>();
   const read = (kv: etcd.KeyValue): etcd.KeyValue => {
     if (!kv.value) return kv;

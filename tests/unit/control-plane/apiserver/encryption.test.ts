@@ -59,6 +59,7 @@ describe('an EncryptionConfiguration', () => {
       `[${keyed('aescbc', 'k', 'YWJj')}]`,
       'resources[0].providers[0].aescbc.keys[0].secret: Invalid value: "REDACTED": secret is not of the expected length, got 3, expected one of [16 24 32]',
     ],
+    [`[${keyed('secretbox', 'k', secretOf(16))}]`, 'got 16, expected one of [32]'],
     [`[${keyed('aescbc', 'k', 'a b')}]`, 'Invalid value: "REDACTED": secrets must be base64 encoded'],
   ])('with providers %s is refused', (providers, why) => {
     expect(() => parseEncryption(configuration(providers), random)).toThrow(why);
@@ -72,7 +73,8 @@ describe('a server whose Secrets are encrypted', () => {
     const [one, two] = [keyed('aescbc', 'one', secretOf(32)), keyed('aesgcm', 'two', secretOf(16))];
     const path = '/api/v1/namespaces/default/secrets';
     const served = async (providers: string, started = true) => {
-      const stored = withEncryption(etcd, parseEncryption(configuration(providers), random));
+      const configured = parseEncryption(configuration(providers), random);
+      const stored = withEncryption(etcd, () => configured);
       return startLab({ clock, started, etcd: { ...etcd, ...stored } });
     };
     const secret = (name: string): object => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData: { a: name } });

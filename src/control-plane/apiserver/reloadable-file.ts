@@ -1,0 +1,32 @@
+/** The API server reads some of its files again while it runs, and keeps the last usable content of each. */
+import type { Files } from '#host';
+
+export interface ReloadableFile<Value> {
+  readonly path: string;
+  readonly text: string;
+  readonly value: Value;
+  /** Returns whether the content has changed. It throws if the file is missing or unusable. */
+  reload(): boolean;
+}
+
+/** `first` is what the server read when it started. */
+export function reloadableFile<Value>(
+  files: Files,
+  path: string,
+  first: { readonly text: string; readonly value: Value },
+  parse: (text: string) => Value,
+): ReloadableFile<Value> {
+  const file = {
+    path,
+    ...first,
+    reload(): boolean {
+      // A resumed server starts from what `readText` last returned, so only usable content is read that way.
+      const text = new TextDecoder().decode(files.readBytes(path));
+      if (text === file.text) return false;
+      file.value = parse(text);
+      file.text = files.readText(path);
+      return true;
+    },
+  };
+  return file;
+}
