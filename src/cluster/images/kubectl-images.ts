@@ -21,7 +21,7 @@ export const kubectlImages = (): readonly CatalogImage[] => {
   const programs = userland({
     system: 'debian',
     with: ['curl', 'jq'],
-    own: { '/usr/local/bin/kubectl': lazyTool(({ kubectl }) => kubectl) },
+    launchers: (all) => ({ '/usr/local/bin/kubectl': lazyTool(({ kubectlWithPlugins }) => kubectlWithPlugins(all)) }),
   });
   return REPOSITORIES.map((repository) => ({
     repository,

@@ -1,7 +1,7 @@
 /** Lazy code: what an administrator runs on a machine or in the container of a component. */
 export { etcdctl } from '#etcdctl';
 export { joinEtcd, kubeadm, kubeadmWith } from '#kubeadm';
-export { kubectl } from '#kubectl';
+export { kubectlWithPlugins } from '#kubectl';
 export { aptCache, aptGet, aptMark, gpg, iptables, iptablesSave, nft } from '#node-tools';
 export { genericPrograms, shell } from '#shell';
 export { etcdSnapshotTool } from '../shells/etcd-tools.ts';

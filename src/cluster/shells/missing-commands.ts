@@ -22,6 +22,7 @@ const ON_WORKSTATION: Hints = [
 
 const ON_NODE: Hints = [
   ...CERTIFICATE_TOOLS,
+  ['git', () => 'The lab has no git. Drop the files on this page, and copy them here from the workstation with scp.'],
   ['docker podman buildah nerdctl', () => `The nodes run containerd, so try "crictl ps". ${BUILDS} on the workstation.`],
   ['minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
 ];
@@ -29,6 +30,7 @@ const ON_NODE: Hints = [
 const lacks = (advice: string) => (name: string) => `The lab doesn't simulate ${name}. ${advice}`.trim();
 
 const EVERYWHERE: Hints = [
+  ['ssh-keygen ssh-copy-id ssh-add ssh-agent', () => 'The lab has no SSH key tools. "ssh NODE" already works without a password.'],
   ['code gedit emacs notepad', () => 'Use "edit FILE", nano or vi.'],
   ['git gh svn', lacks('Download the files yourself, and drop them on this page.')],
   ['python python2 python3 pip pip3 pipx perl ruby gem php node npm npx yarn', lacks('Scripts can use bash, awk, sed, jq and yq.')],

@@ -4,7 +4,7 @@ import { crictl } from '#crictl';
 import { benchmark, etcdctl } from '#etcdctl';
 import type { Program } from '#host';
 import { kubeadmWith } from '#kubeadm';
-import { kubectl, kubectlCompleter } from '#kubectl';
+import { kubectl, kubectlCompleter, kubectlWithPlugins } from '#kubectl';
 import { kubeletFlags } from '#kubelet';
 import { installedRelease, nodeTools, packaged, ssh, sudo } from '#node-tools';
 import { curlWith, download, genericPrograms, manWith, shell, waitingEdit, wgetWith, yq, type Programs } from '#shell';
@@ -56,8 +56,7 @@ export function nodePrograms(node: NodeServices, more: ReadonlyMap<string, Progr
     'kubeadm',
     packaged('kubeadm', kubeadmWith(node.services, { kubeletVersion: (files) => installedRelease(files, 'kubelet') })),
   );
-  programs.set('kubectl', packaged('kubectl', kubectl));
-  programs.set('k', packaged('kubectl', kubectl));
+  for (const name of ['kubectl', 'k']) programs.set(name, packaged('kubectl', kubectlWithPlugins(programs)));
   for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));

@@ -3,7 +3,7 @@ import { addonManifests } from '#addons';
 import type { workstation } from '#contracts';
 import { benchmark, etcdctl } from '#etcdctl';
 import { lazyProgram } from '#host';
-import { kubectl, kubectlCompleter, kustomize } from '#kubectl';
+import { kubectl, kubectlCompleter, kubectlWithPlugins, kustomize } from '#kubectl';
 import { commonTools, ssh, sudo } from '#node-tools';
 import { curlWith, download, edit, genericPrograms, manWith, shell, wgetWith, yq, type Completer, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
@@ -22,10 +22,10 @@ export const workstationCompleter: Completer = withHelmCompletion(kubectlComplet
 export function workstationPrograms(askLab: workstation.AskLab): Programs {
   const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
   for (const [name, program] of commonTools()) programs.set(name, program);
-  programs.set('kubectl', kubectl);
+  programs.set('kubectl', kubectlWithPlugins(programs));
   programs.set('curl', curlWith(builtInPage));
   programs.set('wget', wgetWith(builtInPage));
-  programs.set('k', kubectl);
+  programs.set('k', kubectlWithPlugins(programs));
   programs.set('etcdctl', etcdctl(programs));
   programs.set('benchmark', benchmark);
   // It's rarely typed here, so the workstation doesn't load it at boot.

@@ -2,7 +2,7 @@
 import type { management } from '#contracts';
 import type { Process, Program } from '#host';
 import { installedRelease, packaged, switchPackages } from '#node-tools';
-import type { PlannedCluster, Provisioning } from '#provisioning';
+import { provideRootKubeconfig, type PlannedCluster, type Provisioning } from '#provisioning';
 import { releaseNamed } from '#releases';
 import { errorMessage } from '#stdlib';
 import type { ServiceManager, Unit } from '#systemd';
@@ -12,6 +12,7 @@ const MARKER = '/var/lib/kubeadm/join-finished';
 const RETRY_MS = 5_000;
 
 async function finish({ files }: Process): Promise<number> {
+  provideRootKubeconfig(files);
   files.makeDirectory('/var/lib/kubeadm', { recursive: true });
   files.write(MARKER, 'done\n');
   await files.sync();

@@ -130,7 +130,15 @@ export function planSlices(
     for (; rest.length; rest.splice(0, MAX_ENDPOINTS)) create.push(sliceOf(service, ports, rest.slice(0, MAX_ENDPOINTS)));
     if (isOnlyEmpty && !contents.length) create.push(sliceOf(service, ports, []));
   }
-  return { create, update, remove: existing.filter(({ metadata }) => !kept.has(metadata.name)).map(({ metadata }) => metadata.name) };
+  // A slice that is no longer needed takes the place of a new one, so that watchers see the change in one step.
+  const remove: string[] = [];
+  for (const { metadata, addressType } of existing.filter((slice) => !kept.has(slice.metadata.name))) {
+    const isOwn = metadata.ownerReferences?.some(({ uid }) => uid === service.metadata.uid);
+    const next = isOwn && addressType === 'IPv4' && !metadata.deletionTimestamp ? create.pop() : undefined;
+    if (next) update.push({ ...next, metadata: { ...metadata, labels: next.metadata.labels } });
+    else remove.push(metadata.name);
+  }
+  return { create, update, remove };
 }
 
 function sliceOf(service: Service, ports: readonly ResolvedPort[], endpoints: readonly Endpoint[], current?: EndpointSlice): EndpointSlice {

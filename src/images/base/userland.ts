@@ -15,6 +15,8 @@ export interface UserlandOptions {
   readonly system: System;
   /** The image's own programs by path. */
   readonly own?: Readonly<Record<string, Program>>;
+  /** These are like `own`, but they start other programs of the container. */
+  readonly launchers?: (programs: Programs) => Readonly<Record<string, Program>>;
   /** Packages the image has beside its system's, by the names of their programs: `curl`. */
   readonly with?: readonly string[];
   /** What runs for a command or a script that is not there. */
@@ -71,7 +73,7 @@ const withUnknownScripts =
   };
 
 /** Executables by path, and by their bare names those that are no files yet. */
-function assemble({ system, own = {}, with: extra = [], unknownCommand }: UserlandOptions): Record<string, Program> {
+function assemble({ system, own = {}, launchers, with: extra = [], unknownCommand }: UserlandOptions): Record<string, Program> {
   const programs: Record<string, Program> = {};
   const ofFile = (text: string): Program | undefined => {
     const key = executableKey(text);
@@ -98,7 +100,7 @@ function assemble({ system, own = {}, with: extra = [], unknownCommand }: Userla
     programs[name] = sh;
     if (SHELLS[system].includes(name) || extra.includes(name)) programs[`/bin/${name}`] = sh;
   }
-  return Object.assign(programs, own);
+  return Object.assign(programs, own, launchers?.(byFile));
 }
 
 /** The programs of an image, put together at their first use: a machine runs few of the images it knows. */

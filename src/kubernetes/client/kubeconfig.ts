@@ -75,6 +75,8 @@ export interface KubeconfigOverrides {
   readonly cluster?: string;
   readonly user?: string;
   readonly server?: string;
+  /** The client uses this server if nothing else names one. */
+  readonly defaultServer?: string;
   readonly namespace?: string;
   readonly token?: string;
   readonly as?: string;
@@ -148,11 +150,12 @@ export function restConfigOf(
   if (contextName && !context) throw new Error(`context "${contextName}" does not exist`);
   const clusterName = overrides.cluster ?? context?.cluster ?? '';
   const cluster = kubeconfig.clusters?.find((entry) => entry.name === clusterName)?.cluster;
-  if (clusterName && !cluster) throw new Error(`cluster "${clusterName}" does not exist`);
+  if (overrides.cluster && !cluster) throw new Error(`cluster "${clusterName}" does not exist`);
   const userName = overrides.user ?? context?.user ?? '';
   const user = kubeconfig.users?.find((entry) => entry.name === userName)?.user;
-  if (userName && !user) throw new Error(`auth info "${userName}" does not exist`);
-  const server = overrides.server ?? cluster?.server;
+  const needsUser = overrides.user || !(overrides.token || overrides.certificateFile);
+  if (userName && !user && needsUser) throw new Error(`auth info "${userName}" does not exist`);
+  const server = overrides.server || cluster?.server || overrides.defaultServer;
   if (!server)
     throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
   const caData = overrides.caFile ? undefined : cluster?.['certificate-authority-data'];

@@ -22,9 +22,10 @@ import {
   type RestConfig,
 } from '#client';
 import { releaseOf, type Release } from '#releases';
-import type { HttpAnswer, Process, Program, Telemetry } from '#host';
+import type { HttpAnswer, Process, Program, ServiceRule, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
+import { ENDPOINT_LOG_LEVEL, endpointLog } from './endpoint-log.ts';
 import { PROXY_FLAGS } from './flag-types.ts';
 import { planServiceRules } from './rules.ts';
 import { planHealthChecks, serveHealthChecks } from './service-health.ts';
@@ -93,24 +94,7 @@ async function serve(
   await serveComponent({ network, telemetry, port, address, release, flagz, handlers: { '/proxyMode': mode } });
 }
 
-function keepRules(
-  process: Process,
-  release: Release,
-  configuration: ProxyConfiguration,
-  nodeName: string,
-  informers: InformerFactory,
-  health: Health,
-  telemetry: Telemetry,
-  signal: AbortSignal,
-): () => void {
-  const { clock } = process;
-  const kernel = process.kernel!;
-  const nodes = watchOwnNode(informers, nodeName, health);
-  const services = informers.informer(resources.services, { labelSelector: NOT_HEADLESS });
-  const slices = informers.informer(resources.endpointslices, { labelSelector: NOT_HEADLESS });
-  slices.addIndex('service', (slice) => [
-    `${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
-  ]);
+function syncMetrics(telemetry: Telemetry) {
   const duration = telemetry.metrics.histogram(
     'kubeproxy_sync_proxy_rules_duration_seconds',
     'SyncProxyRules latency in seconds',
@@ -131,6 +115,28 @@ function keepRules(
     'The last time proxy rules were successfully synced',
     ['ip_family'],
   );
+  return { duration, count, queued, updated };
+}
+
+function keepRules(
+  process: Process,
+  release: Release,
+  configuration: ProxyConfiguration & { readonly onSync?: (rules: readonly ServiceRule[]) => void },
+  nodeName: string,
+  informers: InformerFactory,
+  health: Health,
+  telemetry: Telemetry,
+  signal: AbortSignal,
+): () => void {
+  const { clock } = process;
+  const kernel = process.kernel!;
+  const nodes = watchOwnNode(informers, nodeName, health);
+  const services = informers.informer(resources.services, { labelSelector: NOT_HEADLESS });
+  const slices = informers.informer(resources.endpointslices, { labelSelector: NOT_HEADLESS });
+  slices.addIndex('service', (slice) => [
+    `${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
+  ]);
+  const { duration, count, queued, updated } = syncMetrics(telemetry);
   const slicesOf = (key: string) => slices.lister.byIndex('service', key);
   const isHealthy = (): boolean => healthAnswer(process, health, configuration.syncPeriodMs, false).status === 200;
   const setHealthChecks = serveHealthChecks(process.network, telemetry, isHealthy);
@@ -142,6 +148,7 @@ function keepRules(
       followsNodeHints: release.has('PreferSameTrafficDistribution'),
     });
     kernel.setServiceRules(OWNER, rules);
+    configuration.onSync?.(rules);
     setHealthChecks(planHealthChecks(services.lister.list(), slicesOf, nodeName));
     health.lastUpdatedMs = clock.wallMs();
     health.lastQueuedMs = undefined;
@@ -207,6 +214,7 @@ export const kubeProxy: Program = async (process) => {
       const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } };
       events.event(node, undefined, 'Warning', 'IPVSDeprecation', 'StartKubeProxy', IPVS_DEPRECATION);
     }
+    const onSync = Number(flags.get('v')) >= ENDPOINT_LOG_LEVEL ? endpointLog(telemetry) : undefined;
     const warning = unusedFlagsWarning(flags);
     if (warning) telemetry.log('warning', warning);
     for (const field of configuration.ignored) telemetry.log('warning', `"${field}" in ${file} has no effect in this lab`);
@@ -219,7 +227,7 @@ export const kubeProxy: Program = async (process) => {
     );
     await serve(process, configuration, health, telemetry, release, flagzText('kube-proxy', release, flags));
     const informers = informerFactory({ client, clock, random, telemetry, checkpoint: process.checkpoint });
-    const request = keepRules(process, release, configuration, nodeName, informers, health, telemetry, terminating.signal);
+    const request = keepRules(process, release, { ...configuration, onSync }, nodeName, informers, health, telemetry, terminating.signal);
     informers.start(terminating.signal);
     void informers.synced().then(request);
     await terminated;

@@ -1,6 +1,9 @@
 /** Runs something soon after it was asked for, but not more often than a period allows, and at least every so often (kube-proxy's BoundedFrequencyRunner). */
 import type { Clock, Stop } from '#host';
 
+/** After a quiet time, this many runs need no pause, so a change to a Service doesn't hold back the change to its EndpointSlice. */
+const BURST = 2;
+
 /** Bounds of the runs, in milliseconds. */
 export interface SyncBounds {
   readonly minMs: number;
@@ -16,7 +19,8 @@ export interface SyncRunner {
 
 /** A runner of `run`; the first run comes with the first request. */
 export function syncRunner(clock: Clock, bounds: SyncBounds, run: () => void): SyncRunner {
-  let lastMs = -Infinity;
+  /** Each run uses up one period. At this time, the whole burst is available again. */
+  let refilledMs = -Infinity;
   let pending: { atMs: number; stop: Stop } | undefined;
   const runAt = (atMs: number): void => {
     pending?.stop();
@@ -24,13 +28,14 @@ export function syncRunner(clock: Clock, bounds: SyncBounds, run: () => void): S
   };
   const execute = (): void => {
     pending = undefined;
-    lastMs = clock.monotonicMs();
+    const nowMs = clock.monotonicMs();
+    refilledMs = Math.max(refilledMs, nowMs) + bounds.minMs;
     run();
-    if (!pending) runAt(lastMs + bounds.maxMs);
+    if (!pending) runAt(nowMs + bounds.maxMs);
   };
   return {
     request() {
-      const atMs = Math.max(clock.monotonicMs(), lastMs + bounds.minMs);
+      const atMs = Math.max(clock.monotonicMs(), refilledMs - (BURST - 1) * bounds.minMs);
       if (!pending || pending.atMs > atMs) runAt(atMs);
     },
     stop: () => pending?.stop(),

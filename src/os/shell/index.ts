@@ -3,6 +3,8 @@ export { applet } from './applet.ts';
 export { aptProgram, confirmChanges } from './programs/system/apt-options.ts';
 export { dpkgWith } from './programs/system/dpkg.ts';
 export { withStdinFile } from './stdin-file.ts';
+export { prepareLaunch, spawnChild } from './launch.ts';
+export { isOnMirror, SMALL_MIRROR, unpackFromMirror } from './programs/system/packages.ts';
 export { createConfirm } from './confirm.ts';
 export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms } from './programs/busybox.ts';

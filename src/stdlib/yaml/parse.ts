@@ -1,5 +1,5 @@
 /** Parses YAML text into the syntax tree of the `yaml` package, and stops early if the text is too large or nested too deeply. */
-import { Composer, Lexer, LineCounter, Parser, type CST, type Document } from 'yaml';
+import { Composer, CST, Lexer, LineCounter, Parser, visit, type Document } from 'yaml';
 import { NESTING_MAX } from '../nesting.ts';
 import { YamlError } from './error.ts';
 import { reindent } from './reindent.ts';
@@ -36,6 +36,21 @@ function* syntaxTokens(text: string, lines: LineCounter): Generator<CST.Token> {
   yield* parser.end();
 }
 
+/** Go reads `\'` in double quotes as an apostrophe, although YAML has no such escape. */
+function acceptEscapedApostrophes(document: Document.Parsed, text: string): void {
+  const others = document.errors.filter(({ code, message }) => code !== 'BAD_DQ_ESCAPE' || !message.endsWith(" \\'"));
+  if (others.length === document.errors.length) return;
+  document.errors = others;
+  if (others.length > 0) return;
+  visit(document, {
+    Scalar(_, node) {
+      if (node.type !== 'QUOTE_DOUBLE' || !node.range) return;
+      const source = text.slice(node.range[0], node.range[1]).replace(/\\./g, (escape) => (escape === "\\'" ? "'" : escape));
+      node.value = node.source = CST.resolveAsScalar({ type: 'double-quoted-scalar', offset: 0, indent: 0, source }).value;
+    },
+  });
+}
+
 /** Parses the first document and leaves its syntax errors in it. Throws a YamlError for a text that it can't parse at all. */
 export function composeFirstDocument(text: string): ParsedYaml | undefined {
   if (CONTROL.test(text)) throw new YamlError('yaml: control characters are not allowed');
@@ -46,6 +61,7 @@ export function composeFirstDocument(text: string): ParsedYaml | undefined {
   if (!document) return undefined;
   // Go needs no blank between a closing quote or bracket and a comment.
   document.errors = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'));
+  acceptEscapedApostrophes(document, text);
   return { document, lines, source: text };
 }
 

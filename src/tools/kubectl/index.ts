@@ -2,7 +2,7 @@
 export { cobraCompleter, kubectlCompleter } from './complete/completer.ts';
 export { bashCompletionScript } from './complete/script.ts';
 export { CHART_REPOSITORY_URL, examplePage } from './documentation/pages.ts';
-export { kubectl } from './kubectl.ts';
+export { kubectl, kubectlWithPlugins } from './kubectl.ts';
 export { kustomize } from './kustomize-alias.ts';
 
 // Helm shares the rest.

@@ -15,6 +15,20 @@ function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; exp
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
 }
 
+/** Reads one file. An entry can consist of only a name, so this adds the fields that kubectl always has. */
+function readConfig({ files }: Process, path: string): Kubeconfig {
+  const config = parseKubeconfig(files.readText(path), path);
+  return {
+    ...config,
+    clusters: (config.clusters ?? []).map(({ name, cluster }) => ({ name, cluster: { server: '', ...cluster } })),
+    users: (config.users ?? []).map(({ name, user }) => ({ name, user: { ...user } })),
+    contexts: (config.contexts ?? []).map(({ name, context }) => ({
+      name,
+      context: { ...context, cluster: context?.cluster ?? '', user: context?.user ?? '' },
+    })),
+  };
+}
+
 /** File references of a kubeconfig are relative to it; several files are merged with absolute ones. */
 function withAbsolutePaths(config: Kubeconfig, directory: string): Kubeconfig {
   const absolute = <T extends object>(entry: T, names: readonly string[]): T => {
@@ -24,10 +38,10 @@ function withAbsolutePaths(config: Kubeconfig, directory: string): Kubeconfig {
   };
   return {
     ...config,
-    clusters: (config.clusters ?? []).map((entry) => ({ ...entry, cluster: absolute(entry.cluster ?? {}, ['certificate-authority']) })),
+    clusters: (config.clusters ?? []).map((entry) => ({ ...entry, cluster: absolute(entry.cluster, ['certificate-authority']) })),
     users: (config.users ?? []).map((entry) => ({
       ...entry,
-      user: absolute(entry.user ?? {}, ['client-certificate', 'client-key', 'tokenFile']),
+      user: absolute(entry.user, ['client-certificate', 'client-key', 'tokenFile']),
     })),
   };
 }
@@ -54,7 +68,11 @@ export function inClusterConfig({ env, files }: Process): Kubeconfig | undefined
 }
 
 /** The merged configuration of all files; the first that names something wins. Missing files are passed over unless asked for by flag. */
-export function loadConfig(process: Process, flags: Flags): { kubeconfig: Kubeconfig; directory: string; path: string } {
+export function loadConfig(
+  process: Process,
+  flags: Flags,
+  { keepsPaths = false } = {},
+): { kubeconfig: Kubeconfig; directory: string; path: string } {
   const { paths, explicit } = kubeconfigPaths(process, flags);
   let merged: Kubeconfig = {};
   for (const path of paths) {
@@ -64,7 +82,8 @@ export function loadConfig(process: Process, flags: Flags): { kubeconfig: Kubeco
       if (explicit) throw new CommandError(`stat ${flags.text('kubeconfig')}: no such file or directory`);
       continue;
     }
-    const config = withAbsolutePaths(parseKubeconfig(process.files.readText(path), path), directoryName(path));
+    const stored = readConfig(process, path);
+    const config = keepsPaths ? stored : withAbsolutePaths(stored, directoryName(path));
     merged = {
       ...config,
       ...merged,
@@ -115,8 +134,20 @@ const byName = <T extends { name: string }>(list: readonly T[] | null | undefine
   list?.length ? [...list].sort((a, b) => (a.name < b.name ? -1 : 1)) : null;
 
 /** Returns a kubeconfig's `preferences` as kubectl writes them. */
-export const preferencesOf = (process: Process, { preferences }: Kubeconfig): object | undefined =>
+const preferencesOf = (process: Process, { preferences }: Kubeconfig): object | undefined =>
   releaseOf(process).has('kubectlOmitsZeroFields') && Object.keys(preferences ?? {}).length === 0 ? undefined : (preferences ?? {});
+
+/** Returns a kubeconfig as kubectl prints and saves it. */
+export const asWritten = (process: Process, config: Kubeconfig): object => ({
+  apiVersion: 'v1',
+  kind: 'Config',
+  ...config,
+  clusters: byName(config.clusters),
+  contexts: byName(config.contexts),
+  users: byName(config.users),
+  'current-context': config['current-context'] ?? '',
+  preferences: preferencesOf(process, config),
+});
 
 /** An entry of a kubeconfig. */
 export interface EntryName {
@@ -129,26 +160,15 @@ export function fileToChange(process: Process, flags: Flags, entry?: EntryName):
   const { paths } = kubeconfigPaths(process, flags);
   const present = paths.filter((path) => process.files.stat(path));
   const hasEntry = (path: string): boolean =>
-    entry !== undefined &&
-    (parseKubeconfig(process.files.readText(path), path)[entry.section]?.some(({ name }) => name === entry.name) ?? false);
+    entry !== undefined && (readConfig(process, path)[entry.section]?.some(({ name }) => name === entry.name) ?? false);
   return present.find(hasEntry) ?? present[0] ?? paths[0]!;
 }
 
 /** Reads, changes and writes one kubeconfig file; see `fileToChange`. */
 export function changeConfig(process: Process, flags: Flags, change: (config: Kubeconfig) => void, entry?: EntryName): void {
   const path = fileToChange(process, flags, entry);
-  const config: Kubeconfig = process.files.stat(path) ? parseKubeconfig(process.files.readText(path), path) : {};
+  const config: Kubeconfig = process.files.stat(path) ? readConfig(process, path) : {};
   change(config);
-  const complete = {
-    apiVersion: 'v1',
-    kind: 'Config',
-    ...config,
-    clusters: byName(config.clusters),
-    contexts: byName(config.contexts),
-    users: byName(config.users),
-    'current-context': config['current-context'] ?? '',
-    preferences: preferencesOf(process, config),
-  };
   process.files.makeDirectory(directoryName(path), { recursive: true });
-  process.files.write(path, writeYaml(complete), { mode: 0o600 });
+  process.files.write(path, writeYaml(asWritten(process, config)), { mode: 0o600 });
 }

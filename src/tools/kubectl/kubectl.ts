@@ -1,7 +1,7 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, type Process, type Program } from '#host';
 import { isRemovedIn, releaseOf, removalWarning } from '#releases';
-import { withStdinFile } from '#shell';
+import { withStdinFile, type Programs } from '#shell';
 import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
 import { commands as allCommands } from './commands/index.ts';
@@ -13,6 +13,7 @@ import { findCommand, takesValue, type Found } from './find-command.ts';
 import { checkSupport, deprecationNotices, parseCommandFlags, type Flags } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
 import { findWithPreferences } from './kuberc/apply.ts';
+import { runPlugin } from './plugins.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
 
@@ -107,8 +108,7 @@ async function applyPreferences(process: Process, commands: readonly Command[]):
   return found;
 }
 
-/** The program. `process.argv` is without its name; KUBECONFIG and HOME come from the environment. */
-export const kubectl: Program = withStdinFile(async (process) => {
+async function run(process: Process, programs?: Programs): Promise<number> {
   const [verb = '', ...words] = process.argv;
   const commands = commandsIn(releaseOf(process), allCommands);
   if (COMPLETE_VERBS.includes(verb)) return complete(process, commands, verb, words);
@@ -117,8 +117,17 @@ export const kubectl: Program = withStdinFile(async (process) => {
   const { command } = found;
   try {
     await process.clock.sleep(START_MS);
-    if (command) return await runCommand(process, { ...found, command });
+    // Plugins can add subcommands only to `create`.
+    if (programs && (!command || found.path === 'kubectl create')) {
+      const exitCode = await runPlugin(process, programs, command ? 2 : 1);
+      if (exitCode !== undefined) return exitCode;
+    }
+    if (command) return await withStdinFile((buffered) => runCommand(buffered, { ...found, command }))(process);
     const word = found.rest.find((one, at) => !one.startsWith('-') && !takesValue(found.rest[at - 1] ?? ''));
+    if (word !== undefined && verb.startsWith('-')) {
+      await process.stderr.write(`Error: flags cannot be placed before plugin name: ${verb}\n`);
+      return 1;
+    }
     if (word !== undefined) return await unknownCommand(process, commands, word);
     parseCommandFlags(found.rest, globalFlagsOf(process));
     await process.stdout.write(rootHelp(commands));
@@ -136,4 +145,13 @@ export const kubectl: Program = withStdinFile(async (process) => {
     await process.stderr.write(text.endsWith('\n') ? text : `${text}\n`);
     return exitCodeOf(error);
   }
-});
+}
+
+/** This kubectl has only its built-in commands. `process.argv` is without its name; KUBECONFIG and HOME come from the environment. */
+export const kubectl: Program = (process) => run(process);
+
+/** Returns a kubectl that also runs plugins, which need the shell and the other programs of their system. */
+export const kubectlWithPlugins =
+  (programs: Programs): Program =>
+  (process) =>
+    run(process, programs);

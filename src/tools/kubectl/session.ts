@@ -119,14 +119,10 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
     const overrides = overridesOf(flags, process.cwd);
     const isNamed = Boolean(overrides.server) || (ofFiles.clusters?.length ?? 0) > 0;
     const kubeconfig = isNamed ? ofFiles : (inClusterConfig(process) ?? ofFiles);
-    const hasServer = Boolean(overrides.server) || (kubeconfig.clusters?.length ?? 0) > 0;
-    const config = restConfigOf(
-      kubeconfig,
-      process.files,
-      directory,
-      process.crypto,
-      hasServer ? overrides : { ...overrides, server: 'http://localhost:8080' },
-    );
+    const config = restConfigOf(kubeconfig, process.files, directory, process.crypto, {
+      ...overrides,
+      defaultServer: 'http://localhost:8080',
+    });
     const { network, clock, files } = process;
     const client = restClient({ network, clock, files, config, userAgent });
     made = {

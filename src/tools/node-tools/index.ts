@@ -38,7 +38,7 @@ export { staticHostname } from './system/static-hostname.ts';
 export { loadBootModules } from './system/loaded-modules.ts';
 export { sudo } from './system/sudo.ts';
 export { enableSwap, fstabSwap, swapsText } from './system/swap-areas.ts';
-export { sshd } from './ssh/sshd.ts';
+export { PLAIN_LOGINS_MARKER, sshd } from './ssh/sshd.ts';
 export { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY } from './ssh/protocol.ts';
 
 /** Tools that any machine's shell has, the workstation's too: name → program. */

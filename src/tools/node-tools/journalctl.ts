@@ -11,7 +11,7 @@ const FOLLOW_MS = 250;
 const TAIL_LINES = 10;
 const PAGER_END_LINES = 1_000;
 
-const UNSUPPORTED: readonly string[] = `after-cursor cursor cursor-file directory disk-usage dump-catalog facility field fields file flush
+const UNSUPPORTED: readonly string[] = `after-cursor cursor cursor-file directory dump-catalog facility field fields file flush
   force header image interval list-boots list-catalog machine namespace no-full output-fields relinquish-var root rotate setup-keys
   show-cursor smart-relinquish-var sync update-catalog user user-unit verify verify-key`.split(/\s+/);
 const UNSUPPORTED_LETTERS = 'cDFiMN';
@@ -29,7 +29,7 @@ const OPTIONS: OptionSpec = {
   values: 'goSUptu',
   optionalValues: 'bn',
   abbreviations: true,
-  longFlags: ['no-hostname', 'no-pager', 'no-tail', 'system', 'utc', 'version'],
+  longFlags: ['disk-usage', 'no-hostname', 'no-pager', 'no-tail', 'system', 'utc', 'version'],
   longValues: Object.keys(VACUUM),
   longOptionalValues: ['case-sensitive', ...UNSUPPORTED],
   long: {
@@ -55,6 +55,7 @@ Show what this machine's services have logged since it booted.
   -r --reverse            Newest first
   -q --quiet              Print nothing if there are no entries
      --no-hostname        Leave out the host name
+     --disk-usage         Show the size of the journal
   -o --output=FORMAT      ${FORMATS.join(', ')}
 `;
 
@@ -117,6 +118,17 @@ async function showEntries(process: Process, options: GivenOptions, { journal, s
   return 0;
 }
 
+/** The journal has no files, so this measures its entries with all their fields. */
+function diskUsage({ hostname }: Process, { journal }: NodeServices): string {
+  const text = journal
+    .entries()
+    .map((entry) => journalLine(hostname, entry, 'json', true))
+    .join('');
+  const kib = new TextEncoder().encode(text).length / 1024;
+  const size = kib < 1024 ? `${kib.toFixed(1)}K` : `${(kib / 1024).toFixed(1)}M`;
+  return `Archived and active journals take up ${size} in the file system.\n`;
+}
+
 /** The program for one machine. */
 export const journalctl =
   (node: NodeServices): Program =>
@@ -126,6 +138,7 @@ export const journalctl =
       checkOptions(options);
       if (options.has('h')) await process.stdout.write(HELP);
       else if (options.has('version')) await process.stdout.write('systemd 252\n');
+      else if (options.has('disk-usage')) await process.stdout.write(diskUsage(process, node));
       // Vacuuming deletes only archived journal files, and a journal that is never rotated has none.
       else if (Object.keys(VACUUM).some((name) => options.has(name)))
         await process.stderr.write('Vacuuming done, freed 0B of archived journals from /run/log/journal.\n');

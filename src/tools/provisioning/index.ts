@@ -5,6 +5,6 @@ export { isValidAt } from './certificates/reissue.ts';
 export { CLOUD_MANAGER_REPOSITORY } from './cloud-manager-objects.ts';
 export { kubeadmInit } from './kubeadm-init.ts';
 export { afterJoin } from './kubeadm-join.ts';
-export { provideMachineFiles } from './machine-files.ts';
+export { provideMachineFiles, provideRootKubeconfig } from './machine-files.ts';
 export { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
 export { BACKENDS_FILE, provision, writePlan, type PlannedCluster, type Provisioning } from './provisioning.ts';

@@ -143,6 +143,11 @@ export function provideMachineFiles(files: Files, role: management.BootMessage['
   applySysctlFiles(files);
   // As on Linux, an entry that can't be enabled doesn't stop the boot. `swapon -a` shows what is wrong with it.
   for (const { path, priority } of fstabSwap(files)) enableSwap(files, path, priority);
+  provideRootKubeconfig(files);
+}
+
+/** Copies admin.conf for root, as an administrator does after `kubeadm init` or `kubeadm join`. */
+export function provideRootKubeconfig(files: Files): void {
   const [admin, own] = ['/etc/kubernetes/admin.conf', '/root/.kube/config'];
   if (files.stat(admin) && !files.stat(own)) writeFiles(files, [{ path: own, content: files.readText(admin), mode: 0o600 }]);
 }

@@ -20,7 +20,7 @@ import {
   type GeneratedFile,
   type NodeConfiguration,
 } from '#kubeadm';
-import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY, providePackages } from '#node-tools';
+import { HOST_CERTIFICATE, HOST_KEY, USER_CA, USER_CERTIFICATE, USER_KEY, PLAIN_LOGINS_MARKER, providePackages } from '#node-tools';
 import { rewriteCertificates } from './certificates/on-machines.ts';
 import type { Signers } from './certificates/reissue.ts';
 import { NODE_NETWORK_KUBECONFIG, NODE_NETWORK_USER } from './node-network-access.ts';
@@ -276,6 +276,7 @@ export async function provision(machine: Machine, boot: management.BootMessage):
   if (!files.stat(MARKER)) {
     writeFiles(files, [
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
+      { path: PLAIN_LOGINS_MARKER, content: 'done\n', mode: 0o644 },
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },
     ]);
   }

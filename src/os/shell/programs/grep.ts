@@ -53,7 +53,7 @@ async function searchIn(process: Tool, reader: ByteReader, prefix: string, name:
   };
   for await (const text of linesOf(reader)) {
     number++;
-    if (test.test(text) === options.has('v')) {
+    if (count >= max || test.test(text) === options.has('v')) {
       if (!quiet && afterLeft > 0) {
         afterLeft--;
         await print(number, '-', text);
@@ -61,6 +61,7 @@ async function searchIn(process: Tool, reader: ByteReader, prefix: string, name:
         waiting.push({ number, text });
         if (waiting.length > before) waiting.shift();
       }
+      if (count >= max && afterLeft === 0) break;
       continue;
     }
     count++;
@@ -72,7 +73,7 @@ async function searchIn(process: Tool, reader: ByteReader, prefix: string, name:
       await print(number, ':', text);
       afterLeft = after;
     }
-    if (options.has('l') || count >= max) break;
+    if (options.has('l') || (count >= max && afterLeft === 0)) break;
   }
   if (options.has('c')) await process.stdout.write(`${prefix ? `${prefix}:` : ''}${count}\n`);
   if ((options.has('l') && count > 0) || (options.has('L') && count === 0)) await process.stdout.write(`${name}\n`);

@@ -236,6 +236,7 @@ async function run(invocation: Invocation): Promise<void> {
   await checkPrune(invocation);
   const applying: Applying = { invocation, dryRun, fieldValidation: fieldValidationOf(flags), deleteOptions };
   const printer = objectPrinter(session, flags, false);
+  const printsAtEnd = printer !== undefined && !['', 'name'].includes(flags.text('output'));
   const manifests = await readManifests(session, flags);
   if (manifests.length === 0) throw new CommandError('no objects passed to apply');
   const errors: unknown[] = [];
@@ -252,6 +253,7 @@ async function run(invocation: Invocation): Promise<void> {
       };
       const applied = serverSide ? await applyServerSide(applying, target) : await applyClientSide(applying, target);
       done.push(applied.object);
+      if (printsAtEnd) continue;
       if (printer) await session.out(printer.text(applied.object));
       else await session.out(`${printedName(resource, applied.object.metadata.name)} ${applied.result}${dryRunSuffix(dryRun)}\n`);
     } catch (error) {
@@ -259,6 +261,10 @@ async function run(invocation: Invocation): Promise<void> {
     }
   }
   throwCollected(errors);
+  if (printsAtEnd) {
+    const list = { apiVersion: 'v1', kind: 'List', metadata: {}, items: done };
+    await session.out(printer.text(done.length === 1 ? done[0]! : (list as unknown as KubeObject)));
+  }
   if (flags.on('prune')) await prune(invocation, done, deleteOptions);
 }
 

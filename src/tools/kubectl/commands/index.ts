@@ -80,7 +80,7 @@ export const commands: readonly Command[] = [
   apiVersions,
   config,
   kuberc,
-  plugin,
+  plugin(() => commands),
   version,
   options,
 ];

@@ -10,6 +10,7 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
+import { quoteGo } from '#stdlib';
 import { readAll, type Process } from '#host';
 import { resolvePath } from '#shell';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, flagsExcept, localFlag, outputFlags } from '../common-flags.ts';
@@ -37,7 +38,7 @@ function readPatch(text: string): unknown {
     return typeof patch === 'string' ? JSON.stringify(patch) : patch;
   } catch (error) {
     throw new CommandError(
-      `unable to parse "${text}": ${(error as Error).message.replace(/^error parsing patch: (error converting YAML to JSON: )?/, '')}`,
+      `unable to parse ${quoteGo(text)}: ${(error as Error).message.replace(/^error parsing patch: (error converting YAML to JSON: )?/, '')}`,
     );
   }
 }

@@ -3,8 +3,9 @@ import { defineFlag } from '../common-flags.ts';
 import type { Command } from '../command.ts';
 import { bashCompletionScript } from '../complete/script.ts';
 import { CommandError, UsageError } from '../errors.ts';
-import { globalFlagsOf } from '../features.ts';
+import { commandsIn, globalFlagsOf } from '../features.ts';
 import { flagHelp } from '../help.ts';
+import { listPlugins } from '../plugins.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish', 'powershell'];
 
@@ -41,7 +42,7 @@ export const completion: Command = {
 };
 
 /** kubectl plugin */
-export const plugin: Command = {
+export const plugin = (allCommands: () => readonly Command[]): Command => ({
   name: 'plugin',
   short: 'Provides utilities for interacting with plugins',
   usage: '[flags] [options]',
@@ -51,7 +52,7 @@ export const plugin: Command = {
       short: "List all visible plugin executables on a user's PATH",
       completes: 'none',
       flags: [defineFlag('name-only', 'bool', 'If true, list the name of each plugin instead of its path.')],
-      run: () => Promise.reject(new CommandError('unable to find any kubectl plugins in your PATH')),
+      run: (invocation) => listPlugins(invocation, commandsIn(invocation.session.release, allCommands())),
     },
   ],
-};
+});

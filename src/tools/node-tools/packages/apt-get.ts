@@ -1,7 +1,7 @@
 /** apt-get and apt: update, install with a version, upgrade. There is no Internet: what can be installed is what archive.ts knows. */
 import type { Process, Program } from '#host';
 import { compareVersions } from '#releases';
-import { aptProgram, confirmChanges, UsageError, type GivenOptions } from '#shell';
+import { aptProgram, confirmChanges, isOnMirror, SMALL_MIRROR, unpackFromMirror, UsageError, type GivenOptions } from '#shell';
 import { availableVersions, offersOf, versionMatching } from './archive.ts';
 import { installCniPlugins } from './cni-plugins.ts';
 import { installedPackages, recordPackage, type InstalledPackage } from './database.ts';
@@ -21,7 +21,7 @@ function wantedOf({ files }: Process, words: readonly string[]): Wanted[] {
   return words.map((word) => {
     const [name = '', pattern] = word.split('=');
     const present = installed.find((found) => found.name === name);
-    if (!present) throw new UsageError(`E: Unable to locate package ${name}`);
+    if (!present) throw new UsageError(`E: Unable to locate package ${name}\n${SMALL_MIRROR}`);
     const versions = availableVersions(files, present);
     const version = pattern === undefined ? versions[0] : versionMatching(versions, pattern);
     if (version === undefined) throw new UsageError(`E: Version '${pattern}' for '${name}' was not found`);
@@ -32,12 +32,18 @@ function wantedOf({ files }: Process, words: readonly string[]): Wanted[] {
 async function install(process: Process, options: GivenOptions, words: readonly string[]): Promise<number> {
   const { files, stdout, clock } = process;
   await stdout.write('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
-  const wanted = wantedOf(process, words);
+  const installed = installedPackages(files).map(({ name }) => name);
+  const missing = [...new Set(words)].filter((word) => !installed.includes(word) && isOnMirror(word));
+  const added = options.has('only-upgrade') ? [] : missing;
+  const wanted = wantedOf(
+    process,
+    words.filter((word) => !missing.includes(word)),
+  );
   const isReinstall = options.has('reinstall') || options.operands[0] === 'reinstall';
   const again: Wanted[] = [];
   for (const { present, version } of wanted) {
     if (present.version !== version) continue;
-    if (!isReinstall) await stdout.write(`${present.name} is already the newest version (${version}).\n`);
+    if (!isReinstall) await stdout.write(`${present.name} is already the newest version${version && ` (${version})`}.\n`);
     else if (offersOf(files, present).has(version)) again.push({ present, version });
     else await stdout.write(`Reinstallation of ${present.name} is not possible, it cannot be downloaded.\n`);
   }
@@ -51,10 +57,11 @@ async function install(process: Process, options: GivenOptions, words: readonly 
     changed.filter((change) => !isDown(change)),
     changed.filter(({ present }) => present.isHeld),
   ];
+  if (added.length > 0) await stdout.write(`The following NEW packages will be installed:\n  ${added.join(' ')}\n`);
   await stdout.write(
-    `${names('The following held packages will be changed:', held)}${names('The following packages will be upgraded:', up)}${names('The following packages will be DOWNGRADED:', down)}${up.length} upgraded, 0 newly installed,${again.length > 0 ? ` ${again.length} reinstalled,` : ''}${down.length > 0 ? ` ${down.length} downgraded,` : ''} 0 to remove and 0 not upgraded.\n`,
+    `${names('The following held packages will be changed:', held)}${names('The following packages will be upgraded:', up)}${names('The following packages will be DOWNGRADED:', down)}${up.length} upgraded, ${added.length} newly installed,${again.length > 0 ? ` ${again.length} reinstalled,` : ''}${down.length > 0 ? ` ${down.length} downgraded,` : ''} 0 to remove and 0 not upgraded.\n`,
   );
-  if (changes.length === 0) return 0;
+  if (changes.length + added.length === 0) return 0;
   const allows = (flag: string): boolean => options.has(flag) || options.has('force-yes');
   const isAssumed = options.has('y');
   if (held.length > 0 && isAssumed && !allows('allow-change-held-packages'))
@@ -62,6 +69,7 @@ async function install(process: Process, options: GivenOptions, words: readonly 
   if (down.length > 0 && isAssumed && !allows('allow-downgrades'))
     throw new UsageError('E: Packages were downgraded and -y was used without --allow-downgrades.');
   if (options.has('s')) {
+    for (const name of added) await stdout.write(`Inst ${name}\nConf ${name}\n`);
     for (const { present, version } of changes) await stdout.write(`Inst ${present.name} [${present.version}] (${version} [amd64])\n`);
     for (const { present, version } of changes) await stdout.write(`Conf ${present.name} (${version} [amd64])\n`);
     return 0;
@@ -70,6 +78,7 @@ async function install(process: Process, options: GivenOptions, words: readonly 
   for (const { present, version } of changes)
     await stdout.write(`Get:1 ${offersOf(files, present).get(version)!} ${present.name} ${version}\n`);
   if (options.has('d')) return stdout.write('Download complete and in download only mode\n').then(() => 0);
+  for (const name of added) await unpackFromMirror(process, name);
   for (const { present, version } of changes) {
     await clock.sleep(INSTALL_MS);
     await stdout.write(

@@ -2,7 +2,7 @@
 import type { Files } from '#host';
 import type { Release } from '#releases';
 import { DEBIAN_PACKAGES, installedPackages, kubernetesPackages, writePackages } from './database.ts';
-import { indexPath, indexText, repositoryUrl, SIGNING_KEY } from './repository.ts';
+import { DEBIAN_INDEX, indexPath, indexText, repositoryUrl, SIGNING_KEY } from './repository.ts';
 
 const SOURCE_LIST = '/etc/apt/sources.list.d/kubernetes.list';
 const KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
@@ -15,6 +15,7 @@ function writeMissingFiles(files: Files, release: Release): void {
     [SOURCE_LIST]: `deb [signed-by=${KEYRING}] ${url}/ /\n`,
     [KEYRING]: SIGNING_KEY,
     [indexPath(url)]: indexText(release),
+    [DEBIAN_INDEX.path]: DEBIAN_INDEX.text,
     [MARKER]: 'done\n',
   };
   for (const [path, text] of Object.entries(texts)) {

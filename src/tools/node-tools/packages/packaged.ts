@@ -1,6 +1,6 @@
 /** Programs of Kubernetes on a machine: each is of the release that its package has, which it tells. */
 import { RELEASE_VARIABLE, releaseOf } from '#releases';
-import type { Process, Program } from '#host';
+import type { Program } from '#host';
 import { containerd } from './containerd.ts';
 import { daemon } from './daemon.ts';
 import { installedRelease, type ReleasedPackage } from './database.ts';
@@ -10,7 +10,7 @@ export const packaged =
   (name: ReleasedPackage, program: Program): Program =>
   (process) => {
     const env = { ...process.env, [RELEASE_VARIABLE]: installedRelease(process.files, name) };
-    return program(Object.create(process, { env: { value: env } }) as Process);
+    return program({ ...process, env });
   };
 
 /** The daemons of a node, for those who ask for their versions. */

@@ -9,6 +9,7 @@ export const KEY_ID = '234654DA9A296436';
 /** This isn't an OpenPGP key. apt trusts a keyring that contains it. */
 export const SIGNING_KEY = `\u0001lab key ${KEY_ID} for ${PACKAGE_HOST}\n`;
 export const LISTS_DIRECTORY = '/var/lib/apt/lists';
+export const DEBIAN_INDEX = { path: `${LISTS_DIRECTORY}/deb.debian.org_dists_bookworm_InRelease`, text: 'Origin: Debian\nSuite: stable\n' };
 
 export const repositoryUrl = (minor: string): string => `https://${PACKAGE_HOST}/core:/stable:/v${minor}/deb`;
 

@@ -3,11 +3,10 @@ import type { Files, Process } from '#host';
 import { MINORS } from '#releases';
 import { NO_INTERNET } from '#shell';
 import { dearmor } from './gpg.ts';
-import { indexPath, indexText, KEY_ID, LISTS_DIRECTORY, PACKAGE_HOST, releaseAt, SIGNING_KEY } from './repository.ts';
+import { DEBIAN_INDEX, indexPath, indexText, KEY_ID, LISTS_DIRECTORY, PACKAGE_HOST, releaseAt, SIGNING_KEY } from './repository.ts';
 import { filesIn, readSources, type Source } from './sources.ts';
 
 const FAILED = 100;
-const DEBIAN_INDEX = `${LISTS_DIRECTORY}/deb.debian.org_dists_bookworm_InRelease`;
 const NO_KEY = `The following signatures couldn't be verified because the public key is not available: NO_PUBKEY ${KEY_ID}`;
 const INCOMPLETE = 'W: Some index files failed to download. They have been ignored, or old ones used instead.';
 
@@ -50,7 +49,7 @@ function failureOf(files: Files, source: Source): [cause: string, ...messages: s
 export async function update({ files, stdout, stderr }: Process): Promise<number> {
   const sources = readSources(files);
   files.makeDirectory(LISTS_DIRECTORY, { recursive: true });
-  files.write(DEBIAN_INDEX, 'Origin: Debian\nSuite: stable\n');
+  files.write(DEBIAN_INDEX.path, DEBIAN_INDEX.text);
   const lines = ['Hit:1 http://deb.debian.org/debian bookworm InRelease'];
   const messages: string[] = [];
   for (const source of sources) {

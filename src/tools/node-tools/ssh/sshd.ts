@@ -28,6 +28,11 @@ import {
 import { uplinkToClient } from './uplink.ts';
 
 const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
+/**
+ * A machine without this file was stored by an earlier version of the lab, whose logins had KUBECONFIG. They keep it, because root's own
+ * kubeconfig may be missing or outdated there.
+ */
+export const PLAIN_LOGINS_MARKER = '/var/lib/cloud/instance/plain-logins';
 
 /** The environment of a login of root on a machine. */
 function loginEnvironment(files: Process['files'], terminalName: string | undefined): Record<string, string> {
@@ -41,7 +46,7 @@ function loginEnvironment(files: Process['files'], terminalName: string | undefi
     EDITOR: 'vi',
     PS1: '\\u@\\h:\\w\\$ ',
     ...(terminalName === undefined ? {} : { TERM: terminalName }),
-    ...(files.stat(ADMIN_KUBECONFIG) ? { KUBECONFIG: ADMIN_KUBECONFIG } : {}),
+    ...(files.stat(ADMIN_KUBECONFIG) && !files.stat(PLAIN_LOGINS_MARKER) ? { KUBECONFIG: ADMIN_KUBECONFIG } : {}),
   };
 }
 

@@ -1,6 +1,6 @@
 /** sudo: a command as root or as another user. Nobody is asked for a password, as cloud images have it for their first user. */
 import { ROOT_CREDENTIALS, type Credentials, type Process, type Program } from '#host';
-import { baseName, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec, type Programs } from '#shell';
+import { prepareLaunch, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec, type Programs } from '#shell';
 
 const USAGE = 'usage: sudo -h | -V\nusage: sudo [-EHin] [-u user] [VAR=value] [-s] [<command>]\n';
 
@@ -82,20 +82,17 @@ async function run(process: Process, programs: Programs): Promise<number> {
     await process.stderr.write(USAGE);
     return 1;
   }
-  const name = baseName(command);
-  const program = programs.get(name);
-  const isScript = program === undefined && command.includes('/') && process.files.stat(resolvePath(process.cwd, command)) !== undefined;
-  const found = program ?? (isScript ? programs.get('sh') : undefined);
-  if (!found) {
+  const launch = prepareLaunch(command, argv, programs, { files: process.files, cwd: process.cwd, path: process.env['PATH'] });
+  if (!launch?.program) {
     const hint = process.terminal && programs.hintFor?.(command);
     throw new UsageError(`${command}: command not found${hint ? `\n${hint}` : ''}`);
   }
   // -l only shows that the command is allowed.
   if (options.has('l')) return process.stdout.write(`${words.join(' ')}\n`).then(() => 0);
   const { stdin, stdout, stderr, terminal } = process;
-  const child = process.spawn(found, {
-    name: isScript ? 'sh' : name,
-    argv: isScript ? [command, ...argv] : argv,
+  const child = process.spawn(launch.program, {
+    name: launch.name,
+    argv: launch.argv,
     env: { ...process.env, HOME: home, USER: user, LOGNAME: user, SUDO_USER: process.env['USER'] ?? '', ...variables },
     cwd: readDirectory(process, options, home),
     stdin,

@@ -102,7 +102,7 @@ describe('service rules', () => {
 });
 
 describe('kube-proxy', () => {
-  it('keeps the rules of its kernel equal to the Services, at most once a second, and answers on its health port', async () => {
+  it('keeps the rules of its kernel equal to the Services, twice at once and then once a second, and answers on its health port', async () => {
     const { simulation, api, start } = await fakeCluster('proxy');
     api.put(nodeOf('m'));
     api.put(serviceOf({}));
@@ -127,7 +127,7 @@ describe('kube-proxy', () => {
     api.put(serviceOf({ clusterIP: '10.96.0.8' }, 'other'));
     await simulation.until(() => rules().length === 2, 1_500, 'the second rule is written');
     api.remove('services', 'default/web');
-    await simulation.run(2_000);
+    await simulation.run(4_000);
     expect(rules().map(({ address }) => address)).toEqual(['10.96.0.8']);
     const writtenAtMs: number[] = [];
     let before = rules()[0]?.address;
@@ -138,7 +138,7 @@ describe('kube-proxy', () => {
       before = rules()[0]?.address;
       await simulation.run(50);
     }
-    expect(writtenAtMs).toEqual([0, 1_000, 2_000, 3_000]);
+    expect(writtenAtMs).toEqual([0, 100, 1_000, 2_000, 3_000]);
     await simulation.run(1_000);
     expect(rules().map(({ address }) => address)).toEqual(['10.96.1.34']);
     const health = createHttpClient(process!.network, process!.clock, { address: '127.0.0.1', port: 10256 });

@@ -42,6 +42,7 @@ diffutils: cmp diff
 util-linux: mount umount
 ca-certificates:
 tzdata:
+bash-completion:
 apt-transport-https:
 gnupg,gpg:
 `;
@@ -50,7 +51,9 @@ const LISTS = '/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease';
 const INSTALLED = '/var/lib/dpkg/status';
 
 const programsOf = (name: string): string[] | undefined => {
-  const line = PACKAGES.split('\n').find((text) => text.split(':')[0]!.split(',').includes(name));
+  const line = PACKAGES.trim()
+    .split('\n')
+    .find((text) => text.split(':')[0]!.split(',').includes(name));
   return line
     ?.slice(line.indexOf(':') + 1)
     .trim()
@@ -91,6 +94,17 @@ async function update(process: Tool): Promise<number> {
   return 0;
 }
 
+export const SMALL_MIRROR = 'W: The lab has no Internet: its mirror has only packages of programs the lab knows.';
+
+export const isOnMirror = (name: string): boolean => programsOf(name) !== undefined;
+
+/** Installs a package that the mirror has, and records it without a version. */
+export async function unpackFromMirror(process: Tool, name: string): Promise<void> {
+  install(process, programsOf(name)!);
+  note(process, INSTALLED, `Package: ${name}\nStatus: install ok installed\n\n`);
+  await process.stdout.write(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\nSetting up ${name} ...\n`);
+}
+
 async function aptInstall(process: Tool, options: GivenOptions, names: readonly string[]): Promise<number> {
   const head = 'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n';
   await process.stdout.write(head);
@@ -99,9 +113,7 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
   const missing = packages.filter(({ programs }) => programs === undefined);
   for (const { name } of missing)
     await process.stderr.write(
-      hasLists
-        ? `E: Unable to locate package ${name}\nW: The lab has no Internet: its mirror has only packages of programs the lab knows.\n`
-        : `E: Unable to locate package ${name}\n`,
+      hasLists ? `E: Unable to locate package ${name}\n${SMALL_MIRROR}\n` : `E: Unable to locate package ${name}\n`,
     );
   if (missing.length) return 100;
   const fresh = packages.filter(({ name }) => !isInstalled(process, name));
@@ -114,11 +126,7 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
     return process.stdout.write(['Inst', 'Conf'].flatMap((step) => fresh.map(({ name }) => `${step} ${name}\n`)).join('')).then(() => 0);
   if (fresh.length && !(await confirmChanges(process, options))) return 1;
   if (options.has('d')) return process.stdout.write('Download complete and in download only mode\n').then(() => 0);
-  for (const { name, programs } of fresh) {
-    install(process, programs!);
-    note(process, INSTALLED, `Package: ${name}\nStatus: install ok installed\n\n`);
-    await process.stdout.write(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\nSetting up ${name} ...\n`);
-  }
+  for (const { name } of fresh) await unpackFromMirror(process, name);
   return 0;
 }
 

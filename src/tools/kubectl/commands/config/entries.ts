@@ -33,11 +33,10 @@ function setFields(config: Kubeconfig, section: Section, name: string, fields: E
   else (config as Entry)[section] = [...list, { name, [BODY[section]]: body }];
 }
 
+/** A file outside the kubeconfig's directory keeps its absolute path. */
 function relativePath(directory: string, absolute: string): string {
-  const [from, to] = [directory, absolute].map((path) => path.split('/').filter((part) => part !== '')) as [string[], string[]];
-  let shared = 0;
-  while (shared < from.length && from[shared] === to[shared]) shared++;
-  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
+  const prefix = directory === '/' ? directory : `${directory}/`;
+  return absolute.startsWith(prefix) ? absolute.slice(prefix.length) : absolute;
 }
 
 /** The fields a file flag sets: its path relative to the kubeconfig, or with --embed-certs its content. */

@@ -6,7 +6,7 @@ import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, outputFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError, UsageError } from '../../errors.ts';
-import { changeConfig, loadConfig, preferencesOf } from '../../kubeconfig-files.ts';
+import { asWritten, changeConfig, loadConfig } from '../../kubeconfig-files.ts';
 import { objectPrinter } from '../../printers/output.ts';
 import { tableLayout } from '../../printers/layouts.ts';
 import { entryCommands, rejectArgs } from './entries.ts';
@@ -32,6 +32,10 @@ function minified(config: Kubeconfig, contextName: string): Kubeconfig {
   const context = config.contexts?.find(({ name }) => name === contextName);
   if (!context)
     throw new CommandError(contextName ? `cannot locate context ${contextName}` : 'current-context must exist in order to minify');
+  for (const field of ['cluster', 'user'] as const) {
+    const wanted = context.context[field];
+    if (wanted && !config[`${field}s`]?.some(({ name }) => name === wanted)) throw new CommandError(`cannot locate ${field} ${wanted}`);
+  }
   return {
     ...config,
     contexts: [context],
@@ -63,21 +67,11 @@ function flattened({ files }: Process, kubeconfig: Kubeconfig): Kubeconfig {
 async function view(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
   if (!flags.on('merge') && flags.text('kubeconfig') === '') throw new CommandError('if merge==false a precise file must be specified');
-  const { kubeconfig } = loadConfig(session.process, flags);
+  const { kubeconfig } = loadConfig(session.process, flags, { keepsPaths: !flags.on('flatten') });
   const wanted = flags.on('minify') ? minified(kubeconfig, flags.text('context') || (kubeconfig['current-context'] ?? '')) : kubeconfig;
   const chosen = flags.on('flatten') ? flattened(session.process, wanted) : wanted;
   const shown = flags.on('raw') || flags.on('flatten') ? chosen : redacted(chosen);
-  const nullIfEmpty = <T>(list: readonly T[] | null | undefined): readonly T[] | null => (list?.length ? list : null);
-  const complete = {
-    ...shown,
-    apiVersion: 'v1',
-    kind: 'Config',
-    preferences: preferencesOf(session.process, shown),
-    'current-context': shown['current-context'] ?? '',
-    clusters: nullIfEmpty(shown.clusters),
-    contexts: nullIfEmpty(shown.contexts),
-    users: nullIfEmpty(shown.users),
-  };
+  const complete = asWritten(session.process, shown);
   const printer = objectPrinter(session, flags, false);
   await session.out(printer ? printer.text(complete as never) : writeYaml(complete));
 }
@@ -142,7 +136,14 @@ const lister = (name: string, header: string, of: (config: Kubeconfig) => readon
   completes: 'none',
   run: ({ session, flags }) =>
     session.out(
-      [header, ...of(loadConfig(session.process, flags).kubeconfig).map((entry) => entry.name)].map((line) => `${line}\n`).join(''),
+      [
+        header,
+        ...of(loadConfig(session.process, flags).kubeconfig)
+          .map((entry) => entry.name)
+          .sort(),
+      ]
+        .map((line) => `${line}\n`)
+        .join(''),
     ),
 });
 

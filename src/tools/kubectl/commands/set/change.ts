@@ -18,6 +18,12 @@ export function podSpecOf({ spec }: KubeObject & Templated): PodParts | undefine
   return spec?.containers ? spec : undefined;
 }
 
+/** Returns the containers, followed by the init containers. */
+export const containersOf = (spec: PodParts | undefined): NonNullable<PodParts['containers']> => [
+  ...(spec?.containers ?? []),
+  ...(spec?.initContainers ?? []),
+];
+
 /** How a verb tells what it did, and what could not be done. */
 export interface ResultMessages {
   /** `image updated` */

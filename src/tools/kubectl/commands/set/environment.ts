@@ -4,9 +4,9 @@ import { decodeBase64Text } from '#stdlib';
 import type { Invocation } from '../../command.ts';
 import { pathOf } from '../../discovery.ts';
 import { CommandError, isPrintableError } from '../../errors.ts';
-import type { PodParts, Templated } from '../../patches.ts';
+import type { Templated } from '../../patches.ts';
 import { SLASH_INCOMPLETE, throwCollected, resourceAfterChanges, type Info } from '../../targets.ts';
-import { changeEach, isMeant, objectsMeant, podSpecOf } from './change.ts';
+import { changeEach, containersOf, isMeant, objectsMeant, podSpecOf } from './change.ts';
 
 interface EnvEntry {
   readonly name: string;
@@ -17,8 +17,6 @@ interface EnvContainer {
   readonly name: string;
   env?: EnvEntry[];
 }
-
-const containersOf = (parts: PodParts | undefined): EnvContainer[] => (parts?.containers ?? []) as EnvContainer[];
 
 /** Variables for the keys of --from's ConfigMap or Secret. */
 async function variablesFrom(invocation: Invocation): Promise<EnvEntry[]> {
@@ -77,7 +75,7 @@ async function listEnvironment(invocation: Invocation, words: readonly string[])
   const { session, flags } = invocation;
   const { infos, errors } = await objectsMeant(invocation, words);
   for (const info of infos) {
-    for (const { name, env = [] } of containersOf(podSpecOf(info.object as KubeObject & Templated))) {
+    for (const { name, env = [] } of containersOf(podSpecOf(info.object as KubeObject & Templated)) as EnvContainer[]) {
       if (!isMeant(name, flags.text('containers'))) continue;
       await session.out(`# ${info.object.kind} ${info.name}, container ${name}\n`);
       for (const entry of env) {
@@ -135,7 +133,7 @@ export async function setEnvironment(invocation: Invocation): Promise<void> {
   const changes = await changesOf(invocation, [...args.filter(isChange), ...flags.list('env')]);
   const messages = { done: 'env updated', failed: 'failed to patch env update to pod template:' };
   await changeEach(invocation, words, messages, async (spec, info) => {
-    const meant = containersOf(spec).filter(({ name }) => isMeant(name, flags.text('containers')));
+    const meant = (containersOf(spec) as EnvContainer[]).filter(({ name }) => isMeant(name, flags.text('containers')));
     if (meant.length === 0)
       await session.err(`Warning: ${info.object.kind}/${info.name} does not have any containers matching "${flags.text('containers')}"\n`);
     for (const container of meant) {

@@ -4,9 +4,9 @@ import { errorMessage } from '#stdlib';
 import { defineFlag, flagsExcept, localFlag } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
-import { patchFlags, type PodParts } from '../../patches.ts';
+import { patchFlags } from '../../patches.ts';
 import { throwCollected, resourceAfterChanges } from '../../targets.ts';
-import { changeEach, isMeant, objectsMeant, saveChange } from './change.ts';
+import { changeEach, containersOf, isMeant, objectsMeant, saveChange } from './change.ts';
 import { setEnvironment } from './environment.ts';
 import { setSubject } from './subject.ts';
 import { recordFlag } from '../../record.ts';
@@ -16,8 +16,6 @@ interface Container {
   image?: string;
   resources?: { limits?: Record<string, string>; requests?: Record<string, string> };
 }
-
-const containersOf = (list: PodParts['containers']): Container[] => list ?? [];
 
 async function setImage(invocation: Invocation): Promise<void> {
   const { args } = invocation;
@@ -32,7 +30,7 @@ async function setImage(invocation: Invocation): Promise<void> {
   const words = args.filter((word) => !word.includes('='));
   const messages = { done: 'image updated', failed: 'failed to patch image update to pod template:' };
   await changeEach(invocation, words, messages, (parts) => {
-    const all = [...containersOf(parts.initContainers), ...containersOf(parts.containers)];
+    const all: Container[] = containersOf(parts);
     for (const [key, image] of changes) {
       const meant = all.filter(({ name }) => key === '*' || name === key);
       if (meant.length === 0) throw new CommandError(`unable to find container named "${key}"`);
@@ -64,7 +62,7 @@ async function setResources(invocation: Invocation): Promise<void> {
   const messages = { done: 'resource requirements updated', failed: 'failed to patch resources update to pod template' };
   await changeEach(invocation, args, messages, (parts) => {
     const pattern = flags.text('containers');
-    const meant = containersOf(parts.containers).filter(({ name }) => isMeant(name, pattern));
+    const meant: Container[] = containersOf(parts).filter(({ name }) => isMeant(name, pattern));
     if (meant.length === 0) throw new CommandError(`unable to find container named ${pattern}`);
     for (const container of meant) {
       container.resources ??= {};
