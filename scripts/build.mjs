@@ -1,6 +1,7 @@
 /**
  * `npm run build`: builds the page and its workers into dist/, then holds the result against the build's rules.
  * `--site URL` names the address at which it will stand, and adds a page to share for each lesson.
+ * `--no-remote-downloads` removes the other hosts from the page's policy, which also turns off the downloads from them.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,19 +12,24 @@ import { writeServiceWorker } from './offline.mjs';
 import { root } from './paths.mjs';
 import { readSite, writeLessonPages } from './site.mjs';
 
-function askedSite() {
+function readOptions() {
   try {
-    const { site } = parseArgs({ options: { site: { type: 'string' } } }).values;
-    return site === undefined ? undefined : readSite(site);
+    const { values } = parseArgs({ options: { site: { type: 'string' }, 'no-remote-downloads': { type: 'boolean' } } });
+    return { site: values.site === undefined ? undefined : readSite(values.site), isSiteOnly: values['no-remote-downloads'] };
   } catch (error) {
     console.error(error.message);
     process.exit(2);
   }
 }
 
-const site = askedSite();
+const siteOnly = {
+  name: 'no-remote-downloads',
+  transformIndexHtml: (html) => html.replace(/connect-src 'self'[^;]*/, "connect-src 'self'"),
+};
+
+const { site, isSiteOnly } = readOptions();
 disableInlining();
-await build({ root, logLevel: 'warn' });
+await build({ root, logLevel: 'warn', plugins: isSiteOnly ? [siteOnly] : [] });
 if (site) console.log(`${await writeLessonPages(join(root, 'dist'), site)} pages to share, as ${site}lessons/ID/`);
 // A shared link has to open without a network, too.
 if (site) await writeServiceWorker(join(root, 'dist'));

@@ -8,7 +8,7 @@ import { dirname, join, posix, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { parseSync } from 'vite';
 import { isMain, root } from './paths.mjs';
-import { ELEMENT_SCRIPT, isLinkPreview, SCORM_KIT } from './site-files.mjs';
+import { ELEMENT_SCRIPT, isDownload, isLinkPreview, SCORM_KIT } from './site-files.mjs';
 import { isWholeBuild } from './whole-build.mjs';
 
 const kib = 1024;
@@ -17,9 +17,11 @@ export const budgets = { pageBytes: 130 * kib, workerBytes: 250 * kib, fileBytes
 /** The budget of the element's script is in uncompressed bytes. */
 const ELEMENT_BYTES = 5 * kib;
 
-/** Hosts that may be named in the built files, because nothing is fetched from them. */
+/** Hosts that may be named in the built files, because the lab fetches nothing from them by itself. */
 const namedHosts = [
+  /^raw\.githubusercontent\.com$/, // downloads that the learner allows
   /^www\.w3\.org$/, // XML namespaces
+  /^creativecommons\.org$/, // the link to the built-in examples' license
   /^svelte\.dev$/, // links in Svelte's error texts
   /^stately\.ai$/, // links in XState's warnings
   /^(curl\.se|jqlang\.github\.io|index\.docker\.io)$/, // texts that curl, jq and a login to Docker’s registry hold
@@ -161,7 +163,8 @@ export function checkBuild(folder = join(root, 'dist')) {
       relative(folder, join(entry.parentPath ?? entry.path, entry.name))
         .split(sep)
         .join('/'),
-    );
+    )
+    .filter((name) => !isDownload(name));
   const problems = names.filter((name) => /\.wasm$/i.test(name)).map((name) => `${name} is WebAssembly`);
   const facts = new Map();
   for (const name of names.filter((each) => /\.(js|css|html)$/.test(each))) {

@@ -4,22 +4,22 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inAscii } from './ascii.mjs';
 import { plainScript } from './plain-script.mjs';
-import { filesOf, isLinkPreview, SCORM_KIT, SERVICE_WORKER } from './site-files.mjs';
+import { filesOf, isLinkPreview, mayBeMissing, SCORM_KIT, SERVICE_WORKER } from './site-files.mjs';
 
-/** A teacher may delete these, and servers hide what begins with a dot: no install may depend on them. */
-const mayBeMissing = /^embed\.json$|\.md$|(^|\/)\./i;
+/** The worker compares the names with the paths of requests. */
+const urlPathOf = (name) => encodeURI(name).replace(/[#?]/g, encodeURIComponent);
 
 /** Writes the worker for the files that are in `folder` now. */
 export async function writeServiceWorker(folder) {
   const site = filesOf(folder);
   const files = Object.keys(site).filter(
-    (name) => name !== SERVICE_WORKER && name !== SCORM_KIT && !mayBeMissing.test(name) && !isLinkPreview(name),
+    (name) => name !== SERVICE_WORKER && name !== SCORM_KIT && !mayBeMissing(name) && !isLinkPreview(name),
   );
   const hash = createHash('sha256');
   for (const name of files) hash.update(name).update(site[name]);
   const entry = files.find((name) => /^page\/.*\.js$/.test(name) && site['index.html'].includes(name));
   if (!entry) throw new Error('index.html names no script of the build');
-  const build = inAscii(JSON.stringify({ version: hash.digest('hex').slice(0, 16), entry, files }));
+  const build = inAscii(JSON.stringify({ version: hash.digest('hex').slice(0, 16), entry, files: files.map(urlPathOf) }));
   writeFileSync(join(folder, SERVICE_WORKER), `const BUILD=${build};\n${await plainScript('workers/offline/service-worker.ts')}`);
 }
 

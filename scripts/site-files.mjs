@@ -25,3 +25,9 @@ export const SCORM_KIT = 'scorm-kit.json';
 
 /** Whether a file is a picture for link previews. Only chats and editors fetch those, so the lab doesn't keep them for offline use. */
 export const isLinkPreview = (name) => /^lessons\/[^/]+\.png$/.test(name);
+
+/** Whether the site supplies this file for an outside URL. It's data for the simulated machines, and the page never runs it. */
+export const isDownload = (name) => name.startsWith('downloads/');
+
+/** A teacher may delete a lesson, and servers hide what begins with a dot, so no copy of the site may depend on these files. */
+export const mayBeMissing = (name) => name === 'embed.json' || /(^|\/)\./.test(name) || (/\.md$/i.test(name) && !isDownload(name));

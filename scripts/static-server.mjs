@@ -2,7 +2,7 @@
  * A plain file server for the built lab: no rewriting, as any course's web space would do it. It can serve from a sub-path, can
  * compress as most servers do, and lets browsers keep the files whose names hold a hash: workers share them, so they are fetched once.
  */
-import { createReadStream, statSync } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
 import { createGzip } from 'node:zlib';
@@ -33,7 +33,8 @@ async function fileFor(folder, basePath, url, whenWritten) {
   const full = normalize(join(folder, inside === '' || inside.endsWith('/') ? `${inside}index.html` : inside));
   if (!full.startsWith(folder + sep)) return undefined;
   await whenWritten?.(inside);
-  return statSync(full, { throwIfNoEntry: false })?.isFile() ? full : undefined;
+  // A learner's URL can name a path that is too long or leads through a file, for which `statSync` throws.
+  return existsSync(full) && statSync(full, { throwIfNoEntry: false })?.isFile() ? full : undefined;
 }
 
 async function answer(request, response, { folder, basePath, onServed, whenWritten }) {

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { plainScript } from '../plain-script.mjs';
-import { filesOf, SCORM_KIT } from '../site-files.mjs';
+import { filesOf, mayBeMissing, SCORM_KIT } from '../site-files.mjs';
 import { launchPage, manifest, versions } from './documents.mjs';
 
 /**
@@ -18,7 +18,7 @@ export async function writeScormKit(folder) {
   // The teacher may change or delete embed.json, so the kit has its own.
   const { 'index.html': page, 'scorm.js': script, 'embed.json': embedding, ...others } = await packageFiles(filesOf(folder));
   const texts = { 'index.html': page, 'scorm.js': script, 'embed.json': String(embedding), 'scorm.html': launchPage('Tabernetes', null) };
-  const copied = Object.keys(others).filter((name) => !/\.md$|(^|\/)\./i.test(name));
+  const copied = Object.keys(others).filter((name) => !mayBeMissing(name));
   const manifests = versions.map((version) => [
     version,
     manifest(version, 'tabernetes-assignment', 'Tabernetes', [...copied, ...Object.keys(texts)]),

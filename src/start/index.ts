@@ -21,8 +21,16 @@ export function pageElement(): HTMLElement {
   return target;
 }
 
-export const showPage = (parameters: PageParameters): MountedPage =>
-  mountPage(pageElement(), parameters, openAside, storedSpec, valuesIn(scoped('tabernetes-files')));
+export function showPage(parameters: PageParameters): MountedPage {
+  const page: MountedPage = mountPage(
+    pageElement(),
+    parameters,
+    (specs, from) => openAside(page, specs, from),
+    storedSpec,
+    (database) => valuesIn(scoped(database)),
+  );
+  return page;
+}
 
 /**
  * A lesson or task doesn't need the learner's own cluster, so it keeps running while another tab has that. When it's left, the tab gets

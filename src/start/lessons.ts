@@ -53,7 +53,7 @@ export function lessonsOf(
         language: document.documentElement.lang,
         storeOf: platformProgress() ?? deviceProgress,
         device: { ...deviceOf(parameters, page), after },
-        ...lessonLabs({ workers, prepared }, embed),
+        ...lessonLabs({ workers, prepared, ...page.fileSources }, embed),
       });
       onLoad?.(classroom);
       await page.teach(course);

@@ -37,6 +37,7 @@ export async function buildLab(
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,
     onDiscard: (files) => page.recover(files, parameters.cluster),
+    ...page.fileSources,
     ...course,
     ...(store ? { store } : {}),
   });
@@ -46,12 +47,18 @@ export async function buildLab(
  * Clusters to compare are stored nowhere. They have one keeper of time and begin at one moment, so their clocks are equal. Neither is
  * a prepared cluster, because that would begin at another time than one that boots.
  */
-export async function openAside(specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']): Promise<readonly Lab[]> {
+export async function openAside(
+  page: MountedPage,
+  specs: readonly Partial<ClusterSpec>[],
+  from?: LabOptions['from'],
+): Promise<readonly Lab[]> {
   const pool = await workers();
   const clock = await import('#host/browser').then(({ createSharedClock }) => createSharedClock(pool.connect('clock')));
   const beganMs = realWallMs();
   return Promise.all(
-    specs.map((spec) => makeLab({ workers, spec, from, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs })),
+    specs.map((spec) =>
+      makeLab({ ...page.fileSources, workers, spec, from, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs }),
+    ),
   );
 }
 

@@ -1,6 +1,6 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
-import type { HomeFile, Lab } from '#lab';
+import type { HomeFile, Lab, LabOptions } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
@@ -30,6 +30,7 @@ import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
 import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
+import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { eraseState, followErasing } from './state/device/erase.ts';
@@ -56,6 +57,8 @@ export interface MountedPage {
   /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
+  /** Every lab of the page gets the files behind outside URLs from these. */
+  readonly fileSources: Pick<LabOptions, 'downloads' | 'requestFile'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
@@ -86,7 +89,7 @@ export function mountPage(
   requested: PageParameters,
   openLab?: OpenAside,
   storedSpec?: StoredSpec,
-  files?: ValueStore,
+  valuesIn?: (database: string) => ValueStore,
 ): MountedPage {
   const lab = new LabView();
   const [layout, learning] = [new Layout(requested.embed, target.clientWidth), new Learning()];
@@ -122,7 +125,8 @@ export function mountPage(
     preferences,
     startup,
     storage,
-    recovered: new RecoveredFiles(files),
+    recovered: new RecoveredFiles(valuesIn?.('tabernetes-files')),
+    downloads: new Downloads(valuesIn?.('tabernetes-downloads'), (message) => lab.notify(message)),
     trace,
     messages,
     terminals,
@@ -136,6 +140,7 @@ export function mountPage(
     started,
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
+    fileSources: fileSourcesOf(views),
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);
@@ -184,6 +189,14 @@ export function mountPage(
       for (const end of ends) end();
       void unmount(component);
     },
+  };
+}
+
+function fileSourcesOf({ downloads }: Views): MountedPage['fileSources'] {
+  const load = () => import('./features/workbench/downloads/file-sources.ts');
+  return {
+    downloads: async (url) => (await load()).findFile(downloads, url),
+    requestFile: async (file, signal) => (await load()).requestFile(downloads, file, signal),
   };
 }
 

@@ -85,7 +85,9 @@ export function collectErrors(page: Page): string[] {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(`uncaught: ${error.message}`));
   page.on('console', (message) => {
-    if (message.type() === 'error') errors.push(`console: ${message.text()}`);
+    // The page looks on its own site for the file of every outside URL, and the browser logs each miss.
+    const isMissingDownload = message.location().url.includes('/downloads/') && message.text().includes('status of 404');
+    if (message.type() === 'error' && !isMissingDownload) errors.push(`console: ${message.text()}`);
   });
   return errors;
 }

@@ -41,6 +41,8 @@ async function study(tab: Tab): Promise<void> {
   expect(await sh('kubectl create configmap kept; kubectl explain pod')).toContain('Pod is a collection of containers');
   await textOf('.xterm-rows').toContain('$');
   await textOf('.notices').toBe('');
+  expect(await sh('kubectl apply -f https://files.example.org/web.yaml')).toContain('no way to the Internet in this build');
+  await textOf('.work-notices').toContain('Hochladen oder einfügen');
   await tab.reload();
   expect(await sh('kubectl get configmap -o name | grep -E "/(kept)+$"')).toBe('configmap/kept\n');
   await tab.evaluate(`location.hash = '#dashboard/configmaps/default/kept'`);

@@ -25,7 +25,8 @@ function pathOf(address: string): string {
 }
 
 /** What a teacher changes without building. An object behind the bridge may be named like a lesson. */
-const isOwnFile = (path: string): boolean => path === 'embed.json' || (/\.md$/i.test(path) && !/^apis?\//.test(path));
+const isOwnFile = (path: string): boolean =>
+  path.startsWith('downloads/') ? !isOfBuild(path) : path === 'embed.json' || (/\.md$/i.test(path) && !/^apis?\//.test(path));
 
 const keptOr = (kept: Promise<Response | undefined>, instead: () => Promise<Response>): Promise<Response> =>
   kept.then((copy) => copy ?? instead(), instead);

@@ -19,8 +19,10 @@ export function after(ms: number, callback: () => void): () => void {
 export const whenQuiet = <T>(work: () => Promise<T>): Promise<T> =>
   new Promise<void>((resolve) => after(QUIET_AFTER_MS, resolve)).then(work);
 
+type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile'>;
+
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
-export function lessonLabs({ workers, prepared }: Required<Pick<MadeLab, 'workers' | 'prepared'>>, isAlone: boolean) {
+export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {
   const { deviceMemory = 0 } = navigator as { readonly deviceMemory?: number };
   /** The browser's cache keeps the files. */
   async function download(spec: Partial<ClusterSpec>): Promise<void> {
@@ -30,7 +32,7 @@ export function lessonLabs({ workers, prepared }: Required<Pick<MadeLab, 'worker
   return {
     realWallMs,
     openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab> =>
-      makeLab({ workers, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }),
+      makeLab({ ...shared, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),
     standby: isAlone ? undefined : { hasMemory: deviceMemory >= STANDBY_MIN_GIB, download, catchUp: catchUpClock, after },
   };

@@ -1,5 +1,6 @@
 <!-- A modal question. The focus starts in the name field or on Cancel, and Escape cancels. -->
 <script lang="ts">
+  import { on } from 'svelte/events';
   import { componentTexts } from '../i18n/en/components.ts';
   import Dialog from './dialog.svelte';
   import { Task } from './task.svelte.ts';
@@ -25,6 +26,7 @@
     void answer(question.answers[0]!.id);
   }
 
+  $effect(() => question.signal && on(question.signal, 'abort', () => dialog.close()));
   $effect(() => {
     const extensionAt = input?.value.lastIndexOf('.') ?? 0;
     input?.setSelectionRange(0, extensionAt > 0 ? extensionAt : input.value.length);
@@ -39,6 +41,7 @@
   {onClose}
 >
   <div id="{id}-text">
+    {#if question.code}<code class="well">{question.code}</code>{/if}
     {#each question.lines ?? [] as line, at (at)}<p>{line}</p>{/each}
     {#if question.field}
       <label>
@@ -68,6 +71,13 @@
 </Dialog>
 
 <style>
+  code {
+    display: block;
+    padding: var(--s2);
+  }
+  code ~ p {
+    margin-top: var(--s2);
+  }
   input {
     width: 100%;
     margin-block: var(--s1);

@@ -2,6 +2,10 @@
 
 export interface Question {
   readonly title: string;
+  /** The question is about this literal text, such as a URL. */
+  readonly code?: string;
+  /** It cancels the question while that is open. */
+  readonly signal?: AbortSignal;
   readonly lines?: readonly string[];
   /** The buttons after Cancel. */
   readonly answers: readonly { readonly id: string; readonly label: string; readonly isDestructive?: boolean }[];

@@ -5,6 +5,7 @@ import type { english as browser } from './en/browser.ts';
 import type { english as coach } from './en/coach.ts';
 import type { english as compare } from './en/compare.ts';
 import type { english as components } from './en/components.ts';
+import type { english as downloads } from './en/downloads.ts';
 import type { english as editor } from './en/editor.ts';
 import type { english as embed } from './en/embed.ts';
 import type { english as exam } from './en/exam.ts';
@@ -61,6 +62,7 @@ export interface Catalogue {
   readonly coach: typeof coach;
   readonly compare: typeof compare;
   readonly components: typeof components;
+  readonly downloads: typeof downloads;
   readonly editor: typeof editor;
   readonly embed: typeof embed;
   readonly exam: typeof exam;

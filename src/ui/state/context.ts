@@ -16,6 +16,7 @@ import type { Layout } from './layout.svelte.ts';
 import type { Learning } from './learning.svelte.ts';
 import type { Workbench } from './workbench.svelte.ts';
 import type { Comparing } from './comparing.svelte.ts';
+import type { Downloads } from './downloads/downloads.svelte.ts';
 import type { RecoveredFiles } from './device/recovered-files.svelte.ts';
 
 /** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
@@ -41,6 +42,7 @@ export interface Views {
   readonly startup: Startup;
   readonly storage: StorageStatus;
   readonly recovered: RecoveredFiles;
+  readonly downloads: Downloads;
   readonly trace: RequestTrace;
   readonly messages: Messages;
   readonly terminals: Readonly<Terminals>;

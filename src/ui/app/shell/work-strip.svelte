@@ -4,11 +4,13 @@
   import { getViews } from '../../state/context.ts';
 
   const load = () => import('./work-notices.svelte');
-  const { learning, recovered } = getViews();
+  const loadOffer = () => import('../../features/workbench/downloads/upload-offer.svelte');
+  const { downloads, learning, parameters, recovered } = getViews();
 </script>
 
 <div class="work-notices">
   {#if learning.course || recovered.listed.length > 0}<Lazy {load} />{/if}
+  {#if downloads.offer && !parameters.readonly}<Lazy load={loadOffer} />{/if}
 </div>
 
 <style>

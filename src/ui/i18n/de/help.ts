@@ -3,7 +3,7 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const help: Catalogue['help'] = {
   title: 'Ein Kubernetes-Cluster in diesem Tab',
-  what: 'Der ganze Cluster wird in deinem Browser simuliert, und nichts wird an einen Server gesendet. Benutze kubectl wie in einem echten Cluster. Klicke auf eine Maschine oder Komponente, um zu sehen, was sie tut und womit sie kommuniziert, oder um sie kaputt zu machen. Alles lässt sich wieder reparieren.',
+  what: 'Der ganze Cluster wird in deinem Browser simuliert, und das Lab kontaktiert keine andere Website, solange du keinen Download erlaubst. Benutze kubectl wie in einem echten Cluster. Klicke auf eine Maschine oder Komponente, um zu sehen, was sie tut und womit sie kommuniziert, oder um sie kaputt zu machen. Alles lässt sich wieder reparieren.',
   begin:
     'Probiere `kubectl create deployment web --image=nginx --replicas=3` und schalte dann einen Worker-Node aus. Kubernetes ersetzt seine Pods nach etwa sechs Minuten auf anderen Nodes, erhöhe also das Tempo. `ls` zeigt die Beispielmanifeste in deinem Home-Verzeichnis.',
   handbook: { lead: 'Das Handbuch erklärt die Architektur, ihre Begriffe und die Karte.', open: 'Handbuch öffnen' },

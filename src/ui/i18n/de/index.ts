@@ -6,6 +6,7 @@ import { browser } from './browser.ts';
 import { coach } from './coach.ts';
 import { compare } from './compare.ts';
 import { components } from './components.ts';
+import { downloads } from './downloads.ts';
 import { editor } from './editor.ts';
 import { embed } from './embed.ts';
 import { exam } from './exam.ts';
@@ -61,6 +62,7 @@ export const de: Catalogue = {
   coach,
   compare,
   components,
+  downloads,
   editor,
   embed,
   exam,

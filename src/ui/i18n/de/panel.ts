@@ -165,6 +165,7 @@ export const panel: Catalogue['panel'] = {
   },
   cluster: {
     keep: 'Speichern und teilen',
+    downloads: 'Downloads',
     title: (name) => `Cluster ${name}`,
     none: 'Es gibt noch keinen Cluster.',
     stacked: 'stacked: etcd läuft auf den Control-Plane-Nodes',

@@ -3,7 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   title: 'A Kubernetes cluster in this tab',
-  what: 'The whole cluster is simulated in your browser, and nothing is sent to a server. Use kubectl as you would on a real cluster. Click a machine or a component to see what it does and what it talks to, or to break it. You can repair everything that you break.',
+  what: 'The whole cluster is simulated in your browser, and the lab contacts no other site unless you allow a download. Use kubectl as you would on a real cluster. Click a machine or a component to see what it does and what it talks to, or to break it. You can repair everything that you break.',
   begin:
     'Try `kubectl create deployment web --image=nginx --replicas=3`, then power off a worker node. Kubernetes replaces its pods on other nodes after about six minutes, so speed up time. Run `ls` to list the sample manifests in your home directory.',
   handbook: { lead: 'The handbook explains the architecture, its terms, and how to read the map.', open: 'Open the handbook' },

@@ -168,6 +168,7 @@ export const english = {
   },
   cluster: {
     keep: 'Save and share',
+    downloads: 'Downloads',
     title: (name: string) => `Cluster ${name}`,
     none: 'There is no cluster yet.',
     stacked: 'stacked: etcd runs on the control plane nodes',

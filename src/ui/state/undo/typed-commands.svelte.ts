@@ -14,6 +14,9 @@ const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
 /** A watch in one terminal must not be blamed for what a command in another one changes. */
 const ONLY_READS = /^(?:watch )?kubectl (?:get|describe|logs|top|events) [^;&|>`$]*$/;
 
+/** `isTyped` says that the keys come from the learner and not from the page. */
+type Input = [keys: string, isTyped: boolean];
+
 /** What was run after one snapshot. */
 class Commands {
   text = $state('');
@@ -24,7 +27,7 @@ class Commands {
 /** The keys of one terminal, on their way to its shell. */
 export class TypedCommands {
   readonly #undo: Pick<LazyUndo, 'begin' | 'restoring'>;
-  readonly #send: (keys: string) => void;
+  readonly #send: (...input: Input) => void;
   /** It's also true before a shell's first prompt, which will take whatever is typed. */
   #isAtPrompt = true;
   #hasText = false;
@@ -32,21 +35,21 @@ export class TypedCommands {
   #firstLine = '';
   #commands: Commands | undefined;
   /** It's set while a snapshot is being taken or restored. */
-  #waiting: string[] | undefined;
+  #waiting: Input[] | undefined;
 
-  constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (keys: string) => void) {
+  constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (...input: Input) => void) {
     this.#undo = undo;
     this.#send = send;
   }
 
-  type(keys: string): void {
-    if (this.#waiting) return void this.#waiting.push(keys);
-    if (this.#undo.restoring) return void this.#typeAfterRestore(keys);
+  type(keys: string, isTyped = false): void {
+    if (this.#waiting) return void this.#waiting.push([keys, isTyped]);
+    if (this.#undo.restoring) return void this.#typeAfterRestore(keys, isTyped);
     const hasEnter = /[\r\n]/.test(keys.replace(PASTE, ''));
     const hasText = this.#hasText || /[^\r\n]/.test(keys);
     this.#hasText = hasText && !/[\r\n]$/.test(keys);
-    if (hasEnter && hasText && this.#isAtPrompt) void this.#sendAfterSnapshot(keys);
-    else this.#send(keys);
+    if (hasEnter && hasText && this.#isAtPrompt) void this.#sendAfterSnapshot(keys, isTyped);
+    else this.#send(keys, isTyped);
   }
 
   /** A shell is waiting for a line. */
@@ -76,21 +79,21 @@ export class TypedCommands {
   }
 
   /** Undo takes a snapshot for Redo before it restores. Keys that were sent meanwhile would end with the old shell. */
-  async #typeAfterRestore(keys: string): Promise<void> {
-    const waiting = (this.#waiting = [keys]);
+  async #typeAfterRestore(...input: Input): Promise<void> {
+    const waiting = (this.#waiting = [input]);
     await this.#undo.restoring;
     this.#waiting = undefined;
-    for (const later of waiting) this.type(later);
+    for (const later of waiting) this.type(...later);
   }
 
-  async #sendAfterSnapshot(keys: string): Promise<void> {
-    const waiting: string[] = (this.#waiting = []);
+  async #sendAfterSnapshot(...input: Input): Promise<void> {
+    const waiting: Input[] = (this.#waiting = []);
     const commands = new Commands();
     commands.action = await this.#undo.begin(() => commands.text || undoTexts().command);
     this.#commands = commands;
     this.#waiting = undefined;
     this.#isAtPrompt = false;
-    this.#send(keys);
-    for (const later of waiting) this.type(later);
+    this.#send(...input);
+    for (const later of waiting) this.type(...later);
   }
 }

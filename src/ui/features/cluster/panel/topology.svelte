@@ -15,6 +15,8 @@
   const { lab, learning, parameters } = getViews();
   const words = $derived(panelTexts());
   const loadKeep = () => import('../../workbench/saved-clusters/keep.svelte');
+  const loadDownloads = () => import('../../workbench/downloads/download-settings.svelte');
+  let areDownloadsOpen = $state(false);
   let isKeepOpen = $state(false);
   const spec = $derived(lab.spec);
   const quorum = $derived(spec && quorumFacts(memberCount(spec)));
@@ -42,6 +44,10 @@
     <details bind:open={isKeepOpen}>
       <summary class="compact-text">{words.cluster.keep}</summary>
       {#if isKeepOpen}<Lazy load={loadKeep} />{/if}
+    </details>
+    <details bind:open={areDownloadsOpen}>
+      <summary class="compact-text">{words.cluster.downloads}</summary>
+      {#if areDownloadsOpen}<Lazy load={loadDownloads} />{/if}
     </details>
   {/if}
   <EtcdPlaces {spec} />
@@ -75,6 +81,10 @@
   details {
     margin: -4px 0 var(--s2);
     border-block: 1px solid var(--line);
+  }
+  details + details {
+    margin-top: calc(-1 * var(--s2));
+    border-top: 0;
   }
   details[open] {
     padding-bottom: var(--s3);

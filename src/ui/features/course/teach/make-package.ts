@@ -10,9 +10,10 @@ interface Kit {
 }
 
 async function fetchFile(name: string): Promise<Response> {
-  const response = await fetch(name);
+  const response = await fetch(name.split('/').map(encodeURIComponent).join('/'));
   // Some servers answer every unknown path with their start page.
-  if (!response.ok || response.headers.get('content-type')?.includes('html')) throw new Error(`${name}: HTTP ${response.status}`);
+  if (!response.ok || (response.headers.get('content-type')?.includes('html') && !name.endsWith('.html')))
+    throw new Error(`${name}: HTTP ${response.status}`);
   return response;
 }
 

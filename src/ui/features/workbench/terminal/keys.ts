@@ -61,3 +61,7 @@ export const HELPER_KEYS = [
   { label: '-', name: 'hyphen', data: '-' },
   { label: '↵', name: 'enter', data: '\r' },
 ] as const;
+
+/** A program can make the terminal report its type, cursor, modes, colors or focus. Such input doesn't come from the learner. */
+export const isTerminalReport = (data: string): boolean =>
+  data.startsWith('\x1b') && /^(?:\[[?>]?[\d;]*(?:[cnRtIO]|\$y)|[P\]].+\\)$/.test(data.slice(1));

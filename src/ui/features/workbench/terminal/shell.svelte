@@ -100,7 +100,7 @@
     }
   });
   $effect(() => {
-    if (session.state === 'open') untrack(() => firstLine && session.type(`${firstLine}\r`));
+    if (session.state === 'open') untrack(() => firstLine && session.send(`${firstLine}\r`));
   });
   $effect(() => {
     if (isShown) terminals.bringToFront(session);

@@ -8,7 +8,7 @@ import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import type { LazyUndo } from '../../../state/undo/lazy-undo.svelte.ts';
 import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts';
 import type { CommandListener, CommandTracker, ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import { withControl } from './keys.ts';
+import { isTerminalReport, withControl } from './keys.ts';
 import type { Screen } from './screen.ts';
 import type { EditorDrafts } from './editor-drafts.ts';
 
@@ -42,6 +42,8 @@ export class ShellSession implements Shell {
   #isClosed = false;
   #isRead = false;
   #typedAhead = '';
+  /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
+  #hasSentAhead = false;
   #waitingLines: string[] = [];
   #hasPrompted = false;
   /** Counts openings: what an older shell still says is nobody's business. */
@@ -68,14 +70,14 @@ export class ShellSession implements Shell {
         import('../../../state/terminals/command-tracker.svelte.ts'),
       ]);
       this.tracker = new CommandTracker(listener, createFrameBatch);
-      const commands = (this.#commands = new TypedCommands(this.#undo, (keys) => this.#terminal?.write(keys)));
+      const commands = (this.#commands = new TypedCommands(this.#undo, (keys, isTyped) => this.#terminal?.write(keys, { isTyped })));
       const screen = openScreen(element, {
         onPrompt: () => {
           this.#endCommand();
           commands.onPrompt();
         },
         onLine: (line, isContinuation) => commands.onLine(line, isContinuation),
-        onInput: (data) => this.type(data),
+        onInput: (data) => (isTerminalReport(data) ? this.send(data) : this.type(data)),
         onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
         onCopyFailed: listener.onCopyFailed,
         onFull: listener.onFull,
@@ -115,8 +117,8 @@ export class ShellSession implements Shell {
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
       this.#terminal = terminal;
       terminal.resize(screen.size.columns, screen.size.rows);
-      if (this.#typedAhead !== '') this.#commands?.type(this.#typedAhead);
-      this.#typedAhead = '';
+      if (this.#typedAhead !== '') this.#commands?.type(this.#typedAhead, !this.#hasSentAhead);
+      [this.#typedAhead, this.#hasSentAhead] = ['', false];
     } catch (error) {
       if (opening === this.#opening) this.#fail(error);
     }
@@ -153,11 +155,11 @@ export class ShellSession implements Shell {
     this.#screen?.interrupt(note);
   }
 
-  /** Letters from keyboard, helper row or transcript. */
+  /** Takes the learner's own keys, from the keyboard, the helper row or the transcript. Only their commands may contact another host. */
   type(data: string): void {
     const held = this.isControlHeld;
     this.isControlHeld = false;
-    this.#send(held ? withControl(data) : data);
+    this.send(held ? withControl(data) : data, true);
   }
 
   /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
@@ -170,13 +172,17 @@ export class ShellSession implements Shell {
   #typeNextLine(): void {
     this.#hasPrompted = true;
     const line = this.#waitingLines.shift();
-    if (line !== undefined) this.#send(`${line}\r`);
+    if (line !== undefined) this.send(`${line}\r`);
   }
 
-  #send(keys: string): void {
+  /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
+  send(keys: string, isTyped = false): void {
     const isOpening = this.#opening <= 1 || this.state === 'open';
-    if (this.#terminal) this.#commands?.type(keys);
-    else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) this.#typedAhead += keys;
+    if (this.#terminal) this.#commands?.type(keys, isTyped);
+    else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) {
+      this.#typedAhead += keys;
+      this.#hasSentAhead ||= !isTyped;
+    }
   }
 
   /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */
@@ -184,7 +190,7 @@ export class ShellSession implements Shell {
     const cut = this.tracker?.status === 'ready' ? '' : '\x05\x15';
     const command = this.tracker?.expect(line);
     // The screen may have just come into view, and the shell wraps by the width that it knows.
-    this.#screen?.showEnd(() => this.#send(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
+    this.#screen?.showEnd(() => this.send(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
     return command;
   }
 

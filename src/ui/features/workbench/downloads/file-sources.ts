@@ -1,0 +1,61 @@
+/** Gives the lab the files behind outside URLs: from the site, from the learner's kept files, or with permission from the real host. */
+import type { MissingFile, RequestFile } from '#lab';
+import { ask } from '../../../components/question.ts';
+import { causeOf, downloadTexts, english } from '../../../i18n/en/downloads.ts';
+import { fileNameOf, RAW_HOST, repositoryOf } from '../../../model/download-urls.ts';
+import type { Downloads } from '../../../state/downloads/downloads.svelte.ts';
+import { fetchFromHost, fetchFromSite, type DownloadFailure } from '../../../state/downloads/fetch-file.ts';
+
+/** The page's own policy is the feature's only switch. The single file and a build with `--no-remote-downloads` name no host in it. */
+const isRemoteEnabled = (): boolean => document.querySelector(`meta[http-equiv=Content-Security-Policy][content*="${RAW_HOST}"]`) !== null;
+
+function withdrawOffer(downloads: Downloads, url: string): void {
+  if (downloads.offer?.url === url) downloads.showOffer(undefined);
+}
+
+/** Never asks, and contacts no other host. */
+export async function findFile(downloads: Downloads, url: string): Promise<Uint8Array | undefined> {
+  const found = (await fetchFromSite(url)) ?? (await (await downloads.kept()).read(url));
+  if (found === 'tooLarge') throw new Error(english.causes.tooLarge);
+  if (found) withdrawOffer(downloads, url);
+  return found;
+}
+
+/** The page around a frame can disguise it, so a frame asks for each file, and neither stores a permission nor uses a stored one. */
+async function isAllowed(downloads: Downloads, url: string, repository: string, signal: AbortSignal): Promise<boolean> {
+  const kept = parent === window ? await downloads.kept() : undefined;
+  if ((await kept?.repositories())?.includes(repository)) return true;
+  if (signal.aborted) return false;
+  const texts = downloadTexts().permission;
+  const answer = await ask({
+    title: texts.title,
+    code: url,
+    lines: [texts.means, kept ? texts.covers(repository) : texts.coversOneFile],
+    answers: [{ id: 'allow', label: texts.allow }],
+    signal,
+  });
+  if (answer) await kept?.allow(repository);
+  return answer !== '';
+}
+
+async function download(downloads: Downloads, { url, isTyped }: MissingFile, signal: AbortSignal): Promise<Uint8Array | DownloadFailure> {
+  const repository = repositoryOf(url);
+  if (!isRemoteEnabled()) return 'disabled';
+  if (!repository) return 'otherHost';
+  if (!isTyped) return 'notTyped';
+  const { href } = new URL(url);
+  return (await downloads.askInTurn(() => isAllowed(downloads, href, repository, signal))) ? fetchFromHost(href, signal) : 'refused';
+}
+
+/** A failure ends the command at once, with its cause in English like all output. The offer to take the file outlasts the command. */
+export async function requestFile(downloads: Downloads, file: MissingFile, signal: AbortSignal): ReturnType<RequestFile> {
+  const { url, isGuess } = file;
+  const result = await download(downloads, file, signal);
+  if (result instanceof Uint8Array) {
+    await (await downloads.kept()).add(url, result);
+    withdrawOffer(downloads, url);
+    return { bytes: result };
+  }
+  if (!signal.aborted && fileNameOf(url) !== '' && !(isGuess && result === 404)) downloads.showOffer({ url, failure: result });
+  return { error: causeOf(english, result), ...(typeof result === 'number' && { status: result }) };
+}

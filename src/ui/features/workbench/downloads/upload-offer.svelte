@@ -1,0 +1,37 @@
+<!-- Says why a command couldn't download a file, and offers to take it. It leaves the keyboard in the terminal. -->
+<script lang="ts">
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import Notice from '../../../components/notice.svelte';
+  import { causeOf, downloadTexts } from '../../../i18n/en/downloads.ts';
+  import { frameTexts } from '../../../i18n/en/frame.ts';
+  import { fileNameOf } from '../../../model/download-urls.ts';
+  import { getViews } from '../../../state/context.ts';
+  import SupplyDialog from './supply-dialog.svelte';
+
+  const { downloads, terminals } = getViews();
+  const texts = $derived(downloadTexts());
+  /** The dialog keeps its URL if another command fails meanwhile. */
+  let dialogUrl = $state('');
+
+  function onClose(answer: string): void {
+    if (answer) {
+      downloads.showOffer({ url: dialogUrl });
+      terminals.focus();
+    }
+    dialogUrl = '';
+  }
+</script>
+
+{#if downloads.offer}
+  {@const { url, failure } = downloads.offer}
+  {@const text = failure ? texts.offer.failed(fileNameOf(url), causeOf(texts, failure)) : texts.offer.supplied(fileNameOf(url))}
+  <Notice isBanner tone={failure ? 'warning' : 'info'}>
+    <p role="alert">{text}</p>
+    {#if failure}<Button onclick={() => (dialogUrl = url)}>{texts.offer.open}</Button>{/if}
+    <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={() => downloads.showOffer(undefined)}>
+      <Icon name="X" />
+    </Button>
+  </Notice>
+{/if}
+{#if dialogUrl}<SupplyDialog url={dialogUrl} {onClose} />{/if}

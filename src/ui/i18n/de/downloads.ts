@@ -1,0 +1,49 @@
+/** Diese Texte handeln von den Dateien, die Befehle herunterladen. */
+import type { Catalogue } from '../catalogue.ts';
+
+export const downloads: Catalogue['downloads'] = {
+  permission: {
+    title: 'Diese Datei von GitHub herunterladen?',
+    means: 'Dein Befehl braucht eine Datei, die das Lab nicht hat. GitHub sieht die URL, deine IP-Adresse und welche Website anfragt.',
+    covers: (repository) => `Die Erlaubnis gilt für das Repository ${repository}. Du kannst sie in den Einstellungen widerrufen.`,
+    coversOneFile: 'Das Lab ist in eine andere Seite eingebettet und fragt deshalb bei jeder Datei.',
+    allow: 'Erlauben',
+  },
+  causes: {
+    disabled: 'Dieser Build des Labs hat keinen Internetzugang',
+    otherHost: 'Das Lab erreicht im Internet nur Repositorys auf raw.githubusercontent.com und *.github.io',
+    notTyped: 'Nur ein Befehl, den du selbst ins Terminal tippst oder einfügst, darf Dateien herunterladen',
+    refused: 'Du hast den Download abgelehnt',
+    offline: 'Der Browser ist offline',
+    blocked: 'Der Browser hat die Anfrage blockiert, oder der Host ist nicht erreichbar',
+    redirect: 'Der Host hat mit einer Weiterleitung geantwortet, der das Lab nicht folgt',
+    tooLarge: 'Die Datei ist größer als 16 MiB',
+    timeout: 'Der Download hat länger als eine Minute gedauert',
+  },
+  status: (status) =>
+    `Der Host hat mit HTTP ${status} geantwortet${status === 404 ? ' (Datei nicht gefunden)' : status === 429 ? ' (zu viele Anfragen, versuche es später erneut)' : ''}`,
+  offer: {
+    failed: (name, cause) => `${name} wurde nicht heruntergeladen: ${cause}.`,
+    open: 'Hochladen oder einfügen …',
+    supplied: (name) => `Das Lab hat jetzt ${name}. Führe deinen Befehl noch einmal aus.`,
+  },
+  supply: {
+    title: 'Datei hochladen oder einfügen',
+    means: 'Hole die Datei in einem anderen Tab oder aus deinem Kurs. Das Lab verwendet deine Kopie, wenn ein Befehl diese URL abruft.',
+    url: 'URL',
+    upload: 'Datei hochladen …',
+    paste: 'Oder füge ihren Inhalt ein',
+    save: 'Speichern',
+    empty: 'Es gibt nichts zu speichern. Füge den Inhalt ein, oder lade eine Datei hoch, die nicht leer ist.',
+    tooLarge: 'Die Datei ist größer als 16 MiB.',
+  },
+  settings: {
+    noRepositories: 'Du hast für kein Repository Downloads erlaubt.',
+    repositories: 'Befehle, die du tippst, dürfen ohne Rückfrage aus diesen Repositorys herunterladen.',
+    revoke: 'Widerrufen',
+    files: 'Befehle verwenden diese gespeicherten Dateien, auch offline. Entferne eine Datei, um ihre neueste Version zu bekommen.',
+    remove: 'Entfernen',
+    removeAll: 'Alle Dateien entfernen',
+  },
+  notStored: (reason) => `Neue Downloads und Erlaubnisse bleiben nur erhalten, bis du diese Seite schließt. ${reason}`,
+};

@@ -1,0 +1,25 @@
+/** Decides where the file behind an outside URL may come from: a path on the lab's own site, or a repository on GitHub. */
+
+export const RAW_HOST = 'raw.githubusercontent.com';
+const PAGES_HOST = /^[a-z\d-]+\.github\.io$/;
+const HOST_NAME = /^[\w-]+(?:\.[\w-]+)+$/;
+/** A server may decode or drop these before it resolves `..`, which would lead out of the folder or the repository. */
+const AMBIGUOUS = /%(?:2f|5c|25|3b|[01])|;|\/\//i;
+
+/** Returns the path below the lab's folder at which the site may supply the file. */
+export function sitePathOf(url: string): string | undefined {
+  const { host, pathname } = new URL(url);
+  return HOST_NAME.test(host) && !AMBIGUOUS.test(pathname) && !pathname.endsWith('/') ? `downloads/${host}${pathname}` : undefined;
+}
+
+/** Returns what a permission for this URL covers, as a host and a folder, or undefined if the URL can't be allowed. */
+export function repositoryOf(url: string): string | undefined {
+  const { host, pathname, href } = new URL(url);
+  if (href !== `https://${host}${pathname}` || AMBIGUOUS.test(pathname)) return undefined;
+  const folders = pathname.toLowerCase().split('/').slice(1, -1);
+  if (host === RAW_HOST && folders.length >= 2) return [host, ...folders.slice(0, 2)].join('/');
+  // GitHub Pages serves each repository in a folder, and the owner's own site at the top.
+  return PAGES_HOST.test(host) ? [host, ...folders.slice(0, 1)].join('/') : undefined;
+}
+
+export const fileNameOf = (url: string): string => new URL(url).pathname.split('/').at(-1)!;

@@ -1,0 +1,39 @@
+/** Holds the page's offer to take a file that a command couldn't download. The rest of this folder loads on first use. */
+import type { ValueStore } from '#lessons';
+import type { DownloadFailure } from './fetch-file.ts';
+import type { KeptDownloads } from './kept-downloads.svelte.ts';
+
+interface UploadOffer {
+  readonly url: string;
+  /** It's missing once the learner has supplied the file. */
+  readonly failure?: DownloadFailure;
+}
+
+export class Downloads {
+  #offer = $state.raw<UploadOffer>();
+  #kept: KeptDownloads | undefined;
+  #lastQuestion: Promise<unknown> = Promise.resolve();
+  readonly #values: ValueStore | undefined;
+  readonly #notify: (message: () => string) => void;
+
+  readonly offer = $derived(this.#offer);
+
+  constructor(values: ValueStore | undefined, notify: (message: () => string) => void) {
+    this.#values = values;
+    this.#notify = notify;
+  }
+
+  async kept(): Promise<KeptDownloads> {
+    const { KeptDownloads } = await import('./kept-downloads.svelte.ts');
+    return (this.#kept ??= new KeptDownloads(this.#values, this.#notify));
+  }
+
+  showOffer(offer: UploadOffer | undefined): void {
+    this.#offer = offer;
+  }
+
+  /** Several commands can need a permission at once, and the answer to one may cover the next. */
+  askInTurn<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+    return (this.#lastQuestion = this.#lastQuestion.then(ask, ask));
+  }
+}

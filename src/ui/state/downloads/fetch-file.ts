@@ -1,0 +1,60 @@
+/** Fetches a file from the lab's own site or from its real host. No other code in the page contacts another host. */
+import { ignoreFailure } from '#stdlib';
+import type { english } from '../../i18n/en/downloads.ts';
+import { sitePathOf } from '../../model/download-urls.ts';
+import { chunksOf } from '../lab/body-chunks.ts';
+
+export const FILE_BYTES_MAX = 16 * 1024 ** 2;
+const DOWNLOAD_TIMEOUT_MS = 60_000;
+/** A silent site must not hold up the kept and built-in files. The service worker falls back to its copy sooner than this. */
+const SITE_RESPONSE_TIMEOUT_MS = 5_000;
+
+/** A number is the HTTP status of the host's response. */
+export type DownloadFailure = keyof typeof english.causes | number;
+
+/** Counts the bytes as they arrive, because `Content-Length` may be missing or describe compressed data. */
+async function readBody({ body }: Response): Promise<Uint8Array | 'tooLarge'> {
+  const chunks: BlobPart[] = [];
+  let size = 0;
+  for await (const chunk of body ? chunksOf(body) : []) {
+    size += chunk.length;
+    if (size > FILE_BYTES_MAX) return 'tooLarge';
+    chunks.push(chunk as Uint8Array<ArrayBuffer>);
+  }
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+}
+
+/** The site needs no list of its files, so a teacher can add one without building. */
+export async function fetchFromSite(url: string): Promise<Uint8Array | 'tooLarge' | undefined> {
+  const path = sitePathOf(url);
+  if (!path || location.protocol === 'file:') return undefined;
+  const fetching = fetch(path, { cache: 'no-cache', redirect: 'manual', signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) });
+  const silence = new Promise<undefined>((resolve) =>
+    AbortSignal.timeout(SITE_RESPONSE_TIMEOUT_MS).addEventListener('abort', () => resolve(undefined)),
+  );
+  const response = await Promise.race([ignoreFailure(fetching, 'the other sources work without the site'), silence]);
+  // Some servers answer every unknown path with their start page.
+  const isStartPage = response?.headers.get('content-type')?.includes('text/html') && !path.endsWith('.html');
+  return response?.ok && !isStartPage ? readBody(response) : undefined;
+}
+
+/** The caller must have the learner's permission. */
+export async function fetchFromHost(url: string, command: AbortSignal): Promise<Uint8Array | DownloadFailure> {
+  const timeout = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS);
+  try {
+    const response = await fetch(url, {
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      redirect: 'manual',
+      cache: 'no-store',
+      signal: AbortSignal.any([command, timeout]),
+    });
+    if (response.type === 'opaqueredirect') return 'redirect';
+    if (response.ok) return await readBody(response);
+    await response.body?.cancel();
+    return response.status;
+  } catch {
+    // A browser doesn't tell a page why a request has failed. `onLine` can be wrong, so it only explains a failure.
+    return timeout.aborted ? 'timeout' : navigator.onLine ? 'blocked' : 'offline';
+  }
+}
