@@ -63,7 +63,7 @@ it.each<[line: string, output: string | RegExp]>([
   ['kubectl --kubeconfig /dev/stdin get ns default -o name <.kube/config', 'namespace/default'],
   ['kubectl exec -i web -- cp /dev/stdin /dev/stdout <a', 'a'],
   ['helm create chart; echo "replicaCount: 7" | helm template chart -f /dev/stdin', /replicas: 7/],
-  ['kubeadm config print init-defaults | kubeadm config validate --config /dev/stdin', 'ok'],
+  ['kubeadm config print init-defaults | kubeadm config validate --config /dev/stdin', /^ok$/m],
   ['ssh worker-1 cat /etc/kubernetes/pki/ca.crt | openssl x509 -in /dev/stdin -noout -subject', /kubernetes/],
   ['yes | head -n 1 /dev/stdin', 'y'],
   ['cat a | sudo install /dev/stdin b; cat b; cp /dev/null b; wc -c <b', 'a\n0'],

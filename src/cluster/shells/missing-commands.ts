@@ -4,13 +4,7 @@ type Hints = readonly (readonly [names: string, hint: (name: string) => string])
 
 const BUILDS = 'A ConfigMap can define an image instead of "docker build": see the examples in ~/images';
 
-const CERTIFICATE_TOOLS: Hints = [
-  ['cfssl cfssljson easyrsa', (name) => `The lab doesn't simulate ${name}. Create certificates with openssl.`],
-  ['update-ca-certificates', () => 'The lab has no system trust store. Give the CA to each client, as in "curl --cacert FILE".'],
-];
-
 const ON_WORKSTATION: Hints = [
-  ...CERTIFICATE_TOOLS,
   [
     'systemctl journalctl crictl ctr kubelet containerd iptables iptables-save ipvsadm nft service reboot poweroff shutdown halt',
     (name) => `${name} is on the nodes. Log in to one with "ssh NODE"; "kubectl get nodes" lists them.`,
@@ -21,8 +15,6 @@ const ON_WORKSTATION: Hints = [
 ];
 
 const ON_NODE: Hints = [
-  ...CERTIFICATE_TOOLS,
-  ['git', () => 'The lab has no git. Drop the files on this page, and copy them here from the workstation with scp.'],
   ['docker podman buildah nerdctl', () => `The nodes run containerd, so try "crictl ps". ${BUILDS} on the workstation.`],
   ['minikube kustomize', (name) => `${name} is on the workstation. Type "exit" to return there.`],
 ];
@@ -30,12 +22,13 @@ const ON_NODE: Hints = [
 const lacks = (advice: string) => (name: string) => `The lab doesn't simulate ${name}. ${advice}`.trim();
 
 const EVERYWHERE: Hints = [
-  ['ssh-keygen ssh-copy-id ssh-add ssh-agent', () => 'The lab has no SSH key tools. "ssh NODE" already works without a password.'],
+  ['ssh-keygen ssh-copy-id ssh-add ssh-agent', lacks('"ssh NODE" already works without a password.')],
   ['code gedit emacs notepad', () => 'Use "edit FILE", nano or vi.'],
   ['git gh svn', lacks('Download the files yourself, and drop them on this page.')],
   ['python python2 python3 pip pip3 pipx perl ruby gem php node npm npx yarn', lacks('Scripts can use bash, awk, sed, jq and yq.')],
   ['go gcc cc g++ make cargo rustc java javac mvn gradle dotnet', lacks("It can't build programs or run compiled ones.")],
   ['cfssl cfssljson easyrsa keytool certbot mkcert', lacks('Use openssl for keys and certificates.')],
+  ['update-ca-certificates', lacks('It has no system trust store, so give the CA to each client, as in "curl --cacert FILE".')],
   ['brew snap yum dnf zypper', lacks('Its machines use apt-get.')],
   ['ab hey wrk siege', lacks('To generate load, run curl or wget in a loop.')],
   ['k9s stern kompose skaffold tilt telepresence istioctl linkerd cilium calicoctl argocd flux velero terraform ansible', lacks('')],

@@ -91,12 +91,27 @@ export interface KubeconfigOverrides {
   readonly timeoutMs?: number;
 }
 
+const ENTRY_TYPES = { clusters: 'v1.NamedCluster', contexts: 'v1.NamedContext', users: 'v1.NamedAuthInfo' } as const;
+
+/** Throws unless a section is a list of objects. As in Go, a lone dash is an entry with an empty name. */
+function checkedEntries(list: unknown, section: string, type: string): object[] {
+  const mismatch = (value: unknown, wanted: string): Error =>
+    new Error(`json: cannot unmarshal ${typeof value} into Go struct field Config.${section} of type ${wanted}`);
+  if (!Array.isArray(list)) throw mismatch(list, `[]${type}`);
+  return list.map((entry: unknown) => {
+    if (typeof entry !== 'object') throw mismatch(entry, type);
+    return { name: '', ...entry };
+  });
+}
+
 /** Reads a kubeconfig's text. Throws an Error with client-go's `error loading config file` text. */
 export function parseKubeconfig(text: string, path: string): Kubeconfig {
   try {
     const config = readYaml(text);
     if (config === null || config === undefined) return {};
     if (typeof config !== 'object' || Array.isArray(config)) throw new Error('cannot unmarshal into Go value of type v1.Config');
+    const fields = config as Record<string, unknown>;
+    for (const [section, type] of Object.entries(ENTRY_TYPES)) fields[section] &&= checkedEntries(fields[section], section, type);
     return config as Kubeconfig;
   } catch (error) {
     throw new Error(`error loading config file "${path}": ${errorMessage(error)}`, { cause: error });

@@ -95,7 +95,7 @@ const UNVARIED: Readonly<Record<string, readonly unknown[]>> = {
   caFile: ['/etc/kubernetes/pki/etcd/ca.crt'],
   certFile: ['/etc/kubernetes/pki/apiserver-etcd-client.crt'],
   dataDir: ['/var/lib/etcd'],
-  encryptionAlgorithm: ['RSA-2048', 'ECDSA-P256'],
+  encryptionAlgorithm: ['ECDSA-P256'],
   imagePullPolicy: ['IfNotPresent'],
   imagePullSerial: [true],
   keyFile: ['/etc/kubernetes/pki/apiserver-etcd-client.key'],

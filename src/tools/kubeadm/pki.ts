@@ -186,6 +186,13 @@ export const etcdCertificates = signing((_, node) => etcdRequests(node));
 export const isExternalCa = (files: Files, name: string): boolean =>
   files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 
+/** Turns the controller manager's signer off if this node doesn't have the CA's key. */
+export function withSignerOf(files: Files, cluster: ClusterConfiguration): ClusterConfiguration {
+  if (!isExternalCa(files, 'ca')) return cluster;
+  const controllerManager = { 'cluster-signing-cert-file': '', 'cluster-signing-key-file': '', ...cluster.extraArgs?.controllerManager };
+  return { ...cluster, extraArgs: { ...cluster.extraArgs, controllerManager } };
+}
+
 /** The certificate of the cluster's authority on this machine. Throws FileError where there is none. */
 export const readCa = (files: Files, crypto: Crypto): Certificate =>
   crypto.certificatesFromPem(files.readText(`${PKI_DIRECTORY}/ca.crt`))[0]!;

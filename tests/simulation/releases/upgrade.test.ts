@@ -46,6 +46,16 @@ describe('the cluster that d8f9c53a stored', { timeout: BOOT_LIMIT_MS }, () => {
     expect(await plane('kubeadm upgrade plan; kubeadm join --help')).not.toMatch(/v1\.34|etcd-join|vmodule/);
   });
 
+  it("keeps its pod network and its logins' KUBECONFIG", async () => {
+    expect(await plane('printenv KUBECONFIG; sudo kubectl get nodes')).toMatch(/admin.conf\n[^]*worker-1/);
+    await sh('kubectl run guarded --image nginx; kubectl wait pod guarded --for condition=Ready');
+    const visit = 'ssh control-plane curl -sSm1 $(kubectl get pod guarded -o jsonpath={.status.podIP})';
+    expect(await sh(visit)).toContain('nginx');
+    const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: guarded}, spec: {podSelector: {}}}';
+    await expect(sh(`echo '---\n${policy}' | kubectl create -f -; sleep 2; ${visit}`)).rejects.toThrow('Connection timed out');
+    await sh('kubectl delete pod,networkpolicy guarded');
+  });
+
   it('finds packages only in a signed repository whose index it has fetched', async () => {
     const simulate = "apt-get install -s kubeadm='1.34.3-*'";
     await expect(worker(`${changeRepository('1.99')}; apt-get update`)).rejects.toThrow(/ended with 100[^]*403 {2}Forbidden/);

@@ -23,6 +23,12 @@ it('uploads the certificates that the given configuration needs, with a token th
   );
 });
 
+it("keeps the signer off in an upgrade without the CA's key", async () => {
+  expect(await admin('mv ca.key away; kubeadm upgrade diff $(kubeadm version -o short); mv away ca.key')).toMatch(
+    /^\+ +- --cluster-signing-key-file=$/m,
+  );
+});
+
 it('gives a joining node the KubeletConfiguration from init', async () => {
   await admin(`echo '{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, maxPods: 42}' > /tmp/config
     kubeadm init phase upload-config kubelet --config /tmp/config`);

@@ -70,7 +70,15 @@ it.each([
 it.each(['', 'ssh worker-1'])('names a program that the lab lacks after "%s"', async (login) => {
   const typist = await openTypist(student.lab, (ms) => student.sh(`sleep ${ms / 1000}`));
   await typist.type(`${login}\r`, 1_000);
-  const lines = { cfssl: 'echo | cfssl genkey - | cat', easyrsa: './easyrsa', python3: 'env python3', go: 'sudo go', git: 'a=$(git log)' };
+  const lines = {
+    cfssl: 'echo | cfssl genkey - | cat',
+    easyrsa: './easyrsa',
+    python3: 'env python3',
+    go: 'sudo go',
+    git: 'a=$(git log)',
+    'ssh-keygen': 'ssh-keygen',
+    'update-ca-certificates': 'sudo update-ca-certificates',
+  };
   for (const [name, line] of Object.entries(lines)) expect(await typist.type(`${line}\r`)).toContain(`The lab doesn't simulate ${name}.`);
   typist.close();
 });

@@ -52,10 +52,18 @@ it.each<[string, string | RegExp]>([
   [`${OWN} view --flatten`, 'certificate-authority-data: Y2EK\n'],
   [`${OWN} get-contexts`, /^ +bare/m],
   [`${OWN} set-credentials u --client-key key; cat own/config`, 'client-key: /home/student/key\n'],
+  ["echo 'users: [null]' > bad; kubectl --kubeconfig bad config view", '- name: ""'],
+  ["echo 'users: [a]' > bad; kubectl --kubeconfig bad config view", /^error: error loading .* string into Go struct field Config.users/],
+  [
+    "echo 'clusters: {name: a}' > bad; kubectl --kubeconfig bad get pods",
+    /^error: error loading .* object into Go struct field Config.clusters/,
+  ],
+  ['sudo kubectl get nodes >/dev/null && ssh control-plane sudo kubectl get nodes', 'worker-1'],
   [`${LOST} get pods`, 'localhost:8080 was refused'],
   [`${LOST} get pods --cluster gone`, 'cluster "gone" does not exist'],
   [`${LOST} config view --minify`, 'cannot locate cluster gone'],
   ["kubectl apply -f maps.yaml -o jsonpath='{.kind} {.items[*].metadata.name}'", 'List a b'],
+  ['curl -sL https://k8s.io/examples/policy/zookeeper-pod-disruption-budget-minavailable.yaml', 'app: zookeeper'],
   [`kubectl set resources --requests cpu=5m ${LOCAL}{..cpu}`, '5m 5m'],
   [`kubectl set env -c first A=one ${LOCAL}{.spec.initContainers..value}`, /^one$/],
   [`kubectl label a=b ${LOCAL}{..note}`, String.raw`it's \' A`],
@@ -84,6 +92,6 @@ it('routes to a repaired Service at once, and logs its endpoints with -v=4', asy
 });
 
 it('gives root a kubeconfig on a control plane node that the lab adds', async () => {
-  await student.sh('minikube node add --control-plane; sleep 10');
+  await student.sh('minikube node add --control-plane');
   expect(await output('ssh control-plane-2 kubectl get nodes')).toContain('worker-1');
 });

@@ -12,7 +12,7 @@ import { clusterConfigurationOf, readDocuments, type ConfigDocument, type Config
 import { defaultClusterConfiguration, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
-import { isExternalCa, readOrCreateClusterPki } from '../pki.ts';
+import { readOrCreateClusterPki, withSignerOf } from '../pki.ts';
 import { ignoredChecksOf } from '../preflight.ts';
 import { provisionControlPlane } from '../provision.ts';
 import { configDocuments, kubernetesVersionOf, nodeOf, requireNoPatches, type CommonSettings, type NodeSettings } from '../settings.ts';
@@ -115,12 +115,6 @@ export function validateInitDocuments(process: Process, documents: readonly Conf
 export const configuredCluster = (process: Process, flags: Flags): Described =>
   describe(process, flags, flags.text('config') ? readDocuments(process, flags.text('config'), 'config') : undefined);
 
-/** The controller manager can't sign certificates without the CA's key. */
-function withoutSigner(cluster: ClusterConfiguration): ClusterConfiguration {
-  const controllerManager = { 'cluster-signing-cert-file': '', 'cluster-signing-key-file': '', ...cluster.extraArgs?.controllerManager };
-  return { ...cluster, extraArgs: { ...cluster.extraArgs, controllerManager } };
-}
-
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
 export function planInit({ process, flags, units, packages, timeouts }: Invocation): InitRun {
   const { cluster, node, init } = describe(process, flags, configDocuments(process, flags));
@@ -147,10 +141,7 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
       const nowMs = clock.wallMs();
       const pki = readOrCreateClusterPki(files, crypto, nowMs, cluster.caCertificateValidityMs);
       const etcd = cluster.etcd.kind === 'local' ? { members: [node], isJoining: false } : undefined;
-      return (generated = provisionControlPlane(
-        { crypto, nowMs, pki, cluster: isExternalCa(files, 'ca') ? withoutSigner(cluster) : cluster, node },
-        etcd,
-      ));
+      return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withSignerOf(files, cluster), node }, etcd));
     },
     client: () => (client ??= clientOf(process, flags, files.stat(SUPER_ADMIN_CONF) ? SUPER_ADMIN_CONF : ADMIN_CONF)),
   };

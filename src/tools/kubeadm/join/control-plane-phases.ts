@@ -76,7 +76,7 @@ async function makeKubeconfigs(run: JoinRun): Promise<void> {
 }
 
 async function makeManifests(run: JoinRun): Promise<void> {
-  const manifests = newManifests(await run.cluster(), run.node);
+  const manifests = newManifests(run.process.files, await run.cluster(), run.node);
   const lines = manifests.map(({ name }) => `[control-plane] Creating static Pod manifest for "${name}"\n`);
   await run.process.stdout.write(`[control-plane] Using manifest folder "${MANIFESTS_DIRECTORY}"\n${lines.join('')}`);
   await run.changes.write(manifests);

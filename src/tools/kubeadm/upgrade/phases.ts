@@ -77,7 +77,7 @@ const controlPlane: UpgradePhase = {
       const replacement = { process, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests'), timeoutMs };
       if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
         await upgradeEtcd(replacement, cluster, run.timeouts.etcdAPICall);
-      await replaceManifests(replacement, newManifests(cluster, node), cluster.kubernetesVersion);
+      await replaceManifests(replacement, newManifests(process.files, cluster, node), cluster.kubernetesVersion);
       await stdout.write('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
     });
   },

@@ -1,11 +1,12 @@
 /** The static pods of one control plane in another version: new manifests, put in place one after the other, each waited for. */
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
-import type { Process } from '#host';
+import type { Files, Process } from '#host';
 import { formatDuration, unifiedDiff } from '#stdlib';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';
+import { withSignerOf } from '../pki.ts';
 import { apiServerPod, controllerManagerPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from '../static-pods.ts';
 import { versionOfImage } from './cluster-state.ts';
 
@@ -14,17 +15,18 @@ const POLL_INTERVAL_MS = 1_000;
 
 /** The manifests of a control plane for the cluster's version, in the order they are replaced. */
 export const newManifests = (
+  files: Files,
   cluster: ClusterConfiguration,
   node: NodeConfiguration,
 ): readonly (GeneratedFile & { readonly name: string })[] =>
-  [apiServerPod(cluster, node), controllerManagerPod(cluster), schedulerPod(cluster)].map((pod) => ({
+  [apiServerPod(cluster, node), controllerManagerPod(withSignerOf(files, cluster)), schedulerPod(cluster)].map((pod) => ({
     name: pod.metadata.name,
     ...manifestFile(pod),
   }));
 
 /** What would change in this machine's manifests, as a unified diff. */
 export const manifestsDiff = ({ files }: Process, cluster: ClusterConfiguration, node: NodeConfiguration, contextLines?: number): string =>
-  newManifests(cluster, node)
+  newManifests(files, cluster, node)
     .map(({ path, content }) =>
       unifiedDiff(files.stat(path) ? files.readText(path) : '', content, { from: path, to: 'new manifest' }, contextLines),
     )

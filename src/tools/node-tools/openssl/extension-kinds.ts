@@ -66,7 +66,9 @@ function addressBytes(address: string): number[] {
   return [...head, ...new Uint8Array(16 - head.length - tail.length), ...tail];
 }
 
-function encodeName([type, value]: Item): Uint8Array {
+/** A name's type can be numbered, as in `DNS.2`. */
+function encodeName([key, value]: Item): Uint8Array {
+  const type = key.split('.')[0]!;
   if (type === 'IP') return der(IP_ADDRESS, Uint8Array.from(addressBytes(value)));
   const [, tag] = TEXT_NAMES.find(([name]) => name === type) ?? refuse('unsupported option', type);
   return der(tag, new TextEncoder().encode(value));

@@ -54,7 +54,7 @@ export function extensionSection(sections: Sections, name: string | undefined): 
 }
 
 function itemsOf(text: string, sections: Sections): Item[] {
-  if (text.startsWith('@')) return [...(sections.get(text.slice(1)) ?? [])].map(([key, value]) => [key.split('.')[0]!, value]);
+  if (text.startsWith('@')) return [...(sections.get(text.slice(1)) ?? [])];
   return text.split(',').map((item) => {
     const [name = '', ...rest] = item.split(':');
     return [name.trim(), rest.join(':').trim()];

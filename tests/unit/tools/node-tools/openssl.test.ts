@@ -88,7 +88,7 @@ describe('openssl', () => {
     ['keyUsage', 'dataEncipherment, decipherOnly', 'Key Usage: \n    Data Encipherment, Decipher Only'],
     ['basicConstraints', 'critical,CA:TRUE,pathlen:2', 'Basic Constraints: critical\n    CA:TRUE, pathlen:2'],
     ['extendedKeyUsage', 'codeSigning,1.2.3', 'Extended Key Usage: \n    Code Signing, 1.2.3'],
-    ['subjectAltName', 'URI:a://b,IP:::1', 'Subject Alternative Name: \n    URI:a://b, IP Address:0:0:0:0:0:0:0:1'],
+    ['subjectAltName', 'URI.1:a://b,IP:::1', 'Subject Alternative Name: \n    URI:a://b, IP Address:0:0:0:0:0:0:0:1'],
   ])('takes %s from -extfile', async (name, value, printed) => {
     site.write('/ext', `${name} = ${value}\n`);
     expect((await site.run(`${SIGN} -extfile /ext -noout -ext ${name}`)).stdout).toBe(`X509v3 ${printed}\n`);
