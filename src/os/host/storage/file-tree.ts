@@ -19,7 +19,7 @@ type Directory = Extract<Node, { kind: 'directory' }>;
 
 const encoder = new TextEncoder();
 
-const MAX_LINKS = 16;
+export const MAX_LINKS = 16;
 const REACHED_MAX = 1_024;
 
 /** What a file, directory or link takes of a disk beside its content. */

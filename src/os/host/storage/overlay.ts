@@ -5,6 +5,7 @@
 import type { Stop } from '../machine/clock.ts';
 import { cleanPath, createFileTree, demandMovable, isWithin, parentOf, pathParts, ENTRY_BYTES, spaceOf } from './file-tree.ts';
 import { FileError, type FileListener, type Files, type FileStat, type Mount } from './files.ts';
+import { followingLinks } from './layer-links.ts';
 import { replay, storedOf } from './stored-files.ts';
 import { copyNodes } from '../snapshot/file-entries.ts';
 import type { Overlay, SavedLayer } from '../machine/process.ts';
@@ -99,7 +100,7 @@ export function createOverlay(
     else if (stat && !upper.stat(ready.path)) upper.makeDirectory(ready.path, { mode: stat.mode, owner: stat });
     return ready;
   };
-  return {
+  return followingLinks<Omit<Overlay, 'discard'>>(upper, {
     clear() {
       for (const name of upper.list('/')) upper.remove(`/${name}`, { recursive: true });
       whiteouts.clear();
@@ -220,5 +221,5 @@ export function createOverlay(
       );
     },
     sync: () => Promise.all([...new Set(mounts.map((mount) => mount.files))].map((files) => files.sync())).then(() => undefined),
-  };
+  });
 }

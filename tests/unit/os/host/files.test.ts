@@ -75,3 +75,18 @@ it('bytes are added to a file without copying all there is each time, and copies
   expect(files.readBytes('/copy').subarray(-2)).toEqual(Uint8Array.of(1, 2));
   expect(files.readBytes('/f').subarray(-3)).toEqual(Uint8Array.of(1, 3, 4));
 });
+
+it("a container's links lead to its image and its mounts", () => {
+  const [image, volume] = [tree(), tree()];
+  image.makeDirectory('/etc');
+  image.write('/etc/motd', 'a');
+  volume.write('/key', 'secret');
+  const files = createOverlay(image, [{ path: '/data', source: '/', files: volume, readOnly: true }], () => 0);
+  for (const [path, target] of Object.entries({ '/conf': '/etc', '/note': 'conf/motd', '/etc/data': '../data', '/loop': 'loop' }))
+    files.symlink(target, path);
+  files.append('/note', 'b');
+  expect([files.readText('/etc/motd'), image.readText('/etc/motd'), files.readText('/conf/data/key')]).toEqual(['ab', 'a', 'secret']);
+  expect([codeOf(() => files.write('/conf/data/key', '')), codeOf(() => files.readText('/loop'))]).toEqual(['EROFS', 'ELOOP']);
+  files.remove('/conf', { recursive: true });
+  expect([files.list('/etc'), files.stat('/note'), files.readLink('/note')]).toEqual([['data', 'motd'], undefined, 'conf/motd']);
+});
