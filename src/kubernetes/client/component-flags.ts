@@ -7,7 +7,7 @@ export const COMPONENT_FLAGS: FlagNames = Object.freeze({
   bool: 'help,h log-json-split-stream log-text-split-stream version',
   level: 'v,v',
   duration: 'log-flush-frequency',
-  list: 'feature-gates',
+  array: 'feature-gates',
   string: 'log-json-info-buffer-size log-text-info-buffer-size logging-format vmodule',
 });
 

@@ -4,19 +4,22 @@ import { gatesOf, switchGates, type Release } from '#releases';
 import { errorMessage, parseGoBool, type Flags } from '#stdlib';
 import { removedFlagWarnings } from './component-flags.ts';
 
-function parseGate(pair: string): [string, boolean] {
+/** A malformed pair only gets a warning, because a stored cluster that has one must still start. */
+function parseGate(pair: string, warn: (message: string) => void): [string, boolean][] {
   const [name = '', value] = pair.split(/=(.*)/).map((part) => part.trim());
-  if (value === undefined) throw new Error(`missing bool value for ${name}`);
   try {
-    return [name.replace(/^(kube)?:/, ''), parseGoBool(value)];
+    return [[name.replace(/^(kube)?:/, ''), parseGoBool(value ?? '')]];
   } catch (error) {
-    throw new Error(`invalid value of ${name}=${value}, err: ${errorMessage(error)}`, { cause: error });
+    const problem =
+      value === undefined ? `missing bool value for ${name}` : `invalid value of ${name}=${value}, err: ${errorMessage(error)}`;
+    warn(`Ignoring a feature gate: ${problem}. A real component would refuse to start.`);
+    return [];
   }
 }
 
 /**
  * Returns the release as a component runs it. `--feature-gates` overrides the gates of its configuration file.
- * It also warns about removed flags that still work. Throws an Error with the components' text for a bad gate.
+ * It also warns about removed flags that still work. Throws an Error with the components' text for a gate of another release.
  */
 export function configuredRelease(
   component: string,
@@ -26,8 +29,9 @@ export function configuredRelease(
   fileGates: object = {},
 ): Release {
   for (const warning of removedFlagWarnings(component, release, flags)) warn(warning);
-  const pairs = [...Object.entries(fileGates).map(([name, value]) => `${name}=${value ?? false}`), ...flags.list('feature-gates')];
-  return switchGates(release, new Map(pairs.map(parseGate)), warn);
+  const given = flags.list('feature-gates').join(',').split(',').filter(Boolean);
+  const pairs = [...Object.entries(fileGates).map(([name, value]) => `${name}=${value ?? false}`), ...given];
+  return switchGates(release, new Map(pairs.flatMap((pair) => parseGate(pair, warn))), warn);
 }
 
 /** Returns the metric that lists a component's gates. */

@@ -70,9 +70,12 @@ describe('flags and feature gates', () => {
     expect(names.filter((name) => gatesOf(release).get(name)?.isOn)).toEqual(names.filter(release.has));
   });
 
-  it('a gate needs a boolean', () => {
-    expect(() => start('kubelet', '--feature-gates=EnvFiles', '1.35')).toThrow('missing bool value for EnvFiles');
-    expect(() => start('kubelet', '--feature-gates=EnvFiles=x', '1.35')).toThrow('invalid value of EnvFiles=x, err: strconv.ParseBool');
+  it.each([
+    ['EnvFiles', 'missing bool value for EnvFiles'],
+    ['EnvFiles=yes,', 'invalid value of EnvFiles=yes, err: strconv.ParseBool'],
+    ['EnvFiles="true"', 'invalid value of EnvFiles="true"'],
+  ])('a stored cluster with the gate %s still starts', (gates, warning) => {
+    expect(start('kubelet', `--feature-gates=${gates}`, '1.35')).toEqual([expect.stringContaining(warning)]);
   });
 
   it.each([
