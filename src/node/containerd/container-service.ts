@@ -227,7 +227,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       charge(record);
     } else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';
-      ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason);
+      ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason, state.message);
     }
   };
   const statusOf = (record: ContainerRecord): ContainerStatus => {

@@ -1,9 +1,12 @@
 /** The control group of a container (cgroup v2 with memory.oom.group, as the kubelet sets it): what its processes say they use, and the end of all of them beyond the memory limit. */
 import type { cri } from '#contracts';
-import type { Accounting, ResourceUsage } from '#host';
+import { TEXT_LENGTH_MAX, type Accounting, type ResourceUsage } from '#host';
 
 /** runc's init process joins the group before the container's program starts, and it needs about this much. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
+/** A real program that holds as much as the lab's smallest cap allows may still fit in a limit above this. */
+const ROOMY_LIMIT_BYTES = 2 * TEXT_LENGTH_MAX;
+const CAP_NOTICE = "A program reached the lab's own cap on memory, which counts as exceeding any memory limit.";
 const PAGE_BYTES = 4096;
 const CPU_PERIOD_MICROS = 100_000;
 const CPU_QUOTA_MIN_MICROS = 1_000;
@@ -24,8 +27,8 @@ export interface ControlGroupOptions {
   readonly onUsage: (usage: ResourceUsage) => void;
   /** The group needs another amount of memory, within its own limit. */
   readonly onMemory: () => void;
-  /** The group has gone beyond its limit; called once. */
-  readonly onOutOfMemory: () => void;
+  /** The group has gone beyond its limit; called once. It gets a notice if a real container might have survived. */
+  readonly onOutOfMemory: (notice?: string) => void;
 }
 
 /** A group whose limit may change while it lives. */
@@ -50,7 +53,7 @@ export function createControlGroup({ limits, baseMemoryBytes, onUsage, onMemory,
   let neededBytes = 0;
   const killForMemory = (): void => {
     isOver = true;
-    onOutOfMemory();
+    onOutOfMemory(neededBytes === Infinity && memoryLimitBytes > ROOMY_LIMIT_BYTES ? CAP_NOTICE : undefined);
   };
   return {
     members,

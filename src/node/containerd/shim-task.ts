@@ -206,8 +206,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       onChange(state);
     },
     onMemory,
-    onOutOfMemory() {
-      state = { ...state, isOutOfMemory: true };
+    onOutOfMemory(message) {
+      state = { ...state, isOutOfMemory: true, message };
       child?.kill('KILL');
     },
   });

@@ -61,6 +61,8 @@ export interface TaskState {
   readonly exitedAt: number;
   /** It was ended because it took more memory than its limit. */
   readonly isOutOfMemory?: boolean;
+  /** This says that a limit of the lab ended the task. */
+  readonly message?: string | undefined;
   readonly user?: ContainerUser;
   /** What its processes say they use, where they say anything. */
   readonly usage?: ResourceUsage;

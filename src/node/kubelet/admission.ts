@@ -1,9 +1,11 @@
 /**
  * What a kubelet asks of a pod that was given to it before it runs it: its host ports are free and there is room for its requests (the kubelet's
- * generalFilter). Pods that name their node themselves come here unasked by any scheduler. Left out: labels and taints of the node, preemption. Pure.
+ * generalFilter). Pods that name their node themselves come here unasked by any scheduler. It leaves out the node's taints and preemption.
  */
 import type { Pod } from '#api';
+import { matchesNodeAffinity, resources } from '#client';
 import type { KubeletSettings } from './configuration.ts';
+import type { KubeletContext } from './context.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import type { NodeFacts } from './field-values.ts';
 import { podRequest } from './resize.ts';
@@ -54,6 +56,18 @@ export function admissionProblem(pod: Pod, others: readonly Pod[], room: NodeFac
     reason: 'NodePorts',
     message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
   };
+}
+
+/** Tells whether a pod requires certain nodes but has bypassed the scheduler, which would have checked that. */
+export const hasUncheckedAffinity = (pod: Pod): boolean =>
+  Boolean(pod.spec?.nodeSelector ?? pod.spec?.affinity?.nodeAffinity) &&
+  !isStaticPod(pod) &&
+  !pod.status?.conditions?.some(({ type }) => type === 'PodScheduled');
+
+/** Reads the node's labels from the API server, and returns the rejection of a pod that requires others. */
+export async function affinityProblem({ client, settings }: KubeletContext, pod: Pod): Promise<Rejection | undefined> {
+  if (!client || matchesNodeAffinity(pod, await client.get(resources.nodes, settings.nodeName))) return undefined;
+  return { reason: 'NodeAffinity', message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector" };
 }
 
 /** What an admission stands on. */

@@ -51,7 +51,7 @@ export function createLabLimits({ clock, files }: Process, recorder: EventRecord
     },
     checkExits(pod, runtime) {
       for (const { id, state, exitCode, labels, message, logPath } of runtime?.containers ?? []) {
-        if (state !== 'CONTAINER_EXITED' || exitCode === 0 || exitCode > OWN_EXIT_CODE_MAX || !isDue(id)) continue;
+        if (state !== 'CONTAINER_EXITED' || exitCode === 0 || (exitCode > OWN_EXIT_CODE_MAX && !message) || !isDue(id)) continue;
         checkError(pod, labels[LABEL_CONTAINER_NAME], message || logTail(files, logPath, LOG_LINES));
       }
     },

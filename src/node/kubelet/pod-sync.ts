@@ -6,6 +6,7 @@ import type { Container, Pod } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { RpcError, type Span } from '#host';
 import { MAX_BACK_OFF_MS } from '#lifecycle';
+import { affinityProblem, hasUncheckedAffinity } from './admission.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import { removeContainerLog } from './container-logs.ts';
 import { createContainerStarter } from './container-start.ts';
@@ -208,8 +209,8 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   };
 
   /** Admits or rejects a pod. A pod that the runtime already has was admitted by a previous kubelet. */
-  const admit = ({ pod, lifecycle }: PodRecord, runtime: RuntimePod | undefined): void => {
-    const refusal = runtime ? undefined : options.refusal(pod);
+  const admit = ({ pod, lifecycle }: PodRecord, runtime: RuntimePod | undefined, mismatch?: Rejection): void => {
+    const refusal = runtime ? undefined : (mismatch ?? options.refusal(pod));
     if (!refusal) return lifecycle.send({ type: 'ADMITTED' });
     recorder.event(pod, 'Warning', refusal.reason, refusal.message);
     lifecycle.fail({ ...refusal, message: `Pod was rejected: ${refusal.message}` });
@@ -256,9 +257,10 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   return async (record) => {
     const { pod, lifecycle } = record;
     const uid = pod.metadata.uid!;
+    const mismatch = lifecycle.state === 'pending.admitting' && hasUncheckedAffinity(pod) ? await affinityProblem(context, pod) : undefined;
     let runtime = await cri.pod(uid);
     lifecycle.observe(record.pod, runtime);
-    if (lifecycle.state === 'pending.admitting') admit(record, runtime);
+    if (lifecycle.state === 'pending.admitting') admit(record, runtime, mismatch);
     if (!lifecycle.isActive) return void options.report(record, runtime);
     const leftMs = deadlineLeftMs(pod, context.process.clock.wallMs());
     if (leftMs <= 0) return endAtDeadline(record, runtime);

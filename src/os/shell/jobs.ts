@@ -1,5 +1,5 @@
 /** Jobs: a line (or a background command) with the processes it started, which signals reach together as a process group. */
-import type { Child, Signal, Terminal } from '#host';
+import { isCapable, type Child, type Process, type Signal, type Terminal } from '#host';
 
 /** Numbers of the signals a shell can send, as `kill -l` lists them. */
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = Object.freeze({
@@ -135,3 +135,7 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
   job.done.catch(() => notifyStarted());
   return job;
 }
+
+/** In a container, signaling another user's process takes the KILL capability. */
+export const maySignal = ({ credentials, peers }: Process, pid: number): boolean =>
+  isCapable(credentials, 'KILL') || !peers?.processes().some((info) => info.pid === pid && info.uid !== credentials.uid);

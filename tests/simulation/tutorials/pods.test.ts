@@ -43,6 +43,17 @@ const PODS = [
   pod('doubling', {}, limited('x=a; while true; do x=$x$x; done')),
   pod('buffer', {}, limited('dd if=/dev/zero of=/dev/null bs=500M')),
   pod('zeros', {}, limited('x=$(head -c 20000000 /dev/zero; echo a); test $x = a')),
+  pod('roomy', {}, { ...limited('x=a; while true; do x=$x$x; done'), resources: { limits: { memory: '200Mi' } } }),
+  pod('mounting', {}, { command: ['mount', '-t', 'tmpfs', 'none', '/tmp'], securityContext: { privileged: true } }),
+  pod('misplaced', { nodeSelector: { disk: 'fast' } }),
+  pod('shared', {
+    nodeSelector: { 'kubernetes.io/os': 'linux' },
+    shareProcessNamespace: true,
+    containers: [
+      { ...SLEEPER, securityContext: { capabilities: { drop: ['KILL'] } } },
+      { ...SLEEPER, name: 'other', command: ['tail', '-f', '/dev/null'], securityContext: { runAsUser: 1000 } },
+    ],
+  }),
   pod('files', {}, { image: 'nginx', command: undefined }),
 ];
 
@@ -76,12 +87,22 @@ describe('pods on a node', () => {
     ['ssh worker-1 ps aux', /^65536 .*sleep/m],
     [inside('named', 'hostname; grep options /etc/resolv.conf'), /^named.sub.default.svc.cluster.local\noptions ndots:2\n$/],
     [inside('aliased', 'cat /etc/hosts'), /worker-1.*10.1.2.3\textra/s],
+    [events('misplaced'), /Predicate NodeAffinity failed/],
+    [events('roomy'), /LabLimitation.*own cap on memory/],
+    [
+      inside('shared', 'p=$(pgrep -x tail); kill $p; env kill $p; pkill tail; killall -q tail; pgrep -x tail'),
+      /(not permitted\n.*){4}\d\n$/,
+    ],
+    [inside('mapped', 'ln -s /etc/passwd /tmp/users; cat /tmp/users'), /^root:/],
     [events('windows'), /PodOSNotSupported/],
     ['kubectl get pod probed', /Error/],
     [events('sidecar'), /side failed startup probe/],
     [events('unmounted'), /pulled image "alpine:3.20".*Failed to pull image "alpine:999".*Started/s],
     ['kubectl get pod tail doubling buffer zeros', /(OOMKilled.*){3}Completed/s],
-    ['kubectl get events -A --field-selector reason=LabLimitation -o name | cut -d. -f1', /^event\/disk\nevent\/guarded\n$/],
+    [
+      'kubectl get events -A --field-selector reason=LabLimitation -o name | cut -d. -f1',
+      /^event\/disk\nevent\/guarded\nevent\/mounting\nevent\/roomy\n$/,
+    ],
   ])('%s', async (line, expected) => expect(await output(line)).toMatch(expected));
 
   it('shows resized limits in the cgroup', async () => {

@@ -1,6 +1,6 @@
 /** Job control: jobs, fg, bg, wait, kill, disown. */
 import { jobLine, waitInForeground } from '../job-control.ts';
-import { parseSignal, SIGNAL_NUMBERS, type Job } from '../jobs.ts';
+import { maySignal, parseSignal, SIGNAL_NUMBERS, type Job } from '../jobs.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 import type { DialectMessage } from '../dialect.ts';
 import { refuse } from './builtin.ts';
@@ -154,7 +154,7 @@ async function kill(args: readonly string[], shell: RunningShell): Promise<numbe
     } else if (word.startsWith('%')) status = await refuse(shell, 'kill', `${word}: no such job`);
     else {
       const { kernel, peers } = shell.host.process;
-      const table = peers ?? kernel;
+      const table = maySignal(shell.host.process, Number(word)) ? (peers ?? kernel) : undefined;
       const found = signal ? table?.signal(Number(word), signal) : table?.processes().some((info) => info.pid === Number(word));
       const reason = table ? 'No such process' : 'Operation not permitted';
       if (!found) status = await fail({ bash: `(${word}) - ${reason}`, dash: `${reason}\n`, ash: `can't kill pid ${word}: ${reason}` });

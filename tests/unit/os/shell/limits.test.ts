@@ -20,7 +20,6 @@ describe('a refusal', SLOW, () => {
     ['x=a; while true; do x=$x$x; done', EXHAUSTED],
     ['x=a; while true; do x+=$x; done', EXHAUSTED],
     ['x=$(yes)', EXHAUSTED],
-    ['x=$(yes 0123456789)', EXHAUSTED],
     ['read x < /dev/zero', EXHAUSTED],
     ['x=$(printf %1000000s); while :; do a[i++]=$x$i; done', EXHAUSTED],
     ['set -- {1..600000}; set -- "$@" "$@"', EXHAUSTED],
@@ -84,6 +83,7 @@ describe('a refusal', SLOW, () => {
 describe('within the limits', SLOW, () => {
   it.each([
     ['echo {1..200000} | wc -w', '200000\n'],
+    ["timeout 0.1 bash -c 'x=$(cat /dev/zero)'; echo $?", '124\n'],
     ['timeout 1 watch -n 0 true > /dev/null; echo $?', '124\n'],
     ['cd /tmp; mkdir d; touch d/a d/b d/c; timeout 1.5 find d -type f -exec sleep 1 \\; -delete; ls d | wc -l', '2\n'],
     ['shuf -i 1-1000000000 -n 3 | sort -u | wc -l', '3\n'],

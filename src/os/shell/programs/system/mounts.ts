@@ -37,8 +37,14 @@ function mountsOf({ files, peers }: Process): MountLine[] {
 /** The directories on which a file system is mounted. */
 export const mountPointsOf = (process: Process): ReadonlySet<string> => new Set(mountsOf(process).map(({ path }) => path));
 
+/** Root in a privileged container really may mount, so "permission denied" would be the wrong reason. */
+function refusePrivileged({ kernel, peers, credentials }: Process): void {
+  if (kernel && peers && credentials.uid === 0) throw new UsageError("the lab doesn't support changing a container's mounts", 32);
+}
+
 /** mount: lists; -t TYPE. */
 export const mount = applet({ flags: 'alrwfnv', values: 'to' }, async (process, options) => {
+  if (options.operands.length > 0) refusePrivileged(process);
   if (options.operands.length > 0)
     throw new UsageError(process.isBusybox ? 'permission denied (are you root?)' : `${options.operands.at(-1)!}: permission denied.`, 32);
   const wanted = options.value('t');
@@ -51,6 +57,7 @@ export const mount = applet({ flags: 'alrwfnv', values: 'to' }, async (process, 
 export const umount = applet({ flags: 'alrfnd', values: 't' }, async (process, options) => {
   const [path = ''] = options.operands;
   const isMounted = mountsOf(process).some((line) => line.path === resolvePath(process.cwd, path));
+  if (isMounted) refusePrivileged(process);
   if (process.isBusybox) throw new UsageError(`can't unmount ${path}: ${isMounted ? 'Operation not permitted' : 'Invalid argument'}`);
   throw new UsageError(isMounted ? `${path}: must be superuser to unmount.` : `${path}: not mounted.`, 32);
 });

@@ -2,7 +2,7 @@
 import type { ProcessInfo, Program } from '#host';
 import { applet, MisuseError, readOptions, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { createConfirm } from '../../confirm.ts';
-import { parseSignal, SIGNAL_NUMBERS, type SignalOrProbe } from '../../jobs.ts';
+import { maySignal, parseSignal, SIGNAL_NUMBERS, type SignalOrProbe } from '../../jobs.ts';
 import type { OptionSpec } from '../../options.ts';
 import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { commandOf, processesOf, userName } from './processes.ts';
@@ -11,10 +11,17 @@ const USAGE_FAILURE = 2;
 /** How often `killall -w` checks whether its processes have ended. */
 const WAIT_POLL_MS = 1_000;
 
-/** Whether the process exists. */
+/** Returns whether the process exists and may be signaled. */
 function send(process: Tool, pid: number, signal: SignalOrProbe): boolean {
+  if (!maySignal(process, pid)) return false;
   if (signal === 0) return processesOf(process).some((info) => info.pid === pid);
   return (process.peers ?? process.kernel)?.signal(pid, signal) ?? false;
+}
+
+/** Prints why a signal wasn't sent. `subject` starts the message, except in BusyBox. */
+async function complain(process: Tool, pid: number, subject: string): Promise<void> {
+  const reason = maySignal(process, pid) ? 'No such process' : 'Operation not permitted';
+  await process.stderr.write(`${process.isBusybox ? `${process.name}: can't kill pid ${pid}` : subject}: ${reason}\n`);
 }
 
 /** A program that takes its signal as `-9`, `-TERM` or `--signal TERM` beside the options of `spec`. */
@@ -52,7 +59,7 @@ export const kill = signaling({ values: 's' }, async (process, { operands }, sig
   let status = 0;
   for (const word of operands) {
     if (send(process, Number(word), signal)) continue;
-    await process.stderr.write(`kill: ${process.isBusybox ? `can't kill pid ${word}` : `(${word})`}: No such process\n`);
+    await complain(process, Number(word), `kill: (${word})`);
     status = 1;
   }
   return status;
@@ -100,8 +107,10 @@ export const pkill = signaling(
   { ...SELECTION, flags: 'fxcnoe', long: { ...SELECTION.long, echo: 'e' } },
   async (process, options, signal) => {
     if (options.operands[0] === '') throw new UsageError('the pattern may not be empty', USAGE_FAILURE);
-    const found = await select(process, options);
+    const selected = await select(process, options);
+    const found = selected.filter(({ pid }) => maySignal(process, pid));
     for (const { pid } of found) send(process, pid, signal);
+    for (const info of selected) if (!found.includes(info)) await complain(process, info.pid, `pkill: killing pid ${info.pid} failed`);
     if (options.has('e')) await process.stdout.write(found.map(({ name, pid }) => `${name} killed (pid ${pid})\n`).join(''));
     if (options.has('c')) await process.stdout.write(`${found.length}\n`);
     return found.length ? 0 : 1;
@@ -123,6 +132,10 @@ export const killall = signaling(
         if (info.pid === process.pid || info.name !== name || !options.values('u').every((user) => isOwnedBy(process, info, user)))
           continue;
         if (options.has('i') && !(await confirm(`Kill ${name}(${info.pid}) ? (y/N) `))) continue;
+        if (!maySignal(process, info.pid)) {
+          await complain(process, info.pid, `${name}(${info.pid})`);
+          continue;
+        }
         send(process, info.pid, signal);
         signaled.push(info.pid);
         if (options.has('v')) await process.stderr.write(`Killed ${name}(${info.pid}) with signal ${signal && SIGNAL_NUMBERS[signal]!}\n`);
