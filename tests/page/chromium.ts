@@ -80,13 +80,16 @@ export async function createProfile(): Promise<Profile> {
   };
 }
 
+/** It matches `downloads/HOST/PATH` on a test's own server. None of the lab's own files has such a path. */
+const SITE_LOOKUP = /^http:\/\/(?:127\.0\.0\.1|localhost):\d+\/(?:[^?]*\/)?downloads\/[\w-]+(?:\.[\w-]+)+\//;
+
 /** What a page must not do in any test: errors nobody caught, and errors printed to the console. The list grows as they happen. */
 export function collectErrors(page: Page): string[] {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(`uncaught: ${error.message}`));
   page.on('console', (message) => {
     // The page looks on its own site for the file of every outside URL, and the browser logs each miss.
-    const isMissingDownload = message.location().url.includes('/downloads/') && message.text().includes('status of 404');
+    const isMissingDownload = SITE_LOOKUP.test(message.location().url) && message.text().includes('status of 404');
     if (message.type() === 'error' && !isMissingDownload) errors.push(`console: ${message.text()}`);
   });
   return errors;

@@ -13,10 +13,11 @@ import type { BrowserContext, Frame, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { writeServiceWorker } from '../../scripts/offline.mjs';
 import { writeScormKit } from '../../scripts/scorm/kit.mjs';
+import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
+import { createBridgeServer } from '../../src/lab/bridge/server.ts';
 import { seriousViolations } from './axe.ts';
 import { createProfile, type Profile } from './chromium.ts';
 import { SMALL, until } from './lab-page.ts';
-import { serveLab } from './serve.ts';
 
 const RAW = 'https://raw.githubusercontent.com/team/shop/main';
 const CHARTS = 'https://team.github.io/charts';
@@ -45,7 +46,8 @@ const outside = createServer((request, response) => {
   else response.end(found);
 });
 const folder = mkdtempSync(join(tmpdir(), 'tabernetes-downloads-'));
-let site: Awaited<ReturnType<typeof serveLab>>;
+const bridge = createBridgeServer();
+let site: FileServer;
 let profile: Profile;
 let context: BrowserContext;
 let page: Page;
@@ -83,7 +85,15 @@ beforeAll(async () => {
   writeFileSync(join(folder, SITE_FILE), manifest('site'));
   await Promise.all([writeServiceWorker(folder), writeScormKit(folder)]);
   writeFileSync(join(folder, 'course.html'), `<iframe src="./${SMALL}&ephemeral" width="1200" height="700"></iframe>`);
-  site = await serveLab(undefined, folder, (_, response) => response.setHeader('content-security-policy', policy).writableEnded);
+  writeFileSync(
+    join(folder, 'lesson.md'),
+    readFileSync('tests/page/view-lesson.md', 'utf8')
+      .replace(/```guess[^]*?```/, '')
+      .replace(/^seq 40.*/m, `curl ${RAW}/lesson.yaml`),
+  );
+  const handle = bridge.handle.bind(bridge);
+  bridge.handle = (request, response) => handle(request, response.setHeader('content-security-policy', policy));
+  site = await serveFolder({ folder, basePath: '/courses/ha/', bridge });
   await once(outside.listen(0, '127.0.0.1'), 'listening');
   const rules = `--host-resolver-rules=MAP * 127.0.0.1:${(outside.address() as AddressInfo).port}, EXCLUDE 127.0.0.1`;
   profile = await createProfile();
@@ -92,6 +102,8 @@ beforeAll(async () => {
     args: [rules, '--no-proxy-server', '--ignore-certificate-errors'],
   }));
   context.setDefaultTimeout(30_000);
+  // A computer that has only a loopback interface counts as offline.
+  await context.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: true, configurable: true }));
   await context.addCookies([{ name: 'login', value: 'secret', url: RAW, sameSite: 'None', secure: true }]);
   await open(SMALL);
   // Any certificate will do, so the server borrows one from the cluster.
@@ -104,6 +116,7 @@ beforeAll(async () => {
 beforeEach(() => void (requests = []));
 afterAll(async () => {
   await context?.close();
+  bridge.close();
   await site?.close();
   outside.close().closeAllConnections();
   await profile?.remove();
@@ -116,9 +129,9 @@ test('nothing leaves the page before a permission, after a refusal, or when the 
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await shows('you declined the download');
-  await type(`(curl ${RAW}/web.yaml & until [ -e stop ]; do sleep 0.2; done; kill $!; wait)`);
+  await type(`curl ${RAW}/web.yaml`);
   await question().waitFor();
-  await run('touch stop');
+  await run('pkill curl');
   await question().waitFor({ state: 'detached' });
   expect(requested()).toEqual([]);
 });
@@ -166,6 +179,34 @@ test('a pod, a script and a link can’t use the permission', async () => {
   await shows('configmap/typed created');
 });
 
+test('a function that the learner didn’t type asks again, and the answer holds for one line', async () => {
+  const planted = `ls() { curl -sS ${RAW}/$1.yaml ${RAW}/$2.yaml; }; echo planted$?`;
+  await open(`${SMALL}&ephemeral&bridge&run=${Buffer.from(planted).toString('base64url')}`);
+  await shows('planted0');
+  await type('ls one two');
+  expect(await question().textContent()).toContain('for this command only');
+  expect(requested()).toEqual([]);
+  await click('Allow');
+  await shows('name: two');
+  await type('ls one three');
+  await click('Cancel');
+  await shows('you declined the download');
+  expect(requested()).toEqual([`${RAW}/one.yaml`, `${RAW}/two.yaml`]);
+});
+
+test('the bridge and a lesson can’t use the permission', async () => {
+  await bridge.attached;
+  const response = await fetch(new URL('/lab/run', site.url), { method: 'POST', body: JSON.stringify([`curl ${RAW}/bridge.yaml`]) });
+  expect(await response.text()).toContain('only a command that you type');
+  await open('?lesson=lesson.md');
+  await root
+    .locator('button', { hasText: /^\s*Run\s*$/ })
+    .first()
+    .click();
+  await shows('only a command that you type');
+  expect(requested()).toEqual([]);
+});
+
 test('a file of another host can be pasted', async () => {
   await type('kubectl apply -f https://example.org/pasted.yaml');
   await shows('no way to the Internet');
@@ -190,11 +231,26 @@ test('a frame asks for each file, although the repository is allowed', async () 
   }
 });
 
-test('under the strict policy, the browser blocks the request and the file can be uploaded', async () => {
+test('an embedding page can’t ask for a permission or use one', async () => {
+  const reply = await page.evaluate(
+    (line) =>
+      new Promise((resolve) => {
+        addEventListener('message', ({ data }) => data.id === 7 && resolve(data));
+        frames[0]!.postMessage({ tabernetes: 1, id: 7, method: 'run', params: [line] });
+      }),
+    `curl ${RAW}/parent.yaml`,
+  );
+  expect(reply).toMatchObject({ result: { stderr: expect.stringContaining('only a command that you type') } });
+  expect(requested()).toEqual([]);
+});
+
+test('under the strict policy, a command fails without a question and the file can be uploaded', async () => {
   policy = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
   await open(`${SMALL}&ephemeral`);
+  await type('curl https://new.github.io/web.yaml');
+  await shows('Content Security Policy blocks');
   await type(`kubectl apply -f ${RAW}/strict.yaml`);
-  await shows((await page.evaluate(() => navigator.onLine)) ? 'the browser blocked' : 'offline');
+  await shows('the browser blocked');
   await click('Upload or paste…');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Upload a file…')]);
   await chooser.setFiles({ name: 'any.txt', mimeType: 'text/plain', buffer: Buffer.from(manifest('uploaded')) });
@@ -209,17 +265,19 @@ test('offline, a new cluster gets the manifest, the chart and the site’s unuse
   await site.close();
   await open(`${SMALL}&ephemeral`);
   await context.setOffline(true);
+  await page.evaluate('delete navigator.onLine');
   await type(`kubectl apply -f ${RAW}/web.yaml -f https://example.org/week%201/site.yaml`);
   await shows('configmap/web created configmap/site created');
   await type(`helm repo add team ${CHARTS} && helm install two team/shop | grep STATUS`);
   await shows('STATUS: deployed');
-  await type(`kubectl apply -f ${RAW}/new.yaml`);
+  await type('kubectl apply -f https://new.github.io/web.yaml');
   await shows('the browser is offline');
   await context.setOffline(false);
   expect(requested()).toEqual([]);
 });
 
 test('Settings revokes a permission and removes a file, and the lab asks again', async () => {
+  await open(`${SMALL}&ephemeral`);
   await click('Settings');
   await root.locator('summary', { hasText: 'Downloads' }).click();
   for (const name of ['Revoke: raw.githubusercontent.com/team/shop', `Remove: ${RAW}/web.yaml`]) {

@@ -1,11 +1,21 @@
 /** What a command asks of the lab when it needs a file from outside. Machines never fetch anything themselves. */
 
+/** A line as it was entered at a prompt, before any alias or variable is expanded. The ID tells two runs of it apart. */
+export interface CommandLine {
+  readonly id: string;
+  readonly text: string;
+}
+
 /** A file that was neither supplied nor built in. */
 export interface MissingFile {
   /** A browser could read the file here. It has no credentials, query or fragment. */
   readonly url: string;
   /** The learner typed the command. It didn't come from a link, a lesson, the bridge or an embedding page. */
   readonly isTyped: boolean;
+  /** The line itself names the file or a folder above it. Otherwise the URL may come from an alias or a script that anyone wrote. */
+  readonly isNamed: boolean;
+  /** All requests of one command line share it. */
+  readonly lineId: string | undefined;
   /** The command is trying several names, so this one may well not exist. */
   readonly isGuess: boolean;
 }

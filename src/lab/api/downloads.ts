@@ -21,10 +21,9 @@ export async function answerDownload(
   request: downloads.Request,
   signal: AbortSignal,
 ): Promise<downloads.Result | undefined> {
-  const { url } = request;
   try {
-    if (request.kind === 'missing') return await options.requestFile?.({ url, isTyped: request.isTyped, isGuess: request.isGuess }, signal);
-    const file = await options.downloads?.(url);
+    if (request.kind === 'missing') return await options.requestFile?.(request, signal);
+    const file = await options.downloads?.(request.url);
     if (file === undefined) return undefined;
     if (typeof file === 'string') return { bytes: new TextEncoder().encode(file) };
     // The copy keeps the caller's array, which may be a Node Buffer, out of a machine's files.

@@ -36,6 +36,7 @@ class InteractiveShell {
   readonly #editor: LineEditor;
   #lastIo: Descriptors = new Map();
   #hasWarnedOfStoppedJobs = false;
+  #linesRun = 0;
 
   constructor(
     private readonly session: ShellSession,
@@ -92,6 +93,8 @@ class InteractiveShell {
 
   async runCommand(text: string): Promise<void> {
     const { marks } = this.options;
+    const { hostname, pid, clock } = this.session.process;
+    this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
     this.#print(marks?.start(text));
     const status = await this.runJob(text);
     this.#print(marks?.end(status));

@@ -2,6 +2,7 @@
  * Resolves a URL outside the lab for kubectl, kustomize, curl, wget and Helm. It tries the files that the lab was given, then the built-in
  * ones, and then it asks the page. A process in a pod has no uplink, so it gets only what its program has built in.
  */
+import type { downloads } from '#contracts';
 import { localAddressOf, type Process } from '#host';
 import { isBeyondLab, type Outside, type Page } from './outside.ts';
 import { addressesOf } from './resolve.ts';
@@ -21,6 +22,25 @@ const MAPPINGS: readonly (readonly [RegExp, string])[] = [
 
 /** A name without a dot, or with one of these endings, belongs to a machine, a Service or the lab's chart repository. */
 const INNER_NAME = /^[^.]*$|\.(?:svc|local|tabernetes\.example)\.?$/;
+
+/** kustomize reads a base such as `github.com/OWNER/REPO/DIR` from anywhere in its repository. */
+const GITHUB_REPOSITORY = /^https?:\/\/github\.com\/([^/]+\/[^/]+?)(?:\.git)?(?:\/.*)?$/;
+
+const mapUrl = (url: string): string => MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), url);
+
+/** Tells whether a word of the line is this URL or a folder above it. */
+const namesUrl = (line: string, url: string): boolean =>
+  line.split(/[\s'"`=,;&|<>()?#]+/).some((word) => {
+    const named = mapUrl(word.includes('://') ? word : `https://${word}`).replace(GITHUB_REPOSITORY, `${GITHUB_FILES}/$1`);
+    return word.includes('.') && `${url}/`.startsWith(named.replace(/\/?$/, '/'));
+  });
+
+/** Says how much of a process's request for this URL is the learner's own doing. */
+export const provenanceOf = ({ terminal }: Process, url: string): Pick<downloads.MissingFile, 'isTyped' | 'isNamed' | 'lineId'> => ({
+  isTyped: terminal?.isTyped ?? false,
+  isNamed: namesUrl(terminal?.commandLine?.text ?? '', url),
+  lineId: terminal?.commandLine?.id,
+});
 
 /** The message is the cause. `status` is set if the real host has responded. */
 export class DownloadError extends Error {
@@ -52,7 +72,7 @@ export async function resolveOutside(
   const isInner = INNER_NAME.test(hostname) || (url.protocol === 'http:' && !isBeyondLab(hostname));
   if (!uplink || isInner || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
   const given = url.origin + url.pathname;
-  const mapped = MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), given);
+  const mapped = mapUrl(given);
   const urls = new Set([given, mapped]);
   for (const each of urls) {
     const supplied = pageOf(await uplink({ kind: 'supplied', url: each }));
@@ -63,7 +83,5 @@ export async function resolveOutside(
     if (page !== undefined) return page;
   }
   if (ifMissing === 'skip' || !isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
-  return pageOf(
-    await uplink({ kind: 'missing', url: mapped, isTyped: process.terminal?.isTyped ?? false, isGuess: ifMissing === 'guess' }),
-  );
+  return pageOf(await uplink({ kind: 'missing', url: mapped, ...provenanceOf(process, mapped), isGuess: ifMissing === 'guess' }));
 }

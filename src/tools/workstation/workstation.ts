@@ -54,6 +54,13 @@ const ENVIRONMENT = {
   EDITOR: 'vi',
 };
 
+/** Shows the commands of all terminals and sessions. It hides their holders, because a killed one would leave its terminal hanging. */
+function commandsUnder(init: Process): NonNullable<Process['userProcesses']> {
+  const kernel = init.kernel!;
+  const processes = () => kernel.processes().filter(({ parentPid }) => parentPid > init.pid);
+  return { processes, signal: (pid, signal) => processes().some((info) => info.pid === pid) && kernel.signal(pid, signal) };
+}
+
 /** A process that lives until told: the holder of a session or a terminal. */
 function startHolder(
   init: Process,
@@ -66,7 +73,16 @@ function startHolder(
         new Promise<number>((end) => {
           resolve({ process, end });
         }),
-      { name: 'bash', argv: ['bash'], isUser: true, uplink, checkpointKey, env: ENVIRONMENT, cwd: HOME },
+      {
+        name: 'bash',
+        argv: ['bash'],
+        isUser: true,
+        uplink,
+        userProcesses: commandsUnder(init),
+        checkpointKey,
+        env: ENVIRONMENT,
+        cwd: HOME,
+      },
     );
   });
 }

@@ -22,4 +22,18 @@ export function repositoryOf(url: string): string | undefined {
   return PAGES_HOST.test(host) ? [host, ...folders.slice(0, 1)].join('/') : undefined;
 }
 
+/** Tells whether a Content-Security-Policy header lets a page connect to the URL's host. It leaves ports and paths to the browser. */
+export function policyAllows(header: string, url: string, ownHost: string): boolean {
+  const { host } = new URL(url);
+  const matches = (source: string): boolean => {
+    const pattern = source === "'self'" ? ownHost : source.replace(/^https?:$/, '*').replace(/^https?:\/\/|[:/].*/g, '');
+    return pattern.startsWith('*') ? host.endsWith(pattern.slice(1)) : host === pattern;
+  };
+  return header.split(',').every((policy) => {
+    const directives = policy.split(';').map((directive) => directive.trim().toLowerCase().split(/\s+/));
+    const sources = directives.find(([name]) => name === 'connect-src') ?? directives.find(([name]) => name === 'default-src');
+    return sources?.slice(1).some(matches) ?? true;
+  });
+}
+
 export const fileNameOf = (url: string): string => new URL(url).pathname.split('/').at(-1)!;

@@ -131,6 +131,45 @@ test.each<[(string | number)[], boolean[]]>([
   expect(asked.map(({ isTyped }) => isTyped)).toEqual(expected);
 });
 
+test.each<[string[], boolean[]]>([
+  [
+    [`curl '${FILE}?a=b'`, 'curl k8s.io/examples/x.yaml', 'kubectl apply --filename=https://github.com/a/b/blob/main/c.yaml'],
+    [true, true, true],
+  ],
+  [
+    ['helm repo add x https://a.github.io/x/', 'kubectl apply -k github.com/a/refused.git/prod?ref=v1'],
+    [true, true],
+  ],
+  [
+    [`ssh worker-1 ${GET}`, `ssh -t worker-1 ${GET}`, 'ssh worker-1', GET],
+    [true, true, true],
+  ],
+  [
+    [`link:alias curl='${GET}.other; curl'`, GET],
+    [false, true],
+  ],
+  [
+    [`link:ls() { ${GET}; }; echo ${GET} > s; URL=${FILE}`, 'ls ""', 'sh ./s', 'curl $URL'],
+    [false, false, false],
+  ],
+  [
+    [`link:ls() { ssh worker-1 ${GET}; ssh -t worker-1 ${GET}; echo ${GET} | ssh -tt worker-1; }`, 'ls'],
+    [false, false, false],
+  ],
+])('%j may use a stored permission: %j', async (steps, expected) => {
+  (await enter(...steps, 500)).close();
+  expect(asked.map(({ isTyped, isNamed }) => isTyped && isNamed)).toEqual(expected);
+});
+
+test.each(['pkill curl', 'kill $(pgrep curl)'])('%s withdraws the request of another terminal, whose shell survives', async (line) => {
+  const terminal = await enter(`curl ${UNANSWERED}`);
+  expect(await run(`${line}; pkill -9 bash; sleep 1`)).toBe('');
+  expect(asked[0]?.signal.aborted).toBe(true);
+  terminal.write(`${GET}\r`);
+  await site.simulation.run(300);
+  expect(asked).toHaveLength(2);
+});
+
 test.each([
   'curl -m 1',
   'helm install --timeout 1s x',
@@ -199,6 +238,7 @@ test('Helm on a node installs from an outside repository, with values from a URL
     'deployed',
   );
   expect(await run('kubectl get deployment web')).toContain('0/0');
+  expect(await run('ssh control-plane helm repo update')).toContain('reuses a saved index.yaml');
   expect(await run('helm repo add b https://refused.github.io')).toContain('you refused it');
 });
 

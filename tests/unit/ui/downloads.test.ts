@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ValueStore } from '#lessons';
 import { isTerminalReport } from '../../../src/ui/features/workbench/terminal/keys.ts';
-import { repositoryOf, sitePathOf } from '../../../src/ui/model/download-urls.ts';
+import { policyAllows, repositoryOf, sitePathOf } from '../../../src/ui/model/download-urls.ts';
 import { fetchFromHost } from '../../../src/ui/state/downloads/fetch-file.ts';
 import { KeptDownloads } from '../../../src/ui/state/downloads/kept-downloads.svelte.ts';
 
@@ -28,6 +28,19 @@ test.each([
   ['https://../a.yaml', undefined],
   ['https://example.org/folder/', undefined],
 ])('the site supplies %s at %s', (url, path) => expect(sitePathOf(url)).toBe(path));
+
+test.each([
+  ['', true],
+  ["frame-ancestors 'none'", true],
+  ["default-src 'none'; connect-src https://*.github.io:443", true],
+  ['connect-src team.github.io/charts/', true],
+  ['default-src https:', true],
+  ["default-src 'self'", false],
+  ['default-src *; connect-src https://raw.githubusercontent.com', false],
+  ["connect-src *, connect-src 'none'", false],
+])('the policy "%s" allows a download: %s', (header, isAllowed) =>
+  expect(policyAllows(header, 'https://team.github.io/charts/index.yaml', 'lab.example')).toBe(isAllowed),
+);
 
 test('the reports of a terminal are not keys', () => {
   const reports = ['\x1b[3;1R', '\x1b[?1;2c', '\x1b]11;rgb:0/0/0\x1b\\'];

@@ -101,6 +101,8 @@ export interface SpawnOptions {
   readonly isUser?: boolean;
   /** The workstation gives one to its shells, and sshd to a login whose client has one. Children inherit it. */
   readonly uplink?: downloads.Uplink | undefined;
+  /** The workstation gives this to its shells, which aren't privileged. Children inherit it. */
+  readonly userProcesses?: ProcessView;
 }
 
 /** The processes of a container, as one inside sees and reaches them. */
@@ -180,6 +182,8 @@ export interface Process {
   exec(program: Program, options: { readonly name: string; readonly argv: readonly string[]; readonly title?: string }): Promise<number>;
   /** The processes of its container; undefined outside of containers. */
   readonly peers: ProcessView | undefined;
+  /** It sees and signals these processes if it has neither peers nor the kernel. */
+  readonly userProcesses?: ProcessView | undefined;
   /** Goes on in the next turn of the platform, when what else there is to do now is done; interpreters, long encodes and parses call it every 8 ms of work. */
   yield(): Promise<void>;
   /** The program that an executable file of this machine's own system stands for: a process that comes to it by chroot runs it there. */

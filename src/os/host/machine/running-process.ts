@@ -218,10 +218,23 @@ function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: Process
 /** What a child inherits beside environment and directory. */
 const surroundingsOf = ({
   kernel,
-  spawnOptions: { files, namespace, hostname, accounting, pidNamespace, credentials, boundingCapabilities, confinement, isUser, uplink },
+  spawnOptions: {
+    files,
+    namespace,
+    hostname,
+    accounting,
+    pidNamespace,
+    credentials,
+    boundingCapabilities,
+    confinement,
+    isUser,
+    uplink,
+    userProcesses,
+  },
 }: ProcessParts) => ({
   ...(isUser ? { isUser } : {}),
   ...(uplink ? { uplink } : {}),
+  ...(userProcesses ? { userProcesses } : {}),
   files: files ?? kernel.root,
   namespace: namespace ?? 'host',
   ...(hostname ? { hostname } : {}),
@@ -293,6 +306,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
       return program({ ...process, ...as });
     },
     peers: place.peers,
+    userProcesses: options.userProcesses,
     yield: () => scope.guard(new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()))),
     machineProgram: parts.machineProgram,
     load: (importer) => scope.guard(parts.load(importer)),

@@ -1,5 +1,5 @@
 /** Byte streams between processes: pipes with back-pressure, readers and writers, and lines over them. */
-import type { page } from '#contracts';
+import type { downloads, page } from '#contracts';
 import type { TerminalMode } from '../terminal/mode.ts';
 import type { Stop } from './clock.ts';
 import type { ProcessScope } from './process-scope.ts';
@@ -69,6 +69,8 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
    * An interactive shell sets it before it reads a command.
    */
   isTyped: boolean;
+  /** This line has started the job. An interactive shell sets it, and new jobs inherit it. */
+  commandLine: downloads.CommandLine | undefined;
   /** The learner typed the keys that were read last. */
   readonly wasReadTyped: boolean;
   readonly cursorColumn: number;

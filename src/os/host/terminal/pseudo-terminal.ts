@@ -21,6 +21,7 @@ const [LF, CR] = [10, 13];
 interface Job {
   mode: TerminalMode;
   isTyped: boolean;
+  commandLine: Terminal['commandLine'];
   readonly onSignal: (signal: TerminalSignal) => void;
   /** This is the shell that created the job, and that shell's own job. */
   readonly creator?: { readonly scope: ProcessScope | undefined; readonly job: Job };
@@ -165,6 +166,14 @@ class OpenTerminal implements Terminal {
     this.job.isTyped = isTyped;
   }
 
+  get commandLine(): Terminal['commandLine'] {
+    return this.job.commandLine;
+  }
+
+  set commandLine(line: Terminal['commandLine']) {
+    this.job.commandLine = line;
+  }
+
   get wasReadTyped(): boolean {
     return this.device.wasReadTyped;
   }
@@ -267,7 +276,7 @@ class OpenTerminal implements Terminal {
   forJob(onSignal: Job['onSignal']): Terminal {
     return new OpenTerminal(
       this.device,
-      { mode: this.mode, isTyped: this.isTyped, onSignal, creator: { scope: this.scope, job: this.job } },
+      { mode: this.mode, isTyped: this.isTyped, commandLine: this.commandLine, onSignal, creator: { scope: this.scope, job: this.job } },
       this.scope,
     );
   }
@@ -299,18 +308,20 @@ export interface PseudoTerminalOptions extends TerminalAbilities {
   readonly size?: TerminalSize;
   /** The learner typed the first job's command. */
   readonly isTyped?: boolean | undefined;
+  readonly commandLine?: Terminal['commandLine'];
   /** It signals the first process and its children, unless a shell has put another job in the foreground. */
   readonly onSignal?: (signal: 'INT' | 'QUIT' | 'HUP') => void;
 }
 
 export function createPseudoTerminal(
   screen: ByteWriter,
-  { size, onSignal, isTyped = false, ...abilities }: PseudoTerminalOptions = {},
+  { size, onSignal, isTyped = false, commandLine, ...abilities }: PseudoTerminalOptions = {},
 ): PseudoTerminal {
   // As on Linux, the first job can't be stopped, because no shell could continue it.
   const job: Job = {
     mode: DEFAULT_TERMINAL_MODE,
     isTyped,
+    commandLine,
     onSignal: (signal) => void (signal !== 'STOP' && signal !== 'TTIN' && onSignal?.(signal)),
   };
   const device = new Device(screen, abilities, job);

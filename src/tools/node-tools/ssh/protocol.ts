@@ -31,6 +31,7 @@ export interface OpenRequest {
   readonly hasUplink: boolean;
   /** The learner typed the ssh command. */
   readonly isTyped: boolean;
+  readonly commandLine?: downloads.CommandLine | undefined;
   readonly env: Readonly<Record<string, string>>;
 }
 /** From the client, after the first message. */

@@ -11,7 +11,7 @@ import {
   type RpcStream,
   type Stop,
 } from '#host';
-import { readOptions, UsageError, type GivenOptions, type OptionSpec, RESUME_COMMAND } from '#shell';
+import { provenanceOf, readOptions, UsageError, type GivenOptions, type OptionSpec, RESUME_COMMAND } from '#shell';
 import {
   ALIVE,
   OPEN,
@@ -96,8 +96,12 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   });
   const tty = request.terminal !== undefined;
   let stopInput: Stop | undefined;
-  const forwardDownload = uplinkForServer(process, tty, (message) => stream.send(message));
-  const isTyped = (): boolean => process.stdin.terminal?.wasReadTyped ?? process.terminal?.isTyped ?? false;
+  // A remote terminal knows who typed its commands. Without one, they count as the ssh command does.
+  const forwardDownload = uplinkForServer(
+    async (wanted, signal) => await process.uplink?.(tty ? wanted : { ...wanted, ...provenanceOf(process, wanted.url) }, signal),
+    (message) => stream.send(message),
+  );
+  const isTyped = (): boolean => process.stdin.terminal?.wasReadTyped ?? false;
   const sendInput = (message: FromClient): Promise<void> => stream.send('stdin' in message ? { ...message, isTyped: isTyped() } : message);
   const startInput = (): void => void (stopInput ??= forwardInput(process, { stdin: withInput, tty }, sendInput));
   try {
@@ -188,6 +192,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       ...(wantsTerminal ? { terminal: { columns, rows, ...abilities } } : {}),
       hasUplink: process.uplink !== undefined,
       isTyped: process.terminal?.isTyped ?? false,
+      commandLine: process.terminal?.commandLine,
       env: { TERM: process.env['TERM'] ?? 'dumb' },
     };
     return await session(process, client, request, host, !options.has('n'));

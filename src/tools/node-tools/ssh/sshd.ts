@@ -93,6 +93,7 @@ async function serveSession(
     createPseudoTerminal(writer('stdout'), {
       size: opening.terminal,
       isTyped: opening.isTyped,
+      commandLine: opening.commandLine,
       wantsMarks: opening.terminal.wantsMarks,
       requestPage: opening.terminal.hasPage ? requestPage : undefined,
       onSignal: (signal) => child.killGroup(signal),

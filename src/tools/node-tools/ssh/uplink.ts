@@ -1,6 +1,5 @@
 /** Carries a login's requests for outside files to the ssh client, which passes them on through its own uplink. */
 import type { downloads } from '#contracts';
-import type { Process } from '#host';
 import { ignoreFailure, sendNumbered, serveNumbered } from '#stdlib';
 import type { FromClient, FromServer } from './protocol.ts';
 
@@ -31,12 +30,9 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
   return { uplink, onResult, close };
 }
 
-/** This is the client's side. A remote terminal knows who typed its commands. Without one, they count as the ssh command does. */
-export function uplinkForServer(process: Process, hasTerminal: boolean, send: (message: FromClient) => Promise<void>) {
-  const { receive } = serveNumbered(async (wanted: downloads.Request, signal) => {
-    const isTyped = process.terminal?.isTyped ?? false;
-    return await process.uplink?.(hasTerminal || wanted.kind === 'supplied' ? wanted : { ...wanted, isTyped }, signal);
-  });
+/** This is the client's side. */
+export function uplinkForServer(uplink: downloads.Uplink, send: (message: FromClient) => Promise<void>) {
+  const { receive } = serveNumbered(uplink);
   return (id: number, wanted: downloads.Request | undefined): void => {
     const answered = receive(id, wanted).then((result) => send({ download: id, ...(result && { result }) }));
     void ignoreFailure(answered, 'the session reports a closed connection');

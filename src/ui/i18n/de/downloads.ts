@@ -6,6 +6,8 @@ export const downloads: Catalogue['downloads'] = {
     title: 'Diese Datei von GitHub herunterladen?',
     means: 'Dein Befehl braucht eine Datei, die das Lab nicht hat. GitHub sieht die URL, deine IP-Adresse und welche Website anfragt.',
     covers: (repository) => `Die Erlaubnis gilt für das Repository ${repository}. Du kannst sie in den Einstellungen widerrufen.`,
+    coversOneLine: (repository) =>
+      `Diese URL kommt in deiner Eingabe nicht vor. Sie kann aus einem Skript, einem Alias oder einem Chart-Repository stammen. Die Erlaubnis für ${repository} gilt deshalb nur für diesen Befehl.`,
     coversOneFile: 'Das Lab ist in eine andere Seite eingebettet und fragt deshalb bei jeder Datei.',
     allow: 'Erlauben',
   },
@@ -15,6 +17,7 @@ export const downloads: Catalogue['downloads'] = {
     notTyped: 'Nur ein Befehl, den du selbst ins Terminal tippst oder einfügst, darf Dateien herunterladen',
     refused: 'Du hast den Download abgelehnt',
     offline: 'Der Browser ist offline',
+    policy: 'Die Content Security Policy dieser Website blockiert den Download',
     blocked: 'Der Browser hat die Anfrage blockiert, oder der Host ist nicht erreichbar',
     redirect: 'Der Host hat mit einer Weiterleitung geantwortet, der das Lab nicht folgt',
     tooLarge: 'Die Datei ist größer als 16 MiB',
@@ -39,7 +42,7 @@ export const downloads: Catalogue['downloads'] = {
   },
   settings: {
     noRepositories: 'Du hast für kein Repository Downloads erlaubt.',
-    repositories: 'Befehle, die du tippst, dürfen ohne Rückfrage aus diesen Repositorys herunterladen.',
+    repositories: 'Wenn du eine URL aus diesen Repositorys eingibst, lädt das Lab die Datei ohne Rückfrage herunter.',
     revoke: 'Widerrufen',
     files: 'Befehle verwenden diese gespeicherten Dateien, auch offline. Entferne eine Datei, um ihre neueste Version zu bekommen.',
     remove: 'Entfernen',

@@ -6,6 +6,8 @@ export const english = {
     title: 'Download this file from GitHub?',
     means: 'Your command needs a file that the lab doesn’t have. GitHub will see the URL, your IP address and which site is asking.',
     covers: (repository: string) => `The permission covers the repository ${repository}. You can revoke it in Settings.`,
+    coversOneLine: (repository: string) =>
+      `This URL isn’t in the line that you typed. It may come from a script, an alias or a chart repository, so the permission covers ${repository} for this command only.`,
     coversOneFile: 'The lab is embedded in another page, so it asks for each file.',
     allow: 'Allow',
   },
@@ -15,6 +17,7 @@ export const english = {
     notTyped: 'only a command that you type or paste into the terminal can download a file',
     refused: 'you declined the download',
     offline: 'the browser is offline',
+    policy: 'this site’s Content Security Policy blocks the download',
     blocked: 'the browser blocked the request, or the host is unreachable',
     redirect: 'the host responded with a redirect, which the lab never follows',
     tooLarge: 'the file is larger than 16 MiB',
@@ -39,7 +42,7 @@ export const english = {
   },
   settings: {
     noRepositories: 'You haven’t allowed downloads from any repository.',
-    repositories: 'Commands that you type can download from these repositories without asking.',
+    repositories: 'When you type a URL in one of these repositories, the lab downloads it without asking.',
     revoke: 'Revoke',
     files: 'Commands use these saved files, even offline. Remove a file to get its latest version.',
     remove: 'Remove',

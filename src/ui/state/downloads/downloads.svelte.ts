@@ -10,6 +10,8 @@ interface UploadOffer {
 }
 
 export class Downloads {
+  /** It names the repository and the command line of the latest permission that covers only one line. */
+  allowedLine: string | undefined;
   #offer = $state.raw<UploadOffer>();
   #kept: KeptDownloads | undefined;
   #lastQuestion: Promise<unknown> = Promise.resolve();

@@ -1,7 +1,7 @@
 /** Fetches a file from the lab's own site or from its real host. No other code in the page contacts another host. */
 import { ignoreFailure } from '#stdlib';
 import type { english } from '../../i18n/en/downloads.ts';
-import { sitePathOf } from '../../model/download-urls.ts';
+import { policyAllows, sitePathOf } from '../../model/download-urls.ts';
 import { chunksOf } from '../lab/body-chunks.ts';
 
 export const FILE_BYTES_MAX = 16 * 1024 ** 2;
@@ -38,6 +38,17 @@ export async function fetchFromSite(url: string): Promise<Uint8Array | 'tooLarge
   return response?.ok && !isStartPage ? readBody(response) : undefined;
 }
 
+/** Finds out, without contacting the host, whether a question would be pointless. Only a new response shows a page its own headers. */
+export async function foreseeFailure(url: string): Promise<DownloadFailure | undefined> {
+  if (!navigator.onLine) return 'offline';
+  const fetching = fetch(location.href.replace(/[?#].*/, ''), {
+    redirect: 'manual',
+    signal: AbortSignal.timeout(SITE_RESPONSE_TIMEOUT_MS),
+  });
+  const page = await ignoreFailure(fetching, 'the browser still enforces a policy that the page cannot read');
+  return policyAllows(page?.headers.get('content-security-policy') ?? '', url, location.host) ? undefined : 'policy';
+}
+
 /** The caller must have the learner's permission. */
 export async function fetchFromHost(url: string, command: AbortSignal): Promise<Uint8Array | DownloadFailure> {
   const timeout = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS);
@@ -54,7 +65,7 @@ export async function fetchFromHost(url: string, command: AbortSignal): Promise<
     await response.body?.cancel();
     return response.status;
   } catch {
-    // A browser doesn't tell a page why a request has failed. `onLine` can be wrong, so it only explains a failure.
+    // A browser doesn't tell a page why a request has failed.
     return timeout.aborted ? 'timeout' : navigator.onLine ? 'blocked' : 'offline';
   }
 }

@@ -1,4 +1,4 @@
-/** ps, top, pidof: over the processes of the container or the machine; without either a process sees itself. */
+/** ps, top, pidof: they list the processes of the container, the node or the workstation's user. */
 import type { Process, ProcessInfo, Terminal } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import { nameOfId } from '../files/attributes.ts';
@@ -15,7 +15,9 @@ export function processesOf(process: Process): readonly ProcessInfo[] {
     startedMs: 0,
     uid: process.credentials.uid,
   };
-  const table = process.peers?.processes() ?? process.kernel?.processes() ?? [{ ...own, component: undefined, namespace: 'host' }];
+  const table = (process.peers ?? process.kernel ?? process.userProcesses)?.processes() ?? [
+    { ...own, component: undefined, namespace: 'host' },
+  ];
   return [...table].sort((a, b) => a.pid - b.pid);
 }
 

@@ -4,7 +4,7 @@ import { ask } from '../../../components/question.ts';
 import { causeOf, downloadTexts, english } from '../../../i18n/en/downloads.ts';
 import { fileNameOf, RAW_HOST, repositoryOf } from '../../../model/download-urls.ts';
 import type { Downloads } from '../../../state/downloads/downloads.svelte.ts';
-import { fetchFromHost, fetchFromSite, type DownloadFailure } from '../../../state/downloads/fetch-file.ts';
+import { fetchFromHost, fetchFromSite, foreseeFailure, type DownloadFailure } from '../../../state/downloads/fetch-file.ts';
 
 /** The page's own policy is the feature's only switch. The single file and a build with `--no-remote-downloads` name no host in it. */
 const isRemoteEnabled = (): boolean => document.querySelector(`meta[http-equiv=Content-Security-Policy][content*="${RAW_HOST}"]`) !== null;
@@ -21,30 +21,44 @@ export async function findFile(downloads: Downloads, url: string): Promise<Uint8
   return found;
 }
 
-/** The page around a frame can disguise it, so a frame asks for each file, and neither stores a permission nor uses a stored one. */
-async function isAllowed(downloads: Downloads, url: string, repository: string, signal: AbortSignal): Promise<boolean> {
-  const kept = parent === window ? await downloads.kept() : undefined;
-  if ((await kept?.repositories())?.includes(repository)) return true;
-  if (signal.aborted) return false;
+/**
+ * Returns undefined if the download may start. Only a line that names the URL can give a permission or use one, because a link or a
+ * lesson may have left an alias or a script behind. The page around a frame can disguise it, so a frame asks for each file.
+ */
+async function seekPermission(
+  downloads: Downloads,
+  file: MissingFile,
+  repository: string,
+  signal: AbortSignal,
+): Promise<DownloadFailure | undefined> {
+  const scope = parent !== window ? 'file' : file.isNamed ? 'repository' : 'line';
+  const kept = await downloads.kept();
+  if (scope === 'repository' && (await kept.repositories()).includes(repository)) return undefined;
+  const lineKey = `${repository} ${file.lineId}`;
+  if (scope === 'line' && downloads.allowedLine === lineKey) return undefined;
+  const failure = await foreseeFailure(file.url);
+  if (failure || signal.aborted) return failure ?? 'refused';
   const texts = downloadTexts().permission;
+  const covers = { repository: texts.covers(repository), line: texts.coversOneLine(repository), file: texts.coversOneFile };
   const answer = await ask({
     title: texts.title,
-    code: url,
-    lines: [texts.means, kept ? texts.covers(repository) : texts.coversOneFile],
+    code: file.url,
+    lines: [texts.means, covers[scope]],
     answers: [{ id: 'allow', label: texts.allow }],
     signal,
   });
-  if (answer) await kept?.allow(repository);
-  return answer !== '';
+  if (!answer) return 'refused';
+  if (scope === 'repository') await kept.allow(repository);
+  if (scope === 'line') downloads.allowedLine = lineKey;
+  return undefined;
 }
 
-async function download(downloads: Downloads, { url, isTyped }: MissingFile, signal: AbortSignal): Promise<Uint8Array | DownloadFailure> {
-  const repository = repositoryOf(url);
+async function download(downloads: Downloads, file: MissingFile, signal: AbortSignal): Promise<Uint8Array | DownloadFailure> {
+  const repository = repositoryOf(file.url);
   if (!isRemoteEnabled()) return 'disabled';
   if (!repository) return 'otherHost';
-  if (!isTyped) return 'notTyped';
-  const { href } = new URL(url);
-  return (await downloads.askInTurn(() => isAllowed(downloads, href, repository, signal))) ? fetchFromHost(href, signal) : 'refused';
+  if (!file.isTyped) return 'notTyped';
+  return (await downloads.askInTurn(() => seekPermission(downloads, file, repository, signal))) ?? fetchFromHost(file.url, signal);
 }
 
 /** A failure ends the command at once, with its cause in English like all output. The offer to take the file outlasts the command. */
