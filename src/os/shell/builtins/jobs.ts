@@ -153,8 +153,8 @@ async function kill(args: readonly string[], shell: RunningShell): Promise<numbe
       if (signal) job.send(signal);
     } else if (word.startsWith('%')) status = await refuse(shell, 'kill', `${word}: no such job`);
     else {
-      const { kernel, peers } = shell.host.process;
-      const table = maySignal(shell.host.process, Number(word)) ? (peers ?? kernel) : undefined;
+      const { kernel, peers, userProcesses } = shell.host.process;
+      const table = maySignal(shell.host.process, Number(word)) ? (peers ?? kernel ?? userProcesses) : undefined;
       const found = signal ? table?.signal(Number(word), signal) : table?.processes().some((info) => info.pid === Number(word));
       const reason = table ? 'No such process' : 'Operation not permitted';
       if (!found) status = await fail({ bash: `(${word}) - ${reason}`, dash: `${reason}\n`, ash: `can't kill pid ${word}: ${reason}` });

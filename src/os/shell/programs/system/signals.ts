@@ -15,7 +15,7 @@ const WAIT_POLL_MS = 1_000;
 function send(process: Tool, pid: number, signal: SignalOrProbe): boolean {
   if (!maySignal(process, pid)) return false;
   if (signal === 0) return processesOf(process).some((info) => info.pid === pid);
-  return (process.peers ?? process.kernel)?.signal(pid, signal) ?? false;
+  return (process.peers ?? process.kernel ?? process.userProcesses)?.signal(pid, signal) ?? false;
 }
 
 /** Prints why a signal wasn't sent. `subject` starts the message, except in BusyBox. */
