@@ -30,6 +30,7 @@ export { recordUpdate, type FieldWrite } from './managed-fields.ts';
 export * from './jsonpath.ts';
 export {
   CelError,
+  celFormatted,
   celOptional,
   celText,
   compileCel,
@@ -38,4 +39,5 @@ export {
   type CelType,
   type CelTypes,
 } from './cel/index.ts';
+export { estimateCost as estimateCelCost } from './cel/cost.ts';
 export * from './simulated-images.ts';

@@ -4,7 +4,7 @@ import { deepEqual, forbiddenField, invalid, notSupported, required, type FieldE
 import { PatternError, type Regexps } from '#stdlib';
 import { isJsonObject, type JsonSchema } from './json-schema.ts';
 import { pruneBySchema } from './structural-values.ts';
-import { ruleErrors } from './value-rules.ts';
+import { ruleErrors, type SchemaAt } from './value-rules.ts';
 import { validateBySchema } from './value-validation.ts';
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
@@ -145,28 +145,72 @@ function patternRules({ pattern }: JsonSchema, at: FieldPath, regexps: Regexps):
   }
 }
 
-/** A schema within a definition's schema, and its place. */
-interface Placed {
-  readonly schema: JsonSchema;
-  readonly at: FieldPath;
+/** A schema may describe the fields that every resource has, but it can restrict only the name. */
+function resourceRules({ properties }: JsonSchema, at: FieldPath, isRoot: boolean): FieldError[] {
+  const errors = Object.entries({ apiVersion: 'string', kind: 'string', metadata: 'object' }).flatMap(([name, type]) => {
+    const own = properties?.[name];
+    return own && own.type !== type ? [invalid(at.child('properties').key(name).child('type'), own.type ?? '', `must be ${type}`)] : [];
+  });
+  const { type: _type, default: _default, properties: fields, ...rest } = properties?.['metadata'] ?? {};
+  const isRestricted =
+    Object.values(rest).some(Boolean) || Object.keys(fields ?? {}).some((name) => name !== 'name' && name !== 'generateName');
+  const message = 'must not specify anything other than name and generateName, but metadata is implicitly specified';
+  return isRoot && isRestricted ? [...errors, forbiddenField(at.child('properties').key('metadata'), message)] : errors;
+}
+
+/** Returns the schemas in allOf, anyOf, oneOf and not. */
+function branchesOf({ schema, at }: SchemaAt): SchemaAt[] {
+  const listed = (['allOf', 'anyOf', 'oneOf'] as const).flatMap((name) =>
+    (schema[name] ?? []).map((each, index) => ({ schema: each, at: at.child(name).index(index) })),
+  );
+  return schema.not ? [...listed, { schema: schema.not, at: at.child('not') }] : listed;
+}
+
+/** Whatever a branch mentions must be declared outside of it too. As in Kubernetes, only the root's branches are checked. */
+function undeclaredRules(branch: SchemaAt, declared: JsonSchema | undefined, at: FieldPath): FieldError[] {
+  if (!declared) return [required(at, `because it is defined in ${String(branch.at)}`)];
+  const { items, properties } = branch.schema;
+  return [
+    ...branchesOf(branch).flatMap((each) => undeclaredRules(each, declared, at)),
+    ...(items ? undeclaredRules({ schema: items, at: branch.at.child('items') }, declared.items, at.child('items')) : []),
+    ...Object.entries(properties ?? {}).flatMap(([name, schema]) =>
+      undeclaredRules(
+        { schema, at: branch.at.child('properties').key(name) },
+        declared.properties?.[name],
+        at.child('properties').key(name),
+      ),
+    ),
+  ];
+}
+
+interface Placed extends SchemaAt {
   readonly where: Where;
+  /** The lists and maps around the schema, the outermost first. */
+  readonly collections: readonly SchemaAt[];
 }
 
 /** Yields a schema and all schemas in it, except the `anyOf` that spells out x-kubernetes-int-or-string. */
-function* schemasIn(schema: JsonSchema, at: FieldPath, where: Where, mayListTypes = false): Generator<Placed> {
-  yield { schema, at, where };
+function* schemasIn(
+  schema: JsonSchema,
+  at: FieldPath,
+  where: Where,
+  collections: readonly SchemaAt[],
+  mayListTypes = false,
+): Generator<Placed> {
+  yield { schema, at, where, collections };
+  const nested = [...collections, { schema, at }];
   const below = (place: Where): Where => (where === 'inside' ? where : place);
   for (const [name, property] of Object.entries(schema.properties ?? {}))
-    yield* schemasIn(property, at.child('properties').key(name), below('property'));
-  if (isJsonObject(schema.items)) yield* schemasIn(schema.items, at.child('items'), below('items'));
+    yield* schemasIn(property, at.child('properties').key(name), below('property'), collections);
+  if (isJsonObject(schema.items)) yield* schemasIn(schema.items, at.child('items'), below('items'), nested);
   if (isJsonObject(schema.additionalProperties))
-    yield* schemasIn(schema.additionalProperties, at.child('additionalProperties'), below('property'));
+    yield* schemasIn(schema.additionalProperties, at.child('additionalProperties'), below('property'), nested);
   for (const name of ['allOf', 'anyOf', 'oneOf'] as const) {
     if (name === 'anyOf' && (where !== 'inside' || mayListTypes) && deepEqual(schema.anyOf, intOrString)) continue;
     for (const [index, each] of (schema[name] ?? []).entries())
-      yield* schemasIn(each, at.child(name).index(index), 'inside', where !== 'inside' && name === 'allOf' && index === 0);
+      yield* schemasIn(each, at.child(name).index(index), 'inside', collections, where !== 'inside' && name === 'allOf' && index === 0);
   }
-  if (schema.not) yield* schemasIn(schema.not, at.child('not'), 'inside');
+  if (schema.not) yield* schemasIn(schema.not, at.child('not'), 'inside', collections);
 }
 
 function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
@@ -177,7 +221,7 @@ function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
 
 /** Everything wrong with a schema; `at` is where it stands. */
 export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
-  const all = [...schemasIn(root, at, 'root')];
+  const all = [...schemasIn(root, at, 'root', [])];
   const check = (rules: (placed: Placed) => FieldError[]): FieldError[] => all.flatMap(rules);
   const errors = check(({ schema, at }) => [...ownRules(schema, at), ...itemsRules(schema, at), ...listRules(schema, at)]);
   if (root.nullable) errors.push(forbiddenField(at.child('nullable'), 'nullable cannot be true at the root'));
@@ -187,10 +231,12 @@ export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps
     return [...errors, invalid(at, '', "OpenAPIV3Schema 'schema' is not supported")];
   const structural = check(({ schema, at, where }) => [
     ...(where === 'inside' ? insideRules(schema, at) : typeRules(schema, at, where)),
+    ...(where === 'root' || schema['x-kubernetes-embedded-resource'] ? resourceRules(schema, at, where === 'root') : []),
     ...patternRules(schema, at, regexps),
   ]);
+  structural.push(...branchesOf({ schema: root, at }).flatMap((branch) => undeclaredRules(branch, root, at)));
   structural.sort((a, b) => (a.field < b.field ? -1 : 1));
   if (structural.length > 0) return [...structural, ...errors];
   const defaults = check(({ schema, at }) => defaultRules(schema, at, regexps));
-  return [...defaults, ...errors, ...check(({ schema, at, where }) => ruleErrors(schema, at, regexps, where === 'root'))];
+  return [...defaults, ...errors, ...check((placed) => ruleErrors(placed, placed.collections, regexps, placed.where === 'root'))];
 }

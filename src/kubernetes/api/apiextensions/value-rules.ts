@@ -1,10 +1,12 @@
 // Rules in CEL that a definition's schema holds its values against (x-kubernetes-validations), in the words of apiextensions' cel validation.
 import {
   CelError,
+  celFormatted,
   celOptional,
   compileCel,
   deepEqual,
   duplicate,
+  estimateCelCost,
   forbiddenField,
   invalid,
   invalidWithoutValue,
@@ -19,6 +21,7 @@ import type { Release } from '#releases';
 import { goSyntax } from '../go/syntax.ts';
 import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule } from './json-schema.ts';
 import type { ValidationContext } from '../kind.ts';
+import { budgetErrors, maxRunsOf, maxSizeOf } from './rule-budget.ts';
 
 const NAMES = ['self', 'oldSelf'] as const;
 const comparesVersions = ({ rule, messageExpression = '' }: ValidationRule): boolean => /\boldSelf\b/.test(`${rule} ${messageExpression}`);
@@ -45,12 +48,23 @@ function errorOf(rule: ValidationRule, at: string, shown: unknown, message: stri
   return typeof shown === 'object' ? invalidWithoutValue(field, message) : invalid(field, shown, message);
 }
 
+/** Returns a value as rules see it: its dates and durations aren't strings. */
+function celValueOf(value: unknown, schema: JsonSchema | undefined): unknown {
+  if (!schema) return value;
+  if (typeof value === 'string') return celFormatted(value, schema.format);
+  if (Array.isArray(value)) return value.map((item) => celValueOf(item, schema.items));
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, celValueOf(item, propertyOf(schema, name))]));
+}
+
 /** Holds a value against one rule. */
-function judge(rule: ValidationRule, { value, old, path, regexps, release }: Subject, type: string): FieldError[] {
-  const previous = rule.optionalOldSelf ? celOptional(old) : old;
+function judge(rule: ValidationRule, { value, old, path, regexps, release }: Subject, schema: JsonSchema): FieldError[] {
+  const { type = 'object' } = schema;
+  const [self, oldSelf] = [value, old].map((each) => celValueOf(each, schema));
+  const previous = rule.optionalOldSelf ? celOptional(oldSelf) : oldSelf;
   if (comparesVersions(rule) && previous === undefined) return [];
   const evaluate = (expression: string): unknown =>
-    compileCel(expression, NAMES, regexps).evaluate((name) => (name === 'self' ? value : previous));
+    compileCel(expression, NAMES, regexps).evaluate((name) => (name === 'self' ? self : previous));
   try {
     if (evaluate(rule.rule) === true) return [];
     const evaluatedMessage = rule.messageExpression ? evaluate(rule.messageExpression) : undefined;
@@ -79,7 +93,7 @@ function oldItem(item: unknown, old: unknown, schema: JsonSchema): unknown {
 function broken(subject: Subject, schema: JsonSchema): FieldError[] {
   const { value, old, path } = subject;
   if (value === undefined || value === null || (old !== undefined && deepEqual(value, old))) return [];
-  const errors = (schema['x-kubernetes-validations'] ?? []).flatMap((rule) => judge(rule, subject, schema.type ?? 'object'));
+  const errors = (schema['x-kubernetes-validations'] ?? []).flatMap((rule) => judge(rule, subject, schema));
   if (Array.isArray(value) && schema.items)
     for (const [index, item] of value.entries())
       errors.push(...broken({ ...subject, value: item, old: oldItem(item, old, schema), path: `${path}[${index}]` }, schema.items));
@@ -132,7 +146,10 @@ const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvali
 function celTypeOf(schema: JsonSchema, isResource = schema['x-kubernetes-embedded-resource'] === true): CelType {
   const { type = '', items, properties = {}, format } = schema;
   const name = schema['x-kubernetes-int-or-string'] ? undefined : type === 'string' && !format ? type : CEL_TYPES[type];
-  if (type !== 'object' || schema.additionalProperties) return { name, item: isJsonObject(items) ? celTypeOf(items) : undefined };
+  if (type !== 'object' || schema.additionalProperties) {
+    const [item, value] = [items, schema.additionalProperties].map((each) => (isJsonObject(each) ? celTypeOf(each) : undefined));
+    return { name, item, value, maxSize: maxSizeOf(schema) };
+  }
   return {
     name,
     field(field) {
@@ -151,13 +168,15 @@ export function isFieldOf(schema: JsonSchema, fieldPath: string): boolean {
   return current !== undefined;
 }
 
-function compileErrors(rule: ValidationRule, self: CelType, at: FieldPath, regexps: Regexps): FieldError[] {
+function compileErrors(rule: ValidationRule, self: CelType, at: FieldPath, regexps: Regexps, runs: number): FieldError[] {
   const check = (field: 'rule' | 'messageExpression', type: string, wrongType: string): FieldError[] => {
     const refusal = (message: string): FieldError[] => [invalid(at.child(field), goSyntax('apiextensions.ValidationRule', rule), message)];
     try {
       const program = compileCel(rule[field]!, NAMES, regexps);
       program.checkPatterns();
-      return (program.checkTypes({ self, oldSelf: rule.optionalOldSelf ? {} : self }) ?? type) === type ? [] : refusal(wrongType);
+      const types = { self, oldSelf: rule.optionalOldSelf ? {} : self };
+      if ((program.checkTypes(types) ?? type) !== type) return refusal(wrongType);
+      return budgetErrors(at, field, estimateCelCost(program.tree(), types).cost * (field === 'rule' ? runs : 1));
     } catch (error) {
       if (!(error instanceof CelError)) throw error;
       return refusal(field === 'rule' ? error.message : `messageExpression ${error.message}`);
@@ -171,8 +190,16 @@ function compileErrors(rule: ValidationRule, self: CelType, at: FieldPath, regex
   return errors;
 }
 
-/** What is wrong with the rules of a schema; `at` is where it stands. */
-export function ruleErrors(schema: JsonSchema, at: FieldPath, regexps: Regexps, isRoot: boolean): FieldError[] {
+/** A schema within a definition's schema, and its path. */
+export interface SchemaAt {
+  readonly schema: JsonSchema;
+  readonly at: FieldPath;
+}
+
+/** Returns what is wrong with a schema's rules. `collections` are the lists and maps around it, the outermost first. */
+export function ruleErrors({ schema, at }: SchemaAt, collections: readonly SchemaAt[], regexps: Regexps, isRoot: boolean): FieldError[] {
+  const listWithoutKeys = collections.find((each) => each.schema.items && each.schema['x-kubernetes-list-type'] !== 'map');
+  const around = collections.map((each) => each.schema);
   return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index): FieldError[] => {
     const place = at.child('x-kubernetes-validations').index(index);
     const { message, reason, fieldPath } = rule;
@@ -183,6 +210,12 @@ export function ruleErrors(schema: JsonSchema, at: FieldPath, regexps: Regexps, 
     if (typeof reason === 'string' && !REASONS.includes(reason)) errors.push(notSupported(place.child('reason'), reason, REASONS));
     if (fieldPath && !isFieldOf(schema, fieldPath))
       errors.push(invalid(place.child('fieldPath'), fieldPath, 'fieldPath must be a valid path'));
-    return errors.length > 0 ? errors : compileErrors(rule, celTypeOf(schema, isRoot || undefined), place, regexps);
+    if (errors.length > 0) return errors;
+    errors.push(...compileErrors(rule, celTypeOf(schema, isRoot || undefined), place, regexps, maxRunsOf(schema, around)));
+    if (listWithoutKeys && /\boldSelf\b/.test(rule.rule)) {
+      const detail = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${String(listWithoutKeys.at)}`;
+      errors.push(invalid(place.child('rule'), rule.rule, detail));
+    }
+    return errors;
   });
 }

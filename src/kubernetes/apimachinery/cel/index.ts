@@ -1,11 +1,12 @@
 // CEL, the Common Expression Language, as Kubernetes evaluates it. Expressions are checked for their syntax and names, and partly for types.
-import { PatternError, type Regexps } from '#stdlib';
+import { PatternError, tryParseDuration, type Regexps } from '#stdlib';
+import { maybeParseTime } from '../time.ts';
 import { evaluate, macros, typeNames, type Variables } from './evaluate.ts';
 import { globalFunctions, methods } from './functions.ts';
 import { takesPattern } from './patterns.ts';
 import { CelSyntaxError, parseExpression, type Expression } from './syntax.ts';
 import { inferType, type CelType, type CelTypes } from './types.ts';
-import { CelError, Optional, textOf } from './values.ts';
+import { CelError, Duration, Optional, textOf, Timestamp } from './values.ts';
 
 /** An expression that was read and knows all its names. */
 export interface CelProgram {
@@ -100,6 +101,14 @@ export function compileCel(text: string, known: readonly string[], regexps: Rege
 
 /** A value for expressions that may be missing: `oldSelf.hasValue()`. */
 export const celOptional = (value: unknown): unknown => new Optional(value);
+
+/** Returns the timestamp or duration that a string with this OpenAPI format stands for. Any other string stays as it is. */
+export function celFormatted(text: string, format: string | undefined): unknown {
+  if (format !== 'duration' && format !== 'date' && format !== 'date-time') return text;
+  const ms = format === 'duration' ? tryParseDuration(text) : maybeParseTime(format === 'date' ? `${text}T00:00:00Z` : text);
+  if (ms === undefined) return text;
+  return format === 'duration' ? new Duration(ms) : new Timestamp(ms);
+}
 
 /** A value as `string()` writes it. Throws CelError for lists and maps. */
 export const celText = (value: unknown): string => textOf(value);

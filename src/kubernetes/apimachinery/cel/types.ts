@@ -10,6 +10,10 @@ export interface CelType {
   /** Returns the type of an object's field, or undefined if there is no such field. Without this function, any field may exist. */
   readonly field?: (name: string) => CelType | undefined;
   readonly item?: CelType | undefined;
+  /** The type of a map's values. */
+  readonly value?: CelType | undefined;
+  /** The most bytes, items or entries that a value can have. */
+  readonly maxSize?: number | undefined;
 }
 /** The types of the variables that have one. */
 export type CelTypes = Readonly<Record<string, CelType>>;
@@ -55,6 +59,7 @@ function operatorType({ operator, operands, at }: Extract<Expression, { type: 'o
 }
 
 function callType({ name, of, parameters }: Extract<Expression, { type: 'call' }>, types: CelTypes, fail: Fail): CelType {
+  if (!of && name === 'has' && parameters[0] && parameters[0].type !== 'field') fail(parameters[0].at, 'invalid argument to has() macro');
   const target = of && inferType(of, types, fail);
   const binds = of !== undefined && (macros.includes(name) || name === 'optMap' || name === 'optFlatMap');
   const scope = { ...types };

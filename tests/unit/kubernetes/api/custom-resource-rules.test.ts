@@ -102,3 +102,45 @@ describe('rules of a definition', () => {
     });
   });
 });
+
+const [text, integer] = [{ type: 'string' }, { type: 'integer' }];
+const objectOf = (properties: object): JsonSchema => ({ type: 'object', properties }) as JsonSchema;
+const listOf = (items: object, more?: object): JsonSchema => ({ type: 'array', items, ...more });
+const faultsOf = (root: object): string =>
+  validateSchema(root, path('schema'), createRegexps())
+    .map(({ field, message }) => `${field}: ${message}`)
+    .join('\n');
+
+// The factors are those of kube-apiserver 1.34.
+test.each([
+  ['self.all(x, x == 7)', listOf(integer), /^$/],
+  ['self.all(x, x > 1 && x < 5)', listOf(integer), /factor of 1\.101004x/],
+  ["self.all(x, x.matches('^a+$'))", listOf({ ...text, maxLength: 64 }), /factor of 3\.1x/],
+  ["self.all(x, x.matches('^a+$'))", listOf({ ...text, maxLength: 64 }, { maxItems: 99 }), /^$/],
+  ["self.all(k, self[k].contains('a'))", { type: 'object', additionalProperties: { ...text, maxLength: 64 } }, /factor of 1\.258288x/],
+  ['has(oldSelf)', integer, /1:5: invalid argument to has/],
+])('checks the rule %s when it is defined', (rule, field, expected) => {
+  expect(faultsOf(objectOf({ field: { ...field, ...rules({ rule }) } }))).toMatch(expected);
+});
+
+test.each([
+  [/factor of more than 100x/, objectOf({ a: listOf({ ...text, ...rules({ rule: "self.contains('a')" }) }) })],
+  [/^$/, objectOf({ a: listOf({ ...text, ...rules({ rule: "self.contains('a')" }) }, { maxItems: 9 }) })],
+  [/uncorrelatable .* within schema.properties\[a]$/, objectOf({ a: listOf({ ...integer, ...rules({ rule: 'self > oldSelf' }) }) })],
+  [/^schema.properties\[b]: Required .* schema.not.properties\[b]$/, { ...objectOf({ a: text }), not: { properties: { a: {}, b: {} } } }],
+  [/must be string/, objectOf({ kind: integer })],
+  [/other than name and generateName/, objectOf({ metadata: objectOf({ namespace: text }) })],
+  [/^$/, objectOf({ metadata: objectOf({ name: text }) })],
+])('checks the structure around rules and fields: %s', (expected, root) => {
+  expect(faultsOf(root)).toMatch(expected);
+});
+
+test('rules calculate with dates and durations', () => {
+  const [from, stay, until] = ['date', 'duration', 'date-time'].map((format) => ({ ...text, format }));
+  const booking = { ...objectOf({ from, stay, until }), ...rules({ rule: 'self.from + self.stay <= self.until' }) };
+  const context = { release: releaseNamed(), regexps: createRegexps() };
+  const faults = ['24h', '25h'].map(
+    (stay) => validateByRules({ from: '2030-01-01', stay, until: '2030-01-02T00:00:00Z' }, booking, [], context).length,
+  );
+  expect(faults).toEqual([0, 1]);
+});

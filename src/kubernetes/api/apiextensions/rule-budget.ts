@@ -1,0 +1,54 @@
+// A definition's CEL rules have a cost budget. Where a schema sets no limit, a value counts as large as a request can make it.
+import { forbiddenField, type FieldError, type FieldPath } from '#apimachinery';
+import { isJsonObject, type JsonSchema } from './json-schema.ts';
+
+const REQUEST_BYTES = 3 * 1024 * 1024;
+/** Quotes or brackets take two bytes. */
+const CONTENT_BYTES = REQUEST_BYTES - 2;
+const BYTES_PER_CHARACTER = 4;
+const RULE_BUDGET = 10_000_000;
+/** Rules don't see strings of these formats as text. Each has this many bytes at least. */
+const FORMAT_BYTES: ReadonlyMap<unknown, number> = new Map([
+  ['byte', 2],
+  ['duration', 3],
+  ['date', 12],
+  ['date-time', 21],
+]);
+
+/** Returns the length of the shortest JSON that fits a schema. */
+function minBytes({ type, format, properties = {}, required = [] }: JsonSchema): number {
+  if (type === 'boolean') return 'true'.length;
+  if (type === 'string') return FORMAT_BYTES.get(format) ?? 2;
+  if (type !== 'object' && type !== 'array') return 1;
+  return Object.entries(properties)
+    .filter(([name, property]) => required.includes(name) && property.default === undefined)
+    .reduce((bytes, [name, property]) => bytes + `"${name}":,`.length + minBytes(property), 2);
+}
+
+/** Returns the most bytes, items or entries that a value can have. Other values have no size. */
+export function maxSizeOf(schema: JsonSchema): number | undefined {
+  const { type, items, additionalProperties, maxLength } = schema;
+  if (isJsonObject(items)) return schema.maxItems ?? Math.floor(CONTENT_BYTES / (minBytes(items) + 1));
+  if (isJsonObject(additionalProperties)) return schema.maxProperties ?? Math.floor(CONTENT_BYTES / (minBytes(additionalProperties) + 6));
+  if (type !== 'string' || FORMAT_BYTES.has(schema.format)) return undefined;
+  if (typeof maxLength === 'number') return maxLength * BYTES_PER_CHARACTER;
+  return schema.enum?.length ? schema.enum.reduce<number>((most, each) => Math.max(most, String(each).length), 0) : CONTENT_BYTES;
+}
+
+/** Returns how often a schema's rules can run for one object, given the lists and maps around it. */
+export function maxRunsOf(schema: JsonSchema, collections: readonly JsonSchema[]): number {
+  const runs = collections.reduce(
+    (product, each) => product * ((each.type === 'array' ? each.maxItems : each.maxProperties) ?? Infinity),
+    1,
+  );
+  return Number.isFinite(runs) ? runs : Math.floor(REQUEST_BYTES / (minBytes(schema) + 1));
+}
+
+/** Refuses the expression in a rule's `field` if its estimated cost is too high. */
+export function budgetErrors(at: FieldPath, field: string, cost: number): FieldError[] {
+  const excess = cost / RULE_BUDGET;
+  if (excess <= 1) return [];
+  const factor = excess > 100 ? 'more than 100' : excess.toFixed(excess < 1.5 ? 6 : 1);
+  const advice = 'try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared';
+  return [forbiddenField(at.child(field), `estimated ${field} cost exceeds budget by factor of ${factor}x (${advice})`)];
+}
