@@ -138,6 +138,19 @@ function reporter({ context, probes, statuses, startedMs }: Parts): (record: Pod
   };
 }
 
+/** A pod that should run to completion fails if it's deleted before that. Its Job may be waiting for this final phase. */
+function reportTerminated(
+  report: (record: PodRecord, runtime: RuntimePod | undefined) => void,
+  record: PodRecord,
+  runtime: RuntimePod | undefined,
+): void {
+  report(record, runtime);
+  if (isStaticPod(record.pod) || record.pod.spec?.restartPolicy === 'Always') return;
+  // If the first report settled the outcome, the pod keeps it.
+  record.lifecycle.advancePhase('Failed');
+  report(record, runtime);
+}
+
 function nodeFactsOf({ settings }: KubeletContext): (runtime: RuntimePod | undefined) => NodeFacts {
   return (runtime) => {
     const sandbox = runtime?.sandboxes.find((candidate) => candidate.state === 'SANDBOX_READY');
@@ -218,7 +231,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
       const { pod } = record;
       const uid = pod.metadata.uid!;
       probes.remove(uid);
-      report(record, runtime);
+      reportTerminated(report, record, runtime);
       // The pod is kept until its volumes are seen to be unmounted, which the volume manager does in a loop of its own.
       if (pod.spec?.volumes?.length) await process.clock.sleep(UNMOUNT_POLL_MS);
       if (!isStaticPod(pod) && pod.metadata.deletionTimestamp !== undefined) {
