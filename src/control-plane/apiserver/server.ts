@@ -19,6 +19,7 @@ import { admissionFor } from './admission/index.ts';
 import { createServedKinds } from './apiextensions/served-kinds.ts';
 import { auditFacts } from './audit/facts.ts';
 import { createClusterIps } from './allocation/cluster-ips.ts';
+import { usableRanges } from './allocation/service-cidrs.ts';
 import { createNodePorts } from './allocation/node-ports.ts';
 import { createServiceAllocator } from './allocation/service-allocator.ts';
 import { createTokenVerifier } from './authentication/service-account-token.ts';
@@ -124,7 +125,7 @@ function createCore(options: ApiServerOptions): Core {
     newUid: () => randomUid(random),
     randomSuffix: (length) => randomSuffix(random, length),
   });
-  const ips = createClusterIps(etcd, clock, random, config.serviceClusterIpRange);
+  const ips = createClusterIps(etcd, clock, random, () => usableRanges(caches, config.serviceClusterIpRange));
   const ports = createNodePorts(etcd, random, config.serviceNodePortRange);
   return {
     ...options,

@@ -5,7 +5,7 @@
 import { formatTime } from '#apimachinery';
 import type { Clock, Random } from '#host';
 import { randomUid } from '#host';
-import { cidrContains, ipv4Range, isDottedQuad, numberToIpv4 } from '#stdlib';
+import { cidrContains, ipv4Range, isDottedQuad, networkAddress, numberToIpv4 } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
 
 const prefix = '/registry/ipaddresses/';
@@ -19,7 +19,7 @@ export interface ClusterIpPool {
   outOfRangeText(address: string): string;
   /** Takes an address for a Service: `new`, `own` where this Service has it already, undefined where another has it. */
   take(address: string, namespace: string, name: string): Promise<'new' | 'own' | undefined>;
-  /** Takes a free one; undefined when the range is full. */
+  /** Takes a free one; undefined when all ranges are full. */
   takeAny(namespace: string, name: string): Promise<string | undefined>;
   release(address: string): Promise<void>;
 }
@@ -28,8 +28,6 @@ export interface ClusterIpPool {
 export interface ClusterIps extends ClusterIpPool {
   /** Returns a pool that stores nothing. As on a real server, it only checks the range and hands out the network address. */
   dryRun(): ClusterIpPool;
-  /** The first address of the range: the `kubernetes` Service's. */
-  readonly first: string;
 }
 
 /** min(max(16, size/16), 256) addresses at the beginning are left to static allocation (KEP-3070). */
@@ -37,10 +35,18 @@ function staticBand(size: number): number {
   return Math.min(Math.max(16, Math.floor(size / 16)), 256);
 }
 
-/** The allocator over a range. */
-export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, cidr: string): ClusterIps {
-  const range = ipv4Range(cidr);
-  const band = staticBand(range.size);
+/** Yields the addresses of a range in the order in which the allocator tries them. */
+function* candidatesIn(cidr: string, random: Random): Generator<string> {
+  const { base, size } = ipv4Range(cidr);
+  const band = staticBand(size);
+  const last = size - 2;
+  const span = last - band;
+  for (let attempt = 0; attempt < RANDOM_TRIES && span > 0; attempt++) yield numberToIpv4(base + band + 1 + random.below(span));
+  for (let offset = 1; offset <= Math.min(last, WALK_MAX); offset++) yield numberToIpv4(base + ((band + offset - 1) % last) + 1);
+}
+
+/** Creates the allocator. It fills the current `ranges` one after the other. */
+export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, ranges: () => readonly string[]): ClusterIps {
   const take = async (address: string, namespace: string, name: string): Promise<'new' | 'own' | undefined> => {
     const object = {
       kind: 'IPAddress',
@@ -66,30 +72,21 @@ export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, cidr:
       found && 'range' in found ? (JSON.parse(found.range.kvs[0]?.value ?? '{}') as Partial<typeof object>).spec?.parentRef : undefined;
     return holder?.namespace === namespace && holder.name === name ? 'own' : undefined;
   };
-  const inRange = (address: string): boolean => isDottedQuad(address) && cidrContains(cidr, address);
+  const inRange = (address: string): boolean => isDottedQuad(address) && ranges().some((cidr) => cidrContains(cidr, address));
   return {
-    first: numberToIpv4(range.base + 1),
     inRange,
     outOfRangeText: () => 'the provided network does not match the current range',
     dryRun: () => ({
       inRange,
-      outOfRangeText: (address) => `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${cidr}`,
+      outOfRangeText: (address) => `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${ranges().join()}`,
       take: () => Promise.resolve('new'),
-      takeAny: () => Promise.resolve(numberToIpv4(range.base)),
+      takeAny: () => Promise.resolve(ranges().map(networkAddress)[0]),
       release: () => Promise.resolve(),
     }),
     take,
     async takeAny(namespace, name) {
-      const last = range.size - 2;
-      const span = last - band;
-      for (let attempt = 0; attempt < RANDOM_TRIES && span > 0; attempt++) {
-        const address = numberToIpv4(range.base + band + 1 + random.below(span));
-        if ((await take(address, namespace, name)) === 'new') return address;
-      }
-      for (let offset = 1; offset <= Math.min(last, WALK_MAX); offset++) {
-        const address = numberToIpv4(range.base + ((band + offset - 1) % last) + 1);
-        if ((await take(address, namespace, name)) === 'new') return address;
-      }
+      for (const cidr of ranges())
+        for (const address of candidatesIn(cidr, random)) if ((await take(address, namespace, name)) === 'new') return address;
       return undefined;
     },
     async release(address) {

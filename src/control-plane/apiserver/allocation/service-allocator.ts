@@ -3,7 +3,7 @@
  * back when storing fails; those it no longer uses are given back when it is stored.
  */
 import type { Kind, Service } from '#api';
-import { internalField, invalid, invalidObject, type KubeObject } from '#apimachinery';
+import { internalError, internalField, invalid, invalidObject, type KubeObject } from '#apimachinery';
 import { canonicalIp } from '#stdlib';
 import type { ClusterIpPool, ClusterIps } from './cluster-ips.ts';
 import type { NodePortPool, NodePorts } from './node-ports.ts';
@@ -69,7 +69,7 @@ class ServiceReservation implements Reservation {
       if (outcome === 'new') this.takenIp = wanted;
     } else {
       const address = await this.ips.takeAny(namespace, name);
-      if (!address) throw this.refuse(internalField('spec.clusterIPs', 'failed to allocate a serviceIP: range is full'));
+      if (!address) throw internalError('failed to allocate a serviceIP: range is full');
       this.takenIp = address;
       spec.clusterIP = address;
     }

@@ -15,9 +15,11 @@ import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, isRet
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
 import { inRelease } from './policy.ts';
-import { defaultServiceRange, namespaceNamed, systemNamespaces, systemPriorityClasses } from './system-objects.ts';
+import { startStatusLoop } from './status-loop.ts';
+import { namespaceNamed, systemNamespaces, systemPriorityClasses } from './system-objects.ts';
 import { userBindings, userRoles } from './user-roles.ts';
-import { watchFlowSchemas } from '../flowcontrol/dangling.ts';
+import { checkServiceCidrs, defaultServiceRange, serviceCidrKind } from '../allocation/service-cidrs.ts';
+import { checkFlowSchemas, flowControlKinds } from '../flowcontrol/dangling.ts';
 
 const RETRY_MS = 1_000;
 /** How long the roles and the priority classes may take; without them the real server ends (etcd has no quorum, mostly). */
@@ -84,6 +86,12 @@ function ensureServiceRange(core: Core): Promise<void> {
   return ensureReported(core, range, 'kubernetes-service-cidr-controller');
 }
 
+/** The two checks share a loop, so that an idle server wakes up only once for them. */
+function watchConditions(core: Core): { stop(): void } {
+  const check = (): Promise<unknown> => Promise.all([checkFlowSchemas(core), checkServiceCidrs(core)]);
+  return startStatusLoop(core, 'conditions of FlowSchemas and ServiceCIDRs', [...flowControlKinds, serviceCidrKind], check);
+}
+
 /** The hooks that have something to do; other parts of the real server are done at once. */
 const active: readonly string[] = Object.freeze([
   'start-system-namespaces-controller',
@@ -110,7 +118,7 @@ export function startBootstrap(core: Core): Bootstrap {
   const identity = createIdentityLease(core);
   let definitions: { stop(): void } | undefined;
   let availability: { stop(): void } | undefined;
-  const flowSchemas = watchFlowSchemas(core);
+  const conditions = watchConditions(core);
   const namespaces = once('start-system-namespaces-controller', () => ensureObjects(core, systemNamespaces.map(namespaceNamed)));
   const afterNamespaces = (work: () => Promise<void>) => async (): Promise<void> => {
     await namespaces;
@@ -165,7 +173,7 @@ export function startBootstrap(core: Core): Bootstrap {
       hooks.stop();
       definitions?.stop();
       availability?.stop();
-      flowSchemas.stop();
+      conditions.stop();
       identity.stop();
       await kubernetesService.stop();
     },

@@ -1,5 +1,5 @@
 /** Namespaces and priority classes every cluster begins with. */
-import type { Namespace, PriorityClass, ServiceCIDR } from '#api';
+import type { Namespace, PriorityClass } from '#api';
 
 /** default, kube-system, kube-public, kube-node-lease. */
 export const systemNamespaces: readonly string[] = Object.freeze(['kube-system', 'kube-public', 'kube-node-lease', 'default']);
@@ -22,15 +22,3 @@ export const systemPriorityClasses: readonly PriorityClass[] = Object.freeze([
     'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
   ),
 ]);
-
-/** The range of --service-cluster-ip-range as an object, ready for Services. */
-export function defaultServiceRange(cidr: string, now: string): ServiceCIDR {
-  const ready = { type: 'Ready', status: 'True', lastTransitionTime: now, reason: '', message: 'Kubernetes default Service CIDR is ready' };
-  return {
-    kind: 'ServiceCIDR',
-    apiVersion: 'networking.k8s.io/v1',
-    metadata: { name: 'kubernetes' },
-    spec: { cidrs: [cidr] },
-    status: { conditions: [ready] },
-  } as ServiceCIDR;
-}

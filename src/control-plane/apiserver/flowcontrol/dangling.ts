@@ -1,7 +1,7 @@
 /** Keeps the condition Dangling of FlowSchemas, which says whether their priority level is missing (apiserver util/flowcontrol). */
 import { kindByGroupKind, storageKey, type FlowSchema } from '#api';
 import type { Condition } from '#apimachinery';
-import { startStatusLoop, writeCondition } from '../bootstrap/status-loop.ts';
+import { writeCondition } from '../bootstrap/status-loop.ts';
 import type { Core } from '../core.ts';
 
 const MANAGER = 'api-priority-and-fairness-config-consumer-v1';
@@ -16,14 +16,15 @@ export function danglingCondition(level: string, exists: boolean): Condition {
     : { type: 'Dangling', status: 'True', reason: 'NotFound', message: `${start} but there is no such object` };
 }
 
-/** Keeps the condition up to date until it is stopped. */
-export function watchFlowSchemas(core: Core): { stop(): void } {
-  return startStatusLoop(core, 'conditions of FlowSchemas', [schemas, levels], async () => {
-    const known = core.caches.of(levels);
-    if (!known.isSynced) return;
-    for (const { object } of core.caches.of(schemas).list()) {
-      const level = (object as FlowSchema).spec?.priorityLevelConfiguration.name ?? '';
-      await writeCondition(core, schemas, object, danglingCondition(level, known.get(storageKey(levels, level)) !== undefined), MANAGER);
-    }
-  });
+/** The condition depends on objects of these kinds. */
+export const flowControlKinds = [schemas, levels] as const;
+
+/** Brings the condition of every FlowSchema up to date. */
+export async function checkFlowSchemas(core: Core): Promise<void> {
+  const known = core.caches.of(levels);
+  if (!known.isSynced) return;
+  for (const { object } of core.caches.of(schemas).list()) {
+    const level = (object as FlowSchema).spec?.priorityLevelConfiguration.name ?? '';
+    await writeCondition(core, schemas, object, danglingCondition(level, known.get(storageKey(levels, level)) !== undefined), MANAGER);
+  }
 }
