@@ -258,7 +258,7 @@ export async function containerConfigOf(
     privileged: container.securityContext?.privileged === true,
     security: {
       ...(nonRootUid === undefined ? {} : { runAsUser: nonRootUid }),
-      ...securityOf(pod, container, targetId),
+      ...securityOf(pod, container, targetId, volumes.groupsOf(pod)),
       ...(pod.spec?.hostUsers === false ? { firstHostId: firstHostIdOf(context.process.files, uid) } : {}),
     },
     ...(imageData === undefined ? {} : { imageData }),

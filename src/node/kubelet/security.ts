@@ -25,12 +25,21 @@ const profileOf = ({ type, localhostProfile = '' }: { type: string; localhostPro
 });
 
 /** What the runtime is told. `targetId` is the container whose processes an ephemeral container looks at. */
-export function securityOf(pod: Pod, container: Container, targetId: string | undefined): cri.ContainerSecurity {
+export function securityOf(
+  pod: Pod,
+  container: Container,
+  targetId: string | undefined,
+  volumeGroups: readonly number[] = [],
+): cri.ContainerSecurity {
   const { securityContext: own } = container;
   const { securityContext: ofPod, hostPID, shareProcessNamespace } = pod.spec ?? {};
   const runAsUser = userOf(pod, container);
   const runAsGroup = own?.runAsGroup ?? ofPod?.runAsGroup;
-  const supplementalGroups = [...(ofPod?.supplementalGroups ?? []), ...(ofPod?.fsGroup === undefined ? [] : [ofPod.fsGroup])];
+  const supplementalGroups = [
+    ...(ofPod?.supplementalGroups ?? []),
+    ...(ofPod?.fsGroup === undefined ? [] : [ofPod.fsGroup]),
+    ...volumeGroups,
+  ];
   const apparmor = own?.appArmorProfile ?? ofPod?.appArmorProfile;
   const seccomp = own?.seccompProfile ?? ofPod?.seccompProfile;
   const pidMode: cri.PidMode = hostPID ? 'NODE' : shareProcessNamespace ? 'POD' : targetId ? 'TARGET' : 'CONTAINER';

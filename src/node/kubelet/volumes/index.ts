@@ -19,6 +19,8 @@ export interface Volumes {
   setUp(pod: Pod, facts: NodeFacts): Promise<void>;
   /** The path of a volume on the machine; a MountError for kinds the lab does not have. */
   pathOf(pod: Pod, name: string): string;
+  /** Returns the groups that the annotations of the pod's PersistentVolumes add to its containers. */
+  groupsOf(pod: Pod): number[];
   tearDown(uid: string): void;
 }
 
@@ -146,6 +148,12 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
   return { path, bound };
 }
 
+/** Like the real kubelet, this skips a value that isn't a number. */
+function annotatedGroups(claim: MountedClaim | undefined): number[] {
+  const gid = claim?.bound.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
+  return /^\d{1,10}$/.test(gid) ? [Number(gid)] : [];
+}
+
 /** Volumes of a kubelet. */
 export function createVolumes(context: KubeletContext): Volumes {
   const { process, api } = context;
@@ -201,6 +209,7 @@ export function createVolumes(context: KubeletContext): Volumes {
       if (!volume) throw new MountError(`volume "${name}" not found`);
       return pathOfVolume(pod, volume, claims);
     },
+    groupsOf: (pod) => (pod.spec?.volumes ?? []).flatMap((volume) => annotatedGroups(claims.get(claimKey(pod, volume)))),
     tearDown(uid) {
       for (const key of claims.keys()) if (key.startsWith(`${uid}/`)) claims.delete(key);
       const directory = podDirectory(uid);
