@@ -5,6 +5,7 @@
  */
 import { isDottedQuad, encodeBase64, concatBytes } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
+import type { DialOptions } from './network.ts';
 import type { ClientHello, ServerHello, Shown } from './packets.ts';
 import { createNewest } from '../crypto/newest.ts';
 
@@ -61,19 +62,33 @@ function whyUntrusted(
 
 const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;
 
+const matchesName = (pattern: string, name: string): boolean =>
+  pattern === name || (pattern.startsWith('*.') && !isDottedQuad(name) && name.slice(name.indexOf('.')) === pattern.slice(1));
+
+const hasAlternativeNames = ({ dnsNames, ipAddresses }: Certificate): boolean => dnsNames.length + ipAddresses.length > 0;
+
 function whyWrongName(leaf: Certificate, serverName: string): string | undefined {
+  if (!hasAlternativeNames(leaf) && matchesName(leaf.subject.commonName, serverName))
+    return 'x509: certificate relies on legacy Common Name field, use SANs instead';
   if (isDottedQuad(serverName)) {
     if (leaf.ipAddresses.includes(serverName)) return undefined;
     return leaf.ipAddresses.length > 0
       ? `x509: certificate is valid for ${leaf.ipAddresses.join(', ')}, not ${serverName}`
       : `x509: cannot validate certificate for ${serverName} because it doesn't contain any IP SANs`;
   }
-  const matches = (pattern: string): boolean =>
-    pattern === serverName || (pattern.startsWith('*.') && serverName.slice(serverName.indexOf('.')) === pattern.slice(1));
-  if (leaf.dnsNames.some(matches)) return undefined;
+  if (leaf.dnsNames.some((pattern) => matchesName(pattern, serverName))) return undefined;
   return leaf.dnsNames.length > 0
     ? `x509: certificate is valid for ${leaf.dnsNames.join(', ')}, not ${serverName}`
     : `x509: certificate is not valid for any names, but wanted to match ${serverName}`;
+}
+
+function whyWrongNameForCurl(leaf: Certificate, serverName: string): string | undefined {
+  const target = `target host name '${serverName}'`;
+  if (hasAlternativeNames(leaf)) return whyWrongName(leaf, serverName) && `SSL: no alternative certificate subject name matches ${target}`;
+  const { commonName } = leaf.subject;
+  return matchesName(commonName.toLowerCase(), serverName)
+    ? undefined
+    : `SSL: certificate subject name '${commonName}' does not match ${target}`;
 }
 
 /** Parses and checks certificates once; the same chain is presented again and again. */
@@ -132,16 +147,18 @@ export const shownOf = (identity: Identity | undefined): Shown => ({
 export function whyServerRefused(
   sent: ClientHello,
   answer: ServerHello,
-  roots: readonly Certificate[],
+  { rootCas: roots, verifiesLikeCurl }: DialOptions,
   cache: VerifyCache,
   wallMs: CheckedAt,
 ): string | undefined {
+  if (!roots) return undefined;
   const chain = answer.chain.map((der) => cache.parse(der));
   const leaf = chain[0];
   if (!leaf) return 'tls: received empty certificates message';
-  // In the order of crypto/x509: time, name, authorities.
-  const untrusted =
-    whyExpired(leaf, wallMs) ?? whyWrongName(leaf, sent.serverName) ?? whyUntrusted(chain, roots, 'server auth', wallMs, cache);
+  // Go checks the name before the authorities, and curl checks it last.
+  const untrusted = verifiesLikeCurl
+    ? (whyUntrusted(chain, roots, 'server auth', wallMs, cache) ?? whyWrongNameForCurl(leaf, sent.serverName))
+    : (whyExpired(leaf, wallMs) ?? whyWrongName(leaf, sent.serverName) ?? whyUntrusted(chain, roots, 'server auth', wallMs, cache));
   if (untrusted) return `tls: failed to verify certificate: ${untrusted}`;
   if (!isKeyOf(leaf, answer.heldKey)) return 'tls: invalid signature by the server certificate: ECDSA verification failure';
   return undefined;

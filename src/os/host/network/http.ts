@@ -151,6 +151,7 @@ export interface HttpTarget {
   readonly rootCas?: readonly Certificate[];
   readonly serverName?: string;
   readonly insecureSkipVerify?: boolean;
+  readonly verifiesLikeCurl?: boolean;
   /** As in `DialOptions`. */
   readonly traceparent?: string | undefined;
 }
@@ -196,6 +197,7 @@ export function createHttpClient(network: Pick<Network, 'dial'>, clock: Clock, t
         ...(target.rootCas ? { rootCas: target.rootCas } : {}),
         ...(target.serverName ? { serverName: target.serverName } : {}),
         ...(target.insecureSkipVerify ? { insecureSkipVerify: true } : {}),
+        ...(target.verifiesLikeCurl ? { verifiesLikeCurl: true } : {}),
         traceparent: target.traceparent,
         timeoutMs: Math.min(timeoutMs, 30_000),
       })

@@ -71,6 +71,8 @@ export interface DialOptions {
   readonly serverName?: string;
   /** TLS without verification of the listener (`--insecure-skip-tls-verify`, `curl -k`). */
   readonly insecureSkipVerify?: boolean;
+  /** The common name counts if the certificate has no alternative names, and a wrong name is reported in curl's words. */
+  readonly verifiesLikeCurl?: boolean;
   /** Accepts the listener's certificate whatever its dates are, as ssh does with a host key. */
   readonly ignoresDates?: boolean;
   /** Default 30,000. */

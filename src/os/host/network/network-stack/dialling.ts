@@ -185,9 +185,8 @@ export function createDiallers(parts: StackParts): Diallers {
       dial.scope.deliver(() => {
         if (!dialling.has(packet.to)) return;
         if (!packet.hello || !dial.hello) return opened(packet.to, packet.from, machine, dial);
-        const roots = dial.options.rootCas;
         const nowMs = dial.options.ignoresDates ? undefined : wallMs();
-        const refusal = roots ? whyServerRefused(dial.hello, packet.hello, roots, verifyCache, nowMs) : undefined;
+        const refusal = whyServerRefused(dial.hello, packet.hello, dial.options, verifyCache, nowMs);
         if (refusal) {
           dialling.delete(packet.to);
           transmit(machine, { t: 'reset', to: packet.from });

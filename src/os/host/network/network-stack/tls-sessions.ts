@@ -26,7 +26,7 @@ const idOf = (certificate: Certificate | undefined): string => certificate?.der.
 export function sessionKeyOf(address: string, port: number, options: DialOptions): string {
   const { serverName = '', identity, rootCas, insecureSkipVerify } = options;
   const trust = insecureSkipVerify ? 'insecure' : (rootCas ?? []).map(idOf).join();
-  return [address, port, serverName, idOf(identity?.chain[0]), trust].join('|');
+  return [address, port, serverName, idOf(identity?.chain[0]), trust, ...(options.verifiesLikeCurl ? ['curl'] : [])].join('|');
 }
 
 /** Remembers a session and forgets the oldest beyond the bound. */

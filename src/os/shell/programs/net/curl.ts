@@ -91,6 +91,7 @@ async function targetOf(process: Process, url: URL, options: GivenOptions): Prom
     port,
     rootCas,
     serverName: url.hostname,
+    verifiesLikeCurl: true,
     ...(identity ? { identity } : {}),
     ...(options.has('k') ? { insecureSkipVerify: true } : {}),
   };
@@ -131,6 +132,10 @@ function limitMs(options: GivenOptions, name: 'm' | 'connect-timeout'): number |
 const operationTimeout = (elapsedMs: number, received: string): CurlError =>
   new CurlError(28, `Operation timed out after ${elapsedMs} milliseconds with ${received} bytes received`);
 
+const certificateProblem = (error: NetworkError): string =>
+  /SSL: .*/.exec(error.message)?.[0] ??
+  `SSL certificate problem: ${/expired/.test(error.message) ? 'certificate has expired' : 'unable to get local issuer certificate'}`;
+
 function curlFailure(error: NetworkError, url: URL, elapsedMs: number): CurlError {
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
   switch (error.code) {
@@ -150,7 +155,7 @@ function curlFailure(error: NetworkError, url: URL, elapsedMs: number): CurlErro
       if (/first record|wrong version/.test(error.message)) return new CurlError(35, 'error:0A00010B:SSL routines::wrong version number');
       return new CurlError(
         60,
-        `SSL certificate problem: ${/expired/.test(error.message) ? 'certificate has expired' : 'unable to get local issuer certificate'}\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the web page mentioned above.`,
+        `${certificateProblem(error)}\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the web page mentioned above.`,
       );
     case 'ECONNRESET':
       return error.message === 'EOF'
