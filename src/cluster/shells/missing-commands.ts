@@ -10,7 +10,10 @@ const ON_WORKSTATION: Hints = [
     (name) => `${name} is on the nodes. Log in to one with "ssh NODE"; "kubectl get nodes" lists them.`,
   ],
   ['docker docker-compose podman buildah nerdctl', () => `The lab has no Docker. ${BUILDS}. The nodes have crictl.`],
-  ['kind k3d k3s microk8s eksctl gcloud aws az', () => 'The lab already has a cluster. Try "kubectl get nodes".'],
+  [
+    'kind k3d k3s microk8s eksctl gcloud aws az',
+    (name) => `The lab doesn't simulate ${name}. It already has a cluster, so use kubectl without --context.`,
+  ],
   ['kubectx kubens', () => 'Use "kubectl config use-context NAME" and "kubectl config set-context --current --namespace=NAME".'],
 ];
 

@@ -12,7 +12,7 @@ import { helloApp, jocatalinBootcamp, kubernetesBootcamp, whoamiImage } from './
 import { helloWorld } from './hello-world.ts';
 import { httpEchoImage } from './http-echo.ts';
 import { httpd } from './httpd.ts';
-import { nginx, nginxUnprivileged } from './nginx.ts';
+import { nginx, nginxHttps, nginxUnprivileged } from './nginx.ts';
 import { pause } from './pause.ts';
 import { redis } from './redis.ts';
 import { perlImage } from './perl.ts';
@@ -27,6 +27,7 @@ export const genericImages: readonly CatalogImage[] = Object.freeze([
   busybox,
   nginx,
   nginxUnprivileged,
+  nginxHttps,
   httpd,
   redis,
   guestbook,

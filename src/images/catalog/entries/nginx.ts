@@ -1,4 +1,4 @@
-/** docker.io/library/nginx and its unprivileged sibling. The web server itself is in `nginx/` and loads on first use. */
+/** docker.io/library/nginx and the images that are built from it. The web server itself is in `nginx/` and loads on first use. */
 import { executablesOf } from '#containerd/oci';
 import { lazyProgram, type Program } from '#host';
 import { ON_ALPINE, type CatalogImage } from '../catalog-image.ts';
@@ -59,6 +59,15 @@ export const nginx: CatalogImage = {
   },
   programs: programsOn('debian'),
   variants: [{ versions: ON_ALPINE, differs: { programs: programsOn('alpine'), sizeBytes: 22_631_814 } }],
+};
+
+/** The Kubernetes HTTPS example uses this image, and mounts its own configuration and certificate. */
+export const nginxHttps: CatalogImage = {
+  ...nginx,
+  repository: 'docker.io/bprashanth/nginxhttps',
+  releases: [{ version: '1.0', tags: ['1.0'] }],
+  versions: undefined,
+  envOfVersion: () => ({}),
 };
 
 export const nginxUnprivileged: CatalogImage = {

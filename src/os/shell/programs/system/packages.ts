@@ -78,6 +78,10 @@ const note = (process: Tool, path: string, text: string): void => {
 const isInstalled = (process: Tool, name: string): boolean =>
   process.files.stat(INSTALLED)?.kind === 'file' && process.files.readText(INSTALLED).includes(`Package: ${name}\n`);
 
+/** The packages that came with an image have no record, so their programs show that they're there. */
+const hasPrograms = ({ files }: Tool, programs: readonly string[]): boolean =>
+  programs.length > 0 && programs.every((program) => files.stat(`/usr/bin/${program}`));
+
 /** A value of /etc/os-release. */
 const releaseValue = ({ files }: Tool, name: string): string | undefined =>
   files.stat('/etc/os-release')
@@ -116,7 +120,7 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
       hasLists ? `E: Unable to locate package ${name}\n${SMALL_MIRROR}\n` : `E: Unable to locate package ${name}\n`,
     );
   if (missing.length) return 100;
-  const fresh = packages.filter(({ name }) => !isInstalled(process, name));
+  const fresh = packages.filter(({ name, programs }) => !isInstalled(process, name) && !hasPrograms(process, programs!));
   for (const { name } of packages.filter((one) => !fresh.includes(one)))
     await process.stdout.write(`${name} is already the newest version.\n`);
   if (fresh.length)
