@@ -100,7 +100,8 @@ export function createCatalog(images: readonly CatalogImage[], { fallback, lazy 
         throw unresolved('Unknown', referenceOf(text), `failed to do request: ${String(error)}`);
       });
       if (!lazy) return;
-      for (const image of more.images) byRepository.set(image.repository, image);
+      // The images that the machine boots from keep their place.
+      for (const image of [...more.images, ...images]) byRepository.set(image.repository, image);
       fallback = more.fallback;
       lazy = undefined;
     },

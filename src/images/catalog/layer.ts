@@ -4,27 +4,28 @@ import { executableText } from '#shell';
 import { systemFiles } from '../base/system-files.ts';
 
 /** Returns /etc/passwd and /etc/group with the image's user added, as `useradd` in a Dockerfile leaves them. */
-function userFiles(user: string, files: Readonly<Record<string, ImageFile>>): LayerEntries {
+function userFiles(user: string, groups: readonly string[], files: Readonly<Record<string, ImageFile>>): LayerEntries {
   const { '/etc/passwd': passwd, '/etc/group': group } = files;
   if (typeof passwd !== 'string' || typeof group !== 'string') return [];
   const [name, , uid, gid] = user.split(':');
+  const added = uid === gid ? [`${name}:x:${gid}:`, ...groups] : groups;
   return [
     ['/etc/passwd', `${passwd}${user}\n`],
-    ['/etc/group', uid === gid ? `${group}${name}:x:${gid}:\n` : group],
+    ['/etc/group', group + added.map((line) => `${line}\n`).join('')],
   ];
 }
 
 /** Returns the entries of a release's layer. */
 export function layerEntries(resolved: ResolvedImage): LayerEntries {
-  const { programs, links = {}, files = {}, user } = resolved.image;
-  const system = systemFiles(resolved);
+  const { programs, links = {}, files = {}, user, groups = [] } = resolved.image;
+  const paths = Object.keys(executablesOf(programs));
+  // An image without programs holds only data.
+  const system = paths.length > 0 ? systemFiles(resolved) : {};
   return [
     ...Object.entries(system),
-    ...Object.keys(executablesOf(programs))
-      .filter((path) => path.startsWith('/'))
-      .map((path) => [path, { content: executableText(path), mode: 0o755 }] as const),
+    ...paths.filter((path) => path.startsWith('/')).map((path) => [path, { content: executableText(path), mode: 0o755 }] as const),
     ...Object.entries(links).map(([path, link]) => [path, { link }] as const),
     ...Object.entries(files),
-    ...(user ? userFiles(user, { ...system, ...files }) : []),
+    ...(user ? userFiles(user, groups, { ...system, ...files }) : []),
   ];
 }

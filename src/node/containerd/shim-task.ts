@@ -169,11 +169,16 @@ function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount
   );
 }
 
+function resolveImage({ catalog, process, namespace }: TaskSurroundings, reference: string): ResolvedImage {
+  const { image, release } = catalog.resolve(reference, process.crypto);
+  return { image: namespace === 'host' ? image : (image.inPodNetwork ?? image), release };
+}
+
 /** Makes a task in state created, or continues a saved one. A running task's command starts again, with the files that it had written. */
 export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, onMemory: () => void, saved?: SavedTask): ShimTask {
   const { process, kernel, namespace, onChange } = surroundings;
   const clock: Clock = process.clock;
-  const resolved: ResolvedImage = surroundings.catalog.resolve(request.image, process.crypto);
+  const resolved = resolveImage(surroundings, request.image);
   const base = surroundings.catalog.layer(resolved, (entries) => unpack(kernel, entries));
   const setup = resolved.image.setUpContainer?.(request);
   const { security = {} } = request;

@@ -1,7 +1,7 @@
 /** Actions a probe or a lifecycle hook takes on a container: exec, httpGet, tcpSocket, grpc, sleep. */
 import type { Container, LifecycleHandler, Pod, Probe } from '#api';
 import { asDouble } from '#apimachinery';
-import { createHttpClient, createRpcClient, NetworkError, RpcError, type HttpClient } from '#host';
+import { createHttpClient, createRpcClient, header, NetworkError, RpcError, type HttpClient } from '#host';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
@@ -10,6 +10,8 @@ import { rpcText } from './cri-client.ts';
 export interface ActionResult {
   readonly ok: boolean;
   readonly output: string;
+  /** A probe that passes reports this in an event. */
+  readonly warning?: string;
 }
 
 /** A port by number or by its name in the container. */
@@ -31,9 +33,28 @@ function dialFailure(error: unknown, host: string, port: number): string {
 /** Connections a prober keeps between its probes, by target: a handshake per second and probe would be most of what an idle node does. */
 export type KeptClients = Map<string, HttpClient>;
 
+type HttpGet = NonNullable<Probe['httpGet']>;
+
+const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308];
+const REDIRECTS_MAX = 10;
+
+/** A probe's own header replaces a default one, and an empty value removes it. */
+function probeHeaders({ settings }: KubeletContext, { httpHeaders = [] }: HttpGet, host: string): [string, string][] {
+  const defaults: [string, string][] = [
+    ['host', host],
+    ['user-agent', `kube-probe/${settings.release.minor}`],
+    ['accept', '*/*'],
+    ['connection', 'close'],
+  ];
+  const own = httpHeaders.map(({ name, value }): [string, string] => [(name ?? '').toLowerCase(), value ?? '']);
+  const headers = [...defaults.filter(([name]) => !own.some(([given]) => given === name)), ...own];
+  return headers.filter(([name, value]) => value !== '' || (name !== 'user-agent' && name !== 'accept'));
+}
+
+/** Sends the request and follows redirects to the same host. Any other redirect passes with a warning. */
 async function httpGet(
   context: KubeletContext,
-  get: NonNullable<Probe['httpGet']>,
+  get: HttpGet,
   container: Container,
   podIp: string,
   timeoutMs: number,
@@ -41,34 +62,42 @@ async function httpGet(
 ): Promise<ActionResult> {
   const { network, clock } = context.process;
   const host = get.host || podIp;
-  const port = portOf(get.port as string | number, container);
-  const scheme = (get.scheme ?? 'HTTP').toLowerCase();
-  const path = get.path ? (get.path.startsWith('/') ? get.path : `/${get.path}`) : '/';
-  const url = `${scheme}://${host}:${port}${path}`;
-  const target = `${scheme}://${host}:${port}`;
-  const client =
-    kept?.get(target) ??
-    createHttpClient(network, clock, { address: host, port, ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
-  kept?.set(target, client);
-  const defaults: [string, string][] = [
-    ['host', `${host}:${port}`],
-    ['user-agent', `kube-probe/${context.settings.release.minor}`],
-    ['accept', '*/*'],
-    ['connection', 'close'],
-  ];
-  const own = (get.httpHeaders ?? []).map(({ name, value }): [string, string] => [(name ?? '').toLowerCase(), value ?? '']);
-  const headers = [...defaults.filter(([name]) => !own.some(([given]) => given === name)), ...own];
-  try {
-    const response = await client.request({ method: 'GET', path, headers }, { timeoutMs });
-    const ok = response.status >= 200 && response.status < 400;
-    response.cancel();
-    return { ok, output: ok ? '' : `HTTP probe failed with statuscode: ${response.status}` };
-  } catch (error) {
-    if (error instanceof NetworkError && error.code === 'ETIMEDOUT')
-      return { ok: false, output: `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)` };
-    return { ok: false, output: `Get "${url}": ${dialFailure(error, host, port)}` };
-  } finally {
-    if (!kept) client.close();
+  let port = portOf(get.port as string | number, container);
+  let scheme = (get.scheme ?? 'HTTP').toLowerCase();
+  let path = get.path ? (get.path.startsWith('/') ? get.path : `/${get.path}`) : '/';
+  for (let count = 1, leftMs = timeoutMs; ; count++) {
+    const target = `${scheme}://${host}:${port}`;
+    const url = `${target}${path}`;
+    const pool = count === 1 ? kept : undefined;
+    const client =
+      pool?.get(target) ??
+      createHttpClient(network, clock, { address: host, port, ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
+    pool?.set(target, client);
+    const sentMs = clock.monotonicMs();
+    try {
+      const response = await client.request(
+        { method: 'GET', path, headers: probeHeaders(context, get, `${host}:${port}`) },
+        { timeoutMs: leftMs },
+      );
+      response.cancel();
+      const { status, headers } = response;
+      if (status < 200 || status >= 400) return { ok: false, output: `HTTP probe failed with statuscode: ${status}` };
+      if (status < 300) return { ok: true, output: '' };
+      const location = REDIRECTS.includes(status) ? header(headers, 'location') : undefined;
+      const next = location ? new URL(location, url) : undefined;
+      if (next?.hostname !== host) return { ok: true, output: '', warning: 'Probe terminated redirects' };
+      if (count === REDIRECTS_MAX) return { ok: false, output: `Get "${location}": stopped after ${REDIRECTS_MAX} redirects` };
+      scheme = next.protocol.slice(0, -1);
+      port = Number(next.port || (scheme === 'https' ? 443 : 80));
+      path = next.pathname + next.search;
+      leftMs = Math.max(1, leftMs - (clock.monotonicMs() - sentMs));
+    } catch (error) {
+      if (error instanceof NetworkError && error.code === 'ETIMEDOUT')
+        return { ok: false, output: `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)` };
+      return { ok: false, output: `Get "${url}": ${dialFailure(error, host, port)}` };
+    } finally {
+      if (!pool) client.close();
+    }
   }
 }
 

@@ -110,6 +110,7 @@ export function nodeStatusOf(
     capacity: resources,
     conditions: nodeConditionsOf(observation, previous?.conditions),
     daemonEndpoints: { kubeletEndpoint: { Port: settings.port } },
+    features: { supplementalGroupsPolicy: true },
     images,
     nodeInfo: {
       architecture: 'amd64',

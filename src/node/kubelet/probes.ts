@@ -78,21 +78,8 @@ function excuseMs(kind: ProbeKind, { successes, startupMs }: Progress, ageMs: nu
 }
 
 /** Starts the worker of one probe of one container instance. */
-function startWorker({
-  context,
-  recorder,
-  onChange,
-  results,
-  jitter,
-  kind,
-  pod,
-  container,
-  containerId,
-  startedAt,
-  probe,
-  podIp,
-  saved,
-}: WorkerParts): Worker {
+function startWorker(parts: WorkerParts): Worker {
+  const { context, recorder, onChange, results, jitter, kind, pod, container, containerId, startedAt, probe, podIp, saved } = parts;
   const { clock } = context.process;
   const periodMs = (probe.periodSeconds ?? 10) * 1000;
   const successThreshold = probe.successThreshold ?? 1;
@@ -113,6 +100,8 @@ function startWorker({
     results[kind].set(containerId, value);
     onChange(pod.metadata.uid!);
   };
+  const warn = (reason: string, text: string): void =>
+    recorder.event(containerSubject(pod, container), 'Warning', reason, `${TITLES[kind]} probe ${text}`);
   const tick = async (): Promise<void> => {
     const dueMs = (progress.dueMs = clock.monotonicMs());
     if (isProbing || isStopped || progress.isOnHold) return;
@@ -123,6 +112,7 @@ function startWorker({
     const outcome = await runProbe(context, probe, container, containerId, podIp, kept);
     isProbing = false;
     if (isStopped) return;
+    if (outcome.warning) warn('ProbeWarning', `warning: ${outcome.warning}`);
     if (outcome.ok) {
       excusedUntilMs = -Infinity;
       progress.failures = 0;
@@ -132,7 +122,7 @@ function startWorker({
     }
     if (dueMs <= excusedUntilMs) return;
     progress.successes = 0;
-    recorder.event(containerSubject(pod, container), 'Warning', 'Unhealthy', `${TITLES[kind]} probe failed: ${outcome.output}`);
+    warn('Unhealthy', `failed: ${outcome.output}`);
     if (probe.exec) context.labLimits.checkError(pod, container.name, outcome.output);
     if (++progress.failures < failureThreshold) return;
     progress.isOnHold = kind !== 'readiness';

@@ -1,6 +1,7 @@
 /** The prompt: PS1 with the escapes of bash that people use. */
-import type { Process } from '#host';
+import { FileError, type Process } from '#host';
 import type { Dialect } from './dialect.ts';
+import { nameOfId } from './programs/files/attributes.ts';
 import { variableText, type ShellState } from './state.ts';
 
 /** student@workstation:~$ in green and blue. */
@@ -14,13 +15,23 @@ function directory(state: ShellState): string {
   return state.cwd;
 }
 
+/** Returns undefined if /etc/passwd lacks the user or can't be read. */
+function accountName({ files, credentials: { uid } }: Process): string | undefined {
+  try {
+    return uid === 0 ? 'root' : nameOfId(files, '/etc/passwd', uid);
+  } catch (error) {
+    if (error instanceof FileError) return undefined;
+    throw error;
+  }
+}
+
 /** Returns whether PS1 has variables or commands in it. */
 export const promptNeedsExpansion = (state: ShellState): boolean => /(?<!\\)(\$[\w({?$]|`)/.test(variableText(state, 'PS1') ?? '');
 
 /** Returns PS1 with its escapes replaced. `isQuoted` protects their values from a later expansion, since a directory may be named `$(…)`. */
 export function promptText(state: ShellState, process: Process, isQuoted = false): string {
   const source = variableText(state, 'PS1') ?? (process.peers || state.dialect !== 'bash' ? PLAIN_PS1[state.dialect] : DEFAULT_PS1);
-  const user = variableText(state, 'USER') ?? 'root';
+  const user = variableText(state, 'USER') ?? accountName(process) ?? 'I have no name!';
   const path = directory(state);
   const time = new Date(process.clock.wallMs()).toISOString().slice(11, 19);
   const meanings: Readonly<Record<string, string>> = {

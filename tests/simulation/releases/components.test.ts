@@ -102,7 +102,7 @@ describe('Kubernetes 1.35', () => {
     await withImage('html', 'nginx:1.27', 'usr/share/nginx/html');
     await withImage('absent', 'nginx:nonexistent', '');
     await withImage('misspelled', 'nginx:1.27', 'nowhere');
-    await withImage('simulated', 'quay.io/crio/artifact:v2', '');
+    await withImage('simulated', 'quay.io/acme/models:v2', '');
     await wait(20);
     expect(await events('pod/simulated')).toContain('those of a stand-in');
     expect(await events('pod/html')).not.toContain('stand-in');

@@ -1,6 +1,6 @@
 /** What a member serves on its client port (2379): all services together, with what etcd's interceptors refuse. */
 import type { etcd } from '#contracts';
-import type { RpcCall, RpcService, RpcStream } from '#host';
+import { RpcError, type RpcCall, type RpcService, type RpcStream } from '#host';
 import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { authMethods } from './auth.ts';
@@ -12,6 +12,12 @@ import { maintenanceMethods, serveSnapshot } from './maintenance.ts';
 import type { WatchServer } from './watch.ts';
 
 type Unary = RpcService['unary'];
+
+const HEALTH_CHECK = 'grpc.health.v1.Health/Check';
+
+/** Unlike /health, gRPC's health service passes as long as the server responds, even without a quorum. */
+const checkHealth = ({ service }: { service?: string }): Promise<{ status: string }> =>
+  service ? Promise.reject(new RpcError('NotFound', 'unknown service')) : Promise.resolve({ status: 'SERVING' });
 
 /** Whether a learner, which may be far behind, answers the call. */
 function isServedByLearner(method: string, request: unknown): boolean {
@@ -37,8 +43,8 @@ function guarded(member: EtcdMember, callers: Callers, methods: Unary): Unary {
       async (request: never, call: RpcCall): Promise<unknown> => {
         if (member.isLearner && !isServedByLearner(name, request)) throw etcdError('notSupportedForLearner');
         if (!callers.isNeeded) return method(request, call);
-        // Who logs in has nothing yet to show.
-        if (name === 'Auth/Authenticate') return method(request, call);
+        // Logins and health checks need no credentials.
+        if (name === 'Auth/Authenticate' || name === HEALTH_CHECK) return method(request, call);
         const caller = await callers.of(call);
         if (OF_ADMINISTRATORS.has(name)) member.state.auth.checkAdmin(caller);
         const guardedCall: GuardedCall = { ...call, caller };
@@ -55,6 +61,7 @@ export function clientService(member: EtcdMember, watch: WatchServer, callers: C
   };
   return {
     unary: guarded(member, callers, {
+      [HEALTH_CHECK]: checkHealth,
       ...kvMethods(member),
       ...leaseMethods(member, settings.leader),
       ...clusterMethods(member, settings),

@@ -98,6 +98,8 @@ const programs = userland({
 export const agnhost: CatalogImage = {
   repository: 'registry.k8s.io/e2e-test-images/agnhost',
   ...imageConfig(requireFacts('registry.k8s.io/e2e-test-images/agnhost')),
+  user: 'user-defined-in-image:x:1000:1000::/home/user-defined-in-image:/bin/sh',
+  groups: ['group-defined-in-image:x:50000:user-defined-in-image'],
   releases: [],
   versions: { lines: '2:57 1:0', latest: '' },
   sizeBytes: 51_706_353,

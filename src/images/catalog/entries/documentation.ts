@@ -1,6 +1,6 @@
 /**
  * Images that Kubernetes' documentation starts and that are well-known software under another name: nginx-slim, redis, and hpa-example,
- * whose page takes the processor time of a small calculation.
+ * whose page takes the processor time of a small calculation. The sample for image volumes holds only data.
  */
 import type { Program } from '#host';
 import type { CatalogImage } from '../catalog-image.ts';
@@ -47,6 +47,13 @@ export const documentationImages: readonly CatalogImage[] = [
         env: { REDIS_VERSION: '3.0.7' },
       },
     ],
+  },
+  {
+    repository: 'quay.io/crio/artifact',
+    releases: ['v2', 'v1'].map((version) => ({ version, tags: [version] })),
+    sizeBytes: 1_024,
+    files: { '/dir/file': '1\n', '/file': '2\n' },
+    programs: {},
   },
   {
     repository: 'registry.k8s.io/hpa-example',

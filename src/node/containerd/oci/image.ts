@@ -65,6 +65,8 @@ export interface Image {
   readonly volumes?: readonly string[];
   /** The line of /etc/passwd for the user its software runs as, where that is none of the system's. */
   readonly user?: string;
+  /** The lines of /etc/group for that user's supplementary groups. */
+  readonly groups?: readonly string[];
   /** Its files by absolute path; parents are made. */
   readonly files?: Readonly<Record<string, ImageFile>>;
   /** Executables by absolute path, each also a file of mode 0755; those by a bare name are no files yet. */
@@ -73,6 +75,8 @@ export interface Image {
   readonly links?: Readonly<Record<string, string>>;
   /** Name under which its main process is a component of the machine (`etcd`, `kube-proxy`); for images that run once per machine. */
   readonly component?: string;
+  /** This variant has the same files, and runs instead in a pod that has its own network. */
+  readonly inPodNetwork?: Image;
   /**
    * The path of a program that configures the node's network, for which the node's network namespace and NET_ADMIN are enough. The
    * image's other commands, such as those of init containers, aren't its `component`.

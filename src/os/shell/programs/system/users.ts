@@ -18,6 +18,12 @@ function entryOf(files: Files, path: string, name: string): string[] | undefined
     .find((fields) => fields[0] === name);
 }
 
+/** The kernel sorts a process's groups. BusyBox prints them in that order, and GNU puts the primary group first. */
+function orderedGroups({ isBusybox }: Tool, gid: number, groups: readonly number[]): number[] {
+  const sorted = [gid, ...groups].sort((a, b) => a - b);
+  return [...new Set(isBusybox ? sorted : [gid, ...sorted])];
+}
+
 /** whoami */
 export const whoami = applet({}, async (process) => {
   const { user, uid } = identityOf(process);
@@ -40,13 +46,14 @@ export const id = applet(
     }
     const groupName = (group: number): string | undefined =>
       nameOfId(process.files, '/etc/group', group) ?? (group === gid && gid === uid ? user : undefined);
-    const all = [...new Set([gid, ...groups])];
+    const all = orderedGroups(process, gid, groups);
     const named = (number: number, name: string | undefined): string => `${number}${name === undefined ? '' : `(${name})`}`;
     const byName = options.has('n');
     let text = `uid=${named(uid, user)} gid=${named(gid, groupName(gid))} groups=${all.map((group) => named(group, groupName(group))).join(',')}`;
     if (options.has('u')) text = byName ? (user ?? String(uid)) : String(uid);
     else if (options.has('g')) text = byName ? (groupName(gid) ?? String(gid)) : String(gid);
-    else if (options.has('G')) text = all.map((group) => (byName ? (groupName(group) ?? String(group)) : String(group))).join(' ');
+    else if (options.has('G'))
+      text = [...new Set([gid, ...all])].map((group) => (byName ? (groupName(group) ?? String(group)) : String(group))).join(' ');
     await process.stdout.write(`${text}\n`);
     return 0;
   },
@@ -55,7 +62,9 @@ export const id = applet(
 /** groups */
 export const groupsProgram = applet({}, async (process) => {
   const { gid, groups } = identityOf(process);
-  const names = [...new Set([gid, ...groups])].map((group) => nameOfId(process.files, '/etc/group', group) ?? String(group));
+  const names = [...new Set([gid, ...orderedGroups(process, gid, groups)])].map(
+    (group) => nameOfId(process.files, '/etc/group', group) ?? String(group),
+  );
   await process.stdout.write(`${names.join(' ')}\n`);
   return 0;
 });

@@ -1,0 +1,2 @@
+/** A worker node loads the etcd server only when a pod runs it. */
+export { etcd } from '#etcd';
