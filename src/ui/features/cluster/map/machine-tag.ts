@@ -15,7 +15,9 @@ export interface MachineTag {
   readonly tone: 'fault' | 'state' | 'note' | 'plain';
 }
 
-const isIll = ({ state }: ComponentInfo): boolean => ['failed', 'frozen', 'off'].includes(stateStyle(state).tone);
+/** CoreDNS exits whenever its pod moves to another node. If it crashes, its pod shows that. */
+const isIll = ({ name, state }: ComponentInfo): boolean =>
+  !(name === 'coredns' && state === 'exited') && ['failed', 'frozen', 'off'].includes(stateStyle(state).tone);
 
 /** What a machine says even where there is room for little. */
 export const isUrgent = ({ tone }: MachineTag): boolean => tone === 'fault' || tone === 'state';
