@@ -134,7 +134,11 @@ function installNode(files: Files): void {
 export function provideMachineFiles(files: Files, role: management.BootMessage['role'], facts: MachineFacts): void {
   const isNode = role === 'control-plane' || role === 'worker' || role === 'etcd';
   writeFiles(files, generated(kernelFiles({ ...facts, hostname: staticHostname(files) ?? facts.hostname })));
-  writeMissing(files, { ...everywhere, ...(isNode ? { '/run/containerd/containerd.sock': '' } : {}) });
+  writeMissing(files, {
+    ...everywhere,
+    '/etc/machine-id': `${facts.machineId}\n`,
+    ...(isNode ? { '/run/containerd/containerd.sock': '' } : {}),
+  });
   if (isNode && !files.stat(INSTALLED)) installNode(files);
   // The load balancer forwards its clients' connections, and no file of it says so.
   if (!isNode) files.write(KERNEL_PARAMETERS.ipForward, '1\n');

@@ -197,11 +197,20 @@ function createKernel(
 
 const bootedWallMsOf = ({ wallMs, resume }: MachineOptions): number => wallMs - (resume?.uptimeMs ?? 0);
 
+/** The ID in /etc/machine-id comes first, because a prepared cluster resumes under another seed. */
+function machineIdOf({ seed, name }: MachineOptions, files: Files): string {
+  const path = '/etc/machine-id';
+  const stored = files.stat(path)?.kind === 'file' ? /^[\da-f]{32}$/m.exec(files.readText(path))?.[0] : undefined;
+  return stored ?? randomUid(seededRandom(`${seed}/${name}/machine-id`)).replaceAll('-', '');
+}
+
 /** What a machine tells of itself: its own id stays over all its boots, `bootId` is this boot's. */
-const factsOf = (options: MachineOptions, bootId: string): MachineFacts => ({
-  hostname: options.name,
+const factsOf = (options: MachineOptions, files: Files, bootId: string, hostname: string): MachineFacts => ({
+  hostname,
   installation: {},
-  machineId: randomUid(seededRandom(`${options.seed}/${options.name}/machine-id`)).replaceAll('-', ''),
+  get machineId() {
+    return machineIdOf(options, files);
+  },
   bootId,
   address: options.address,
   zone: options.zone,
@@ -245,7 +254,7 @@ function createParts(options: MachineOptions, body: MachineBody, memory: Readonl
   const tracker = new DiskTracker(writeBack, () => body.readDisk(), saved !== undefined);
   const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
   const parts: Parts = { body, queue, timers, random, crypto, stack, durable, space, recorder, disk, table, checkpoints, wallMs, load };
-  const facts = { ...factsOf(options, saved?.bootId ?? randomUid(random.fork('boot-id'))), hostname: saved?.hostname ?? options.name };
+  const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
   return { parts, facts, clock, underWay, writeBack, card, tracker };
 }
 
