@@ -39,12 +39,9 @@ function sortPods({ session, flags }: Invocation, pods: readonly Pod[]): Sorted 
       else note(refusals, 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)', pod);
       return false;
     }
-    if (!isFinished(pod) && pod.spec?.volumes?.some(({ emptyDir }) => emptyDir)) {
-      if (!flags.on('delete-emptydir-data')) {
-        note(refusals, 'cannot delete Pods with local storage (use --delete-emptydir-data to override)', pod);
-        return false;
-      }
-      note(warnings, 'deleting Pods with local storage', pod);
+    if (!isFinished(pod) && pod.spec?.volumes?.some(({ emptyDir }) => emptyDir) && !flags.on('delete-emptydir-data')) {
+      note(refusals, 'cannot delete Pods with local storage (use --delete-emptydir-data to override)', pod);
+      return false;
     }
     if (!isFinished(pod) && controllerOf(pod) === undefined) {
       if (!flags.on('force')) {

@@ -196,7 +196,7 @@ async function watch(invocation: Invocation, targets: readonly Target[], printer
     })
     .catch((error: unknown) => {
       if (isNotFound(error) && flags.on('ignore-not-found') && session.release.has('watchIgnoresNotFound')) return undefined;
-      throw listRefusal(invocation, target.resource, error);
+      throw target.name === undefined ? listRefusal(invocation, target.resource, error) : error;
     });
   if (!first) return;
   const { resourceVersion } = first.metadata;
