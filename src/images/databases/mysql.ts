@@ -19,14 +19,17 @@ import {
   type Edition,
   type Software,
 } from './software.ts';
-import { sqlAnswers, type SqlData } from './sql-server.ts';
+import { sqlAnswers, type SqlData, type SqlRequest } from './sql-server.ts';
 import { Refusal, serve } from './wire.ts';
 
-const tools = () =>
-  installed({ 'mysql mariadb': mysqlClient, 'mysqladmin mariadb-admin': mysqlAdmin, 'healthcheck.sh': healthcheck }, [
-    '/usr/bin',
-    '/usr/local/bin',
-  ]);
+const NO_REPLICATION = "SIMULATED: the lab's MySQL has no replication, so this server holds only what clients write to it directly.";
+/** These are the error codes for an unknown database and an unknown table. */
+const MISSING_DATA = /^(1049|1146) /;
+
+const tools = () => ({
+  ...installed({ 'mysql mariadb': mysqlClient, 'mysqladmin mariadb-admin': mysqlAdmin }),
+  '/usr/local/bin/healthcheck.sh': healthcheck,
+});
 const entryLine = (process: Process, level: string, text: string): string =>
   `${plainTime(process).slice(0, 19)}+00:00 [${level}] [Entrypoint]: ${text}`;
 const variable = (process: Process, name: string): string | undefined =>
@@ -42,13 +45,24 @@ function demandOf(process: Process, { publisher, facts }: Edition, isMaria: bool
   return missingVariable(process, facts);
 }
 
-/** An option of the server, from its flags or from the files of /etc/mysql/conf.d. */
+/** An option of the server, from its flags or from the files of /etc/mysql/conf.d. A line without a value turns it on. */
 function optionOf(process: Process, name: string): string | undefined {
   const directory = '/etc/mysql/conf.d';
   const names = process.files.stat(directory)?.kind === 'directory' ? process.files.list(directory) : [];
   const text = names.map((file) => textOf(process, `${directory}/${file}`)).join('\n');
-  const setting = [...text.matchAll(/^([\w-]+) *= *(\S+)/gm)].find(([, key]) => key!.replaceAll('_', '-') === name);
-  return readServerFlags(process, name).value(name) ?? setting?.[2];
+  const setting = [...text.matchAll(/^([\w-]+)(?: *= *(\S+))?/gm)].find(([, key]) => key!.replaceAll('_', '-') === name);
+  return readServerFlags(process, name).value(name) ?? (setting && (setting[2] ?? 'ON'));
+}
+
+/** Returns whether the server has a replica's options, or the variable that names the primary in Bitnami's images. */
+function isReplica(process: Process): boolean {
+  const isOn = (name: string): boolean => process.argv.includes(`--${name}`) || !/^(0|off|false)$/i.test(optionOf(process, name) ?? 'off');
+  return ['read-only', 'super-read-only', 'relay-log'].some(isOn) || variable(process, 'MASTER_HOST') !== undefined;
+}
+
+/** A real replica would have the primary's data, so an error about missing data names the lab's limit. */
+function explainMissingData(error: unknown): never {
+  throw error instanceof Refusal && MISSING_DATA.test(error.kind) ? new Refusal(error.kind, `${error.message}\n${NO_REPLICATION}`) : error;
 }
 
 async function start(process: Process, edition: Edition, version: string, directory: string): Promise<undefined> {
@@ -89,11 +103,14 @@ async function start(process: Process, edition: Edition, version: string, direct
     '@@port': port,
     '@@server_id': Number(optionOf(process, 'server-id') ?? 1),
   };
+  const answer = sqlAnswers(process, store, false, facts);
+  const expectsReplication = isReplica(process);
+  if (expectsReplication) await print(process, 'SIMULATED: this server is set up as a replica, but it accepts writes and copies no data.');
   const protocol = {
     name: 'mysql',
     banner: `J\0\0\0\n${version}\0mysql_native_password\0`,
     hello: () => '#08S01Got packets out of order',
-    answer: sqlAnswers(process, store, false, facts),
+    answer: expectsReplication ? (request: SqlRequest, from: string) => answer(request, from).catch(explainMissingData) : answer,
   };
   if (store.isNew) {
     await note('Initializing database files');
