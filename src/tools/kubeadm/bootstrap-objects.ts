@@ -50,6 +50,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
     apiServer: {
       ...(cluster.certSANs.length ? { certSANs: [...cluster.certSANs] } : {}),
       ...extraArgsText(cluster.extraArgs?.apiServer),
+      ...cluster.extras?.['kube-apiserver'],
     },
     apiVersion: 'kubeadm.k8s.io/v1beta4',
     caCertificateValidityPeriod: formatDuration(cluster.caCertificateValidityMs ?? CA_VALIDITY_MS),
@@ -57,12 +58,12 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
     certificatesDir: '/etc/kubernetes/pki',
     clusterName: cluster.clusterName,
     ...(cluster.controlPlaneEndpoint ? { controlPlaneEndpoint: cluster.controlPlaneEndpoint } : {}),
-    controllerManager: extraArgsText(cluster.extraArgs?.controllerManager),
+    controllerManager: { ...extraArgsText(cluster.extraArgs?.controllerManager), ...cluster.extras?.['kube-controller-manager'] },
     dns: {},
     encryptionAlgorithm: 'ECDSA-P256',
     etcd:
       cluster.etcd.kind === 'local'
-        ? { local: { dataDir: '/var/lib/etcd', ...extraArgsText(cluster.extraArgs?.etcd) } }
+        ? { local: { dataDir: '/var/lib/etcd', ...extraArgsText(cluster.extraArgs?.etcd), ...cluster.extras?.['etcd'] } }
         : {
             external: {
               caFile: '/etc/kubernetes/pki/etcd/ca.crt',
@@ -80,7 +81,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
       serviceSubnet: cluster.serviceSubnet,
     },
     proxy: {},
-    scheduler: extraArgsText(cluster.extraArgs?.scheduler),
+    scheduler: { ...extraArgsText(cluster.extraArgs?.scheduler), ...cluster.extras?.['kube-scheduler'] },
   });
 }
 

@@ -1,6 +1,6 @@
 /** The certificates that `kubeadm init` and `kubeadm join` create, and what they print for each. */
 import type { ClusterConfiguration, NodeConfiguration } from './configuration.ts';
-import { apiServerNames } from './pki.ts';
+import { apiServerRequests, etcdRequests } from './pki.ts';
 
 /** A certificate: kubeadm's name, its path under the PKI directory, and whose authority signs it. */
 export const CERTIFICATES: readonly (readonly [name: string, path: string, authority?: string])[] = [
@@ -19,10 +19,8 @@ export const CERTIFICATES: readonly (readonly [name: string, path: string, autho
 /** The lines for a new certificate. A serving certificate also lists its names. */
 export function generatedText(cluster: ClusterConfiguration, node: NodeConfiguration, path: string): string {
   const generating = `[certs] Generating "${path}" certificate and key\n`;
-  const isEtcd = path === 'etcd/server' || path === 'etcd/peer';
-  if (path !== 'apiserver' && !isEtcd) return generating;
-  const { dnsNames, ipAddresses } = isEtcd
-    ? { dnsNames: [node.name, 'localhost'], ipAddresses: [node.address, '127.0.0.1'] }
-    : apiServerNames(cluster, node);
+  const planned = [...apiServerRequests(cluster, node), ...etcdRequests(cluster, node)];
+  const { dnsNames, ipAddresses = [] } = planned.find(([name]) => name === path)?.[2] ?? {};
+  if (!dnsNames) return generating;
   return `${generating}[certs] ${path} serving cert is signed for DNS names [${[...dnsNames].sort().join(' ')}] and IPs [${ipAddresses.join(' ')}]\n`;
 }

@@ -12,7 +12,8 @@ const STRINGS: Shape = ['string'];
 const WORKFLOW: Fields = { dryRun: 'bool', skipPhases: STRINGS, patches: { directory: 'string' } };
 const PULLING: Fields = { imagePullPolicy: 'string', imagePullSerial: 'bool' };
 const IMAGE = fieldsOf('string', 'imageRepository imageTag');
-const COMPONENT: Fields = { extraArgs: 'arguments', extraEnvs: ['opaque'], extraVolumes: ['opaque'] };
+const PROCESS: Fields = { extraArgs: 'arguments', extraEnvs: [{ name: 'string', value: 'string', valueFrom: 'opaque' }] };
+const COMPONENT: Fields = { ...PROCESS, extraVolumes: [{ ...fieldsOf('string', 'hostPath mountPath name pathType'), readOnly: 'bool' }] };
 
 const timeouts = fieldsOf(
   'duration',
@@ -42,7 +43,7 @@ const KINDS: Readonly<Record<string, Fields>> = {
     controllerManager: COMPONENT,
     dns: { ...IMAGE, disabled: 'bool' },
     etcd: {
-      local: { ...IMAGE, ...COMPONENT, dataDir: 'string', peerCertSANs: STRINGS, serverCertSANs: STRINGS },
+      local: { ...IMAGE, ...PROCESS, dataDir: 'string', peerCertSANs: STRINGS, serverCertSANs: STRINGS },
       external: { ...fieldsOf('string', 'caFile certFile keyFile'), endpoints: STRINGS },
     },
     featureGates: 'opaque',
@@ -87,8 +88,7 @@ const KINDS: Readonly<Record<string, Fields>> = {
 };
 
 /** The paths of valid fields that the lab doesn't act on. */
-const IGNORED =
-  /^(dns|proxy)\.|^(featureGates|unmountFlags)$|\.(expires|extraEnvs|extraVolumes|imageRepository|imageTag|kubeletExtraArgs|peerCertSANs|serverCertSANs|taints)$/;
+const IGNORED = /^(dns|proxy)\.|^(featureGates|unmountFlags)$|\.(expires|imageRepository|imageTag|kubeletExtraArgs|taints)$/;
 
 /** Fields that have no effect unless they hold one of these values, which are kubeadm's default or what the lab does anyway. */
 const UNVARIED: Readonly<Record<string, readonly unknown[]>> = {

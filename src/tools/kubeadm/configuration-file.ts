@@ -5,7 +5,7 @@ import { tryParseDuration } from '#stdlib';
 import { readYaml, readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 import { checkFields, decodingError, unknownFieldsCause } from './configuration-fields.ts';
-import { defaultClusterConfiguration, type ClusterConfiguration, type ExtraArgs } from './configuration.ts';
+import { defaultClusterConfiguration, type ClusterConfiguration, type ComponentExtras, type ExtraArgs } from './configuration.ts';
 
 const KINDS: readonly string[] = [
   'InitConfiguration',
@@ -95,7 +95,12 @@ type ArgumentList = { readonly name?: string; readonly value?: string }[] | Extr
 const extraArgsOf = (given: ArgumentList = []): ExtraArgs =>
   Array.isArray(given) ? Object.fromEntries(given.map(({ name = '', value = '' }) => [name, value])) : given;
 
-interface ExtraArgsHolder {
+const extrasOf = (
+  given: ComponentExtras | undefined,
+  fields: readonly (keyof ComponentExtras)[] = ['extraEnvs', 'extraVolumes'],
+): ComponentExtras => Object.fromEntries(fields.filter((field) => Array.isArray(given?.[field])).map((field) => [field, given![field]]));
+
+interface ExtraArgsHolder extends ComponentExtras {
   readonly extraArgs?: ArgumentList;
 }
 /** A ClusterConfiguration as people write it. */
@@ -132,6 +137,12 @@ export function clusterConfigurationOf(read: ConfigurationText): ClusterConfigur
     caCertificateValidityMs: tryParseDuration(read.caCertificateValidityPeriod ?? '') || undefined,
     certSANs: apiServer?.certSANs ?? [],
     etcd: etcd?.external ? { kind: 'external', endpoints: etcd.external.endpoints ?? [] } : { kind: 'local' },
+    extras: {
+      'kube-apiserver': extrasOf(apiServer),
+      'kube-controller-manager': extrasOf(controllerManager),
+      'kube-scheduler': extrasOf(scheduler),
+      etcd: extrasOf(etcd?.local, ['extraEnvs', 'peerCertSANs', 'serverCertSANs']),
+    },
     extraArgs: {
       apiServer: extraArgsOf(apiServer?.extraArgs),
       controllerManager: extraArgsOf(controllerManager?.extraArgs),

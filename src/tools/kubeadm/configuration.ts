@@ -1,4 +1,5 @@
 /** What kubeadm is told: the cluster (ClusterConfiguration of kubeadm.k8s.io/v1beta4, in the lab's plain form) and one machine of it. */
+import type { Container, Volume } from '#api';
 import { releaseNamed, type Release } from '#releases';
 import { ipv4Range, numberToIpv4 } from '#stdlib';
 
@@ -7,6 +8,22 @@ export const API_SERVER_PORT = 6443;
 
 /** Command-line arguments laid over kubeadm's own, by component; undefined removes one. */
 export type ExtraArgs = Readonly<Record<string, string | undefined>>;
+
+export type HostPathType = NonNullable<Volume['hostPath']>['type'];
+
+/** A component's section of a ClusterConfiguration can add these to its static pod. Only etcd has the alternative names. */
+export interface ComponentExtras {
+  readonly extraEnvs?: Container['env'];
+  readonly extraVolumes?: readonly {
+    readonly name?: string;
+    readonly hostPath?: string;
+    readonly mountPath?: string;
+    readonly pathType?: HostPathType;
+    readonly readOnly?: boolean;
+  }[];
+  readonly peerCertSANs?: readonly string[];
+  readonly serverCertSANs?: readonly string[];
+}
 
 /** A cluster. */
 export interface ClusterConfiguration {
@@ -29,6 +46,8 @@ export interface ClusterConfiguration {
   /** Further names and addresses of the API servers' certificates. */
   readonly certSANs: readonly string[];
   readonly etcd: { readonly kind: 'local' } | { readonly kind: 'external'; readonly endpoints: readonly string[] };
+  /** The keys are the names of the static pods. */
+  readonly extras?: Readonly<Record<string, ComponentExtras>>;
   readonly extraArgs?: {
     readonly apiServer?: ExtraArgs;
     readonly controllerManager?: ExtraArgs;

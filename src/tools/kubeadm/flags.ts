@@ -52,7 +52,11 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('old-config', 'string', 'The configuration file to migrate.'),
   flag('org', 'list', "The user's groups, which become the organizations of the client certificate."),
   flag('output', 'string', 'The output format, such as json or yaml.', { short: 'o' }),
-  flag('patches', 'string', "A directory of patches for the static pods and the kubelet's configuration."),
+  flag(
+    'patches',
+    'string',
+    'A directory of patches named TARGET[SUFFIX][+json|merge].yaml, for static pods, kubeletconfiguration or corednsdeployment.',
+  ),
   flag('pod-network-cidr', 'string', 'The address range of the pod network. Each node gets a part of it.'),
   flag('print-config', 'bool', 'Print the cluster configuration that the upgrade uses.'),
   flag('print-join-command', 'bool', "Print the whole 'kubeadm join' command instead of the token alone."),
@@ -104,7 +108,6 @@ const FIXED = {
   'image-repository': ['registry.k8s.io'],
   'kubeconfig-dir': ['/etc/kubernetes', '/etc/kubernetes/'],
   output: ['text'],
-  patches: [],
   rootfs: ['/'],
 } as const;
 

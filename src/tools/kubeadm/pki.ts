@@ -121,7 +121,7 @@ export function sharedPkiFiles(crypto: Crypto, pki: ClusterPki, withEtcdKey: boo
 }
 
 /** Names and addresses of an API server's certificate. */
-export function apiServerNames(cluster: ClusterConfiguration, node: NodeConfiguration): { dnsNames: string[]; ipAddresses: string[] } {
+function apiServerNames(cluster: ClusterConfiguration, node: NodeConfiguration): { dnsNames: string[]; ipAddresses: string[] } {
   const endpoint = cluster.controlPlaneEndpoint.split(':')[0]!;
   const names = [
     'kubernetes',
@@ -132,7 +132,10 @@ export function apiServerNames(cluster: ClusterConfiguration, node: NodeConfigur
     ...cluster.certSANs,
     ...(endpoint ? [endpoint] : []),
   ];
-  const addresses = [addressInSubnet(cluster.serviceSubnet, 1), node.address];
+  return alternativeNames(names, [addressInSubnet(cluster.serviceSubnet, 1), node.address]);
+}
+
+function alternativeNames(names: readonly string[], addresses: readonly string[]) {
   return {
     dnsNames: [...new Set(names.filter((name) => !isDottedQuad(name)))],
     ipAddresses: [...new Set([...addresses, ...names.filter(isDottedQuad)])],
@@ -155,16 +158,15 @@ export const apiServerRequests = (cluster: ClusterConfiguration, node: NodeConfi
   ['apiserver-etcd-client', 'etcdCa', client('kube-apiserver-etcd-client')],
 ];
 
-export function etcdRequests({ name, address }: NodeConfiguration): PlannedCertificate[] {
-  const member: CertificateRequest = {
+export function etcdRequests({ extras }: ClusterConfiguration, { name, address }: NodeConfiguration): PlannedCertificate[] {
+  const member = (more: readonly string[] = []): CertificateRequest => ({
     commonName: name,
     usages: ['server auth', 'client auth'],
-    dnsNames: [name, 'localhost'],
-    ipAddresses: [address, '127.0.0.1'],
-  };
+    ...alternativeNames([name, 'localhost', ...more], [address, '127.0.0.1']),
+  });
   return [
-    ['etcd/server', 'etcdCa', member],
-    ['etcd/peer', 'etcdCa', member],
+    ['etcd/server', 'etcdCa', member(extras?.['etcd']?.serverCertSANs)],
+    ['etcd/peer', 'etcdCa', member(extras?.['etcd']?.peerCertSANs)],
     ['etcd/healthcheck-client', 'etcdCa', client('kube-etcd-healthcheck-client')],
   ];
 }
@@ -180,7 +182,7 @@ const signing =
 export const controlPlaneCertificates = signing(apiServerRequests);
 
 /** The certificates of an etcd member's host. */
-export const etcdCertificates = signing((_, node) => etcdRequests(node));
+export const etcdCertificates = signing(etcdRequests);
 
 /** A CA is external if its key is kept elsewhere, as etcd's is on a control plane node with external etcd. */
 export const isExternalCa = (files: Files, name: string): boolean =>

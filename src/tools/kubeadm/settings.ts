@@ -65,9 +65,6 @@ export function configDocument<Settings>(process: Process, flags: Flags, kind: s
   return document as Settings;
 }
 
-/** Throws CommandError if the settings name a directory of patches. */
-export const requireNoPatches = ({ patches }: CommonSettings): void => requireFixed('patches', patches?.directory, 'patches.directory');
-
 /** This machine as the flags or the file describe it. Throws CommandError. */
 export function nodeOf(
   { hostname, network }: Process,

@@ -8,6 +8,7 @@ import {
   type EtcdMember,
   type ExtraArgs,
   type GeneratedFile,
+  type HostPathType,
   type NodeConfiguration,
 } from './configuration.ts';
 import { PKI_DIRECTORY } from './pki.ts';
@@ -20,7 +21,9 @@ const STATIC_POD_PRIORITY = 2_000_001_000;
 interface HostVolume {
   readonly name: string;
   readonly path: string;
-  readonly type: 'DirectoryOrCreate' | 'FileOrCreate';
+  /** The default is the path on the host. */
+  readonly mountPath?: string;
+  readonly type: HostPathType;
   readonly readOnly: boolean;
 }
 
@@ -83,7 +86,12 @@ function staticPod(
   container: Omit<Container, 'name'>,
 ): Pod {
   const release = clusterRelease(cluster);
-  const sorted = [...volumes].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const { extraEnvs, extraVolumes = [] } = cluster.extras?.[name] ?? {};
+  // An extra volume replaces kubeadm's own volume of the same name.
+  const byName = new Map(volumes.map((volume) => [volume.name, volume]));
+  for (const { name: key = '', hostPath = '', mountPath = '', pathType = '', readOnly = false } of extraVolumes)
+    byName.set(key, { name: key, path: hostPath, mountPath, type: pathType, readOnly });
+  const sorted = [...byName.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -97,11 +105,12 @@ function staticPod(
       containers: [
         {
           ...(release.has('kubeadmNamedProbePorts') ? withNamedProbePort(container) : container),
+          ...(extraEnvs?.length ? { env: extraEnvs } : {}),
           image: `${REGISTRY}/${name}:${name === 'etcd' ? release.images.etcd : cluster.kubernetesVersion}`,
           imagePullPolicy: 'IfNotPresent',
           name,
           volumeMounts: sorted.map((volume) => ({
-            mountPath: volume.path,
+            mountPath: volume.mountPath ?? volume.path,
             name: volume.name,
             ...(volume.readOnly ? { readOnly: true } : {}),
           })),

@@ -61,13 +61,11 @@ export function validateEndpoint(endpoint: string): string[] {
   return [`hostport ${endpoint}: host '${host}' must be a valid IP address or a valid RFC-1123 DNS subdomain`];
 }
 
-function validateAlternativeName(name: string): string[] {
+function validateAlternativeName(field: string, name: string): string[] {
   const [plain, wildcard] = [isDns1123Subdomain(name), isWildcardDns1123Subdomain(name)];
   if (isIp(name) || plain.length === 0 || wildcard.length === 0) return [];
   const causes = [...plain, ...wildcard].join('; ');
-  return [
-    invalid('apiServer.certSANs', name, `altname is not a valid IP address, DNS label or a DNS label with subdomain wildcards: ${causes}`),
-  ];
+  return [invalid(field, name, `altname is not a valid IP address, DNS label or a DNS label with subdomain wildcards: ${causes}`)];
 }
 
 /** Checks everything except the version. */
@@ -75,7 +73,10 @@ export const validateCluster = (cluster: ClusterConfiguration): string[] => [
   ...isDns1123Subdomain(cluster.dnsDomain).map((detail) => invalid('networking.dnsDomain', cluster.dnsDomain, detail)),
   ...validateSubnets('networking.serviceSubnet', cluster.serviceSubnet, SERVICE_ADDRESSES_MIN, checkServiceSubnetSize),
   ...validateSubnets('networking.podSubnet', cluster.podSubnet, POD_ADDRESSES_MIN, (subnet) => checkPodSubnetSize(cluster, subnet)),
-  ...cluster.certSANs.flatMap(validateAlternativeName),
+  ...cluster.certSANs.flatMap((name) => validateAlternativeName('apiServer.certSANs', name)),
+  ...(['serverCertSANs', 'peerCertSANs'] as const).flatMap((field) =>
+    (cluster.extras?.['etcd']?.[field] ?? []).flatMap((name) => validateAlternativeName(`etcd.local.${field}`, name)),
+  ),
   ...Object.entries(cluster.extraArgs ?? {}).flatMap(([component, args]) =>
     Object.keys(args).flatMap((name, at) => (name ? [] : [invalid(`${component}.extraArgs`, `index ${at}`, 'argument has no name')])),
   ),

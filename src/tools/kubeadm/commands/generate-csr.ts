@@ -30,7 +30,10 @@ async function run({ process, flags }: Invocation): Promise<string> {
   const { cluster, node } = configuredCluster(process, flags);
   const certificates = flags.text('cert-dir') || PKI_DIRECTORY;
   await stdout.write(`generating keys and CSRs in ${certificates}\n`);
-  for (const [name, , { commonName, organizations = [], ...names }] of [...apiServerRequests(cluster, node), ...etcdRequests(node)]) {
+  for (const [name, , { commonName, organizations = [], ...names }] of [
+    ...apiServerRequests(cluster, node),
+    ...etcdRequests(cluster, node),
+  ]) {
     const stem = `${certificates}/${name}`;
     for (const ending of ['key', 'csr']) requireAbsent(process, `${stem}.${ending}`, `key or CSR ${stem}`);
     writePrivate(process, `${stem}.key`, writeRequest(process, stem, { subject: { commonName, organizations }, ...names }));

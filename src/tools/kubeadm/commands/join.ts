@@ -78,7 +78,7 @@ const kubeletStart: JoinPhase = {
     const { process, units, changes, node, timeouts } = run;
     await changes.write([
       ...(await kubeletCredentialsOf(run)),
-      ...kubeletFiles(await run.cluster(), node, process.hostname, releaseOf(process)),
+      ...(await run.patches.applyToFiles(kubeletFiles(await run.cluster(), node, process.hostname, releaseOf(process)))),
     ]);
     await changes.perform('start the kubelet', async () => {
       await startKubelet(process, units, timeouts.kubeletHealthCheck);

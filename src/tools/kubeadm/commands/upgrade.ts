@@ -5,7 +5,7 @@ import { OUTPUT_FLAGS } from '../flags.ts';
 import { applyPhases, nodePhases } from '../upgrade/phases.ts';
 import { plan } from '../upgrade/plan.ts';
 import { planUpgrade, type UpgradeRun } from '../upgrade/run.ts';
-import { manifestsDiff } from '../upgrade/static-pods.ts';
+import { manifestsDiff, newManifests } from '../upgrade/static-pods.ts';
 import { workflowCommands } from '../workflow.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
@@ -24,7 +24,11 @@ function planApply(invocation: Invocation, isWhole: boolean): UpgradeRun {
 async function diff(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'diff');
   const cluster = { ...(await run.present()), kubernetesVersion: run.version ?? releaseOf(run.process).version };
-  return manifestsDiff(run.process, cluster, run.node, Math.max(0, run.flags.number('context-lines', run.settings.contextLines)));
+  return manifestsDiff(
+    run.process,
+    newManifests(run.process.files, cluster, run.node),
+    Math.max(0, run.flags.number('context-lines', run.settings.contextLines)),
+  );
 }
 
 export const upgradeCommands: readonly KubeadmCommand[] = [

@@ -137,7 +137,12 @@ export const addon: InitPhase = {
       name: 'coredns',
       about: 'Install CoreDNS, which resolves the names of Services',
       flags: `${ADDON_FLAGS} ${COREDNS_FLAGS} print-manifest`,
-      run: (run) => installAddon(run, 'CoreDNS', coreDnsObjects(run.cluster, releaseOf(run.process))),
+      async run(run) {
+        const objects = coreDnsObjects(run.cluster, releaseOf(run.process)).map(async (object) =>
+          object.kind === 'Deployment' ? run.patches.applyTo('corednsdeployment', object) : object,
+        );
+        return installAddon(run, 'CoreDNS', await Promise.all(objects));
+      },
     },
     {
       name: 'kube-proxy',

@@ -121,8 +121,8 @@ export const kubeconfigs: InitPhase = {
 async function writeManifest(run: InitRun, name: string, message: string): Promise<void> {
   const generated = run.files().filter(({ path }) => path === `${MANIFESTS_DIRECTORY}/${name}.yaml`);
   if (generated.length === 0) return;
-  await run.changes.write(generated);
   await run.process.stdout.write(message);
+  await run.changes.write(await run.patches.applyToFiles(generated));
 }
 
 const MANIFEST_FLAGS = 'cert-dir config dry-run image-repository patches';
@@ -162,8 +162,8 @@ export const kubeletStart: InitPhase = {
   name: 'kubelet-start',
   about: 'Configure and start the kubelet, which then starts the static Pods',
   flags: 'config cri-socket dry-run image-repository node-name patches',
-  async run({ process, units, changes, cluster, node, timeouts }) {
-    await changes.write(kubeletFiles(cluster, node, process.hostname, releaseOf(process)));
+  async run({ process, units, changes, patches, cluster, node, timeouts }) {
+    await changes.write(await patches.applyToFiles(kubeletFiles(cluster, node, process.hostname, releaseOf(process))));
     await changes.perform('start the kubelet', () => startKubelet(process, units, timeouts.kubeletHealthCheck));
   },
 };

@@ -12,10 +12,11 @@ import { clusterConfigurationOf, readDocuments, type ConfigDocument, type Config
 import { defaultClusterConfiguration, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
+import { patchesOf, type Patches } from '../patches.ts';
 import { readOrCreateClusterPki, withSignerOf } from '../pki.ts';
 import { ignoredChecksOf } from '../preflight.ts';
 import { provisionControlPlane } from '../provision.ts';
-import { configDocuments, kubernetesVersionOf, nodeOf, requireNoPatches, type CommonSettings, type NodeSettings } from '../settings.ts';
+import { configDocuments, kubernetesVersionOf, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
 import type { Timeouts } from '../timeouts.ts';
 import { plannedToken, type TokenSettings } from '../token-settings.ts';
 import { requireValid, validateCertificateKey, validateCluster, validateNodeName } from '../validation.ts';
@@ -29,6 +30,7 @@ export interface InitRun extends WorkflowRun {
   readonly units: UnitControl | undefined;
   readonly kubeletVersion: string | undefined;
   readonly changes: Changes;
+  readonly patches: Patches;
   readonly timeouts: Timeouts;
   readonly cluster: ClusterConfiguration;
   readonly node: NodeConfiguration;
@@ -74,7 +76,6 @@ const documentOf = <Document>(documents: readonly ConfigDocument[] | undefined, 
 function describe(process: Process, flags: Flags, documents: readonly ConfigDocument[] | undefined): Described {
   const given = documentOf<ConfigurationText>(documents, 'ClusterConfiguration');
   const init = documentOf<InitSettings>(documents, 'InitConfiguration');
-  requireNoPatches(init);
   requireFixed('cert-dir', given.certificatesDir, 'certificatesDir');
   requireFixed('image-repository', given.imageRepository, 'imageRepository');
   const described = documents ? clusterConfigurationOf({ kubernetesVersion: '', ...given }) : clusterOfFlags(flags);
@@ -128,6 +129,7 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
     units,
     kubeletVersion: packages.kubeletVersion?.(files),
     timeouts,
+    patches: patchesOf(process, flags, init),
     changes: changesOf(process, flags.on('dry-run', init.dryRun)),
     cluster,
     node,

@@ -79,7 +79,7 @@ async function makeManifests(run: JoinRun): Promise<void> {
   const manifests = newManifests(run.process.files, await run.cluster(), run.node);
   const lines = manifests.map(({ name }) => `[control-plane] Creating static Pod manifest for "${name}"\n`);
   await run.process.stdout.write(`[control-plane] Using manifest folder "${MANIFESTS_DIRECTORY}"\n${lines.join('')}`);
-  await run.changes.write(manifests);
+  await run.changes.write(await run.patches.applyToFiles(manifests));
 }
 
 export const controlPlanePrepare: JoinPhase = {
@@ -157,7 +157,7 @@ async function addEtcdMember(run: JoinRun): Promise<void> {
   if (cluster.etcd.kind !== 'local')
     return process.stdout.write('[control-plane-join] Using external etcd - no local stacked instance added\n');
   return changes.perform('add a member to the etcd cluster and write its static Pod manifest', async () => {
-    await joinEtcd(process, cluster, node, await awaitEtcdEndpoints(run), run.timeouts.etcdAPICall);
+    await joinEtcd(process, cluster, node, await awaitEtcdEndpoints(run), run.timeouts.etcdAPICall, run.patches);
   });
 }
 

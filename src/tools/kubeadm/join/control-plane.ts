@@ -3,6 +3,7 @@ import type { Process } from '#host';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
+import type { Patches } from '../patches.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
 import { etcdPod, manifestFile } from '../static-pods.ts';
 import { etcdMembers } from './etcd-members.ts';
@@ -42,6 +43,7 @@ export async function joinEtcd(
   node: NodeConfiguration,
   endpoints: readonly string[],
   timeoutMs?: number,
+  patches?: Patches,
 ): Promise<void> {
   const { files, stdout } = process;
   const cluster1 = etcdMembers(process, endpoints, timeoutMs);
@@ -53,7 +55,8 @@ export async function joinEtcd(
     name: id === member.id ? node.name : name,
     address: /\/\/([^:]+)/.exec(peerUrls[0] ?? '')?.[1] ?? '',
   }));
-  writeFiles(files, [manifestFile(etcdPod(cluster, node, initial, true))]);
+  const pod = etcdPod(cluster, node, initial, true);
+  writeFiles(files, [manifestFile(patches ? await patches.applyTo('etcd', pod) : pod)]);
   await files.sync();
   await stdout.write('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
   await cluster1.promote(member.id);

@@ -7,8 +7,9 @@ import type { Invocation, MachinePackages } from '../commands/command.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
+import { patchesOf, type Patches } from '../patches.ts';
 import { ignoredChecksOf } from '../preflight.ts';
-import { configDocument, nodeOf, requireNoPatches, type CommonSettings, type NodeSettings } from '../settings.ts';
+import { configDocument, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
 import type { Timeouts } from '../timeouts.ts';
 import { TOKEN } from '../tokens.ts';
 import { readConfiguration } from '../upgrade/cluster-state.ts';
@@ -25,6 +26,7 @@ export interface JoinRun extends WorkflowRun {
   /** This is false if a single phase runs. */
   readonly isWhole: boolean;
   readonly changes: Changes;
+  readonly patches: Patches;
   readonly timeouts: Timeouts;
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
@@ -91,7 +93,6 @@ export function validateJoinDocument(document: object): void {
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
 export function planJoin({ process, flags, args, units, packages, timeouts }: Invocation, isWhole: boolean): JoinRun {
   const settings = configDocument<JoinSettings>(process, flags, 'JoinConfiguration');
-  requireNoPatches(settings);
   const { controlPlane, discovery, nodeRegistration } = settings;
   requireFixed('discovery-file', discovery?.file?.kubeConfigPath, 'discovery.file');
   requireFixed('cert-dir', settings.caCertPath?.replace(/\/ca\.crt$/, ''), 'caCertPath');
@@ -108,6 +109,7 @@ export function planJoin({ process, flags, args, units, packages, timeouts }: In
     packages,
     isWhole,
     timeouts,
+    patches: patchesOf(process, flags, settings),
     changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
     node: nodeOf(process, flags, { nodeRegistration, localAPIEndpoint: controlPlane?.localAPIEndpoint }),
     isControlPlane: flags.on('control-plane', Boolean(controlPlane)),

@@ -3,11 +3,17 @@ import { compareVersions } from '#releases';
 import { CommandError } from '../command-error.ts';
 import { clusterRelease, type ClusterConfiguration } from '../configuration.ts';
 import { etcdMembers } from '../join/etcd-members.ts';
+import type { Patches } from '../patches.ts';
 import { etcdPod, manifestFile } from '../static-pods.ts';
 import { versionOfImage } from './cluster-state.ts';
 import { replaceManifests, type Replacement } from './static-pods.ts';
 
-export async function upgradeEtcd(replacement: Replacement, cluster: ClusterConfiguration, callTimeoutMs?: number): Promise<void> {
+export async function upgradeEtcd(
+  replacement: Replacement,
+  cluster: ClusterConfiguration,
+  patches: Patches,
+  callTimeoutMs?: number,
+): Promise<void> {
   const { process, node } = replacement;
   const { files, stdout } = process;
   // A member that has data ignores --initial-cluster, so kubeadm doesn't list the others there.
@@ -15,7 +21,7 @@ export async function upgradeEtcd(replacement: Replacement, cluster: ClusterConf
   const image = files.stat(manifest.path) && /\bimage: *["']?([^\s"']+)/.exec(files.readText(manifest.path))?.[1];
   if (!image) throw new CommandError(`failed to retrieve the current etcd version from ${manifest.path}`);
   const [current, target] = [versionOfImage(image), clusterRelease(cluster).images.etcd];
-  if (current === target)
+  if (current === target && !patches.has('etcd'))
     return stdout.write(
       '[upgrade/staticpods] Preparing for "etcd" upgrade\n[upgrade/staticpods] Current and new manifests of etcd are equal, skipping upgrade\n',
     );
@@ -26,7 +32,7 @@ export async function upgradeEtcd(replacement: Replacement, cluster: ClusterConf
   const members = etcdMembers(process, [`https://${node.address}:2379`], callTimeoutMs);
   // With another member down, restarting this one could cost the quorum.
   await members.checkHealth(undefined);
-  await replaceManifests(replacement, [manifest], target);
+  await replaceManifests(replacement, await patches.applyToFiles([manifest]));
   await stdout.write('[upgrade/etcd] Waiting for etcd to become available\n');
   return members.checkHealth(undefined);
 }

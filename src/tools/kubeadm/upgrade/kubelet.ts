@@ -48,7 +48,8 @@ export async function sharedKubeletConfig({ client }: UpgradeRun): Promise<strin
 export async function upgradeKubeletConfig(run: UpgradeRun): Promise<void> {
   const { process, changes } = run;
   await run.present();
-  let content = await sharedKubeletConfig(run);
+  const [file] = await run.patches.applyToFiles([{ path: KUBELET_CONFIG, content: await sharedKubeletConfig(run), mode: 0o644 }]);
+  let { content } = file!;
   await backUp(run, 'config', KUBELET_CONFIG);
   if (releaseOf(process).has('kubeadmInstanceConfig')) {
     content = writeYaml({ ...(readYaml(content) as object), ...(readYaml(await instanceConfig(run)) as object) });
@@ -56,7 +57,7 @@ export async function upgradeKubeletConfig(run: UpgradeRun): Promise<void> {
       '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"\n',
     );
   }
-  await changes.write([{ path: KUBELET_CONFIG, content, mode: 0o644 }]);
+  await changes.write([{ ...file!, content }]);
   if (changes.isDryRun) return;
   await process.stdout.write(
     `[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG}"\n[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n`,

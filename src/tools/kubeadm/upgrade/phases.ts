@@ -3,7 +3,7 @@ import { isNotFound } from '#apimachinery';
 import { resources, type Resource } from '#client';
 import { releaseOf } from '#releases';
 import { formatDuration } from '#stdlib';
-import { coreDnsOfRelease } from '../addons/coredns.ts';
+import { coreDnsObjects, coreDnsOfRelease } from '../addons/coredns.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { renewAll } from '../commands/certs.ts';
 import { confirm } from '../commands/command.ts';
@@ -67,7 +67,8 @@ const controlPlane: UpgradePhase = {
     if (!run.isControlPlane) return stdout.write('[upgrade/control-plane] Skipping phase. Not a control plane node.\n');
     const cluster = await run.cluster();
     const timeoutMs = run.timeouts.upgradeManifests ?? DEFAULT_MANIFEST_TIMEOUT_MS;
-    if (changes.isDryRun) await stdout.write(manifestsDiff(process, cluster, node));
+    const manifests = await run.patches.applyToFiles(newManifests(process.files, cluster, node));
+    if (changes.isDryRun) await stdout.write(manifestsDiff(process, manifests));
     return changes.perform(`upgrade the static Pods of this node to "${cluster.kubernetesVersion}"`, async () => {
       await stdout.write(
         `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${cluster.kubernetesVersion}" (timeout: ${formatDuration(timeoutMs)})...\n`,
@@ -76,8 +77,8 @@ const controlPlane: UpgradePhase = {
       await process.files.sync();
       const replacement = { process, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests'), timeoutMs };
       if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
-        await upgradeEtcd(replacement, cluster, run.timeouts.etcdAPICall);
-      await replaceManifests(replacement, newManifests(process.files, cluster, node), cluster.kubernetesVersion);
+        await upgradeEtcd(replacement, cluster, run.patches, run.timeouts.etcdAPICall);
+      await replaceManifests(replacement, manifests);
       await stdout.write('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
     });
   },
@@ -146,6 +147,14 @@ const bootstrapToken: UpgradePhase = {
   },
 };
 
+/** Patches apply to a new Deployment with the current number of replicas, so that a second upgrade doesn't apply them twice. */
+async function replaceCoreDns(run: UpgradeRun): Promise<void> {
+  const { spec } = await run.client().get(resources.deployments, 'coredns', 'kube-system');
+  const fresh = coreDnsObjects(await run.cluster(), releaseOf(run.process)).find(({ kind }) => kind === 'Deployment')!;
+  const scaled = { ...fresh, spec: { ...(fresh['spec'] as object), replicas: spec?.replicas } };
+  await run.changes.apply(run.client, [await run.patches.applyTo('corednsdeployment', scaled)]);
+}
+
 /** An add-on gets its new image once every control plane has the version. One that was removed stays removed. */
 async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, shown: string): Promise<void> {
   const { stdout, stderr } = run.process;
@@ -160,7 +169,9 @@ async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, s
     if (nodes)
       return stdout.write(`[upgrade/addon] Skipping upgrade of addons because control plane instances [${nodes}] have not been upgraded\n`);
     try {
-      await run.client().patch(resource, name, 'kube-system', 'strategic', { spec: { template: { spec: { containers: [container] } } } });
+      if (name === 'coredns' && run.patches.has('corednsdeployment')) await replaceCoreDns(run);
+      else
+        await run.client().patch(resource, name, 'kube-system', 'strategic', { spec: { template: { spec: { containers: [container] } } } });
     } catch (error) {
       if (!isNotFound(error)) throw error;
       return stderr.write(`W [upgrade/addon] ${shown} is not deployed in this cluster. Skipping the addon/${name} phase.\n`);

@@ -11,7 +11,8 @@ import type { ClusterConfiguration, NodeConfiguration } from '../configuration.t
 import { changesOf, type Changes } from '../dry-run.ts';
 import { KUBELET_CONF } from '../join/kubelet-start.ts';
 import { KUBELET_FLAGS } from '../kubelet-start.ts';
-import { configDocument, kubernetesVersionOf, nodeOf, requireNoPatches, type CommonSettings } from '../settings.ts';
+import { patchesOf, type Patches } from '../patches.ts';
+import { configDocument, kubernetesVersionOf, nodeOf, type CommonSettings } from '../settings.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import type { Timeouts } from '../timeouts.ts';
 import { requireSupportedVersion } from '../version-skew.ts';
@@ -39,6 +40,7 @@ export interface UpgradeRun extends WorkflowRun {
   readonly flags: Flags;
   readonly settings: UpgradeSettings;
   readonly changes: Changes;
+  readonly patches: Patches;
   readonly timeouts: Timeouts;
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
@@ -51,19 +53,13 @@ export interface UpgradeRun extends WorkflowRun {
   cluster(): Promise<ClusterConfiguration>;
 }
 
-function settingsOf(process: Process, flags: Flags, verb: Verb): UpgradeSettings {
-  const settings = configDocument<Partial<Record<Verb, UpgradeSettings>>>(process, flags, 'UpgradeConfiguration')[verb] ?? {};
-  requireNoPatches(settings);
-  return settings;
-}
-
 /** A node that joined with --node-name has that name among its kubelet's flags. */
 const overriddenName = ({ files }: Process): string | undefined =>
   files.stat(KUBELET_FLAGS) && /--hostname-override=([^\s"]+)/.exec(files.readText(KUBELET_FLAGS))?.[1];
 
 /** Reads flags and file. Throws CommandError if they contradict each other or hold a bad value. */
 export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb: Verb): UpgradeRun {
-  const settings = settingsOf(process, flags, verb);
+  const settings = configDocument<Partial<Record<Verb, UpgradeSettings>>>(process, flags, 'UpgradeConfiguration')[verb] ?? {};
   const given = args[0] ?? settings.kubernetesVersion;
   if (given === '') throw new CommandError('the version may not be empty');
   const version = given === undefined ? undefined : kubernetesVersionOf(process, given);
@@ -89,6 +85,7 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     flags,
     settings,
     timeouts,
+    patches: patchesOf(process, flags, settings),
     changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
     node: nodeOf(process, flags, { nodeRegistration: { name: overriddenName(process) } }),
     isControlPlane: process.files.stat(`${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`) !== undefined,

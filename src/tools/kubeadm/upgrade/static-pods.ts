@@ -3,12 +3,12 @@ import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
 import { formatDuration, unifiedDiff } from '#stdlib';
+import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';
 import { withSignerOf } from '../pki.ts';
 import { apiServerPod, controllerManagerPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from '../static-pods.ts';
-import { versionOfImage } from './cluster-state.ts';
 
 export const DEFAULT_MANIFEST_TIMEOUT_MS = 300_000;
 const POLL_INTERVAL_MS = 1_000;
@@ -25,32 +25,37 @@ export const newManifests = (
   }));
 
 /** What would change in this machine's manifests, as a unified diff. */
-export const manifestsDiff = ({ files }: Process, cluster: ClusterConfiguration, node: NodeConfiguration, contextLines?: number): string =>
-  newManifests(files, cluster, node)
+export const manifestsDiff = ({ files }: Process, manifests: readonly GeneratedFile[], contextLines?: number): string =>
+  manifests
     .map(({ path, content }) =>
       unifiedDiff(files.stat(path) ? files.readText(path) : '', content, { from: path, to: 'new manifest' }, contextLines),
     )
     .join('');
 
-/** Whether the pod of a component on a node runs in a version and is ready. */
-async function runs(client: RestClient, name: string, node: string, version: string): Promise<boolean> {
-  const pod: Pod = await client.get(resources.pods, `${name}-${node}`, 'kube-system');
-  const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-  return isReady && versionOfImage(pod.spec?.containers[0]?.image) === version;
+/** Returns the hash of the manifest that a component runs from, if it's ready with the given image. */
+async function readyHash({ client, node }: Replacement, name: string, image: string | undefined): Promise<string | undefined> {
+  // The request fails while the API server or its etcd member is restarting.
+  const pod: Pod | undefined = await client.get(resources.pods, `${name}-${node.name}`, 'kube-system').catch(() => undefined);
+  const isReady = pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
+  return isReady && pod?.spec?.containers[0]?.image === image ? pod?.metadata.annotations?.['kubernetes.io/config.hash'] : undefined;
 }
 
-async function awaitComponent(
-  { clock }: Process,
-  client: RestClient,
-  name: string,
-  node: string,
-  version: string,
-  timeoutMs: number,
-): Promise<void> {
-  const deadlineMs = clock.monotonicMs() + timeoutMs;
+/** Returns false if the old manifest is unreadable or differs only in its layout, because the pod's hash may then stay the same. */
+function changesPod(present: string, content: string): boolean {
+  try {
+    return present !== '' && writeYaml(readYaml(present)) !== content;
+  } catch (error) {
+    if (error instanceof YamlError) return false;
+    throw error;
+  }
+}
+
+async function awaitComponent(replacement: Replacement, name: string, image: string | undefined, oldHash?: string): Promise<void> {
+  const { clock } = replacement.process;
+  const deadlineMs = clock.monotonicMs() + replacement.timeoutMs;
   for (;;) {
-    // While the API server itself is replaced nobody answers.
-    if (await runs(client, name, node, version).catch(() => false)) return;
+    const hash = await readyHash(replacement, name, image);
+    if (hash !== undefined && hash !== oldHash) return;
     if (clock.monotonicMs() >= deadlineMs)
       throw new CommandError(
         `[upgrade/apply] FATAL: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: timed out waiting for the condition on ${name}`,
@@ -72,12 +77,9 @@ export interface Replacement {
   readonly timeoutMs: number;
 }
 
-/** Replaces manifests one at a time. If a component doesn't come up with the image tag `version`, they all get their old content back. */
-export async function replaceManifests(
-  { process, client, node, backup, timeoutMs }: Replacement,
-  manifests: ReturnType<typeof newManifests>,
-  version: string,
-): Promise<void> {
+/** Replaces manifests one at a time. If a component doesn't come up, they all get their old content back. */
+export async function replaceManifests(replacement: Replacement, manifests: ReturnType<typeof newManifests>): Promise<void> {
+  const { process, backup, timeoutMs } = replacement;
   const { files, stdout } = process;
   const replaced: GeneratedFile[] = [];
   for (const { name, ...manifest } of manifests) {
@@ -87,6 +89,8 @@ export async function replaceManifests(
       await stdout.write(`[upgrade/staticpods] Current and new manifests of ${name} are equal, skipping upgrade\n`);
       continue;
     }
+    const image = (readYaml(manifest.content) as Pod).spec?.containers?.[0]?.image;
+    const oldHash = changesPod(present, manifest.content) ? await readyHash(replacement, name, image) : undefined;
     replaced.push({ ...manifest, content: present });
     writeFiles(files, [{ path: `${backup}/${name}.yaml`, content: present, mode: 0o600 }, manifest]);
     await files.sync();
@@ -94,7 +98,7 @@ export async function replaceManifests(
       `[upgrade/staticpods] Moving new manifest to "${MANIFESTS_DIRECTORY}/${name}.yaml" and backing up old manifest to "${backup}/${name}.yaml"\n[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to ${formatDuration(timeoutMs)}\n`,
     );
     try {
-      await awaitComponent(process, client, name, node.name, version, timeoutMs);
+      await awaitComponent(replacement, name, image, oldHash);
     } catch (error) {
       // A newer etcd may have converted its data, and the older one would then refuse to start.
       if (name === 'etcd')
