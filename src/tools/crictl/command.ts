@@ -17,7 +17,7 @@ export interface CrictlCommand {
 }
 
 /** Writes a log line as crictl does when it is not on a terminal. */
-export const log = ({ stderr, clock }: Process, level: 'info' | 'warning' | 'fatal', message: string): Promise<void> =>
+export const log = ({ stderr, clock }: Process, level: 'debug' | 'info' | 'warning' | 'fatal', message: string): Promise<void> =>
   stderr.write(`time="${new Date(clock.wallMs()).toISOString().slice(0, 19)}Z" level=${level} msg=${JSON.stringify(message)}\n`);
 
 /** The arguments, of which there must be at least one and none may be empty. Throws CrictlError. */

@@ -1,4 +1,4 @@
-/** The sockets that crictl is told to use, by its flags, its environment or its configuration file. Only containerd's exists. */
+/** crictl takes its connection settings from its flags, its environment or its configuration file. Only containerd's socket exists. */
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
 import type { Flags } from '#stdlib';
@@ -22,7 +22,7 @@ function readConfig({ files, cwd }: Process, given: string | undefined): Readonl
 }
 
 /** Throws CrictlError if an endpoint is not containerd's socket. */
-export function checkEndpoints(process: Process, flags: Flags): void {
+export function connectionSettings(process: Process, flags: Flags): { timeoutMs: number | undefined; isDebug: boolean } {
   const config = readConfig(process, flags.get('config') ?? process.env['CRI_CONFIG_FILE']);
   for (const [name, variable] of [
     ['runtime-endpoint', 'CONTAINER_RUNTIME_ENDPOINT'],
@@ -32,4 +32,8 @@ export function checkEndpoints(process: Process, flags: Flags): void {
     if (typeof endpoint === 'string' && endpoint !== '' && !CONTAINERD.test(endpoint))
       throw unreachable(endpoint, 'no such file or directory');
   }
+  return {
+    timeoutMs: flags.durationMs('timeout') || Number(config['timeout']) * 1000 || undefined,
+    isDebug: flags.on('debug', config['debug'] === true),
+  };
 }

@@ -5,7 +5,7 @@ import { withStdinFile } from '#shell';
 import { declareFlags, FlagError, parseFlags, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 import { log, type CrictlCommand } from './command.ts';
 import { containerCommands } from './containers.ts';
-import { checkEndpoints } from './endpoints.ts';
+import { connectionSettings } from './endpoints.ts';
 import { inspectCommands } from './inspect.ts';
 import { listCommands } from './lists.ts';
 import { removingCommands } from './removing.ts';
@@ -20,9 +20,13 @@ const commands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
   ...startingCommands,
 });
 
-const GLOBAL_FLAGS: FlagNames = { bool: 'help,h version,v', duration: 'timeout,t', string: 'config,c image-endpoint,i runtime-endpoint,r' };
+const GLOBAL_FLAGS: FlagNames = {
+  bool: 'debug,D help,h version,v',
+  duration: 'timeout,t',
+  string: 'config,c image-endpoint,i runtime-endpoint,r',
+};
 const UNSUPPORTED_GLOBAL_FLAGS: FlagNames = {
-  bool: 'debug,D enable-tracing',
+  bool: 'enable-tracing',
   string: 'profile-cpu profile-mem tracing-endpoint tracing-sampling-rate-per-million',
 };
 const UNSUPPORTED_COMMANDS: readonly string[] =
@@ -51,7 +55,8 @@ function refuseUnsupported(flags: Flags, unsupported: readonly FlagSpec[]): void
 async function run(process: Process): Promise<void> {
   const unsupportedGlobal = declareFlags(UNSUPPORTED_GLOBAL_FLAGS);
   const global = parseFlags(process.argv, [...declareFlags(GLOBAL_FLAGS), ...unsupportedGlobal], { dialect: 'go' });
-  const [name = 'help', ...argv] = global.args;
+  const [first, second] = global.args;
+  const [name = 'help', ...argv] = first === 'help' && second ? [second, '--help'] : global.args;
   const version = `v${releaseOf(process).minor}.0`;
   if (global.on('version')) return process.stdout.write(`crictl version ${version}\n`);
   if (global.on('help') || name === 'help') return process.stdout.write(help(version));
@@ -64,10 +69,10 @@ async function run(process: Process): Promise<void> {
   // The real program takes a flag after an argument for another ID. Here it is checked, so that a mistake stops the whole command.
   const options = { dialect: 'go', groupsShorthands: true, isInterspersed: !command.endsFlagsAtArgument } as const;
   const flags = parseFlags(argv, [...specs, ...unsupported], options);
-  if (flags.on('help')) return process.stdout.write(commandHelp(name, specs));
+  if (flags.on('help') || flags.args[0] === 'help') return process.stdout.write(commandHelp(name, specs));
   refuseUnsupported(flags, unsupported);
-  checkEndpoints(process, global);
-  const runtime = createRuntime(process, global.durationMs('timeout') || undefined);
+  const { timeoutMs, isDebug } = connectionSettings(process, global);
+  const runtime = createRuntime(process, timeoutMs, isDebug ? (message) => log(process, 'debug', message) : undefined);
   try {
     await command.run(process, runtime, flags);
   } finally {

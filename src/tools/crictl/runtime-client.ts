@@ -58,12 +58,20 @@ export function findImage(images: readonly cri.Image[], name: string): cri.Image
   return named ?? (byId.length === 1 ? byId[0] : undefined);
 }
 
-/** A client of this machine's runtime. */
-export function createRuntime({ network, clock }: Process, defaultTimeoutMs = TIMEOUT_MS): Runtime {
+/** Creates a client of this machine's runtime, which reports each request and response to `debug`. */
+export function createRuntime(
+  { network, clock }: Process,
+  defaultTimeoutMs = TIMEOUT_MS,
+  debug?: (message: string) => Promise<void>,
+): Runtime {
   const rpc = createRpcClient(network, clock, '127.0.0.1', CRI_PORT);
   const call = async <Response>(method: string, request: unknown, timeoutMs = defaultTimeoutMs): Promise<Response> => {
     try {
-      return await rpc.call<Response>(method, request, { timeoutMs });
+      const name = method.slice(method.indexOf('/') + 1);
+      if (debug) await debug(`${name}Request: ${JSON.stringify(request)}`);
+      const response = await rpc.call<Response>(method, request, { timeoutMs });
+      if (debug) await debug(`${name}Response: ${JSON.stringify(response ?? {})}`);
+      return response;
     } catch (error) {
       if (error instanceof NetworkError || (error instanceof RpcError && error.code === 'Unavailable'))
         throw unreachable(SOCKET, 'connection refused');
