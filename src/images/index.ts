@@ -13,6 +13,7 @@ export { createCatalog } from './catalog/catalog.ts';
 export type { CatalogImage } from './catalog/catalog-image.ts';
 export * from './catalog/entries/index.ts';
 export { pause } from './catalog/entries/pause.ts';
+export { databaseClient } from './databases/index.ts';
 export { imageConfig } from './facts/image-config.ts';
 export { imageFactsOf } from './facts/index.ts';
 export { checkedServer } from './facts/startup.ts';

@@ -14,6 +14,10 @@ import { workstationHint } from './missing-commands.ts';
 import { addPackageTools, upgradable } from './workstation-packages.ts';
 
 const loadMinikube = () => import('../lazy/minikube.ts');
+const loadDatabaseClients = () => import('../lazy/database-clients.ts');
+
+/** These clients reach a database through `kubectl port-forward` or a node port. Each comes from the named image. */
+const DATABASE_CLIENTS = { mongosh: 'mongo', mysql: 'mysql', psql: 'postgres', 'redis-cli': 'redis' } as const;
 
 /** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = withHelmCompletion(kubectlCompleter(upgradable('kubectl', kubectl)));
@@ -39,6 +43,11 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
     'minikube',
     lazyProgram(loadMinikube, ({ minikubeWith }) => minikubeWith({ programs, askLab, addons: Object.keys(addonManifests) })),
   );
+  for (const [name, image] of Object.entries(DATABASE_CLIENTS))
+    programs.set(
+      name,
+      lazyProgram(loadDatabaseClients, ({ databaseClient }) => databaseClient(image, name)),
+    );
   programs.set('edit', edit);
   programs.set('download', download);
   programs.set('yq', yq);

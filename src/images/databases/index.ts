@@ -58,6 +58,15 @@ export function softwareOf(repository: string, tag: string, own: ImageFacts | un
   };
 }
 
+/** Returns a client from an official image, to run outside of a container. */
+export const databaseClient =
+  (image: string, name: string): Program =>
+  (process) => {
+    const software = softwareOf(`docker.io/library/${image}`, 'latest', undefined)!;
+    const [, client] = Object.entries(software.tools()).find(([path]) => path.endsWith(`/${name}`))!;
+    return client({ ...process, env: { ...software.env, ...process.env } });
+  };
+
 /** By port: what is spoken there, what a client says first, and the answer, whose group is worth telling. */
 const HELLOS: Readonly<Record<number, readonly [name: string, hello: string, answer: RegExp]>> = {
   2181: ['ZooKeeper', 'ruok', /^(imok)/],

@@ -1,6 +1,6 @@
 /**
  * How these servers are spoken to. Text and bytes get the greeting of the real protocol; the lab's own clients send their requests as
- * objects on the same port, so a real driver gets no further than the greeting.
+ * marked JSON on the same port, so a real driver gets no further than the greeting.
  */
 import { DnsError, lookUp, NetworkError, type Connection, type Listener, type Message, type Process } from '#host';
 
@@ -50,6 +50,22 @@ const WRITING = /(?:^|;)\s*(?:insert|update|replace|delete|remove|create|drop|al
 export const textIn = (message: Message | undefined): string | undefined =>
   typeof message === 'string' ? message : message instanceof Uint8Array ? new TextDecoder().decode(message) : undefined;
 
+const FRAME_MARK = '\0lab ';
+
+/** A frame is text, so that a forwarded port can carry it. Its blank line makes a web server reject it instead of waiting. */
+const frameOf = (fields: object): string => `${FRAME_MARK}${JSON.stringify(fields)}\r\n\r\n`;
+
+/** Returns undefined for a message that isn't a frame. */
+function fieldsIn(message: Message): { to?: string; request?: unknown; answer?: unknown; kind?: string; reason?: string } | undefined {
+  const text = textIn(message);
+  try {
+    return text?.startsWith(`${FRAME_MARK}{`) ? (JSON.parse(text.slice(FRAME_MARK.length)) as object) : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
 /** Listens and has each connection talked with until the talk or the client ends. Throws Refusal where the port cannot be had. */
 export function accept(
   process: Process,
@@ -76,15 +92,14 @@ export function serve<Request>(process: Process, port: number, protocol: Protoco
     if (protocol.banner) await connection.send(protocol.banner);
     for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
       process.spendCpu(REQUEST_CPU_MS);
-      const text = textIn(message);
-      if (text !== undefined) return connection.send(await protocol.hello(text));
-      const { to, request } = message as { to?: string; request?: string };
-      if (to !== protocol.name) return;
+      const [text, fields] = [textIn(message), fieldsIn(message)];
+      if (text !== undefined && !fields) return connection.send(await protocol.hello(text));
+      if (fields?.to !== protocol.name) return;
       try {
-        await connection.send({ answer: JSON.stringify(await protocol.answer(JSON.parse(request!) as Request, connection.peer.address)) });
+        await connection.send(frameOf({ answer: await protocol.answer(fields.request as Request, connection.peer.address) }));
       } catch (error) {
         const { kind, message: reason } = refusalOf(error);
-        await connection.send({ kind, reason });
+        await connection.send(frameOf({ kind, reason }));
       }
     }
   };
@@ -117,11 +132,12 @@ export function clientOf<Request, Answer>(process: Process, to: string, host: st
       connection ??= await process.network.dial((await lookUp(process, host))[0]!, port, { timeoutMs });
       const { sql, method } = request as { readonly sql?: string; readonly method?: string };
       if (WRITING.test(sql ?? method ?? '')) process.network.noteChange?.();
-      await connection.send({ to, request: JSON.stringify(request) });
-      let message = await nextMessage(process, connection, timeoutMs);
-      if (typeof message === 'string') message = await nextMessage(process, connection, timeoutMs);
-      const { answer, kind = 'lost', reason } = message as { answer?: string; kind?: string; reason?: string };
-      return answer === undefined ? new Refusal(kind, reason) : (JSON.parse(answer) as Answer);
+      await connection.send(frameOf({ to, request }));
+      // The server's banner may come first.
+      const fields =
+        fieldsIn(await nextMessage(process, connection, timeoutMs)) ?? fieldsIn(await nextMessage(process, connection, timeoutMs));
+      const { answer, kind = 'lost', reason } = fields ?? {};
+      return answer === undefined ? new Refusal(kind, reason) : (answer as Answer);
     } catch (error) {
       close();
       return refusalOf(error);

@@ -77,8 +77,10 @@ man; read a manual page, or search the summaries with -k; [SECTION] PAGE...
 minikube; manage the lab's nodes and add-ons
 mkdir; create directories
 mktemp; create a file or directory with a unique name
+mongosh; connect to MongoDB; [--host HOST] [--port PORT] [--eval STATEMENT] [DATABASE]
 mountpoint; check whether something is mounted on a directory
 mv; move or rename files
+mysql; connect to MySQL; [-h HOST] [-P PORT] [-u USER] [-pPASSWORD] [-e STATEMENT] [DATABASE]
 nano; edit text; [FILE]
 nc ncat netcat; open or accept a network connection; [HOST] PORT
 nice; run a command with another priority
@@ -91,9 +93,11 @@ pgrep pidof; find processes by name
 printenv; print environment variables
 printf; print formatted text
 ps; list processes; [aux | -ef]
+psql; connect to PostgreSQL; [-h HOST] [-p PORT] [-U USER] [-c STATEMENT] [DATABASE]
 pwd; print the current directory
 readlink; print a link's target
 realpath; print an absolute path without links
+redis-cli; connect to Redis; [-h HOST] [-p PORT] [-a PASSWORD] [COMMAND]...
 reset; restore the terminal's settings
 rev; reverse each line
 rm unlink; delete files
