@@ -1,6 +1,7 @@
 /** A build in a quiet browser of its own. Driven by Puppeteer, under which a tab can be hidden and a worker's heap be asked for. */
 import puppeteer, { type Page } from 'puppeteer-core';
 import { chromiumArgs } from '../scripts/chromium.mjs';
+import type { ServedFile } from '../scripts/static-server.mjs';
 import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { browserPath, createProfile } from '../tests/page/chromium.ts';
 import { serveLab } from '../tests/page/serve.ts';
@@ -25,7 +26,11 @@ interface Cost {
 export interface PlainTab {
   readonly page: Page;
   readonly profile: string;
-  /** Opens the lab, or without a query reloads it, until it is ready. `answer`: seconds until `line` first succeeded. */
+  readonly url: string;
+  readonly served: readonly ServedFile[];
+  /** The CPU seconds that the browser has used so far. */
+  cpuSeconds(): number;
+  /** Opens the lab with a query or at another address, or else reloads it, until it is ready. `answer`: seconds until `line` first succeeded. */
   boot(query?: string, line?: string): Promise<Cost & { readonly answer: number }>;
   /** Runs a line that must succeed. */
   sh(line: string): Promise<Cost>;
@@ -51,14 +56,17 @@ async function bootSeconds(line?: string): Promise<{ real: number; answer: numbe
   return { real, answer };
 }
 
-function tabOf(page: Page, profile: string, url: string): PlainTab {
+function tabOf(page: Page, profile: string, url: string, served: readonly ServedFile[]): PlainTab {
   const used = (): number => processorSeconds(processesOf(profile));
   return {
     page,
     profile,
+    url,
+    served,
+    cpuSeconds: used,
     async boot(query, line) {
       const before = used();
-      await (query === undefined ? page.reload() : page.goto(url + query));
+      await (query === undefined ? page.reload() : page.goto(new URL(query, url).href));
       return { ...(await page.evaluate(bootSeconds, line)), processor: used() - before };
     },
     async sh(line) {
@@ -88,7 +96,7 @@ export async function withPlainTab<T>(folder: string | undefined, use: (tab: Pla
     // A service worker would fetch the whole build into whatever is measured after the boot.
     await page.evaluateOnNewDocument(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
     await untilQuiet(profile.folder);
-    return await use(tabOf(page, profile.folder, server.url));
+    return await use(tabOf(page, profile.folder, server.url, server.served));
   } finally {
     await browser.close();
     await server.close();

@@ -31,7 +31,9 @@ function print(todays: readonly Figures[], others: readonly Figures[]): void {
   const width = Math.max(44, ...figures.map(({ length }) => length));
   for (const figure of figures) {
     const [now, then] = [todays.flatMap((each) => each[figure] ?? []), others.flatMap((each) => each[figure] ?? [])];
-    const cells = then.length > 0 ? [summary(now), summary(then), `× ${shown(median(now) / median(then))}`] : [summary(now)];
+    // Each run is compared with its neighbor in time, which had the same conditions.
+    const ratios = todays.map((each, at) => (each[figure] ?? NaN) / (others[at]?.[figure] ?? NaN)).filter(Number.isFinite);
+    const cells = [now, then, ratios].filter(({ length }) => length > 0).map(summary);
     console.log(
       `  ${figure.padEnd(width)} ${cells
         .map((cell) => cell.padEnd(31))
@@ -82,7 +84,7 @@ for (const filter of filters)
 const other = against === undefined ? undefined : otherBuild(against);
 
 console.log(`Node ${process.version}, ${process.platform} ${process.arch}; medians of ${runs} (least to most)`);
-if (other) console.log(`Columns: today, ${against}, the first divided by the second`);
+if (other) console.log(`Columns: today, ${against}, the first divided by the second in each pair of runs`);
 for (const { name, run, runBuild, skipReason } of benchmarks) {
   if (!filters.some((filter) => name.includes(filter))) continue;
   if (skipReason) {

@@ -20,16 +20,23 @@ async function secondsOf([action, id = '', step]: Wait): Promise<number> {
   return (performance.now() - startMs) / 1_000;
 }
 
-/** The learner reads for `readSeconds` before each wait. */
-export async function lessonFigures({ page, boot, profile }: PlainTab, readSeconds = 5): Promise<Figures> {
-  await boot('?controlPlanes=3&workers=3');
-  const waitFor = (...wait: Wait): Promise<number> => sleep(readSeconds * 1_000).then(() => page.evaluate(secondsOf, wait));
+async function costOf({ page, cpuSeconds }: PlainTab, name: string, afterSeconds: number, wait: Wait): Promise<Figures> {
+  await sleep(afterSeconds * 1_000);
+  const before = cpuSeconds();
+  return { [`${name}, s`]: await page.evaluate(secondsOf, wait), [`${name}, CPU s`]: cpuSeconds() - before };
+}
+
+/** The learner reads for `readSeconds` before each wait. The browser reports `memoryGiB` as the device's memory. */
+export async function lessonFigures(tab: PlainTab, memoryGiB: number, readSeconds = 5): Promise<Figures> {
+  await tab.page.evaluateOnNewDocument((value) => void Object.defineProperty(navigator, 'deviceMemory', { value }), memoryGiB);
+  await tab.boot('?controlPlanes=3&workers=3');
+  const waitFor = (name: string, ...wait: Wait): Promise<Figures> => costOf(tab, name, readSeconds, wait);
   return {
-    'open a lesson, s': await waitFor('open', 'kill-the-etcd-leader'),
-    'open the next one, s': await waitFor('open', 'lose-quorum'),
-    'restart it, s': await waitFor('reset'),
-    'resume another at step 3, s': await waitFor('open', 'three-meanings-of-leader', 3),
-    'memory of the page in that lesson, MiB': await sleep(readSeconds * 1_000).then(() => pageMiB(profile)),
+    ...(await waitFor('open a lesson', 'open', 'kill-the-etcd-leader')),
+    ...(await waitFor('open the next one', 'open', 'lose-quorum')),
+    ...(await waitFor('restart it', 'reset')),
+    ...(await waitFor('resume another at step 3', 'open', 'three-meanings-of-leader', 3)),
+    'memory of the page in that lesson, MiB': await sleep(readSeconds * 1_000).then(() => pageMiB(tab.profile)),
   };
 }
 
@@ -63,11 +70,11 @@ export async function snapshotFigures(tab: PlainTab): Promise<Figures> {
   if (!(await page.evaluate(() => 'snapshots' in lab))) return reload();
   const takes: Awaited<ReturnType<typeof takeOnce>>[] = [];
   while (takes.length < TAKES) takes.push(await sleep(300).then(() => page.evaluate(takeOnce)));
-  const restore = async (id: string): Promise<number> => sleep(2_000).then(() => page.evaluate(secondsOf, ['restore', id] as const));
+  const restore = (what: string, id: string): Promise<Figures> => costOf(tab, `restore, ${what}`, 2, ['restore', id]);
   const { id } = await page.evaluate(() => lab.snapshots.take('bench'));
-  const fromMemory = await restore(id);
+  const fromMemory = await restore('stored cluster', id);
   const reloaded = await reload();
-  const stored = await restore(id);
+  const stored = await restore('stored cluster and stored snapshot', id);
   const before = await retainedMiB(tab);
   for (let count = 0; count < SNAPSHOTS_FOR_MEMORY; count++) {
     await sh(`kubectl annotate deployment web --overwrite count=${count}`);
@@ -80,9 +87,9 @@ export async function snapshotFigures(tab: PlainTab): Promise<Figures> {
     'take, paused ms': median(takes.map(({ pausedMs }) => pausedMs)),
     'take, longest pause, ms': Math.max(...takes.map(({ pausedMs }) => pausedMs)),
     'take, ms': median(takes.map(({ tookMs }) => tookMs)),
-    'restore, cluster in memory, s': await restore((await page.evaluate(() => lab.snapshots.take())).id),
-    'restore, stored cluster, s': fromMemory,
-    'restore, stored cluster and stored snapshot, s': stored,
+    ...(await restore('cluster in memory', (await page.evaluate(() => lab.snapshots.take())).id)),
+    ...fromMemory,
+    ...stored,
     [`memory that ${SNAPSHOTS_FOR_MEMORY} commands with snapshots add, MiB`]: added,
   };
 }

@@ -6,10 +6,15 @@ import { corePercent, pageMiB, untilQuiet } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { lessonFigures, snapshotFigures } from './snapshots.ts';
+import { behindSlowLink } from './slow-link.ts';
+import { echoDuring } from './terminal.ts';
+import { weightAtFirstAnswer } from '../tests/page/weight.ts';
 
 const REQUESTS = 3_000;
-/** Two rounds of the nodes' leases. */
-const IDLE_SECONDS = 20;
+/** Three rounds of the nodes' Leases. */
+const IDLE_SECONDS = 30;
+/** After a boot or a switch of tabs, the browser compiles code and collects garbage for a while. */
+const SETTLE_MS = 20_000;
 const FAST_SECONDS = 120;
 /** Three control plane nodes, load balancer and workstation. */
 const BESIDE_WORKERS = 5;
@@ -18,25 +23,30 @@ const MIB = 2 ** 20;
 const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${workers}`;
 
 async function largeBoot(tab: PlainTab): Promise<Figures> {
-  const fresh = await tab.boot(withWorkers(3), 'kubectl get nodes');
+  const fresh = await firstVisit(tab, withWorkers(3));
   await tab.sh('sleep 2');
   const again = await tab.boot();
   await tab.sh('sleep 2');
   // From the third load on, the browser has the code compiled.
   const third = await tab.boot();
   return {
-    'fresh, first answer to kubectl, s': fresh.answer,
-    'fresh, ready, s': fresh.real,
-    'fresh, processor s': fresh.processor,
+    ...fresh,
     'reload, ready, s': again.real,
-    'reload, processor s': again.processor,
+    'reload, CPU s': again.processor,
     'second reload, ready, s': third.real,
+    'second reload, CPU s': third.processor,
   };
 }
 
-async function smallBoot(tab: PlainTab): Promise<Figures> {
-  const { real, processor } = await tab.boot('?controlPlanes=1&workers=2');
-  return { 'fresh, ready, s': real, 'fresh, processor s': processor };
+async function firstVisit(tab: PlainTab, address: string): Promise<Figures> {
+  const { answer, real, processor } = await tab.boot(address, 'kubectl get nodes');
+  return { 'fresh, first answer to kubectl, s': answer, 'fresh, ready, s': real, 'fresh, CPU s': processor };
+}
+
+async function weight({ page, url, served }: PlainTab): Promise<Figures> {
+  await page.goto(url + withWorkers(3));
+  const { downloadKiB, files, scriptMiB } = await weightAtFirstAnswer(page, served);
+  return { 'download, KiB gzip': downloadKiB, files, 'script in all threads, MiB': scriptMiB };
 }
 
 /** Of the largest, after a collection of its garbage. */
@@ -58,13 +68,12 @@ async function idle(tab: PlainTab, seconds = IDLE_SECONDS): Promise<Figures> {
   await page.bringToFront();
   await untilQuiet(profile);
   await tab.boot(withWorkers(3));
-  const settle = (): Promise<void> => sleep(seconds * 500);
-  await settle();
+  await sleep(SETTLE_MS);
   const seen = await corePercent(profile, seconds * 1_000);
   const memory = pageMiB(profile);
   await other.bringToFront();
   await until('the tab is hidden', () => page.evaluate(() => document.hidden));
-  await settle();
+  await sleep(SETTLE_MS);
   return {
     'page seen, % of a core': seen,
     'page hidden, % of a core': await corePercent(profile, seconds * 1_000),
@@ -83,12 +92,13 @@ async function fast(tab: PlainTab, seconds = FAST_SECONDS): Promise<Figures> {
   };
 }
 
+const deploy = (count: number): string =>
+  `kubectl create deployment bench --image=nginx:1.27 --replicas=${count} && kubectl rollout status deployment/bench`;
+
 async function pods(tab: PlainTab, count: number, workers: number): Promise<Figures> {
   await tab.boot(withWorkers(workers));
-  const { real, processor } = await tab.sh(
-    `kubectl create deployment bench --image=nginx:1.27 --replicas=${count} && kubectl rollout status deployment/bench`,
-  );
-  return { 'pods ready, s': real, 'pods ready, processor s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
+  const { real, processor } = await tab.sh(deploy(count));
+  return { 'pods ready, s': real, 'pods ready, CPU s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
 }
 
 /** From the workstation to the NodePort of the node that has the Service's one pod. */
@@ -105,7 +115,7 @@ async function machines(tab: PlainTab, count: number): Promise<Figures> {
   const { real, processor } = await tab.boot(withWorkers(count - BESIDE_WORKERS));
   const found = await tab.page.evaluate(async () => (await lab.machines.list()).length);
   if (found !== count) throw new Error(`the lab has ${found} machines, not ${count}`);
-  return { 'ready, s': real, 'ready, processor s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
+  return { 'ready, s': real, 'ready, CPU s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
 }
 
 const ofAnyBuild = (name: string, runBuild: (folder?: string) => Promise<Figures>): Benchmark => ({
@@ -123,13 +133,17 @@ const growth = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Ben
 /** `seconds`: how long an idle or fast cluster is watched, if not as usual. */
 export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
   target('boot 3+3', largeBoot),
-  target('boot 1+2', smallBoot),
-  target('lessons', (tab) => lessonFigures(tab, seconds)),
+  target('boot 3+3 at 5 Mbit/s and 100 ms', async (tab) => firstVisit(tab, (await behindSlowLink(tab.url)) + withWorkers(3))),
+  target('boot 1+2', (tab) => firstVisit(tab, '?controlPlanes=1&workers=2')),
+  target('boot of an embed without a version', (tab) => firstVisit(tab, '?embed&ephemeral&start=auto&controlPlanes=1&workers=1')),
+  target('weight until kubectl answers, 3+3', weight),
+  ...[8, 4].map((gib) => target(`lessons with ${gib} GiB`, (tab) => lessonFigures(tab, gib, seconds))),
   target('snapshots, 3+3 with 20 pods', snapshotFigures),
   target('idle 3+3', (tab) => idle(tab, seconds)),
   target('pods 100 and a Service, 3+3', async (tab) => ({ ...(await pods(tab, 100, 3)), ...(await service(tab)) })),
   // A node takes 110 pods.
   ...[500, 1_000].map((count) => target(`pods ${count}, 3+${count / 100}`, (tab) => pods(tab, count, count / 100))),
+  target('typing during 500 pods, 3+5', (tab) => tab.boot(withWorkers(5)).then(() => echoDuring(tab, deploy(500)))),
   target('memory at 60 times the speed, 3+3', (tab) => fast(tab, seconds)),
   ofAnyBuild('puts, 3 members', async (folder) =>
     Object.fromEntries(Object.entries(await putFigures(folder)).filter(([name]) => /(puts\/s|%)$/.test(name))),

@@ -3,9 +3,11 @@
  * back messages after a key until it has drawn a frame (its feature DeferRendererTasksAfterInput), so what is drawn is one frame later than
  * what has come; both are told.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { until, type LabPage } from '../tests/page/lab-page.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { withLab } from './with-lab.ts';
+import type { PlainTab } from './plain-tab.ts';
 
 const KEYS = 200;
 const KEYS_PER_LINE = 50;
@@ -20,23 +22,22 @@ declare global {
 }
 
 /** Notes from now on how long each key takes, by the event's own time stamp. */
-const observeKeys = (tab: LabPage): Promise<void> =>
-  tab.page.evaluate((): void => {
-    globalThis.keyToEchoMs = [];
-    globalThis.keyToFrameMs = [];
-    let pressedMs: number | undefined;
-    const onKey = ({ timeStamp }: Event): void => {
-      pressedMs ??= timeStamp;
-      requestAnimationFrame(() => void keyToFrameMs.push(performance.now() - timeStamp));
-    };
-    document.addEventListener('keydown', onKey, { capture: true });
-    // The screen is drawn in a frame's callback, so a change of it is as good as painted.
-    new MutationObserver(() => {
-      if (pressedMs === undefined) return;
-      keyToEchoMs.push(performance.now() - pressedMs);
-      pressedMs = undefined;
-    }).observe(document.querySelector('.xterm-rows')!, { childList: true, subtree: true, characterData: true });
-  });
+function observeKeys(): void {
+  globalThis.keyToEchoMs = [];
+  globalThis.keyToFrameMs = [];
+  let pressedMs: number | undefined;
+  const onKey = ({ timeStamp }: Event): void => {
+    pressedMs ??= timeStamp;
+    requestAnimationFrame(() => void keyToFrameMs.push(performance.now() - timeStamp));
+  };
+  document.addEventListener('keydown', onKey, { capture: true });
+  // The screen is drawn in a frame's callback, so a change of it is as good as painted.
+  new MutationObserver(() => {
+    if (pressedMs === undefined) return;
+    keyToEchoMs.push(performance.now() - pressedMs);
+    pressedMs = undefined;
+  }).observe(document.querySelector('.xterm-rows')!, { childList: true, subtree: true, characterData: true });
+}
 
 /** Milliseconds from a letter for a shell to its echo in the page, without keyboard and screen; in ascending order. */
 const echoAlone = (tab: LabPage): Promise<number[]> =>
@@ -90,6 +91,16 @@ const figuresOf = (what: string, times: readonly number[]): Figures => ({
   [`${what}, p95, ms`]: times[Math.floor(times.length * 0.95)]!,
 });
 
+/** Types for as long as a script's command runs. */
+export async function echoDuring({ page, sh }: PlainTab, line: string): Promise<Figures> {
+  await (await page.waitForSelector('.xterm-helper-textarea'))!.focus();
+  await page.evaluate(observeKeys);
+  const command = sh(line);
+  do await page.keyboard.press('a');
+  while (!(await Promise.race([command, sleep(KEY_EVERY_MS)])));
+  return figuresOf('key to drawn echo', await page.evaluate(() => keyToEchoMs.toSorted((a, b) => a - b)));
+}
+
 const echo: Benchmark = {
   name: 'browser key to echo, 3 control plane nodes, 3 workers',
   run: () =>
@@ -97,7 +108,7 @@ const echo: Benchmark = {
       await tab.ready();
       await until('the terminal', () => tab.page.locator('.xterm-rows').first().isVisible());
       await tab.page.locator('.xterm-helper-textarea').first().focus();
-      await observeKeys(tab);
+      await tab.page.evaluate(observeKeys);
       const measure = async (when: string): Promise<Figures> => {
         const { echo: drawn, frame } = await typeKeys(tab);
         return {
