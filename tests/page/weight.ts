@@ -15,11 +15,10 @@ async function firstAnswerMs(retryMs: number): Promise<number> {
   }
 }
 
-/** Runs in each thread. A script that the thread only fetched for a cache doesn't count. */
+/** Runs in each thread. A script counts even if the thread only fetched it for a cache. */
 function scriptBytes(untilMs: number): number {
   const scripts = (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).filter(
-    ({ name, initiatorType, startTime }) =>
-      name.endsWith('.js') && initiatorType !== 'fetch' && performance.timeOrigin + startTime <= untilMs,
+    ({ name, startTime }) => name.endsWith('.js') && performance.timeOrigin + startTime <= untilMs,
   );
   return [...new Map(scripts.map(({ name, decodedBodySize }) => [name, decodedBodySize])).values()].reduce((sum, bytes) => sum + bytes, 0);
 }
