@@ -14,6 +14,8 @@ export interface Programs extends ReadonlyMap<string, Program> {
   readonly hintFor?: (name: string) => string | undefined;
 }
 
+export type ProgramList = readonly (readonly [name: string, program: Program])[];
+
 /** Where a name is looked for. */
 export interface Place {
   readonly files: Files;

@@ -6,7 +6,7 @@ import { createPipe, readAll, TAB_COLUMNS, type Process } from '#host';
 import { optionSpecOf } from '../applet.ts';
 import { allBuiltins } from '../builtins/index.ts';
 import type { Programs } from '../program.ts';
-import { genericPrograms } from '../programs/index.ts';
+import { genericPrograms, PROGRAM_GROUPS } from '../programs/index.ts';
 import { allSummaries, type Summary } from './summaries.ts';
 import { optionLines, synopsisOf } from './usage.ts';
 
@@ -54,9 +54,11 @@ function wrapped(line: string, columns: number): string {
   return rows.map((row) => indent + row.trimEnd()).join('\n');
 }
 
-function usageParts(name: string, summary: Summary, programs: Programs): Page['parts'] {
-  // A node wraps some of the generic programs, which hides their options.
-  const [spec = {}] = [programs, genericPrograms()].flatMap((each) => (each.has(name) && optionSpecOf(each.get(name)!)) || []);
+async function usageParts(process: Process, name: string, summary: Summary, programs: Programs): Promise<Page['parts']> {
+  // A loader or a node's wrapper hides the options of a generic program.
+  const group = PROGRAM_GROUPS.find(({ names }) => names.split(/\s+/).includes(name));
+  const generic = group ? new Map((await process.load(group.load))(programs)) : genericPrograms();
+  const [spec = {}] = [programs, generic].flatMap((each) => (each.has(name) && optionSpecOf(each.get(name)!)) || []);
   const options = optionLines(spec);
   return {
     SYNOPSIS: synopsisOf(name, summary, options.length > 0),
@@ -93,7 +95,7 @@ export async function findPage(process: Process, programs: Programs, name: strin
   const program = HAS_SUBCOMMANDS.find((each) => name.startsWith(`${each}-`)) ?? name;
   const summary = summariesOf(programs).get(program);
   if (!summary) return undefined;
-  if (!HAS_HELP.includes(program)) return { ...summary, name, parts: usageParts(name, summary, programs) };
+  if (!HAS_HELP.includes(program)) return { ...summary, name, parts: await usageParts(process, name, summary, programs) };
   const descend = async (path: readonly string[], about: string): Promise<Page | undefined> => {
     const help = await helpOf(process, programs, program, path);
     const below = HAS_SUBCOMMANDS.includes(program) ? [...subcommandsIn(help, path)] : [];

@@ -4,10 +4,9 @@ import type { Tool } from '../applet.ts';
 import { appletNames, busyboxBanner, busyboxUsage } from '../busybox.ts';
 import { runProgram } from '../launch.ts';
 import type { Programs } from '../program.ts';
-import { shell } from '../shell.ts';
-import { genericPrograms } from './index.ts';
-import { httpd } from './net/httpd.ts';
-import { nslookup } from './net/busybox-nslookup.ts';
+import { busyboxOnly, genericPrograms, shell } from './index.ts';
+
+export const oldNslookup = busyboxOnly('oldNslookup');
 
 /** A program that runs as an applet. */
 const asApplet =
@@ -35,13 +34,13 @@ const busybox =
 /** Name → applet; the shell and busybox itself are among them. */
 export function busyboxPrograms(registry?: Programs): Map<string, Program> {
   const programs = genericPrograms(registry);
-  programs.set('httpd', httpd);
+  programs.set('httpd', busyboxOnly('httpd'));
   const applets = appletNames();
   for (const [name, program] of programs) {
     if (applets.has(name)) programs.set(name, asApplet(program));
     else programs.delete(name);
   }
-  programs.set('nslookup', nslookup);
+  programs.set('nslookup', busyboxOnly('nslookup'));
   const ash = shell({ programs: registry ?? programs, sh: 'ash' });
   for (const name of ['sh', 'ash']) programs.set(name, ash);
   programs.set('busybox', busybox(programs));

@@ -1,71 +1,66 @@
-/** The generic programs by name, in the order one learns them. */
-import type { Program } from '#host';
-import { awk } from './awk.ts';
-import { bc } from './bc.ts';
-import { date } from './date.ts';
-import { diff } from './diff.ts';
-import { expr } from './expr.ts';
-import { filePrograms } from './files/index.ts';
-import { find } from './files/find.ts';
-import { egrep, grep } from './grep.ts';
-import { jq } from './jq.ts';
-import { less } from './less.ts';
-import { nano } from '../nano/nano.ts';
-import type { Programs } from '../program.ts';
-import { netPrograms } from './net/index.ts';
-import { runningPrograms } from './running.ts';
-import { systemPrograms } from './system/index.ts';
-import { basename, dirname, echo, falseProgram, hostname, printf, pwd, sleep, sync, test, trueProgram, tty, uname, yes } from './small.ts';
-import { tar } from './tar.ts';
-import { stty } from './terminal/stty.ts';
-import { clear, reset, tput } from './terminal/tput.ts';
+/**
+ * This file names the generic programs. Their code loads in four groups, each when a machine first starts one of its programs.
+ * To add a program, list it in its group's file and name it here. A test compares the two lists.
+ */
+import { lazyProgram, type Program } from '#host';
+import type { Outside } from '../outside.ts';
+import type { ProgramList, Programs } from '../program.ts';
+import type { ShellOptions } from '../shell.ts';
 import { vi } from './vi.ts';
-import { textPrograms } from './text/index.ts';
-import { withStdinFile } from '../stdin-file.ts';
+
+interface ProgramGroup {
+  readonly load: () => Promise<(registry: Programs) => ProgramList>;
+  readonly names: string;
+}
+
+const loadBasic = () => import('./basic.ts');
+const loadAdministration = () => import('./administration.ts');
+
+export const PROGRAM_GROUPS: readonly ProgramGroup[] = [
+  {
+    load: () => loadBasic().then(({ basicPrograms }) => basicPrograms),
+    names: `cat echo printf pwd grep egrep sleep sync tty basename dirname true false test [ yes hostname uname date env printenv
+      xargs timeout watch time nice nohup setsid stdbuf which`,
+  },
+  {
+    load: () => import('./utilities.ts').then(({ utilityPrograms }) => utilityPrograms),
+    names: `head tail wc sort uniq cut tr tee sed envsubst column tac rev nl fold expand unexpand paste split shuf seq factor cmp comm
+      join base64 md5sum sha1sum sha256sum sha512sum cksum od hexdump hd xxd strings ls cp mv install rm mkdir rmdir touch ln
+      unlink chmod stat readlink realpath du dd truncate mktemp gzip gunzip zcat find tar diff expr less more clear reset stty
+      tput`,
+  },
+  {
+    load: () => loadAdministration().then(({ administrationPrograms }) => administrationPrograms),
+    names: `curl wget ping nslookup dig host nc ncat netcat telnet traceroute ip bridge ifconfig route arp netstat ss tcpdump ps top
+      kill killall pgrep pkill pidof free uptime nproc sysctl df mount umount mountpoint id whoami logname groups chown chgrp su
+      chroot getent apt-get apt apk dpkg`,
+  },
+  { load: () => import('./applications.ts').then(({ applicationPrograms }) => applicationPrograms), names: 'awk jq bc nano' },
+];
 
 /**
- * Every generic program: name → program. The shell itself is not among them: `programs.set('sh', shell({ programs }))`.
- * env, xargs, timeout and watch find what they run in `registry`, by default in this same map, also what is added to it later.
+ * Returns every generic program by name, except the shell: `programs.set('sh', shell({ programs }))`.
+ * env, xargs, timeout and watch find what they run in `registry`. By default that's the returned map, with whatever is added to it later.
  */
 export function genericPrograms(registry?: Programs): Map<string, Program> {
-  const programs = new Map<string, Program>([
-    ...textPrograms,
-    ...filePrograms,
-    ['echo', echo],
-    ['printf', printf],
-    ['pwd', pwd],
-    ['grep', grep],
-    ['egrep', egrep],
-    ['sleep', sleep],
-    ['sync', sync],
-    ['tty', tty],
-    ['basename', basename],
-    ['dirname', dirname],
-    ['tar', tar],
-    ['true', trueProgram],
-    ['false', falseProgram],
-    ['test', test],
-    ['[', test],
-    ['yes', yes],
-    ['clear', clear],
-    ['reset', reset],
-    ['stty', stty],
-    ['tput', tput],
-    ['hostname', hostname],
-    ['uname', uname],
-    ['date', date],
-    ['awk', awk],
-    ['jq', withStdinFile(jq)],
-    ['diff', withStdinFile(diff)],
-    ['expr', expr],
-    ['bc', bc],
-    ['less', less],
-    ['more', less],
-    ['nano', nano],
-  ]);
+  const programs = new Map<string, Program>();
   const found = registry ?? programs;
-  programs.set('find', find(found));
+  for (const { load, names } of PROGRAM_GROUPS) {
+    let loaded: Programs | undefined;
+    const programOf = (name: string): Program => lazyProgram(load, (list) => (loaded ??= new Map(list(found))).get(name)!);
+    for (const name of names.split(/\s+/)) programs.set(name, programOf(name));
+  }
   for (const name of ['vi', 'vim']) programs.set(name, vi(found));
-  for (const [name, program] of [...netPrograms(found), ...systemPrograms(found), ...runningPrograms(found)]) programs.set(name, program);
   return programs;
 }
+
+/** Returns the shell as a program. */
+export const shell = (options: ShellOptions): Program => lazyProgram(loadBasic, (loaded) => loaded.shell(options));
+
+/** This curl and this wget ask `outside` for the URLs beyond the lab. */
+export const curlWith = (outside: Outside): Program => lazyProgram(loadAdministration, (loaded) => loaded.curlWith(outside));
+export const wgetWith = (outside: Outside): Program => lazyProgram(loadAdministration, (loaded) => loaded.wgetWith(outside));
+
+/** Returns a program that only busybox has. */
+export const busyboxOnly = (name: 'httpd' | 'nslookup' | 'oldNslookup'): Program =>
+  lazyProgram(loadAdministration, (loaded) => loaded[name]);

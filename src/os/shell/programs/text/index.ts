@@ -1,6 +1,5 @@
 /** The programs that text passes through, by name. */
 import type { Program } from '#host';
-import { cat } from './cat.ts';
 import { column } from './column.ts';
 import { cmp, comm, join } from './compare.ts';
 import { wc } from './count.ts';
@@ -17,7 +16,6 @@ import { sort, uniq } from './sort.ts';
 
 /** Name → program, in the order one learns them. */
 export const textPrograms: readonly (readonly [string, Program])[] = [
-  ['cat', cat],
   ['head', head],
   ['tail', tail],
   ['wc', wc],

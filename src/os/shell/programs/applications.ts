@@ -1,0 +1,14 @@
+/** The large programs, which have a language or a screen of their own, load together. */
+import { nano } from '../nano/nano.ts';
+import type { ProgramList } from '../program.ts';
+import { withStdinFile } from '../stdin-file.ts';
+import { awk } from './awk.ts';
+import { bc } from './bc.ts';
+import { jq } from './jq.ts';
+
+export const applicationPrograms = (): ProgramList => [
+  ['awk', awk],
+  ['jq', withStdinFile(jq)],
+  ['bc', bc],
+  ['nano', nano],
+];
