@@ -30,15 +30,13 @@ function wholeEntry(entry, chunks) {
 }
 
 function leanEntry(entry, chunks, loader) {
-  const early = graphOf(entry, chunks).map(nameOf);
-  const late = graphOf(entry, chunks, true)
-    .map(nameOf)
-    .filter((name) => !early.includes(name));
-  return fileOf(
-    'workers/lean',
-    entry.name,
-    `const FILES=${JSON.stringify({ early, lazy: late })},importFile=address=>import(address);${loader}`,
-  );
+  const early = graphOf(entry, chunks);
+  const isLate = (chunk) => !early.includes(chunk);
+  const late = graphOf(entry, chunks, true).filter(isLate);
+  const importsOf = (chunk) => graphOf(chunk, chunks).slice(1).filter(isLate);
+  const lazy = late.map((chunk) => [nameOf(chunk), ...importsOf(chunk).map((each) => late.indexOf(each))]);
+  const code = `const FILES=${JSON.stringify({ early: early.map(nameOf), lazy })},importFile=address=>import(address);${loader}`;
+  return fileOf('workers/lean', entry.name, code);
 }
 
 /** Of chunks that are ES modules: `{ shared, whole, lean }`, each a list of `{ name, fileName, code }`. */

@@ -1,14 +1,13 @@
 /** These are the steps of `main.ts`. They connect the page to the lab, and let only one tab run a stored cluster. */
 import type { Ownership } from '#host/browser';
-import { labParts, storedSpec, preparedAddresses as prepared } from '#lab/browser';
+import { storedSpec } from '#lab/browser';
 import { mountPage, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
 import { buildLab, openAside, openLab } from './open-lab.ts';
 import type { Classroom, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { claim, valuesIn } from './browser-storage.ts';
 
-/** Whoever needs one of these files asks again, and reports a failure. */
-export const prefetchLab = (): void => void Promise.allSettled([labParts(), prepared()]);
+export { endUnusedWorkers, prefetchLab } from './open-lab.ts';
 
 /** A page from the back/forward cache has lost its claim on the cluster, and its connections to the workers. */
 export function reloadIfCached(): void {

@@ -1,6 +1,6 @@
 /** Loads the course on first use, and opens the lesson, task or exam that the URL names. */
 import type { Classroom, LessonOptions } from '#lab';
-import { lessonParts, type pageWorkers, preparedAddresses as prepared } from '#lab/browser';
+import { lessonParts, type PageWorkers, preparedAddresses as prepared } from '#lab/browser';
 import type { Course, Device } from '#lessons';
 import { deviceProgress, loadFollowCourse, localText, ownText, platformProgress, platformStudent, scoped } from '#ui';
 import type { PageParameters, MountedPage } from '#ui';
@@ -25,7 +25,7 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
 export function lessonsOf(
   parameters: PageParameters,
   page: MountedPage,
-  workers: ReturnType<typeof pageWorkers>,
+  workers: PageWorkers['pool'],
   onLoad?: (classroom: Classroom) => void,
 ): LessonOptions {
   const { lesson, step, task, exam, embed, readonly } = parameters;

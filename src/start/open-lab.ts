@@ -1,6 +1,6 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
 import type { Classroom, ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
-import { lessonParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
+import { labParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
 import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';
@@ -12,7 +12,22 @@ declare global {
   }
 }
 
-const workers = pageWorkers();
+/** A cluster that has just become ready has calmed down after this time. */
+const IDLE_AFTER_MS = 2_000;
+
+let onIdle: () => void;
+/** Downloads that the first cluster doesn't need wait for this. */
+const idle = new Promise<void>((resolve) => (onIdle = resolve));
+const { pool: workers, startEarly, endUnused } = pageWorkers(idle);
+
+/** Whoever needs one of these files or workers asks again, and reports a failure. */
+export const prefetchLab = (): void => void Promise.allSettled([labParts(), prepared(), startEarly()]);
+
+/** The page may have no lab, or one that doesn't need every kind of worker. */
+export async function endUnusedWorkers(): Promise<void> {
+  await ignoreFailure(window.lab?.ready, 'the page reports a failed boot');
+  endUnused();
+}
 
 export async function buildLab(
   page: MountedPage,
@@ -78,11 +93,13 @@ export async function openLab(
   const lab = await buildLab(page, parameters, isStored, { lessons: lessonsOf(parameters, page, workers, onCourse) });
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
-  page.attach(lab);
+  page.attach(lab, idle);
+  // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+  void ignoreFailure(lab.ready, 'the page reports a failed boot').then(() => setTimeout(onIdle, IDLE_AFTER_MS));
   // The lessons are fetched before the learner asks for one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
     void ignoreFailure(
-      lab.ready.then(() => lessonParts()).then(({ whenQuiet }) => whenQuiet(() => lab.lessons.list())),
+      Promise.all([lab.ready, idle]).then(() => lab.lessons.list()),
       'opening a lesson tries again, and reports the error',
     );
   if (parameters.bridge) openBridge(page, lab).catch((error: unknown) => page.notify(({ bridge }) => bridge(errorMessage(error))));

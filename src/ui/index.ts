@@ -61,8 +61,8 @@ export interface MountedPage {
   readonly fileSources: Pick<LabOptions, 'downloads' | 'requestFile'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
-  /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. */
-  attach(lab: Lab): void;
+  /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
+  attach(lab: Lab, idle?: Promise<void>): void;
   /** Lists these in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
@@ -148,7 +148,7 @@ export function mountPage(
       startup.chooseCluster(chosen.name);
       return chosen.name;
     },
-    attach(attached) {
+    attach(attached, idle) {
       ends.push(
         storage.attach(attached),
         attached.on('show', ({ view, url = '' }) => (view === 'browser' ? router.browse(url) : router.go(view))),
@@ -160,8 +160,8 @@ export function mountPage(
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && location.reload()));
       // Only the site has a manifest, and a service worker beside it.
       if (document.querySelector('link[rel=manifest]'))
-        ignoreFailure(attached.ready, 'the page reports a failed boot')
-          .then(() => import('./app/shell/offline.ts'))
+        idle
+          ?.then(() => import('./app/shell/offline.ts'))
           .then(({ keepOffline }) => ends.push(keepOffline(views)))
           .catch((error: unknown) => storage.reportOfflineCopy({ problem: reasonOf(error) }));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));

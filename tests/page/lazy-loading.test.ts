@@ -8,9 +8,21 @@ test('runs a first pod and a first login without server, cache or service worker
   const { context, page } = await profile.launch();
   try {
     await page.addInitScript(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
+    await page.addInitScript(() => performance.setResourceTimingBufferSize(1_000));
     await page.goto(`${server.url}?controlPlanes=1&workers=1`);
     await page.waitForFunction(() => 'lab' in window);
     await page.evaluate(() => lab.ready);
+    const paths = server.served.map(({ path }) => path);
+    const entries = paths.filter((path) => path.includes('/workers/lean/'));
+    const code = await Promise.all(entries.map(async (path) => (await fetch(new URL(path, server.url))).text()));
+    const files = code
+      .join()
+      .match(/[\w-]+-[\w-]{8}\.js/g)!
+      .filter((file) => !paths.some((path) => path.endsWith(file)));
+    expect(files.join()).toContain('helm-');
+    const notCopied = (names: string[]) =>
+      names.filter((file) => !performance.getEntriesByType('resource').some(({ name }) => name.endsWith(file)));
+    await expect.poll(() => page.evaluate(notCopied, files)).toEqual([]);
     await server.close();
     await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     const failed: string[] = [];

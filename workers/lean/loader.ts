@@ -3,8 +3,8 @@
  * code for what a worker takes by `import()`, and for nothing else that it loads.
  */
 
-/** Written in by scripts/worker-entries.mjs: files of workers/shared. */
-declare const FILES: { readonly early: readonly string[]; readonly lazy: readonly string[] };
+/** Written in by scripts/worker-entries.mjs: files of workers/shared. Each lazy one comes with the indexes of those that it imports. */
+declare const FILES: { readonly early: readonly string[]; readonly lazy: readonly (readonly [name: string, ...imports: number[]])[] };
 /** `import()`, out of the bundler's sight. */
 declare const importFile: (address: string) => Promise<unknown>;
 
@@ -16,12 +16,11 @@ const addressOf = (name: string): string => new URL(`../shared/${name}`, locatio
 /** The page recognizes this message (src/ui/components/missing-files.ts). */
 const missing = (address: string): Error => new Error(`the file ${address} could not be loaded`);
 
-/** The text of a script. Some hosts answer for a missing file with their start page. */
-async function download(address: string): Promise<string> {
+/** Some hosts answer for a missing file with their start page. */
+async function throwIfMissing(address: string): Promise<void> {
   const [answer] = await Promise.allSettled([fetch(address)]);
   if (answer.status === 'rejected' || !answer.value.ok || answer.value.headers.get('content-type')?.includes('html'))
     throw missing(address);
-  return answer.value.text();
 }
 
 /** A failed import names the importing module or none at all, so this looks for the file that is missing. */
@@ -30,25 +29,26 @@ async function importEarly(): Promise<void> {
   try {
     await Promise.all(addresses.map(importFile));
   } catch (error) {
-    await Promise.all(addresses.map(download));
+    await Promise.all(addresses.map(throwIfMissing));
     throw error;
   }
 }
 
-/** The import of lazy code. On `port` come the page's copies of the files, by address (src/lab/browser/spare-copies.ts). */
-function lazyImport(port: MessagePort): (name: string) => Promise<unknown> {
-  const spares = new Promise<ReadonlyMap<string, Blob>>((resolve) => (port.onmessage = ({ data }) => resolve(data)));
-  const blobs = new Map<string, string>();
+/** Returns the page's copy of a file (src/lab/browser/spare-copies.ts). */
+async function textOf(address: string): Promise<string> {
+  const { port1, port2 } = new MessageChannel();
+  postMessage({ copy: address }, [port2]);
+  const { data } = await new Promise<MessageEvent<Blob | undefined>>((resolve) => (port1.onmessage = resolve));
+  port1.close();
+  if (data) return data.text();
+  // Only the program that needs the file gets the error, and the reader may never see its output.
+  postMessage({ failure: missing(address).message });
+  throw missing(address);
+}
 
-  async function textOf(address: string): Promise<string> {
-    try {
-      return await ((await spares).get(address)?.text() ?? download(address));
-    } catch (error) {
-      // Only the program that needs the file gets the error, and the reader may never see its output.
-      postMessage({ failure: missing(address).message });
-      throw error;
-    }
-  }
+/** Returns the function that imports lazy code. */
+function lazyImport(): (name: string) => Promise<unknown> {
+  const blobs = new Map<string, string>();
 
   /** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
   function reachable(name: string): Promise<string> | string {
@@ -63,12 +63,16 @@ function lazyImport(port: MessagePort): (name: string) => Promise<unknown> {
     return blobs.get(address) ?? importFile(address).then(() => address, fromCopy);
   }
 
-  return async (name) => importFile(await reachable(name));
+  return async (name) => {
+    // The browser would find the file's imports one level at a time.
+    const [, ...imports] = FILES.lazy.find(([each]) => `./${each}` === name) ?? [name];
+    const [address] = await Promise.all([reachable(name), ...imports.map((at) => reachable(FILES.lazy[at]![0]))]);
+    return importFile(address);
+  };
 }
 
 async function begin(): Promise<void> {
-  const { port1, port2 } = new MessageChannel();
-  Object.assign(self, { importLazy: lazyImport(port1) });
+  Object.assign(self, { importLazy: lazyImport() });
   // What the page sends meanwhile waits, and is heard by nobody else.
   const waiting: MessageEvent[] = [];
   self.onmessage = (event) => {
@@ -78,7 +82,7 @@ async function begin(): Promise<void> {
   await importEarly();
   self.onmessage = null;
   for (const event of waiting.splice(0)) dispatchEvent(event);
-  postMessage({ lazyFiles: FILES.lazy.map(addressOf) }, [port2]);
+  postMessage({ lazyFiles: FILES.lazy.map(([name]) => addressOf(name)) });
 }
 
 begin().catch(reportError);

@@ -4,7 +4,6 @@ import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
 
 /** The checks of a lesson look at the cluster no more often. */
 const CHECKS_EVERY_MS = 25;
-const QUIET_AFTER_MS = 2_000;
 /** A device needs this much memory for a second cluster. Firefox and Safari don't say how much they have, so they get none. */
 const STANDBY_MIN_GIB = 4;
 
@@ -14,10 +13,6 @@ export function after(ms: number, callback: () => void): () => void {
   return () => clearTimeout(timer);
   /* eslint-enable no-restricted-globals */
 }
-
-/** Does work that can wait until a cluster that has just started has calmed down. */
-export const whenQuiet = <T>(work: () => Promise<T>): Promise<T> =>
-  new Promise<void>((resolve) => after(QUIET_AFTER_MS, resolve)).then(work);
 
 type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile'>;
 

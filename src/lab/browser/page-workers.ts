@@ -1,22 +1,34 @@
 /** Where the workers of a page come from: its site, or blobs where the browser starts none from an address. */
 import type { WorkerPool } from '#host/browser';
 import { countedWorkers } from './counted-workers.ts';
+import { withEarlyWorkers } from './early-workers.ts';
 import { withSpareCopies } from './spare-copies.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
 
-async function choose(): Promise<StartWorker> {
+/** Returns undefined where workers can start from their site. */
+function blobWorkers(): (() => Promise<StartWorker>) | undefined {
   const packed = document.getElementById('packed-workers')?.textContent;
-  if (packed) return (await import('./packed-workers.ts')).packedWorkers(packed);
-  if (window.origin === 'null') return (await import('./fetched-workers.ts')).fetchedWorkers();
-  return withSpareCopies(startWorker);
+  if (packed) return async () => (await import('./packed-workers.ts')).packedWorkers(packed);
+  return window.origin === 'null' ? async () => (await import('./fetched-workers.ts')).fetchedWorkers() : undefined;
 }
 
-/** For all labs of one page. Nothing is fetched until it is first asked, and nothing twice; it rejects where a script cannot be had. */
-export function pageWorkers(): () => Promise<WorkerPool> {
+/** The workers of all labs of one page. Nothing is fetched until one of these is called. */
+export interface PageWorkers {
+  /** Rejects if a script can't be downloaded. */
+  readonly pool: () => Promise<WorkerPool>;
+  /** Starts one worker of each kind, before the cluster's shape is known. */
+  readonly startEarly: () => Promise<void>;
+  /** Terminates those that no cluster has taken. */
+  readonly endUnused: () => void;
+}
+
+/** Code that the machines don't need yet is downloaded after `idle`. */
+export function pageWorkers(idle: Promise<void>): PageWorkers {
+  const site = withEarlyWorkers(withSpareCopies(startWorker, idle));
   let chosen: Promise<WorkerPool> | undefined;
-  return () =>
+  const pool = (): Promise<WorkerPool> =>
     (chosen ??= Promise.all([
-      choose(),
+      blobWorkers()?.() ?? site.start,
       import('#lab').then(({ MAX_MACHINES }) => MAX_MACHINES),
       import('#host/browser').then(({ WorkerPool }) => WorkerPool),
     ]).then(
@@ -26,4 +38,5 @@ export function pageWorkers(): () => Promise<WorkerPool> {
         throw error;
       },
     ));
+  return { pool, startEarly: async () => (blobWorkers() ? void (await pool()) : site.startEarly()), endUnused: site.endUnused };
 }

@@ -1,14 +1,13 @@
 /** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
 import { decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type PreparedClusters } from '#lab';
+import { fetchFile } from './fetch-file.ts';
 
 /** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */
 export type PreparedAddresses = Readonly<Record<string, readonly string[]>>;
 
 async function gunzipped(address: string): Promise<Uint8Array> {
-  const { ok, body, headers } = await fetch(address);
-  // Some hosts answer for a missing file with their start page.
-  if (!ok || !body || headers.get('content-type')?.includes('html')) throw new Error(`the file ${address} could not be loaded`);
-  return new Uint8Array(await new Response(body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
+  const { body } = await fetchFile(address);
+  return new Uint8Array(await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
 }
 
 async function download(addresses: readonly string[]): Promise<ClusterSnapshot> {

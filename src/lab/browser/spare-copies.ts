@@ -1,28 +1,35 @@
 /** Machines load some code late (workers/lean/loader.ts). The page keeps a copy of it, so that a lab that is open needs its server no more. */
+import { ignoreFailure } from '#stdlib';
+import { fetchFile } from './fetch-file.ts';
 import type { StartWorker } from './start-worker.ts';
 
-async function download(address: string): Promise<readonly [string, Blob]> {
-  const response = await fetch(address, { priority: 'low' });
-  // Some hosts answer for a missing file with their start page.
-  if (!response.ok || response.headers.get('content-type')?.includes('html')) throw new Error(`${address}: HTTP ${response.status}`);
-  return [address, await response.blob()];
-}
+/** This leaves connections free for the files that a command is waiting for. */
+const FETCHES_AT_ONCE = 4;
 
-/** `start`, whose workers get the copies that they ask for. Of one that is missing a machine tells when it needs it. */
-export function withSpareCopies(start: StartWorker): StartWorker {
-  const copies = new Map<string, ReturnType<typeof download>>();
-  const copyOf = (address: string): ReturnType<typeof download> => {
-    const copy = copies.get(address) ?? download(address);
+/** Returns `start`, whose workers can ask for a copy. The copies are downloaded after `idle`, or when a worker asks. */
+export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartWorker {
+  const copies = new Map<string, Promise<Blob>>();
+  let lastDownloads: Promise<unknown> = idle;
+
+  function copyOf(address: string): Promise<Blob | undefined> {
+    const copy = copies.get(address) ?? fetchFile(address, 'low').then((response) => response.blob());
     copies.set(address, copy);
     copy.catch(() => copies.delete(address));
-    return copy;
-  };
-  const answer = ({ data: { lazyFiles }, ports: [port] }: MessageEvent<{ lazyFiles?: readonly string[] }>): void => {
-    if (!lazyFiles) return;
-    void Promise.allSettled(lazyFiles.map(copyOf)).then((all) =>
-      port?.postMessage(new Map(all.flatMap((copy) => (copy.status === 'fulfilled' ? [copy.value] : [])))),
-    );
-  };
+    return ignoreFailure(copy, 'a machine reports the file when it needs it');
+  }
+
+  function downloadAll(waiting: string[]): Promise<unknown> {
+    const work = async (): Promise<void> => {
+      while (waiting.length > 0) await copyOf(waiting.shift()!);
+    };
+    return Promise.all(Array.from({ length: FETCHES_AT_ONCE }, work));
+  }
+
+  function answer({ data: { lazyFiles, copy }, ports: [port] }: MessageEvent<{ lazyFiles?: string[]; copy?: string }>): void {
+    if (lazyFiles) lastDownloads = lastDownloads.then(() => downloadAll(lazyFiles));
+    if (copy) void copyOf(copy).then((blob) => port?.postMessage(blob));
+  }
+
   return (entry, name) => {
     const worker = start(entry, name);
     worker.addEventListener('message', answer);

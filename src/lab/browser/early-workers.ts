@@ -1,0 +1,27 @@
+/** Starts the workers that nearly every cluster needs, so that they download and compile their code while the page loads. */
+import type { WorkerEntry } from '#host/browser';
+import type { StartWorker } from './start-worker.ts';
+
+const ENTRIES: readonly WorkerEntry[] = ['clock', 'control-plane-host', 'worker-host', 'workstation'];
+
+/** The returned `start` hands out a waiting worker before it starts another. */
+export function withEarlyWorkers(start: StartWorker): { start: StartWorker; startEarly(): void; endUnused(): void } {
+  const waiting = new Map<WorkerEntry, Worker>();
+  function take(entry: WorkerEntry): Worker | undefined {
+    const worker = waiting.get(entry);
+    waiting.delete(entry);
+    return worker;
+  }
+  return {
+    start: (entry, name) => take(entry) ?? start(entry, name),
+    startEarly() {
+      for (const entry of ENTRIES) {
+        const worker = start(entry, entry);
+        // Whoever needs it starts another worker, and reports the failure if that one fails too.
+        worker.addEventListener('error', () => take(entry)?.terminate());
+        waiting.set(entry, worker);
+      }
+    },
+    endUnused: () => ENTRIES.forEach((entry) => take(entry)?.terminate()),
+  };
+}
