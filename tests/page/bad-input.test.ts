@@ -64,9 +64,10 @@ describe('a page that is given what is wrong', () => {
       const workers = new Map<string, Worker>();
       const Real = window.Worker;
       window.Worker = class extends Real {
-        constructor(url: string | URL, options?: WorkerOptions) {
-          super(url, options);
-          workers.set(options?.name ?? '', this);
+        override postMessage(message?: { argumentList?: { value?: { machine?: string } }[] }, transfer?: object): void {
+          // A worker may start before it has a machine. The boot message names that.
+          workers.set(message?.argumentList?.[0]?.value?.machine ?? '', this);
+          super.postMessage(message, transfer);
         }
       };
       Object.assign(window, { workers });

@@ -37,7 +37,7 @@ describe('two tabs and one cluster', () => {
   test('tells the second tab who has the cluster, and starts no machine there', async () => {
     await second.goto(`${served.url}?controlPlanes=1&workers=1`);
     await second.getByRole('heading', { name: 'This cluster is open in another tab' }).waitFor();
-    expect(second.workers()).toEqual([]);
+    await expect.poll(() => second.workers()).toEqual([]);
     expect(await second.evaluate(() => 'lab' in window)).toBe(false);
     expect((await kubectl(first, 'get configmap mark -o name')).stdout).toBe('configmap/mark\n');
   });
