@@ -196,7 +196,7 @@ export const registries: readonly Registry[] = [
   {
     what: 'controller',
     files: /^src\/control-plane\/controllers\/[^/]+\.ts$/,
-    indexes: /^src\/control-plane\/controllers\/index\.ts$/,
+    indexes: /^src\/control-plane\/controllers\/(index|all-controllers)\.ts$/,
     member: /defineController\(|export const \w+: \w*Controller\b/,
   },
   {

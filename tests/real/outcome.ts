@@ -1,9 +1,11 @@
 /** Reduces a response to what two servers can agree on, by masking what each one generates: UIDs, times, versions and addresses. */
-import { NO_DEVICES_WARNING } from '../../src/kubernetes/api/resource/device-rules.ts';
+import { NO_DEVICES_WARNING } from '../../src/kubernetes/api/resource/warnings.ts';
 import type { Base } from './bases.ts';
 import type { Case } from './cases.ts';
 import { isMap, valueAt, type JsonMap } from './json.ts';
 import { isSuccess, type ApiResponse } from './server.ts';
+
+
 
 export interface Outcome {
   readonly code: number;

@@ -20,8 +20,8 @@ import type {
   Random,
   Span,
   Checkpoint,
+  Process,
 } from '#host';
-import type { Regexps } from '#stdlib';
 import type { Release } from '#releases';
 import type { AdmissionChain } from './admission/chain.ts';
 import type { ServedKinds } from './apiextensions/served-kinds.ts';
@@ -91,8 +91,8 @@ export interface ApiServerOptions {
   readonly probe?: (port: number, path: string) => Promise<{ readonly status: number; readonly text: string }>;
   /** What OpenAPI says of types and fields, as JSON; fetched when first asked for. Absent: documents without descriptions. */
   readonly descriptions?: () => Promise<string>;
-  /** The engine for patterns in schemas and CEL, loaded when it is first asked for. */
-  readonly regexps: () => Promise<Regexps>;
+  /** Loads code that a boot doesn't need. If that fails, the request gets a 500, and the next one tries again. */
+  readonly load: Process['load'];
   /** Notes requests (--audit-policy-file); absent: none are. */
   readonly audit?: Auditor;
   log(level: 'info' | 'warning' | 'error', message: string): void;
@@ -117,7 +117,7 @@ export interface Core extends ApiServerOptions {
   readonly podLimit: PodLimit;
   readonly health: HealthChecks;
   readonly serverMetrics: ServerMetrics;
-  readonly openApi: OpenApiDocuments;
+  openApi(): Promise<OpenApiDocuments>;
   /** Of the one request that this copy of the core serves, where it is followed. */
   readonly trace?: Trace;
   /** Time and chance for strategies, as of now. */

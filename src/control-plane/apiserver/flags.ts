@@ -4,22 +4,17 @@ import { releaseOf, type Release } from '#releases';
 import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
 import { admissionFlagErrors } from './admission/index.ts';
-import { parseAuditPolicy, type AuditPolicy } from './audit/policy.ts';
+import type { AuditPolicy } from './audit/policy.ts';
 import type { AuthorityFiles } from './authentication/client-authorities.ts';
 import { authorizationModeErrors } from './authorization/authorizer.ts';
-import { parseEncryption, type EncryptedKinds } from './encryption/configuration.ts';
+import type { EncryptedKinds } from './encryption/configuration.ts';
 import { defaultConfig, type ApiServerConfig, type StaticToken } from './config.ts';
 import { API_SERVER_FLAGS } from './flag-types.ts';
 import { reloadableFile, type ReloadableFile } from './reloadable-file.ts';
 import type { ServingFiles } from './serving-certificate.ts';
+import type { Auditor } from './audit/auditor.ts';
 
-/** What --audit-policy-file and --audit-log-path ask for. */
-export interface AuditSettings {
-  readonly policy: AuditPolicy;
-  readonly path: string;
-  readonly maxSizeMb: number;
-  readonly maxBackups: number;
-}
+const loadOptions = () => import('./lazy-options.ts');
 
 /** Everything the command line says. */
 export interface ServerSettings {
@@ -38,7 +33,7 @@ export interface ServerSettings {
   readonly encryption: ReloadableFile<readonly EncryptedKinds[]> | undefined;
   readonly reloadsEncryption: boolean;
   /** Absent: nothing is noted. */
-  readonly audit: AuditSettings | undefined;
+  readonly audit: Auditor | undefined;
   /** With it the aggregator speaks for users at other API servers. */
   readonly frontProxy: Identity | undefined;
   readonly kubelet: { readonly identity: Identity | undefined; readonly rootCas: readonly Certificate[] };
@@ -146,9 +141,11 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
   };
 }
 
-function readAudit({ files }: Process, flags: Flags): AuditSettings | undefined {
+async function readAudit(process: Process, flags: Flags): Promise<Auditor | undefined> {
+  const { files, clock } = process;
   const [file, path] = [flags.get('audit-policy-file'), flags.get('audit-log-path')];
   if (!file) return undefined;
+  const { auditLog, createAuditor, parseAuditPolicy } = await process.load(loadOptions);
   let policy: AuditPolicy;
   try {
     if (!files.stat(file)) throw new Error(`failed to read file path "${file}": open ${file}: no such file or directory`);
@@ -157,12 +154,13 @@ function readAudit({ files }: Process, flags: Flags): AuditSettings | undefined 
     throw new Error(`loading audit policy file: ${errorMessage(error)}`, { cause: error });
   }
   const sizes = { maxSizeMb: flags.number('audit-log-maxsize', 0), maxBackups: flags.number('audit-log-maxbackup', 0) };
-  return path ? { policy, path, ...sizes } : undefined;
+  return path ? createAuditor(policy, () => clock.wallMs(), auditLog(process, path, sizes)) : undefined;
 }
 
-function readEncryption({ files, random }: Process, flags: Flags): ServerSettings['encryption'] {
+async function readEncryption({ files, random, load }: Process, flags: Flags): Promise<ServerSettings['encryption']> {
   const file = flags.get('encryption-provider-config');
   if (!file) return undefined;
+  const { parseEncryption } = await load(loadOptions);
   const failed = (why: string): Error => new Error(`error while parsing file: ${why}`);
   if (!files.stat(file))
     throw failed(`error opening encryption provider configuration file "${file}": open ${file}: no such file or directory`);
@@ -176,7 +174,7 @@ function readEncryption({ files, random }: Process, flags: Flags): ServerSetting
 }
 
 /** Reads the command line of a process. Throws an Error with the text the real program would end with. */
-export function readSettings(process: Process): ServerSettings {
+export async function readSettings(process: Process): Promise<ServerSettings> {
   const flags = parseComponentFlags('kube-apiserver', releaseOf(process), process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
   const warnings: string[] = [];
   const release = configuredRelease('kube-apiserver', releaseOf(process), flags, (warning) => warnings.push(warning));
@@ -213,8 +211,8 @@ export function readSettings(process: Process): ServerSettings {
     servingFiles: { certificate: flags.get('tls-cert-file')!, key: flags.get('tls-private-key-file')! },
     authorityFiles: { clientCas: flags.get('client-ca-file'), requestHeaderCas: flags.get('requestheader-client-ca-file') },
     bindAddress: flags.get('bind-address'),
-    audit: readAudit(process, flags),
-    encryption: readEncryption(process, flags),
+    audit: await readAudit(process, flags),
+    encryption: await readEncryption(process, flags),
     reloadsEncryption,
     etcd: { endpoints, identity: files.identity('etcd-certfile', 'etcd-keyfile'), rootCas: files.certificates('etcd-cafile') },
     frontProxy: files.identity('proxy-client-cert-file', 'proxy-client-key-file'),

@@ -1,12 +1,11 @@
 /** What keeps a server from drowning: requests in flight, request time, body size. */
-import { decodeProtobuf } from '#api';
 import { formatJson, requestEntityTooLarge, timeout, tooManyRequests } from '#apimachinery';
 import { header, type Clock, type IncomingRequest } from '#host';
-import type { Release } from '#releases';
 import type { ApiServerConfig } from './config.ts';
-import { isProtobuf } from './media-types.ts';
+import { isProtobuf, loadProtobuf } from './media-types.ts';
 import type { ServerMetrics } from './health/server-metrics.ts';
 import type { RequestInfo } from './request-info.ts';
+import type { ApiServerOptions } from './core.ts';
 
 /** The largest body, 3 MiB. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
@@ -35,10 +34,10 @@ async function readBytes(request: IncomingRequest): Promise<Uint8Array> {
 }
 
 /** Reads a body as text; protobuf becomes the JSON it stands for. Throws 413, and 400 for what is no protobuf. */
-export async function readLimitedBody(request: IncomingRequest, release: Release): Promise<string> {
+export async function readLimitedBody(request: IncomingRequest, { load, config }: ApiServerOptions): Promise<string> {
   if (isProtobuf(header(request.headers, 'content-type'))) {
     const bytes = await readBytes(request);
-    return bytes.length === 0 ? '' : formatJson(decodeProtobuf(bytes, release));
+    return bytes.length === 0 ? '' : formatJson((await load(loadProtobuf)).decodeProtobuf(bytes, config.release));
   }
   try {
     const text = await request.text(BODY_BYTES_MAX);

@@ -3,13 +3,15 @@
  * objects, Tables or metadata only. Protobuf is written only for those who take nothing else, CBOR never.
  */
 import { notAcceptable, unsupportedMediaType } from '#apimachinery';
-import { header, type HeaderPairs } from '#host';
+import { header, type HeaderPairs, type Process } from '#host';
 
 /** How an answer is written. */
 export interface OutputMedia {
   readonly format: 'json' | 'yaml' | 'protobuf';
   readonly as: '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
   readonly pretty: boolean;
+  /** `withEncoder` adds this for protobuf. */
+  readonly encode?: (object: object) => Uint8Array;
 }
 
 interface AcceptClause {
@@ -75,6 +77,12 @@ export function negotiate(
     return { format: 'protobuf', as: '', pretty };
   throw notAcceptable(available);
 }
+
+export const loadProtobuf = () => import('./lazy-protobuf.ts');
+
+/** Loads the encoder of a format that needs one. */
+export const withEncoder = async (load: Process['load'], media: OutputMedia): Promise<OutputMedia> =>
+  media.format === 'protobuf' ? { ...media, encode: (await load(loadProtobuf)).encodeProtobuf } : media;
 
 /** The representation of a refusal: what the client takes, and JSON where it takes nothing there is. */
 export function mediaOfError(headers: HeaderPairs, query: URLSearchParams): OutputMedia {

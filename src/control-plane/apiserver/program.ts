@@ -1,10 +1,8 @@
 /** kube-apiserver as a program: reads its flags, connects to etcd, listens with its certificate, runs until SIGTERM. */
 import { createEtcdClient } from '#etcd/client';
 import { createHttpClient, listenHttp, type ListenOptions, type Process, type Program } from '#host';
-import { errorMessage, FlagError, loadRegexps } from '#stdlib';
+import { errorMessage, FlagError } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
-import { createAuditor } from './audit/auditor.ts';
-import { auditLog } from './audit/log.ts';
 import { followClientAuthorities } from './authentication/client-authorities.ts';
 import { startCompaction } from './compaction.ts';
 import type { ApiServerConfig } from './config.ts';
@@ -91,9 +89,9 @@ function makeServer(
     connect: ({ scheme, ...target }) =>
       createHttpClient(network, clock, { ...target, ...(scheme === 'https' && !target.rootCas ? { insecureSkipVerify: true } : {}) }),
     probe: (port, path) => probeComponent(process, port, path),
-    regexps: () => process.load(loadRegexps),
+    load: process.load,
     descriptions: () => process.asset('explain'),
-    ...(audit ? { audit: createAuditor(audit.policy, () => clock.wallMs(), auditLog(process, audit.path, audit)) } : {}),
+    ...(audit ? { audit } : {}),
     log,
     onReadiness,
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
@@ -131,7 +129,7 @@ export const kubeApiserver: Program = async (process) => {
   const log = logger(process);
   let settings: ServerSettings;
   try {
-    settings = readSettings(process);
+    settings = await readSettings(process);
   } catch (error) {
     const why = errorMessage(error);
     // Flags that cannot be read end it before there is a log.

@@ -1,5 +1,5 @@
 /** Puts what a request produced onto the wire: objects and lists as JSON, YAML, Tables or metadata only; errors as Status. */
-import { encodeProtobuf, tableOf, type Kind } from '#api';
+import { tableOf, type Kind } from '#api';
 import {
   badRequest,
   formatJson,
@@ -35,7 +35,7 @@ function textAnswer(status: number, media: OutputMedia, value: unknown, json?: s
   if (media.format === 'yaml')
     return { status, headers: [['content-type', 'application/yaml']], body: writeYaml(value ?? parseJson(json ?? 'null')) };
   if (media.format === 'protobuf') {
-    const body = encodeProtobuf((value ?? parseJson(json ?? 'null')) as object);
+    const body = media.encode!((value ?? parseJson(json ?? 'null')) as object);
     return { status, headers: [['content-type', 'application/vnd.kubernetes.protobuf']], body };
   }
   const body = media.pretty ? formatJson(value ?? parseJson(json ?? 'null'), 2) : `${json ?? formatJson(value)}\n`;

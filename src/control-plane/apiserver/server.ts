@@ -38,13 +38,14 @@ import { etcdCheck, sharedProbe } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
 import { createInFlight, isLongRunning, type InFlight, readLimitedBody, withTimeout } from './limits.ts';
 import { mediaOfError } from './media-types.ts';
-import { createOpenApiDocuments } from './openapi/documents.ts';
 import type { Descriptions } from './openapi/schemas.ts';
 import { renderError } from './render.ts';
 import { requestInfoOf, type RequestInfo } from './request-info.ts';
 import { createObjectStore } from './store/object-store.ts';
 import { objectAttributes, stagedAtOnce, type Trace, createTrace } from './trace.ts';
 import { createWatchCaches } from './watch-cache/caches.ts';
+import type { OpenApiDocuments } from './openapi/documents.ts';
+import { loadEndpoints } from './subresources/index.ts';
 
 /** Where Events are stored, of either group: what expires (--event-ttl). */
 const EVENTS_PREFIX = '/registry/events';
@@ -127,6 +128,8 @@ function createCore(options: ApiServerOptions): Core {
   });
   const ips = createClusterIps(etcd, clock, random, () => usableRanges(caches, config.serviceClusterIpRange));
   const ports = createNodePorts(etcd, random, config.serviceNodePortRange);
+  const startedMs = clock.wallMs();
+  let documents: OpenApiDocuments | undefined;
   return {
     ...options,
     store,
@@ -140,7 +143,10 @@ function createCore(options: ApiServerOptions): Core {
     podLimit: createPodLimit(() => caches.of(kindOf('v1', 'Pod')!)),
     health,
     serverMetrics,
-    openApi: createOpenApiDocuments(crypto, clock, config.release, served, () => descriptionsOf(options)),
+    async openApi() {
+      const { createOpenApiDocuments } = await options.load(loadEndpoints);
+      return (documents ??= createOpenApiDocuments(crypto, clock, config.release, served, () => descriptionsOf(options), startedMs));
+    },
     strategyContext,
     remoteResources: new Map(),
     loopbackUser: { name: 'system:apiserver', groups: ['system:masters'] },
@@ -183,7 +189,7 @@ async function runChain(
       ...(trace ? { trace } : {}),
       wrote: (object) => (spanDetails.written = object),
       watchExpired: () => (spanDetails.isWatchExpired = true),
-      readBody: () => readLimitedBody(request, core.config.release),
+      readBody: () => readLimitedBody(request, core),
       chunks: () => request.chunks(),
     };
     if (isLongRunning(info)) return await dispatch(core, exchange);

@@ -3,19 +3,22 @@ import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, S
 import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
-import { readConfiguration, type Configuration } from './configuration.ts';
+import type { Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
-import { startScheduler } from './scheduler.ts';
+
 export type * from './framework.ts';
+
+const loadScheduling = () => import('./scheduling.ts');
 
 const flagsOf = (release: Release, argv: readonly string[]): Flags =>
   parseComponentFlags('kube-scheduler', release, argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
 
 /** What the file of `--config` says; undefined without that flag. */
-function configurationOf(process: Process, path: string): Configuration | undefined {
+async function configurationOf(process: Process, path: string): Promise<Configuration | undefined> {
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
-  const configuration = readConfiguration(process.files.readText(path));
+  const text = process.files.readText(path);
+  const configuration = (await process.load(loadScheduling)).readConfiguration(text);
   for (const field of configuration.ignored) klogTelemetry(process).log('warning', `"${field}" in ${path} has no effect in this lab`);
   return configuration;
 }
@@ -25,25 +28,27 @@ function configurationOf(process: Process, path: string): Configuration | undefi
  * `--secure-port` (10259), `--leader-elect` and its durations, `--client-ca-file`, `--tls-cert-file`, `--tls-private-key-file`.
  * Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start. Throws FlagError for a bad command line.
  */
-export const kubeScheduler: Program = (process) => {
+export const kubeScheduler: Program = async (process) => {
   const argv = withoutProgramName('kube-scheduler', process.argv);
   const release = releaseOf(process);
   let flags = flagsOf(release, argv);
   let configuration: Configuration | undefined;
   try {
-    configuration = configurationOf(process, flags.text('config'));
+    configuration = await configurationOf(process, flags.text('config'));
     // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
     if (configuration) flags = flagsOf(release, [...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);
   } catch (error) {
     klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(errorMessage(error))}`);
-    return Promise.resolve(1);
+    return 1;
   }
   return runLeaderComponent(process, flags, {
     name: 'kube-scheduler',
     port: 10259,
-    lead: ({ release, client, clientFor, telemetry, signal }) =>
-      startScheduler(
+    lead: async ({ release, client, clientFor, telemetry, signal }) => {
+      const { startScheduler } = await process.load(loadScheduling);
+      if (signal.aborted) return;
+      await startScheduler(
         {
           release,
           client,
@@ -56,7 +61,8 @@ export const kubeScheduler: Program = (process) => {
           ...(configuration ? { profiles: configuration.profiles } : {}),
         },
         signal,
-      ),
+      );
+    },
   });
 };
 

@@ -20,6 +20,8 @@ export interface StrategyContext {
   randomSuffix(length: number): string;
   /** Present for a kind whose strategy has `usesRegexps`. */
   regexps?: Regexps | undefined;
+  /** Present for a kind whose strategy has `hasLazyValidation`. */
+  lazyValidation?: <T extends KubeObject>(kind: Kind<T>) => Validation<T>;
   /** Looks up the labels of the object's namespace. */
   namespaceLabels?: () => Readonly<Record<string, string>> | undefined;
   /** Adds a Warning header, even to a refusal. */
@@ -57,7 +59,9 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   validate?(object: T, context: ValidationContext): FieldError[];
   /** Everything wrong with the change, ObjectMeta aside; includes what `validate` finds where Kubernetes looks again. */
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
-  /** Validation needs regular expressions, which the API server then loads first. Default false. */
+  /** The kind's validation is listed in lazy-validation.ts instead of here, and the API server loads it on first use. */
+  hasLazyValidation?: true;
+  /** That lazy validation needs regular expressions, which the API server then loads first. Default false. */
   usesRegexps?: boolean;
   /** Texts for Warning headers. */
   warnings?(object: T, old: T | undefined, release: Release): string[];
@@ -82,6 +86,11 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   gracePeriodSeconds?(object: T, request: DeletionRequest): number | undefined;
   /** Marks an object when its deletion begins, before it is asked what holds it back (CustomResourceDefinition: finalizer and condition); in place. */
   prepareForDelete?(object: T, nowMs: number): void;
+}
+
+/** These rules take the place of a strategy's own if it has `hasLazyValidation`. */
+export interface Validation<T extends KubeObject = KubeObject> extends Pick<Strategy<T>, 'validate' | 'validateUpdate'> {
+  validateStatus?(object: T, old: T, context: ValidationContext): FieldError[];
 }
 
 /** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */
@@ -150,6 +159,8 @@ export interface OwnSchema {
   fillDefaults(object: object): void;
   /** The structure of a whole object, for field ownership. */
   readonly fields: FieldSchema;
+  /** The scale subresource reads these paths. */
+  readonly scale: { specReplicasPath: string; statusReplicasPath: string; labelSelectorPath?: string } | undefined;
   /** The schema as its definition gives it. */
   readonly openApi: Readonly<Record<string, unknown>>;
 }

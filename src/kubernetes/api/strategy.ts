@@ -3,7 +3,7 @@ import { formatTime, semanticEqual, type FieldError, type KubeObject, type Objec
 import type { Release } from '#releases';
 import { templateWarnings } from './core/pod-warnings.ts';
 import { equalAs } from './schema/semantic-equality.ts';
-import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
+import type { Kind, Strategy, StrategyContext, Subresource, Validation } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
@@ -17,6 +17,9 @@ const generatedSuffixLength = 5;
 function generateName(prefix: string, context: Pick<StrategyContext, 'randomSuffix'>): string {
   return prefix.slice(0, maxGeneratedPrefix) + context.randomSuffix(generatedSuffixLength);
 }
+
+const validationOf = <T extends KubeObject>(kind: Kind<T>, context: StrategyContext): Validation<T> =>
+  kind.strategy.hasLazyValidation ? context.lazyValidation!(kind) : kind.strategy;
 
 /** Prepares an object to be stored first: generated name, uid, creationTimestamp, generation, the kind's hooks; in place. Answers what is wrong with it. */
 export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
@@ -35,7 +38,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   object.metadata = inMetaOrder(object.metadata);
   return rewordFor(context.release, [
     ...validateNewMetadata(kind, object.metadata, context.release),
-    ...(kind.strategy.validate?.(object, context) ?? []),
+    ...(validationOf(kind, context).validate?.(object, context) ?? []),
   ]);
 }
 
@@ -75,21 +78,17 @@ export function beforeUpdate<T extends KubeObject>(
   }
   object.metadata = inMetaOrder(object.metadata);
   const validatorOf =
-    (rules: Pick<Strategy<T>, 'validateUpdate'>) =>
+    (rule: Strategy<T>['validateUpdate']) =>
     (now: T, before: T): FieldError[] => [
       ...validateChangedMetadata(kind, now.metadata, before.metadata, context.release),
-      ...(rules.validateUpdate?.(now, before, context) ?? []),
+      ...(rule?.(now, before, context) ?? []),
     ];
-  const validate = validatorOf(strategy ?? kind.strategy);
+  const { validateUpdate, validateStatus } = validationOf(kind, context);
+  const isStatus = subresource?.name === 'status';
+  const validate = validatorOf((isStatus && validateStatus) || (strategy ? strategy.validateUpdate : validateUpdate));
   if (validate(object, old).length === 0) return [];
   // Other subresources than status may refuse even an unchanged object, as resize does for a static pod. That is no error of the stored one.
-  const errors = errorsOfChange(
-    kind,
-    [object, old],
-    context.release,
-    validate,
-    subresource?.name === 'status' ? validate : validatorOf(kind.strategy),
-  );
+  const errors = errorsOfChange(kind, [object, old], context.release, validate, isStatus ? validate : validatorOf(validateUpdate));
   return rewordFor(context.release, errors);
 }
 

@@ -1,40 +1,16 @@
 /** ValidatingAdmissionPolicy: rules in CEL that administrators bind to writes; a broken one refuses, warns, or is only noted. */
 import { kindByGroupKind, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
-import type { StatusReason } from '#apimachinery';
 import type { Core } from '../core.ts';
-import { isExempt, isRuled, isSelected, type ResourceRule, type Selectors } from '../dynamic-admission/matching.ts';
-import { violationsOf } from '../dynamic-admission/policy.ts';
-import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
+import { isExempt } from '../dynamic-admission/matching.ts';
+import type { AdmissionPlugin } from './plugin.ts';
+import { loadChecks } from '../load-checks.ts';
 
 const GROUP = 'admissionregistration.k8s.io';
-const codes: Readonly<Record<string, number>> = { Unauthorized: 401, Forbidden: 403, Invalid: 422, RequestEntityTooLarge: 413 };
-
-type Constraints = Selectors & {
-  readonly resourceRules?: readonly ResourceRule[] | null;
-  readonly excludeResourceRules?: readonly ResourceRule[] | null;
-};
 
 async function objectsOf<T>(core: Core, kindName: string): Promise<T[]> {
   const cache = core.caches.of(kindByGroupKind(GROUP, kindName)!);
   await cache.start();
   return cache.list().map(({ object }) => object as T);
-}
-
-/** Whether constraints are about a write; without rules they are about everything. */
-function concerns(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
-  if (!constraints) return true;
-  const { resourceRules, excludeResourceRules } = constraints;
-  if ((excludeResourceRules ?? []).some((rule) => isRuled(core, attributes, rule))) return false;
-  if (resourceRules?.length && !resourceRules.some((rule) => isRuled(core, attributes, rule))) return false;
-  return isSelected(core, attributes, constraints);
-}
-
-function denial(attributes: AdmissionAttributes, message: string, reason: string): Error {
-  const error = refuse(attributes, message);
-  error.status.reason = (reason || 'Invalid') as StatusReason;
-  error.status.code = codes[error.status.reason] ?? 422;
-  error.status.details = { ...error.status.details, causes: [{ message }] };
-  return error;
 }
 
 export const validatingAdmissionPolicyAdmission: AdmissionPlugin = {
@@ -45,16 +21,6 @@ export const validatingAdmissionPolicyAdmission: AdmissionPlugin = {
     const bindings = await objectsOf<ValidatingAdmissionPolicyBinding>(core, 'ValidatingAdmissionPolicyBinding');
     if (bindings.length === 0) return;
     const policies = await objectsOf<ValidatingAdmissionPolicy>(core, 'ValidatingAdmissionPolicy');
-    for (const binding of bindings) {
-      const policy = policies.find(({ metadata }) => metadata.name === binding.spec?.policyName);
-      if (!policy || !concerns(core, attributes, policy.spec?.matchConstraints as Constraints | undefined)) continue;
-      if (!concerns(core, attributes, binding.spec?.matchResources as Constraints | undefined)) continue;
-      const names = `ValidatingAdmissionPolicy '${policy.metadata.name}' with binding '${binding.metadata.name}'`;
-      const actions = binding.spec?.validationActions ?? [];
-      for (const { message, reason } of await violationsOf(core, attributes, policy, binding)) {
-        if (actions.includes('Deny')) throw denial(attributes, `${names} denied request: ${message}`, reason);
-        if (actions.includes('Warn')) attributes.warnings.add(`Validation failed for ${names}: ${message}`);
-      }
-    }
+    await (await core.load(loadChecks)).checkPolicies(core, policies, bindings, attributes);
   },
 };

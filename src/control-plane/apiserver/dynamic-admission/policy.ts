@@ -1,7 +1,7 @@
 /** One ValidatingAdmissionPolicy with one binding, held against one write: what its expressions find wrong. */
 import { apiVersionOf, storageKey, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
 import { CelError, compileCel, selectorFromLabelSelector, type KubeObject, type LabelSelector } from '#apimachinery';
-import type { Regexps } from '#stdlib';
+import { type Regexps, loadRegexps } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
 import type { Core } from '../core.ts';
 import { namespaceOf, requestOf } from './matching.ts';
@@ -119,7 +119,7 @@ export async function violationsOf(
   binding: ValidatingAdmissionPolicyBinding,
 ): Promise<Violation[]> {
   const spec = policy.spec ?? {};
-  const regexps = await core.regexps();
+  const regexps = await core.load(loadRegexps);
   try {
     const params = await paramsOf(core, attributes, spec, binding);
     if (params?.length === 0) {

@@ -47,6 +47,7 @@ export function createOpenApiDocuments(
   release: Release,
   served: ServedKinds,
   descriptions: () => Promise<Descriptions>,
+  startedMs: number,
 ): OpenApiDocuments {
   const info = { title: 'Kubernetes', version: release.version };
   const kept = new Map<string, { readonly hash: string; readonly document: Promise<EncodedDocument> }>();
@@ -54,7 +55,7 @@ export function createOpenApiDocuments(
   let protobuf: { readonly hash: string; readonly bytes: Promise<Uint8Array> } | undefined;
   const hashes = new Map<string, string>();
   let hashed: readonly Kind[] = [];
-  let changedMs = clock.wallMs();
+  let changedMs = startedMs;
   const notice = (): void => {
     if (hashed === served.all) return;
     if (hashed.length > 0) changedMs = clock.wallMs();

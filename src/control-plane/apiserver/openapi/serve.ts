@@ -48,18 +48,19 @@ function indexAnswer(documents: OpenApiDocuments): HttpAnswer {
 }
 
 async function documentAt(core: Core, exchange: Exchange, path: string): Promise<HttpAnswer | undefined> {
+  const documents = await core.openApi();
   if (formOf(exchange, path) === 'protobuf') {
-    const answer = documentAnswer(exchange, await core.openApi.version2(), BOTH_ENCODINGS);
+    const answer = documentAnswer(exchange, await documents.version2(), BOTH_ENCODINGS);
     if (answer.status === 304) return answer;
     const headers = answer.headers.map(([name, value]): [string, string] => [
       name,
       name === 'content-type' ? OPENAPI_V2_PROTOBUF_ANSWER : value,
     ]);
-    return { ...answer, headers, body: await core.openApi.version2Protobuf() };
+    return { ...answer, headers, body: await documents.version2Protobuf() };
   }
-  if (path === '/openapi/v3') return indexAnswer(core.openApi);
-  if (path === '/openapi/v2') return documentAnswer(exchange, await core.openApi.version2(), BOTH_ENCODINGS);
-  const document = await core.openApi.version3(path.slice('/openapi/v3/'.length));
+  if (path === '/openapi/v3') return indexAnswer(documents);
+  if (path === '/openapi/v2') return documentAnswer(exchange, await documents.version2(), BOTH_ENCODINGS);
+  const document = await documents.version3(path.slice('/openapi/v3/'.length));
   return document && documentAnswer(exchange, document, 'Accept');
 }
 

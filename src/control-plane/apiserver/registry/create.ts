@@ -3,7 +3,7 @@ import { storageKey, type Kind } from '#api';
 import { alreadyExists, badRequest, failure, generateNameConflict, type KubeObject } from '#apimachinery';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
-import { validateNew } from '../chain/5-validation.ts';
+import { validateNew, loadValidation } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeNew } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
@@ -34,7 +34,7 @@ async function createNamed(
   attributes: AdmissionAttributes,
   context: WriteContext,
 ): Promise<KubeObject | undefined> {
-  validateNew(core, kind, object, context, kind.strategy.usesRegexps ? await core.regexps() : undefined);
+  validateNew(core, kind, object, context, kind.strategy.hasLazyValidation && (await loadValidation(core, kind)));
   const named = { ...attributes, object, name: object.metadata.name };
   await admitValidating(core, named);
   if (object.metadata.resourceVersion) throw failure(500, '', 'resourceVersion should not be set on objects to be created');

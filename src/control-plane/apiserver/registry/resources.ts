@@ -5,7 +5,7 @@ import type { HttpAnswer } from '#host';
 import { decodeBody } from '../chain/3-decoding.ts';
 import { readWriteOptions } from './write-options.ts';
 import { objectReply, type Core, type Exchange, type ObjectReply } from '../core.ts';
-import { negotiate, type OutputMedia } from '../media-types.ts';
+import { negotiate, type OutputMedia, withEncoder } from '../media-types.ts';
 import { createObject } from './create.ts';
 import { deleteObject, readDeleteOptions, type DeleteOptions } from './delete.ts';
 import { listObjects, type ListResult } from './list.ts';
@@ -166,7 +166,7 @@ export async function serveResource(core: Core, exchange: Exchange): Promise<Htt
   if (subresource && !(subresource.strategy && info.verb !== 'create')) {
     const special = await serveSubresource(core, exchange, kind, subresource);
     if ('headers' in special) return special;
-    return renderObject(special, negotiate(headers, info.query, objectForms, !kind.ownSchema), exchange);
+    return renderObject(special, await withEncoder(core.load, negotiate(headers, info.query, objectForms, !kind.ownSchema)), exchange);
   }
   const verbs: readonly Verb[] = subresource ? subresource.verbs : kind.verbs;
   const isOnObject = info.method !== 'POST' || !exchange.info.name;
@@ -174,7 +174,7 @@ export async function serveResource(core: Core, exchange: Exchange): Promise<Htt
   if ((info.verb === 'update' || info.verb === 'patch') && !info.name) throw methodNotSupported();
   if (kind.deprecation) exchange.warnings.add(kind.deprecation);
   const hasProtobuf = !kind.ownSchema && info.verb !== 'watch';
-  const media = negotiate(headers, info.query, formsOf(info.verb), hasProtobuf);
+  const media = await withEncoder(core.load, negotiate(headers, info.query, formsOf(info.verb), hasProtobuf));
   // Read early: a wrong value is told before anything is done.
   if (media.as === 'Table') includeObjectOf(info.query);
   if (kind.kind === 'ComponentStatus' && !kind.storagePrefix) {

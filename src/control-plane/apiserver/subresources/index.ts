@@ -3,10 +3,7 @@ import type { Kind, Subresource } from '#api';
 import { methodNotSupported, resourceNotServed } from '#apimachinery';
 import type { HttpAnswer } from '#host';
 import type { Core, Exchange, ObjectReply } from '../core.ts';
-import { serveProxy } from '../proxy/serve.ts';
 import { serveBinding } from './binding.ts';
-import { serveEviction } from './eviction.ts';
-import { serveExec, serveLog } from './kubelet-streams.ts';
 import { serveScale } from './scale.ts';
 import { serveToken } from './token.ts';
 
@@ -18,16 +15,25 @@ export type SubresourceHandler = (
   subresource: Subresource,
 ) => Promise<ObjectReply | HttpAnswer>;
 
+export const loadEndpoints = () => import('../lazy-endpoints.ts');
+
+const lazyHandler =
+  (name: 'serveEviction' | 'serveExec' | 'serveLog' | 'serveProxy'): SubresourceHandler =>
+  async (core, ...request) => {
+    const handler: SubresourceHandler = (await core.load(loadEndpoints))[name];
+    return handler(core, ...request);
+  };
+
 const handlers: Readonly<Record<string, SubresourceHandler>> = {
   binding: serveBinding,
-  eviction: serveEviction,
+  eviction: lazyHandler('serveEviction'),
   scale: serveScale,
   token: serveToken,
-  log: serveLog,
-  exec: serveExec,
-  attach: serveExec,
-  portforward: serveExec,
-  proxy: serveProxy,
+  log: lazyHandler('serveLog'),
+  exec: lazyHandler('serveExec'),
+  attach: lazyHandler('serveExec'),
+  portforward: lazyHandler('serveExec'),
+  proxy: lazyHandler('serveProxy'),
 };
 
 /** Serves a request on a subresource that has a handler of its own. Throws StatusError. */

@@ -13,8 +13,8 @@ import {
   type LeadingContext,
   type RestClient,
 } from '#client';
-import type { Process, Program } from '#host';
-import { type Flags } from '#stdlib';
+import type { Process, Program, Importer } from '#host';
+import type { Flags } from '#stdlib';
 import { availableIn, releaseOf, type Release } from '#releases';
 import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
@@ -87,7 +87,9 @@ export function enabledControllers(controllers: readonly ManagerController[], wo
   });
 }
 
-async function startAll(process: Process, flags: Flags, leading: LeadingContext, controllers: readonly ManagerController[]): Promise<void> {
+type LoadControllers = Importer<{ readonly controllers: readonly ManagerController[] }>;
+
+async function startAll(process: Process, flags: Flags, leading: LeadingContext, loadControllers: LoadControllers): Promise<void> {
   const { clock, random, crypto, files, network } = process;
   const { telemetry, signal } = leading;
   const settings = settingsOf(flags, process, leading.release);
@@ -116,7 +118,10 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
     clients.set(account, made);
     return made;
   };
-  const enabled = enabledControllers(availableIn(settings.release, controllers), flags.list('controllers'));
+  const wanted = flags.list('controllers');
+  const { controllers } = await process.load(loadControllers);
+  if (signal.aborted) return;
+  const enabled = enabledControllers(availableIn(settings.release, controllers), wanted);
   await Promise.all(
     enabled.map(async (controller) => {
       const account = controller.account ?? controller.name;
@@ -148,14 +153,14 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
  * `--allocate-node-cidrs`, `--node-cidr-mask-size`, `--node-monitor-period`, `--node-monitor-grace-period`,
  * `--terminated-pod-gc-threshold`, `--use-service-account-credentials`, `--cluster-signing-cert-file`, `--cluster-signing-key-file`.
  */
-export function controllerManager(controllers: readonly ManagerController[]): Program {
+export function controllerManager(loadControllers: LoadControllers): Program {
   return (process) => {
     const tables = [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS];
     const flags = parseComponentFlags('kube-controller-manager', releaseOf(process), process.argv, tables);
     return runLeaderComponent(process, flags, {
       name: 'kube-controller-manager',
       port: 10257,
-      lead: (leading) => startAll(process, flags, leading, controllers),
+      lead: (leading) => startAll(process, flags, leading, loadControllers),
     });
   };
 }

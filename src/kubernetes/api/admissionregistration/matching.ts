@@ -21,7 +21,7 @@ import type { Regexps } from '#stdlib';
 import type { MutatingWebhook, ValidatingAdmissionPolicy } from '../types.ts';
 
 type Rule = NonNullable<MutatingWebhook['rules']>[number];
-type MatchResources = NonNullable<NonNullable<ValidatingAdmissionPolicy['spec']>['matchConstraints']>;
+export type MatchResources = NonNullable<NonNullable<ValidatingAdmissionPolicy['spec']>['matchConstraints']>;
 
 const MATCH_CONDITIONS_MAX = 64;
 /** The objects of a request have no static type, and neither has anything in them. */
@@ -133,15 +133,6 @@ export const validateSelectors = (match: MutatingWebhook | MatchResources, at: F
   (['namespaceSelector', 'objectSelector'] as const).flatMap((field) =>
     validateLabelSelector(match[field] as LabelSelector, at.child(field)),
   );
-
-/** Fills in the defaults of a policy's `matchConstraints` or a binding's `matchResources`. */
-export function defaultMatchResources(match: MatchResources | null | undefined): void {
-  if (!match) return;
-  match.matchPolicy ??= 'Equivalent';
-  match.namespaceSelector ??= {};
-  match.objectSelector ??= {};
-  for (const rule of [...(match.resourceRules ?? []), ...(match.excludeResourceRules ?? [])]) rule.scope ??= '*';
-}
 
 /** Validates a policy's `matchConstraints` or a binding's `matchResources`. */
 export function validateMatchResources(match: MatchResources, at: FieldPath): FieldError[] {

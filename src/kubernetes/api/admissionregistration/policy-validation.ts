@@ -16,7 +16,7 @@ import {
   type FieldPath,
   type LabelSelector,
 } from '#apimachinery';
-import type { ValidationContext } from '../kind.ts';
+import type { ValidationContext, Validation } from '../kind.ts';
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../types.ts';
 import {
   typeOfExpression,
@@ -98,7 +98,7 @@ function validateAuditAnnotations({ auditAnnotations }: Spec, policyName: string
 }
 
 /** Everything wrong with a policy, ObjectMeta aside. */
-export function validatePolicy({ metadata, spec: given }: ValidatingAdmissionPolicy, { regexps }: ValidationContext): FieldError[] {
+function validatePolicy({ metadata, spec: given }: ValidatingAdmissionPolicy, { regexps }: ValidationContext): FieldError[] {
   const wanted = given ?? {};
   const { paramKind, matchConstraints } = wanted;
   const scope = {
@@ -156,7 +156,7 @@ function validateActions(actions: readonly string[], at: FieldPath): FieldError[
 }
 
 /** Everything wrong with a binding, ObjectMeta aside. */
-export function validatePolicyBinding({ spec: wanted }: ValidatingAdmissionPolicyBinding): FieldError[] {
+function validatePolicyBinding({ spec: wanted }: ValidatingAdmissionPolicyBinding): FieldError[] {
   const { policyName, paramRef, matchResources, validationActions } = wanted ?? {};
   const at = spec.child('policyName');
   return [
@@ -166,3 +166,13 @@ export function validatePolicyBinding({ spec: wanted }: ValidatingAdmissionPolic
     ...validateActions(validationActions ?? [], spec.child('validationActions')),
   ];
 }
+
+export const policyValidation: Validation<ValidatingAdmissionPolicy> = {
+  validate: validatePolicy,
+  validateUpdate: (object, _old, context) => validatePolicy(object, context),
+};
+
+export const policyBindingValidation: Validation<ValidatingAdmissionPolicyBinding> = {
+  validate: validatePolicyBinding,
+  validateUpdate: validatePolicyBinding,
+};

@@ -3,8 +3,16 @@ import { defineKind } from '../define-kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../types.ts';
-import { defaultMatchResources } from './matching.ts';
-import { validatePolicy, validatePolicyBinding } from './policy-validation.ts';
+import type { MatchResources } from './matching.ts';
+
+/** Fills in the defaults of a policy's `matchConstraints` or a binding's `matchResources`. */
+function defaultMatchResources(match: MatchResources | null | undefined): void {
+  if (!match) return;
+  match.matchPolicy ??= 'Equivalent';
+  match.namespaceSelector ??= {};
+  match.objectSelector ??= {};
+  for (const rule of [...(match.resourceRules ?? []), ...(match.excludeResourceRules ?? [])]) rule.scope ??= '*';
+}
 
 /** The kind ValidatingAdmissionPolicy. */
 export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
@@ -28,8 +36,7 @@ export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
     usesRegexps: true,
-    validate: validatePolicy,
-    validateUpdate: (object, _old, context) => validatePolicy(object, context),
+    hasLazyValidation: true,
   },
   columns: [
     nameColumn(),
@@ -55,8 +62,7 @@ export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPo
   strategy: {
     tracksGeneration: true,
     setDefaults: ({ spec }) => defaultMatchResources(spec?.matchResources),
-    validate: validatePolicyBinding,
-    validateUpdate: validatePolicyBinding,
+    hasLazyValidation: true,
   },
   columns: [
     nameColumn(),

@@ -18,11 +18,9 @@ import { decodeBySchema } from '../schema/decoding.ts';
 import { keepOld, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn } from '../tables.ts';
 import type { CustomResourceDefinition } from '../types.ts';
-import type { JsonSchema } from './json-schema.ts';
+import { type JsonSchema, valueAt, usesRegexps } from './json-schema.ts';
 import { resourceFieldsOf } from './structural-fields.ts';
 import { fillSchemaDefaults, pruneBySchema } from './structural-values.ts';
-import { usesRegexps } from './value-rules.ts';
-import { finalizerWarnings, validateResource, valueAt, type ResourceRules } from './resource-validation.ts';
 
 type Version = CustomResourceDefinition['spec']['versions'][number];
 /** The order discovery prints the verbs of custom resources in. */
@@ -40,7 +38,7 @@ function setAt(object: object, path: string, value: unknown): void {
 }
 
 /** Reading objects of a schema: what every resource has by the rules of metadata, the rest by the schema. */
-function ownSchemaOf(schema: JsonSchema): OwnSchema {
+function ownSchemaOf(schema: JsonSchema, scale: OwnSchema['scale']): OwnSchema {
   let fields: FieldSchema | undefined;
   return {
     decode(body, keepsNulls) {
@@ -53,6 +51,7 @@ function ownSchemaOf(schema: JsonSchema): OwnSchema {
     get fields() {
       return (fields ??= resourceFieldsOf(schema));
     },
+    scale,
     openApi: schema as Readonly<Record<string, unknown>>,
   };
 }
@@ -64,8 +63,7 @@ function desired(object: KubeObject, hasStatus: boolean): object {
   return rest;
 }
 
-function strategyOf(rules: ResourceRules, hasStatus: boolean): Strategy {
-  const { schema } = rules;
+function strategyOf(schema: JsonSchema, hasStatus: boolean): Strategy {
   return {
     warnings: finalizerWarnings,
     allowUnconditionalUpdate: false,
@@ -80,15 +78,12 @@ function strategyOf(rules: ResourceRules, hasStatus: boolean): Strategy {
       if (!deepEqual(desired(object, hasStatus), desired(old, hasStatus))) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
     },
     usesRegexps: usesRegexps(schema),
-    validate: (object, context) => validateResource(rules, object, context),
-    validateUpdate: (object, old, context) => validateResource(rules, object, context, old),
+    hasLazyValidation: true,
   };
 }
 
-function statusOf(kind: string, rules: ResourceRules): Subresource {
-  const status = statusSubresource(kind, (object: KubeObject, old: KubeObject, context) =>
-    validateResource({ ...rules, isStatus: true }, object, context, old),
-  );
+function statusOf(kind: string): Subresource {
+  const status = statusSubresource(kind);
   const { prepareForUpdate } = status.strategy!;
   return {
     ...status,
@@ -194,7 +189,6 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
   const names = status?.acceptedNames?.kind ? status.acceptedNames : spec.names;
   const schema = schemaOfVersion(version);
   const { subresources } = version;
-  const rules = { schema, scale: subresources?.scale };
   const hasStatus = subresources?.status !== undefined;
   const deprecation = version.deprecationWarning ?? `${group}/${version.name} ${names.kind} is deprecated`;
   return defineKind<KubeObject>({
@@ -208,12 +202,12 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
     categories: names.categories ?? [],
     scope: scope === 'Cluster' ? 'Cluster' : 'Namespaced',
     schema: schemaNameOf(group, version.name, names.kind),
-    ownSchema: ownSchemaOf(schema),
+    ownSchema: ownSchemaOf(schema, subresources?.scale),
     storagePrefix: `/registry/${group}/${names.plural}`,
     storageVersionHash,
     verbs,
-    subresources: [...(hasStatus ? [statusOf(names.kind, rules)] : []), ...(subresources?.scale ? [scaleOf(subresources.scale)] : [])],
-    strategy: strategyOf(rules, hasStatus),
+    subresources: [...(hasStatus ? [statusOf(names.kind)] : []), ...(subresources?.scale ? [scaleOf(subresources.scale)] : [])],
+    strategy: strategyOf(schema, hasStatus),
     columns: columnsOf(version),
     selectableFields: selectable(version),
     storedForm: storedFormOf(crd, version),
@@ -225,4 +219,15 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
 /** The kinds a definition serves, one per served version. `storageVersionHash` is discovery's, of its storage version. */
 export function kindsOfDefinition(crd: CustomResourceDefinition, storageVersionHash: string): Kind[] {
   return crd.spec.versions.filter(({ served }) => served).map((version) => kindOfVersion(crd, version, storageVersionHash));
+}
+
+/** Warns about new finalizers that could collide with those of another program. */
+function finalizerWarnings({ metadata }: KubeObject, old?: KubeObject): string[] {
+  const unremarkable = ['orphan', 'foregroundDeletion', ...(old?.metadata.finalizers ?? [])];
+  return (metadata.finalizers ?? [])
+    .filter((name) => !name.includes('/') && !unremarkable.includes(name))
+    .map((name) => {
+      const advice = `prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''}`;
+      return `metadata.finalizers: ${JSON.stringify(name)}: ${advice} to avoid accidental conflicts with other finalizer writers`;
+    });
 }

@@ -5,7 +5,6 @@ import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { nameColumn } from '../tables.ts';
 import type { CustomResourceDefinition } from '../types.ts';
-import { validateDefinition, validateDefinitionUpdate } from './definition-validation.ts';
 import { unknownFormats } from './value-formats.ts';
 import type { JsonSchema } from './json-schema.ts';
 
@@ -81,8 +80,7 @@ export const customResourceDefinition = defineKind<CustomResourceDefinition>({
     prepareForUpdate,
     prepareForDelete,
     usesRegexps: true,
-    validate: validateDefinition,
-    validateUpdate: validateDefinitionUpdate,
+    hasLazyValidation: true,
     warnings: warningsOf,
   },
   columns: [

@@ -1,5 +1,4 @@
 // What a CustomResourceDefinition may say (apiextensions validation): names, versions, columns, subresources; its schemas have rules of their own.
-import { goSyntax } from '../go/syntax.ts';
 import {
   deepEqual,
   findCondition,
@@ -16,13 +15,15 @@ import {
   type FieldPath,
 } from '#apimachinery';
 import type { Regexps } from '#stdlib';
-import type { ValidationContext } from '../kind.ts';
+import { goSyntax } from '../go/syntax.ts';
+import type { ValidationContext, Validation } from '../kind.ts';
 import type { CustomResourceDefinition } from '../types.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { validateSchema } from './schema-rules.ts';
 import { isFieldOf } from './value-rules.ts';
 import { validateClientConfig, validateReviewVersions } from '../admissionregistration/client-config.ts';
 import { validateEnum } from '../field-rules.ts';
+import { isProtectedGroup, approvalOf, approvalAnnotation } from './approval.ts';
 
 type Spec = CustomResourceDefinition['spec'];
 type Version = Spec['versions'][number];
@@ -31,7 +32,6 @@ type Names = Spec['names'];
 const scopes = ['Cluster', 'Namespaced'];
 const columnTypes = ['boolean', 'date', 'integer', 'number', 'string'];
 const columnFormats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
-const approvalAnnotation = 'api-approved.kubernetes.io';
 const spec = path('spec');
 const SIMPLE_PATH = 'must be a simple json path starting with .';
 /** Go's names of the keywords that may stand at the root of a schema with a status subresource, whose status is validated alone. */
@@ -226,12 +226,6 @@ function validateStoredVersions({ spec: { versions }, status }: CustomResourceDe
   return [...missing.map(({ name }) => invalid(at, stored, `must have the storage version ${name}`)), ...errors];
 }
 
-/** Whether a group belongs to Kubernetes itself. */
-export const isProtectedGroup = (group: string): boolean => /(^|\.)(k8s\.io|kubernetes\.io)$/.test(group);
-
-/** What the approval annotation of a definition in a protected group says; '' without one. */
-export const approvalOf = ({ metadata }: CustomResourceDefinition): string => metadata.annotations?.[approvalAnnotation] ?? '';
-
 /** Whether an approval says that there is one, or that there is none on purpose. */
 const isApprovalValid = (approval: string): boolean => /^https?:\/\/[^/]+/.test(approval) || approval.startsWith('unapproved');
 
@@ -258,11 +252,7 @@ function validateApproval(crd: CustomResourceDefinition): FieldError[] {
 }
 
 /** Everything wrong with a definition, ObjectMeta aside. */
-export function validateDefinition(
-  crd: CustomResourceDefinition,
-  { regexps }: ValidationContext,
-  old?: CustomResourceDefinition,
-): FieldError[] {
+function validateDefinition(crd: CustomResourceDefinition, { regexps }: ValidationContext, old?: CustomResourceDefinition): FieldError[] {
   const { metadata, spec: wanted } = crd;
   const { group, names, scope, versions = [] } = wanted;
   const errors: FieldError[] = [];
@@ -288,11 +278,7 @@ export function validateDefinition(
 }
 
 /** Everything wrong with a change: what an established definition serves under keeps its group, scope, kind and plural. */
-export function validateDefinitionUpdate(
-  crd: CustomResourceDefinition,
-  old: CustomResourceDefinition,
-  context: ValidationContext,
-): FieldError[] {
+function validateDefinitionUpdate(crd: CustomResourceDefinition, old: CustomResourceDefinition, context: ValidationContext): FieldError[] {
   const errors = validateDefinition(crd, context, old);
   if (findCondition(old.status?.conditions, 'Established')?.status !== 'True') return errors;
   const same = (place: FieldPath, now: string, before: string): void => {
@@ -304,3 +290,8 @@ export function validateDefinitionUpdate(
   same(spec.child('names', 'plural'), crd.spec.names.plural, old.spec.names.plural);
   return errors;
 }
+
+export const definitionValidation: Validation<CustomResourceDefinition> = {
+  validate: validateDefinition,
+  validateUpdate: validateDefinitionUpdate,
+};

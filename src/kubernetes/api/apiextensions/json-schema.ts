@@ -66,3 +66,14 @@ export function propertyOf(schema: JsonSchema, name: string): JsonSchema | undef
 export function keepsUnknownFields(schema: JsonSchema): boolean {
   return schema['x-kubernetes-preserve-unknown-fields'] === true || schema.additionalProperties === true;
 }
+
+/** Returns the value at a simple path such as .spec.replicas. */
+export function valueAt(object: object, path: string): unknown {
+  let value: unknown = object;
+  for (const name of path.split('.').filter(Boolean)) value = (value as Record<string, unknown> | undefined | null)?.[name];
+  return value;
+}
+
+export const hasRules = (schema: JsonSchema): boolean => JSON.stringify(schema).includes('"x-kubernetes-validations"');
+/** Whether validating by a schema may need regular expressions. */
+export const usesRegexps = (schema: JsonSchema): boolean => hasRules(schema) || JSON.stringify(schema).includes('"pattern":');

@@ -1,26 +1,19 @@
 // Validation of a custom resource: its schema, its rules and the fields that its scale subresource reads (registry/customresource).
 import { fieldsOf, goMapText, invalid, required, type FieldError, type KubeObject } from '#apimachinery';
-import type { ValidationContext } from '../kind.ts';
-import { isJsonObject, type JsonSchema } from './json-schema.ts';
+import type { ValidationContext, OwnSchema, Validation } from '../kind.ts';
+import { isJsonObject, type JsonSchema, valueAt } from './json-schema.ts';
 import { validateByRules } from './value-rules.ts';
 import { validateBySchema, validateListTypes } from './value-validation.ts';
 
 /** What a version of a definition asks of its objects. */
-export interface ResourceRules {
+interface ResourceRules {
   readonly schema: JsonSchema;
-  readonly scale: { specReplicasPath: string; statusReplicasPath: string; labelSelectorPath?: string } | undefined;
+  readonly scale: OwnSchema['scale'];
   /** The write goes to the status subresource. */
   readonly isStatus?: boolean;
 }
 
 const maxInt32 = 2 ** 31 - 1;
-
-/** Returns the value at a simple path such as .spec.replicas. */
-export function valueAt(object: object, path: string): unknown {
-  let value: unknown = object;
-  for (const name of path.split('.').filter(Boolean)) value = (value as Record<string, unknown> | undefined | null)?.[name];
-  return value;
-}
 
 function wrongType(path: string, value: unknown, zero: unknown, wanted: string): FieldError {
   const types: Readonly<Record<string, string>> = {
@@ -77,7 +70,7 @@ function visibleToRules(object: KubeObject): object {
 }
 
 /** Returns everything that is wrong with a custom resource, or with its change from `old`, ObjectMeta aside. */
-export function validateResource(rules: ResourceRules, object: KubeObject, context: ValidationContext, old?: KubeObject): FieldError[] {
+function validateResource(rules: ResourceRules, object: KubeObject, context: ValidationContext, old?: KubeObject): FieldError[] {
   const { schema } = rules;
   const now = visibleToRules(object);
   const errors = [...validateFields(rules, object, context, old), ...validateScale(object, rules), ...validateListTypes(now, schema)];
@@ -86,13 +79,11 @@ export function validateResource(rules: ResourceRules, object: KubeObject, conte
   return [...errors, ...validateByRules(now, schema, known, context, old && visibleToRules(old))];
 }
 
-/** Warns about new finalizers that could collide with those of another program. */
-export function finalizerWarnings({ metadata }: KubeObject, old?: KubeObject): string[] {
-  const unremarkable = ['orphan', 'foregroundDeletion', ...(old?.metadata.finalizers ?? [])];
-  return (metadata.finalizers ?? [])
-    .filter((name) => !name.includes('/') && !unremarkable.includes(name))
-    .map((name) => {
-      const advice = `prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''}`;
-      return `metadata.finalizers: ${JSON.stringify(name)}: ${advice} to avoid accidental conflicts with other finalizer writers`;
-    });
+export function customResourceValidation({ openApi, scale }: OwnSchema): Validation {
+  const rules = { schema: openApi as JsonSchema, scale };
+  return {
+    validate: (object, context) => validateResource(rules, object, context),
+    validateUpdate: (object, old, context) => validateResource(rules, object, context, old),
+    validateStatus: (object, old, context) => validateResource({ ...rules, isStatus: true }, object, context, old),
+  };
 }

@@ -19,7 +19,7 @@ import {
 import type { Regexps } from '#stdlib';
 import type { Release } from '#releases';
 import { goSyntax } from '../go/syntax.ts';
-import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule } from './json-schema.ts';
+import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule, hasRules } from './json-schema.ts';
 import type { ValidationContext } from '../kind.ts';
 import { budgetErrors, maxRunsOf, maxSizeOf } from './rule-budget.ts';
 
@@ -106,10 +106,6 @@ function broken(subject: Subject, schema: JsonSchema): FieldError[] {
   }
   return errors;
 }
-
-const hasRules = (schema: JsonSchema): boolean => JSON.stringify(schema).includes('"x-kubernetes-validations"');
-/** Whether validating by a schema may need regular expressions. */
-export const usesRegexps = (schema: JsonSchema): boolean => hasRules(schema) || JSON.stringify(schema).includes('"pattern":');
 /** Faults after which rules could not be sure of what they find. */
 const blocking: readonly string[] = [
   'FieldValueNotSupported',

@@ -5,7 +5,6 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerV1, MetricSpec, MetricStatus } from '../types.ts';
 import { defaultBehavior } from './scaling-behavior.ts';
-import { validateAutoscaler } from './validation.ts';
 import { validateCounters } from '../apps/status-validation.ts';
 import { cpuMetric, fromV1, toV1 } from './version1.ts';
 
@@ -79,8 +78,7 @@ export const horizontalPodAutoscaler = defineKind<HorizontalPodAutoscaler>({
       object.status = { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>;
     },
     prepareForUpdate: keepOldStatus,
-    validate: validateAutoscaler,
-    validateUpdate: (object, _old, context) => validateAutoscaler(object, context),
+    hasLazyValidation: true,
   },
   columns,
 });
@@ -115,8 +113,7 @@ export const horizontalPodAutoscalerV1 = defineKind<HorizontalPodAutoscalerV1>({
     },
     prepareForCreate: (object) => combine(object, object),
     prepareForUpdate: (object, old) => combine(object, object, old),
-    validate: (object, context) => validateAutoscaler(fromV1(object), context),
-    validateUpdate: (object, _old, context) => validateAutoscaler(fromV1(object), context),
+    hasLazyValidation: true,
   },
   columns: columns.map((column) => ({ ...column, value: (object, nowMs) => column.value(fromV1(object), nowMs) })),
   storedForm: { group: 'autoscaling', version: 'v2', kind: 'HorizontalPodAutoscaler', toStored: fromV1, fromStored: toV1 },

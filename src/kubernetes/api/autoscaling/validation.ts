@@ -13,9 +13,10 @@ import {
 } from '#apimachinery';
 import { validateContainerResourceName } from '../core/resource-names.ts';
 import { goSyntax } from '../go/syntax.ts';
-import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget } from '../types.ts';
+import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, HorizontalPodAutoscalerV1 } from '../types.ts';
 import { validateBehavior } from './scaling-behavior.ts';
-import type { ValidationContext } from '../kind.ts';
+import type { ValidationContext, Validation } from '../kind.ts';
+import { fromV1 } from './version1.ts';
 
 const spec = path('spec');
 const sources = ['object', 'external', 'pods', 'resource', 'containerResource'] as const;
@@ -116,7 +117,7 @@ function validateApiVersions({ scaleTargetRef, metrics = [] }: NonNullable<Horiz
 }
 
 /** Everything wrong with an autoscaler. */
-export function validateAutoscaler(object: HorizontalPodAutoscaler, { release }: ValidationContext): FieldError[] {
+function validateAutoscaler(object: HorizontalPodAutoscaler, { release }: ValidationContext): FieldError[] {
   const target = object.spec ?? { maxReplicas: 0, scaleTargetRef: { kind: '', name: '' } };
   const { minReplicas, maxReplicas = 0, scaleTargetRef, metrics = [] } = target;
   const errors: FieldError[] = [];
@@ -136,3 +137,13 @@ export function validateAutoscaler(object: HorizontalPodAutoscaler, { release }:
       : []),
   ];
 }
+
+export const autoscalerValidation: Validation<HorizontalPodAutoscaler> = {
+  validate: validateAutoscaler,
+  validateUpdate: (object, _old, context) => validateAutoscaler(object, context),
+};
+
+export const autoscalerV1Validation: Validation<HorizontalPodAutoscalerV1> = {
+  validate: (object, context) => validateAutoscaler(fromV1(object), context),
+  validateUpdate: (object, _old, context) => validateAutoscaler(fromV1(object), context),
+};

@@ -23,7 +23,9 @@ import type { Job } from '../types.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 import { validateSuccessPolicy } from './success-policy.ts';
 import { validateFormat } from '../field-rules.ts';
-import type { ValidationContext } from '../kind.ts';
+import type { ValidationContext, Validation } from '../kind.ts';
+import { validateJobStatus } from './job-status-validation.ts';
+import { uidLabel, generatedLabels } from './job-labels.ts';
 
 type JobSpec = NonNullable<Job['spec']>;
 
@@ -125,14 +127,6 @@ function validateSpec(target: JobSpec, release: Release): FieldError[] {
   return [...errors, ...wrong];
 }
 
-/** The label that a generated selector selects by. */
-export const uidLabel = 'batch.kubernetes.io/controller-uid';
-
-/** Returns the labels that the API server puts on a Job's pod template. */
-export function generatedLabels({ metadata: { uid = '', name } }: Job): Record<string, string> {
-  return { [uidLabel]: uid, 'controller-uid': uid, 'batch.kubernetes.io/job-name': name, 'job-name': name };
-}
-
 /** Refuses the selector and labels of another Job, as in a manifest that was copied from `kubectl get -o yaml`. */
 function validateGeneratedSelector(object: Job): FieldError[] {
   const { manualSelector, selector, template } = object.spec ?? {};
@@ -150,7 +144,7 @@ function validateGeneratedSelector(object: Job): FieldError[] {
 }
 
 /** Everything wrong with a new job. */
-export function validateJob(object: Job, { release }: ValidationContext): FieldError[] {
+function validateJob(object: Job, { release }: ValidationContext): FieldError[] {
   const target = object.spec ?? { template: {} };
   const errors = [...validateGeneratedSelector(object), ...validateSpec(target, release)];
   if (target.completionMode === 'Indexed' && target.completions) {
@@ -211,7 +205,7 @@ const immutable = [
 ] as const;
 
 /** Everything wrong with a changed job. */
-export function validateJobUpdate(object: Job, old: Job, context: ValidationContext): FieldError[] {
+function validateJobUpdate(object: Job, old: Job, context: ValidationContext): FieldError[] {
   const [target, before] = [object.spec, old.spec];
   if (!target || !before) return validateJob(object, context);
   const errors = [...validateJob(object, context), ...validateCompletions(target, before)];
@@ -226,3 +220,9 @@ export function validateJobUpdate(object: Job, old: Job, context: ValidationCont
   }
   return errors;
 }
+
+export const jobValidation: Validation<Job> = {
+  validate: validateJob,
+  validateUpdate: validateJobUpdate,
+  validateStatus: validateJobStatus,
+};

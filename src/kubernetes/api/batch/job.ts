@@ -7,8 +7,7 @@ import { defineKind } from '../define-kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Job } from '../types.ts';
-import { generatedLabels, uidLabel, validateJob, validateJobUpdate } from './job-validation.ts';
-import { validateJobStatus } from './job-status-validation.ts';
+import { generatedLabels, uidLabel } from './job-labels.ts';
 
 const MAX_INT32 = 2 ** 31 - 1;
 
@@ -77,7 +76,7 @@ export const job = defineKind<Job>({
   categories: ['all'],
   schema: 'io.k8s.api.batch.v1.Job',
   storageVersionHash: 'mudhfqk/qZY=',
-  subresources: [statusSubresource<Job>('Job', validateJobStatus)],
+  subresources: [statusSubresource<Job>('Job')],
   strategy: {
     tracksGeneration: true,
     setDefaults,
@@ -90,8 +89,7 @@ export const job = defineKind<Job>({
       keepOldStatus(object, old);
       defaultLabels(object);
     },
-    validate: validateJob,
-    validateUpdate: validateJobUpdate,
+    hasLazyValidation: true,
   },
   columns: [
     nameColumn(),

@@ -21,6 +21,7 @@ import { validateAccessModes, volumeModes } from './access-modes.ts';
 import { validateNodeSelector } from './scheduling-validation.ts';
 import { hasNoBacksteps, sharedSourceChecks, validateIscsi, type Source } from './shared-volume-sources.ts';
 import { equalAs } from '../schema/semantic-equality.ts';
+import type { Validation } from '../kind.ts';
 
 type Spec = NonNullable<PersistentVolume['spec']>;
 
@@ -137,7 +138,7 @@ function validateAttributesClass({ volumeAttributesClassName: name, csi }: Spec)
 }
 
 /** Returns everything that is wrong with a volume. */
-export function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
+function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
   const policy = at.child('persistentVolumeReclaimPolicy');
   const recyclesRoot = spec.persistentVolumeReclaimPolicy === 'Recycle' && /^\/+$/.test(spec.hostPath?.path ?? '');
   return [
@@ -154,7 +155,7 @@ export function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
 }
 
 /** Returns everything that is wrong with a change to a volume. */
-export function validateVolumeUpdate(object: PersistentVolume, old: PersistentVolume): FieldError[] {
+function validateVolumeUpdate(object: PersistentVolume, old: PersistentVolume): FieldError[] {
   const errors = validateVolume(object);
   const [now, before] = [{ ...object.spec }, old.spec ?? {}];
   // A volume may get the secret for expansion later.
@@ -170,3 +171,8 @@ export function validateVolumeUpdate(object: PersistentVolume, old: PersistentVo
     errors.push(forbiddenField(at.child('volumeAttributesClassName'), 'update from non-nil value to nil is forbidden'));
   return errors;
 }
+
+export const persistentVolumeValidation: Validation<PersistentVolume> = {
+  validate: validateVolume,
+  validateUpdate: validateVolumeUpdate,
+};

@@ -6,7 +6,6 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { PersistentVolume } from '../types.ts';
 import { formatAccessModes } from './access-modes.ts';
-import { validateVolume, validateVolumeUpdate } from './persistentvolume-validation.ts';
 import { volumeWarnings } from './storage-warnings.ts';
 
 function claimCell(object: PersistentVolume): string {
@@ -54,8 +53,7 @@ export const persistentVolume = defineKind<PersistentVolume>({
       object.status = { phase: 'Pending', lastPhaseTransitionTime: formatTime(nowMs) };
     },
     prepareForUpdate: keepOldStatus,
-    validate: validateVolume,
-    validateUpdate: validateVolumeUpdate,
+    hasLazyValidation: true,
   },
   columns: [
     nameColumn(),

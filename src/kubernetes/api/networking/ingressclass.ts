@@ -4,7 +4,7 @@ import { defineKind } from '../define-kind.ts';
 import { validateEnum, validateFormat, validateImmutable } from '../field-rules.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { IngressClass } from '../types.ts';
-import { validateResource } from './ingress.ts';
+import { validateResource } from './ingress-resource.ts';
 
 const at = path('spec', 'controller');
 const maxControllerBytes = 250;

@@ -22,17 +22,10 @@ import {
   validateSelectors,
 } from './device-rules.ts';
 
-type Spec = Added['resource.v1.ResourceClaimSpec'];
+export type Spec = Added['resource.v1.ResourceClaimSpec'];
 
 const ALTERNATIVES_MAX = 8;
 const ADMIN_LABEL = 'resource.kubernetes.io/admin-access';
-
-export function defaultClaimSpec({ devices }: Spec): void {
-  for (const request of (devices?.requests ?? []).flatMap(({ exactly, firstAvailable = [] }) => [exactly ?? [], firstAvailable].flat())) {
-    request.allocationMode ||= 'ExactCount';
-    if (request.allocationMode === 'ExactCount') request.count ||= 1;
-  }
-}
 
 function validateToleration(at: FieldPath, { key, operator, value, effect }: Added['resource.v1.DeviceToleration']): FieldError[] {
   return [

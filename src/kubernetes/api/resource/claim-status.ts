@@ -2,7 +2,6 @@
 import {
   deepEqual,
   forbiddenField,
-  goValue,
   immutableFieldMessage,
   invalid,
   isDns1123Label,
@@ -24,25 +23,10 @@ import type { Added } from '../schema/added-types.ts';
 import type { ResourceClaim } from '../types.ts';
 import { validateAdminAccess, validateReference, validateReferences } from './claim-spec.ts';
 import { UNIQUE_TEXTS, validateConfiguration, validateJsonObject, validateLength, validateList, validatePoolName } from './device-rules.ts';
-
-type DeviceStatus = Added['resource.v1.AllocatedDeviceStatus'];
+import { isAllocated, type DeviceStatus, idOf, resultsOf } from './allocated-devices.ts';
 
 const MAX = { consumers: 256, configurations: 64, conditions: 8, addresses: 16, interfaceName: 256, hardwareAddress: 128 };
 const STATUS = path('status');
-
-/** Kubernetes interns the parts of a device's ID, so its JSON shows none of them. */
-const idOf = ({ driver, pool, device }: DeviceStatus): object =>
-  goValue([driver, pool, device].join('/'), '{"Driver":{},"Pool":{},"Device":{},"ShareID":{}}');
-const resultsOf = ({ status }: ResourceClaim) => status?.allocation?.devices?.results ?? [];
-const isAllocated = (claim: ResourceClaim, device: DeviceStatus): boolean =>
-  resultsOf(claim).some((each) => deepEqual(idOf(each), idOf(device)));
-
-/** A device's status goes away with its allocation. */
-export function dropDeallocatedDevices(claim: ResourceClaim, old: ResourceClaim): void {
-  if (!claim.status?.devices) return;
-  claim.status.devices = claim.status.devices.filter((device) => isAllocated(claim, device) || !isAllocated(old, device));
-  if (claim.status.devices.length === 0) delete claim.status.devices;
-}
 
 const validateId = (at: FieldPath, { driver, pool, device }: DeviceStatus): FieldError[] => [
   ...validateDriverName(at.child('driver'), driver),

@@ -24,9 +24,6 @@ const POOL_NAME_MAX = 253;
 const IDENTIFIER_MAX = 32;
 const TEXT_BYTES_MAX = 10_240;
 
-export const NO_DEVICES_WARNING = 'Nothing allocates devices in this lab, so a pod that needs a ResourceClaim stays Pending.';
-export const warnOnCreate = (_object: object, old: object | undefined): string[] => (old ? [] : [NO_DEVICES_WARNING]);
-
 interface ListRules<T> {
   readonly max?: number;
   /** No two items may have the same key. The error points to the item's `field`. */

@@ -1,15 +1,8 @@
 // A DeviceClass selects a category of devices that claims can request (registry/resource/deviceclass).
-import { path, type FieldError } from '#apimachinery';
 import { defineKind } from '../define-kind.ts';
-import type { ValidationContext } from '../kind.ts';
 import { ageColumn, nameColumn } from '../tables.ts';
 import type { DeviceClass } from '../types.ts';
-import { validateConfiguration, validateList, validateSelectors, warnOnCreate } from './device-rules.ts';
-
-const validate = ({ spec }: DeviceClass, context: ValidationContext): FieldError[] => [
-  ...validateSelectors(path('spec', 'selectors'), spec.selectors, context),
-  ...validateList(path('spec', 'config'), spec.config, validateConfiguration),
-];
+import { warnOnCreate } from './warnings.ts';
 
 export const deviceClass = defineKind<DeviceClass>({
   group: 'resource.k8s.io',
@@ -23,8 +16,7 @@ export const deviceClass = defineKind<DeviceClass>({
   strategy: {
     tracksGeneration: true,
     usesRegexps: true,
-    validate,
-    validateUpdate: (object, _old, context) => validate(object, context),
+    hasLazyValidation: true,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), ageColumn()],

@@ -1,43 +1,30 @@
 // A ResourceClaim requests devices, and a ResourceClaimTemplate describes a claim for each pod (registry/resource).
 // The lab stores and validates them, but it has no allocator.
-import { immutableFieldMessage, invalid, path, type FieldError } from '#apimachinery';
-import { validateTemplateMetadata } from '../core/volume-validation.ts';
 import { defineKind } from '../define-kind.ts';
-import { goSyntax } from '../go/syntax.ts';
-import type { Subresource, ValidationContext } from '../kind.ts';
-import { equalAs } from '../schema/semantic-equality.ts';
+import type { Subresource } from '../kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ResourceClaim, ResourceClaimTemplate } from '../types.ts';
-import { defaultClaimSpec, validateAdminAccess, validateClaimSpec } from './claim-spec.ts';
-import { dropDeallocatedDevices, validateClaimStatus } from './claim-status.ts';
-import { warnOnCreate } from './device-rules.ts';
+import { warnOnCreate } from './warnings.ts';
+import type { Spec } from './claim-spec.ts';
+import { isAllocated } from './allocated-devices.ts';
 
-const SPEC = path('spec');
+function defaultClaimSpec({ devices }: Spec): void {
+  for (const request of (devices?.requests ?? []).flatMap(({ exactly, firstAvailable = [] }) => [exactly ?? [], firstAvailable].flat())) {
+    request.allocationMode ||= 'ExactCount';
+    if (request.allocationMode === 'ExactCount') request.count ||= 1;
+  }
+}
 
-/** Kubernetes names the claim's path for a template too. */
-const validateAccess = ({ devices }: ResourceClaim['spec'], context: ValidationContext): FieldError[] =>
-  validateAdminAccess(
-    SPEC.child('devices', 'requests'),
-    devices?.requests?.map(({ exactly }) => exactly),
-    context,
-  );
-
-const validateSameSpec = <T extends ResourceClaim | ResourceClaimTemplate>({ kind, spec }: T, old: T): FieldError[] =>
-  equalAs(`resource.v1.${kind}Spec`, spec, old.spec) ? [] : [invalid(SPEC, goSyntax(`resource.${kind}Spec`, spec), immutableFieldMessage)];
-
-const validateTemplate = ({ spec }: ResourceClaimTemplate, context: ValidationContext): FieldError[] => [
-  ...validateTemplateMetadata(spec.metadata, SPEC.child('metadata')),
-  ...validateClaimSpec(SPEC.child('spec'), spec.spec, context),
-];
+/** A device's status goes away with its allocation. */
+function dropDeallocatedDevices(claim: ResourceClaim, old: ResourceClaim): void {
+  if (!claim.status?.devices) return;
+  claim.status.devices = claim.status.devices.filter((device) => isAllocated(claim, device) || !isAllocated(old, device));
+  if (claim.status.devices.length === 0) delete claim.status.devices;
+}
 
 function claimStatus(): Subresource<ResourceClaim> {
-  const status = statusSubresource<ResourceClaim>('ResourceClaim', validateClaimStatus, [
-    'labels',
-    'annotations',
-    'finalizers',
-    'ownerReferences',
-  ]);
+  const status = statusSubresource<ResourceClaim>('ResourceClaim', undefined, ['labels', 'annotations', 'finalizers', 'ownerReferences']);
   return {
     ...status,
     strategy: {
@@ -69,8 +56,7 @@ export const resourceClaim = defineKind<ResourceClaim>({
     setDefaults: ({ spec }) => defaultClaimSpec(spec),
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
-    validate: ({ spec }, context) => [...validateAccess(spec, context), ...validateClaimSpec(SPEC, spec, context)],
-    validateUpdate: (claim, old, context) => [...validateClaimSpec(SPEC, claim.spec, context), ...validateSameSpec(claim, old)],
+    hasLazyValidation: true,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), textColumn('State', 'Whether the claim is pending, allocated, reserved or deleted.', stateOf), ageColumn()],
@@ -87,8 +73,7 @@ export const resourceClaimTemplate = defineKind<ResourceClaimTemplate>({
   strategy: {
     usesRegexps: true,
     setDefaults: ({ spec }) => defaultClaimSpec(spec.spec),
-    validate: (template, context) => [...validateAccess(template.spec.spec, context), ...validateTemplate(template, context)],
-    validateUpdate: (template, old, context) => [...validateTemplate(template, context), ...validateSameSpec(template, old)],
+    hasLazyValidation: true,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), ageColumn()],

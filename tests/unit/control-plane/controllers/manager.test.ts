@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ConfigMap, Endpoints, EndpointSlice, Event, Namespace, Node, Pod } from '#api';
 import type { Program } from '#host';
 import { kubeControllerManager } from '#controllers';
+import { loadKubeconfig, resources, restClient } from '#client';
 import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
 
 const FLAGS = [
@@ -65,7 +66,6 @@ describe('kube-controller-manager', () => {
     manager();
     await simulation.until(() => api.get('serviceaccounts', 'team/default') !== undefined, 10_000, 'it runs');
     start(async (process) => {
-      const { loadKubeconfig, resources, restClient } = await import('#client');
       const client = restClient({
         network: process.network,
         clock: process.clock,

@@ -20,7 +20,7 @@ import { planRemovals } from '../../../../src/control-plane/controllers/pod-garb
 import { equalIgnoringHash, podTemplateHash, safeEncode } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { planReplicas } from '../../../../src/control-plane/controllers/replicaset/plan.ts';
 import { tolerationMs } from '../../../../src/control-plane/controllers/taint-eviction.ts';
-import { controllers } from '#controllers';
+import { controllers } from '../../../../src/control-plane/controllers/all-controllers.ts';
 import { nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
 
 const pod = (name: string, extra: object = {}, status: object = {}, metadata: object = {}): Pod =>

@@ -10,6 +10,7 @@ import {
   warningsFor,
   type Kind,
   type SchemaNode,
+  lazyValidation,
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
@@ -19,7 +20,14 @@ import { parse } from 'yaml';
 import basesText from '../../../real/bases.yaml?raw';
 import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts';
 
-const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde', regexps: createRegexps() };
+const context = {
+  release: releaseNamed(),
+  lazyValidation,
+  nowMs: 0,
+  newUid: () => 'uid',
+  randomSuffix: () => 'abcde',
+  regexps: createRegexps(),
+};
 
 /** Yields the edits below a node. The fields of a struct are visited once for each field that holds such a struct. */
 function* emptyValues(node: SchemaNode, path: Path, visited: Set<SchemaNode>): Generator<Edit> {

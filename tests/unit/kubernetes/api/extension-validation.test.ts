@@ -5,7 +5,7 @@ import { createRegexps } from '#stdlib/regexp';
 import { validateSchema } from '../../../../src/kubernetes/api/apiextensions/schema-rules.ts';
 import { pruneBySchema } from '../../../../src/kubernetes/api/apiextensions/structural-values.ts';
 import { defaulted, errorsOf } from './errors-of.ts';
-import { beforeUpdate, kindOf, type StrategyContext } from '#api';
+import { beforeUpdate, kindOf, type StrategyContext, lazyValidation } from '#api';
 import { releaseNamed } from '#releases';
 
 const ADMISSION = 'admissionregistration.k8s.io/v1';
@@ -48,6 +48,7 @@ describe('a webhook', () => {
     const decoded = (body: object): KubeObject => defaulted(ADMISSION, kind.kind, body);
     const errors = beforeUpdate(kind, decoded(changed), decoded(configuration(stored)), {
       release: releaseNamed(),
+      lazyValidation,
       regexps: createRegexps(),
     } as StrategyContext);
     expect(errors.map(formatFieldError)).toEqual(only('timeoutSeconds'));

@@ -16,6 +16,7 @@ import {
   warningsFor,
   type Kind,
   type StrategyContext,
+  lazyValidation,
 } from '#api';
 import { releaseNamed } from '#releases';
 import { schemaNamed } from '../../../../src/kubernetes/api/schema/compile.ts';
@@ -25,7 +26,13 @@ import type { SchemaNode } from '../../../../src/kubernetes/api/schema/schema-no
 /** A body whose fields a test sets freely. */
 type Loose = ReturnType<typeof JSON.parse>;
 const nowMs = Date.parse('2026-01-02T03:04:05Z');
-const context: StrategyContext = { release: releaseNamed(), nowMs, newUid: () => 'uid-1', randomSuffix: (length) => 'x'.repeat(length) };
+const context: StrategyContext = {
+  release: releaseNamed(),
+  lazyValidation,
+  nowMs,
+  newUid: () => 'uid-1',
+  randomSuffix: (length) => 'x'.repeat(length),
+};
 const kindNamed = (apiVersion: string, name: string): Kind => {
   const kind = kindOf(apiVersion, name);
   if (!kind) throw new Error(`no kind ${name}`);

@@ -10,13 +10,20 @@ import {
   parseSchedule,
   tableOf,
   type StrategyContext,
+  lazyValidation,
 } from '#api';
 import { releaseNamed } from '#releases';
 
 /** A body whose fields a test sets freely. */
 type Loose = ReturnType<typeof JSON.parse>;
 const nowMs = Date.parse('2026-01-02T03:04:05Z');
-const context: StrategyContext = { release: releaseNamed(), nowMs, newUid: () => 'uid-1', randomSuffix: (length) => 'x'.repeat(length) };
+const context: StrategyContext = {
+  release: releaseNamed(),
+  lazyValidation,
+  nowMs,
+  newUid: () => 'uid-1',
+  randomSuffix: (length) => 'x'.repeat(length),
+};
 
 function create(apiVersion: string, name: string, body: object): { object: Loose; errors: string[] } {
   const kind = kindOf(apiVersion, name)!;

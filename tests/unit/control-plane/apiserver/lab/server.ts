@@ -1,11 +1,24 @@
 /** An API server on an etcd in memory and a clock turned by hand, and ways to ask it things. */
+import {
+  createCrypto,
+  createMetrics,
+  seededRandom,
+  type BodyChunk,
+  type Certificate,
+  type HttpAnswer,
+  type IncomingRequest,
+  type Process,
+} from '#host';
+import { loadRegexps } from '#stdlib';
 import { createApiServer, type ApiServer } from '../../../../../src/control-plane/apiserver/server.ts';
 import { defaultConfig, type ApiServerConfig } from '../../../../../src/control-plane/apiserver/config.ts';
 import type { ApiServerOptions, KubeletConnector } from '../../../../../src/control-plane/apiserver/core.ts';
-import { createCrypto, createMetrics, seededRandom, type BodyChunk, type Certificate, type HttpAnswer, type IncomingRequest } from '#host';
-import { createRegexps } from '#stdlib/regexp';
 import { createManualClock, settle, type ManualClock } from './manual-clock.ts';
 import { createMemoryEtcd, type MemoryEtcd } from './memory-etcd.ts';
+import { loadingOnce } from '../../../../../src/os/host/machine/lazy-loading.ts';
+import { loadChecks } from '../../../../../src/control-plane/apiserver/load-checks.ts';
+import { loadEndpoints } from '../../../../../src/control-plane/apiserver/subresources/index.ts';
+import { loadProtobuf } from '../../../../../src/control-plane/apiserver/media-types.ts';
 
 export interface Ask {
   method?: string;
@@ -38,6 +51,8 @@ export interface Lab {
   answer(ask: Ask): Promise<HttpAnswer>;
   watch(ask: Ask): Promise<Watching>;
 }
+
+const load = loadingOnce((importer) => importer());
 
 export const admin = { name: 'kubernetes-admin', groups: ['system:masters'] };
 
@@ -102,6 +117,7 @@ export async function startLab(
     audit?: (nowMs: () => number) => ApiServerOptions['audit'];
     seed?: string;
     started?: boolean;
+    readonly load?: Process['load'];
   } = {},
 ): Promise<Lab> {
   const clock = options.clock ?? createManualClock();
@@ -110,7 +126,8 @@ export async function startLab(
   const crypto = createCrypto(random.fork('crypto'));
   const key = crypto.generateKey();
   const logs: string[] = [];
-  const regexps = createRegexps();
+  // The manual clock doesn't wait for code, so all of it is loaded first.
+  await Promise.all([load(loadChecks), load(loadEndpoints), load(loadProtobuf), load(loadRegexps)]);
   const server = createApiServer({
     config: { ...defaultConfig, advertiseAddress: '10.0.0.11', signingKey: key, verificationKeys: [key.publicKey], ...options.config },
     etcd,
@@ -118,7 +135,7 @@ export async function startLab(
     random,
     crypto,
     metrics: createMetrics(),
-    regexps: () => Promise.resolve(regexps),
+    load: options.load ?? load,
     ...(options.kubelets ? { kubelets: options.kubelets } : {}),
     ...(options.connect ? { connect: options.connect } : {}),
     ...(options.audit ? { audit: options.audit(() => clock.wallMs()) } : {}),

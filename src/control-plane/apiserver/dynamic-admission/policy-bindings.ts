@@ -1,0 +1,50 @@
+/** This file finds the ValidatingAdmissionPolicies that are bound to a write, and denies or warns as each binding says. */
+import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '#api';
+import type { StatusReason } from '#apimachinery';
+import type { Core } from '../core.ts';
+import { isRuled, isSelected, type ResourceRule, type Selectors } from './matching.ts';
+import { violationsOf } from './policy.ts';
+import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
+
+const codes: Readonly<Record<string, number>> = { Unauthorized: 401, Forbidden: 403, Invalid: 422, RequestEntityTooLarge: 413 };
+
+type Constraints = Selectors & {
+  readonly resourceRules?: readonly ResourceRule[] | null;
+  readonly excludeResourceRules?: readonly ResourceRule[] | null;
+};
+
+/** Whether constraints are about a write; without rules they are about everything. */
+function concerns(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
+  if (!constraints) return true;
+  const { resourceRules, excludeResourceRules } = constraints;
+  if ((excludeResourceRules ?? []).some((rule) => isRuled(core, attributes, rule))) return false;
+  if (resourceRules?.length && !resourceRules.some((rule) => isRuled(core, attributes, rule))) return false;
+  return isSelected(core, attributes, constraints);
+}
+
+function denial(attributes: AdmissionAttributes, message: string, reason: string): Error {
+  const error = refuse(attributes, message);
+  error.status.reason = (reason || 'Invalid') as StatusReason;
+  error.status.code = codes[error.status.reason] ?? 422;
+  error.status.details = { ...error.status.details, causes: [{ message }] };
+  return error;
+}
+
+export async function checkPolicies(
+  core: Core,
+  policies: readonly ValidatingAdmissionPolicy[],
+  bindings: readonly ValidatingAdmissionPolicyBinding[],
+  attributes: AdmissionAttributes,
+): Promise<void> {
+  for (const binding of bindings) {
+    const policy = policies.find(({ metadata }) => metadata.name === binding.spec?.policyName);
+    if (!policy || !concerns(core, attributes, policy.spec?.matchConstraints as Constraints | undefined)) continue;
+    if (!concerns(core, attributes, binding.spec?.matchResources as Constraints | undefined)) continue;
+    const names = `ValidatingAdmissionPolicy '${policy.metadata.name}' with binding '${binding.metadata.name}'`;
+    const actions = binding.spec?.validationActions ?? [];
+    for (const { message, reason } of await violationsOf(core, attributes, policy, binding)) {
+      if (actions.includes('Deny')) throw denial(attributes, `${names} denied request: ${message}`, reason);
+      if (actions.includes('Warn')) attributes.warnings.add(`Validation failed for ${names}: ${message}`);
+    }
+  }
+}

@@ -1,0 +1,156 @@
+/** This file calls the admission webhooks that match a write, and applies their patches and refusals. */
+import { applyDefaults, decodeObject, type MutatingWebhook } from '#api';
+import {
+  applyJsonPatch,
+  CelError,
+  compileCel,
+  deepEqual,
+  deepCopy,
+  failure,
+  fieldsOf,
+  internalError,
+  StatusError,
+  type JsonObject,
+  type KubeObject,
+  type StatusReason,
+} from '#apimachinery';
+import { errorMessage, type Regexps, loadRegexps } from '#stdlib';
+import type { Release } from '#releases';
+import type { Core } from '../core.ts';
+import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from './matching.ts';
+import { callWebhook, type WebhookAnswer } from './webhook-call.ts';
+import { selectsStandIn } from '../proxy/service-place.ts';
+import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
+
+const STAND_IN_NOTE = " (the lab only simulates this webhook's image, so it can't respond; delete its webhook configuration to continue)";
+
+/** Whether the conditions of a webhook hold: one that does not decides, whatever the others fail of. Throws a refusal where nobody can tell. */
+function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, attributes: AdmissionAttributes, regexps: Regexps): boolean {
+  const values: Readonly<Record<string, unknown>> = {
+    object: attributes.object,
+    oldObject: attributes.old,
+    request: requestOf(attributes),
+  };
+  const failures: string[] = [];
+  for (const { expression } of matchConditions ?? []) {
+    try {
+      const holds = compileCel(expression, [...Object.keys(values), 'authorizer'], regexps).evaluate((name) => values[name] ?? null);
+      if (holds === false) return false;
+    } catch (error) {
+      if (!(error instanceof CelError)) throw error;
+      failures.push(`expression '${expression}' resulted in error: ${error.message}`);
+    }
+  }
+  if (failures.length > 0 && failurePolicy !== 'Ignore')
+    throw refuse(attributes, failures.length > 1 ? `[${failures.join(', ')}]` : failures[0]!);
+  return failures.length === 0;
+}
+
+/** Whether a webhook wants to hear of a write. */
+async function isCalled(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): Promise<boolean> {
+  if (isExempt(attributes)) return false;
+  const rules = webhook.rules as ResourceRule[] | null | undefined;
+  if (!rules?.some((rule) => isRuled(core, attributes, rule)) || !isSelected(core, attributes, webhook as Selectors)) return false;
+  return !webhook.matchConditions?.length || meetsConditions(webhook, attributes, await core.load(loadRegexps));
+}
+
+/** A refusal as the API server passes it on: never a success, and with the webhook's name. */
+function denial(name: string, { status }: WebhookAnswer): StatusError {
+  const { message, reason = '', code = 0, details } = status ?? {};
+  const denied = `admission webhook "${name}" denied the request`;
+  const why = message || reason;
+  return failure(
+    Math.max(code, 400),
+    reason as StatusReason,
+    why ? `${denied}: ${why}` : `${denied} without explanation`,
+    details ?? undefined,
+  );
+}
+
+/** The answer of a webhook; undefined where it failed and may. Throws its refusal. */
+async function invokeWebhook(
+  core: Core,
+  webhook: MutatingWebhook,
+  attributes: AdmissionAttributes,
+  isMutating: boolean,
+): Promise<WebhookAnswer | undefined> {
+  const { name, failurePolicy } = webhook;
+  let answer: WebhookAnswer;
+  try {
+    answer = await callWebhook(core, webhook, attributes, isMutating);
+  } catch (error) {
+    const { service } = webhook.clientConfig;
+    const note = service && (await selectsStandIn(core, service)) ? STAND_IN_NOTE : '';
+    const text = `failed calling webhook "${name}": ${errorMessage(error)}${note}`;
+    const isIgnored = failurePolicy === 'Ignore';
+    core.log('warning', `Failed calling webhook, failing ${isIgnored ? 'open' : 'closed'} ${name}: ${text}`);
+    if (!isIgnored) throw internalError(text);
+    return undefined;
+  }
+  for (const warning of answer.warnings) attributes.warnings.add(warning);
+  if (!answer.isAllowed) throw denial(name, answer);
+  return answer;
+}
+
+/** Changes the object in place as a webhook's patch says. Answers whether anything is different. */
+function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook, { patch }: WebhookAnswer, release: Release): boolean {
+  if (patch.length === 0) return false;
+  if (!object) throw internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`);
+  let patched = deepCopy(fieldsOf(object)) as JsonObject;
+  for (const operation of patch) {
+    try {
+      patched = applyJsonPatch(patched, [operation]) as JsonObject;
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      const { op, path } = operation;
+      throw internalError(
+        op === 'test'
+          ? `testing value ${path} failed: test failed`
+          : `${op} operation does not apply: doc is missing path: "${path}": missing value`,
+      );
+    }
+  }
+  const made = applyDefaults(kind, decodeObject(kind, patched, release).object, release) as KubeObject;
+  if (deepEqual(made, object)) return false;
+  const target = object as unknown as Record<string, unknown>;
+  for (const key of Object.keys(target)) delete target[key];
+  Object.assign(target, made);
+  return true;
+}
+
+export async function runMutatingWebhooks(
+  core: Core,
+  webhooks: readonly MutatingWebhook[],
+  attributes: AdmissionAttributes,
+): Promise<void> {
+  const invoked: MutatingWebhook[] = [];
+  let lastChange = -1;
+  // One after the other: each sees what those before it made of the object.
+  for (const webhook of webhooks) {
+    if (!(await isCalled(core, webhook, attributes))) continue;
+    const answer = await invokeWebhook(core, webhook, attributes, true);
+    if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
+    invoked.push(webhook);
+  }
+  if (lastChange < 0) return;
+  // The built-in plugins see what was added: a sidecar gets its token and its default limits.
+  const before = deepCopy(attributes.object);
+  await core.admission.admit({ ...attributes, isReinvocation: true }, core);
+  if (!deepEqual(before, attributes.object)) lastChange = invoked.length;
+  // Who asked for it sees once more what others changed after it.
+  for (const [at, webhook] of invoked.entries()) {
+    if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !(await isCalled(core, webhook, attributes))) continue;
+    const answer = await invokeWebhook(core, webhook, attributes, true);
+    if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
+  }
+}
+
+export async function runValidatingWebhooks(
+  core: Core,
+  webhooks: readonly MutatingWebhook[],
+  attributes: AdmissionAttributes,
+): Promise<void> {
+  const called: MutatingWebhook[] = [];
+  for (const webhook of webhooks) if (await isCalled(core, webhook, attributes)) called.push(webhook);
+  await Promise.all(called.map((webhook) => invokeWebhook(core, webhook, attributes, false)));
+}

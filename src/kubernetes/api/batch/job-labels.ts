@@ -1,0 +1,10 @@
+// The API server adds these labels to a Job's pod template.
+import type { Job } from '../types.ts';
+
+/** The label that a generated selector selects by. */
+export const uidLabel = 'batch.kubernetes.io/controller-uid';
+
+/** Returns the labels that the API server puts on a Job's pod template. */
+export function generatedLabels({ metadata: { uid = '', name } }: Job): Record<string, string> {
+  return { [uidLabel]: uid, 'controller-uid': uid, 'batch.kubernetes.io/job-name': name, 'job-name': name };
+}

@@ -1,0 +1,14 @@
+// These functions match the devices in a ResourceClaim's status with its allocation.
+import { goValue, deepEqual } from '#apimachinery';
+import type { Added } from '../schema/added-types.ts';
+import type { ResourceClaim } from '../types.ts';
+
+export type DeviceStatus = Added['resource.v1.AllocatedDeviceStatus'];
+
+/** Kubernetes interns the parts of a device's ID, so its JSON shows none of them. */
+export const idOf = ({ driver, pool, device }: DeviceStatus): object =>
+  goValue([driver, pool, device].join('/'), '{"Driver":{},"Pool":{},"Device":{},"ShareID":{}}');
+export const resultsOf = ({ status }: ResourceClaim) => status?.allocation?.devices?.results ?? [];
+
+export const isAllocated = (claim: ResourceClaim, device: DeviceStatus): boolean =>
+  resultsOf(claim).some((each) => deepEqual(idOf(each), idOf(device)));

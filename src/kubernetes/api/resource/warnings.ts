@@ -1,0 +1,5 @@
+// The kinds of dynamic resource allocation share this warning.
+
+export const NO_DEVICES_WARNING = 'Nothing allocates devices in this lab, so a pod that needs a ResourceClaim stays Pending.';
+
+export const warnOnCreate = (_object: object, old: object | undefined): string[] => (old ? [] : [NO_DEVICES_WARNING]);
