@@ -67,25 +67,36 @@ const isSmall = ({ isEntry, isDynamicEntry, fileName, code }) =>
   code.length < 5 * SMALL_BYTES &&
   minifySync(fileName, code, { mangle: { toplevel: true } }).code.length < SMALL_BYTES;
 
-/** The bundler divides code by who uses it, late code too. What all machines or all nodes boot from is better one file each. */
+/**
+ * The bundler divides code by who uses it, so each lazy module cuts the code of a boot into more files. These groups join them again.
+ * A chunk goes into the first group that it fits with all its imports, so a group imports only earlier ones and there is no cycle.
+ */
 function groupsOf(chunks) {
   const graph = (entry) =>
     graphOf(
-      chunks.find(({ name, isEntry }) => isEntry && name === entry),
+      chunks.find(({ name, isEntry, isDynamicEntry }) => (isEntry || isDynamicEntry) && name === entry),
       chunks,
-    ).slice(1);
-  const [ofNode, ofWorkstation] = [graph('worker-host'), graph('workstation')];
-  const common = ofNode.filter((chunk) => ofWorkstation.includes(chunk));
+    );
+  const [balancer, node, controlPlane, workstation] = ['load-balancer', 'worker-host', 'control-plane-host', 'workstation'].map((entry) =>
+    graph(entry).slice(1),
+  );
+  const schema = graph('static-pod-defaults');
   const small = chunks.filter(isSmall);
+  const smallOfBoots = small.filter((chunk) => controlPlane.includes(chunk) || workstation.includes(chunk));
+  const client = [...balancer, ...node.filter((chunk) => workstation.includes(chunk) || schema.includes(chunk)), ...smallOfBoots];
   const group = (name, parts) => {
-    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each) || small.includes(each));
+    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each));
     const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
     return { name, test: (id) => modules.has(id) };
   };
-  // The schema's tables grow with every release, and import nothing.
-  const foundation = group('foundation', common);
-  const tables = { name: 'tables', test: (id) => id.endsWith('.json') && foundation.test(id) };
-  return { includeDependenciesRecursively: false, groups: [tables, foundation, group('node', ofNode)] };
+  const groups = [
+    group('foundation', balancer),
+    group('client', client),
+    group('node', [...client, ...node]),
+    // A control plane node has the schema anyway, so its kubelet finds the defaults of static pods without another request.
+    group('schema', [...client, ...schema]),
+  ];
+  return { includeDependenciesRecursively: false, groups };
 }
 
 /** The chunks of all workers, as modules of a format; nothing is written. */

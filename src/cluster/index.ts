@@ -10,5 +10,6 @@
 export { takeBatch, type MachineControl } from './machines/boot-machine.ts';
 export { isRoutineSpan } from './machines/routine-spans.ts';
 export { startClusterMachine } from './machines/start-cluster-machine.ts';
-export { startWorkerOrLoadBalancer } from './machines/start-worker-or-load-balancer.ts';
+export { startLoadBalancer } from './machines/start-load-balancer.ts';
+export { startWorkerNode } from './machines/start-worker-node.ts';
 export { startWorkstation } from './machines/start-workstation.ts';

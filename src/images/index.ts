@@ -11,6 +11,7 @@
 export { userland } from './base/userland.ts';
 export { createCatalog } from './catalog/catalog.ts';
 export type { CatalogImage } from './catalog/catalog-image.ts';
+export { commonImages } from './catalog/entries/common-images.ts';
 export * from './catalog/entries/index.ts';
 export { pause } from './catalog/entries/pause.ts';
 export { databaseClient } from './databases/index.ts';

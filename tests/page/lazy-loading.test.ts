@@ -33,7 +33,7 @@ test('runs a first pod and a first login without server, cache or service worker
       ),
     );
     expect(stdout, stderr).toMatch(/in a pod\n.* web /s);
-    expect(failed.join()).toMatch(/published-images.*tools/);
+    expect(failed.join()).toMatch(/common-images.*tools/);
     // No machine has imported the regular expression engine before it is used, so each one asks for it now.
     const patterns = await page.evaluate(() =>
       lab.run("for name in worker-1 control-plane; do ssh $name \"crictl ps --name '^kube-p'\" | grep -cE 'kube-(proxy)+'; done"),

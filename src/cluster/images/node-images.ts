@@ -1,6 +1,6 @@
 /**
  * Which image is which program, for those that every node boots from. What only the control plane's hosts carry is in
- * control-plane-images.ts, all others are in lazy/published-images.ts.
+ * control-plane-images.ts. A node loads all the others on first use.
  */
 import type { Catalog } from '#containerd/oci';
 import { coreDns } from '#coredns';
@@ -65,5 +65,9 @@ const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
 /** What the registries hold for a node; `own` are the images of its role. */
 export const nodeCatalog = (kubernetesVersion: string, own: readonly CatalogImage[] = []): Catalog =>
   createCatalog([...own, ...nodeImages(kubernetesVersion)], {
-    lazy: () => import('../lazy/published-images.ts').then(({ publishedImages }) => publishedImages(kubernetesVersion)),
+    lazy: [
+      () => import('../lazy/common-images.ts'),
+      () => import('../lazy/published-images.ts').then(({ publishedImages }) => ({ images: publishedImages() })),
+      () => import('../lazy/remaining-images.ts').then(({ remainingImages }) => remainingImages(kubernetesVersion)),
+    ],
   });

@@ -4,7 +4,8 @@ import { kubeadmInit, type PlannedCluster } from '#provisioning';
 import type { Unit } from '#systemd';
 import { controlPlaneCatalog } from '../images/control-plane-images.ts';
 import { cloudAddressOf } from '../machines/cloud-machines.ts';
-import { nodeUnits, workerUnitsOf } from './worker-roles.ts';
+import { loadBalancerUnits } from './load-balancer-units.ts';
+import { nodeUnits, workerUnits } from './node-units.ts';
 
 /** The units of a machine. */
 export function unitsOf(boot: management.BootMessage, cluster: PlannedCluster): Unit[] {
@@ -17,8 +18,10 @@ export function unitsOf(boot: management.BootMessage, cluster: PlannedCluster): 
     case 'etcd':
       return nodeUnits(boot, controlPlaneCatalog(cluster.configuration.kubernetesVersion), false);
     case 'worker':
+      return workerUnits(boot, cluster);
     case 'load-balancer':
+      return loadBalancerUnits(boot);
     case 'workstation':
-      return workerUnitsOf(boot, cluster);
+      return [];
   }
 }

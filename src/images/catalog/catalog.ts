@@ -20,8 +20,8 @@ import { allReleases, releaseOfTag } from './version-lines.ts';
 export interface CatalogOptions {
   /** An image for a repository the catalog does not hold (a generic server, marked as such). */
   readonly fallback?: (reference: ImageReference) => CatalogImage | undefined;
-  /** Further images and their fallback, which are loaded when one is asked for that is not there. */
-  readonly lazy?: Importer<{ readonly images: readonly CatalogImage[] } & Pick<CatalogOptions, 'fallback'>>;
+  /** The catalog loads these further images in order, until it has the one that is asked for. Only the last part may have a fallback. */
+  readonly lazy?: readonly Importer<{ readonly images: readonly CatalogImage[] } & Pick<CatalogOptions, 'fallback'>>[];
 }
 
 function unresolved(code: 'Unknown' | 'NotFound', reference: ImageReference, cause: string): RpcError {
@@ -74,8 +74,9 @@ function referenceOf(text: string): ImageReference {
 const RESOLVED_MAX = 256;
 
 /** A catalog of `images`; of two with the same repository the later one counts. */
-export function createCatalog(images: readonly CatalogImage[], { fallback, lazy }: CatalogOptions = {}): Catalog {
+export function createCatalog(images: readonly CatalogImage[], { fallback, lazy = [] }: CatalogOptions = {}): Catalog {
   const byRepository = new Map(images.map((image) => [image.repository, image]));
+  const unloaded = new Set(lazy);
   const variants = new Map<ImageVariant, Image>();
   const layers = new Map<string, Files>();
   const resolved = new Map<string, ResolvedImage>();
@@ -95,15 +96,16 @@ export function createCatalog(images: readonly CatalogImage[], { fallback, lazy 
   };
   return {
     async prepare(text, load) {
-      if (!lazy || byRepository.has(repositoryOf(servedReference(referenceOf(text))))) return;
-      const more = await load(lazy).catch((error: unknown) => {
-        throw unresolved('Unknown', referenceOf(text), `failed to do request: ${String(error)}`);
-      });
-      if (!lazy) return;
-      // The images that the machine boots from keep their place.
-      for (const image of [...more.images, ...images]) byRepository.set(image.repository, image);
-      fallback = more.fallback;
-      lazy = undefined;
+      for (const part of unloaded) {
+        if (byRepository.has(repositoryOf(servedReference(referenceOf(text))))) return;
+        const more = await load(part).catch((error: unknown) => {
+          throw unresolved('Unknown', referenceOf(text), `failed to do request: ${String(error)}`);
+        });
+        if (!unloaded.delete(part)) continue;
+        // The images that the machine already has keep their place.
+        for (const image of [...more.images, ...byRepository.values()]) byRepository.set(image.repository, image);
+        fallback = more.fallback;
+      }
     },
     layer({ image, release }, unpack) {
       const key = `${image.repository} ${release.version}`;

@@ -39,6 +39,7 @@ export async function fetchedWorkers(): Promise<StartWorker> {
   const entries: Record<WorkerEntry, URL> = {
     'control-plane-host': new URL('../../../workers/control-plane-host.ts', import.meta.url),
     'worker-host': new URL('../../../workers/worker-host.ts', import.meta.url),
+    'load-balancer': new URL('../../../workers/load-balancer.ts', import.meta.url),
     workstation: new URL('../../../workers/workstation.ts', import.meta.url),
     'memory-disks': new URL('../../../workers/memory-disks.ts', import.meta.url),
     clock: new URL('../../../workers/clock.ts', import.meta.url),

@@ -11,6 +11,8 @@ export function startWorker(entry: WorkerEntry, name: string): Worker {
       return new Worker(new URL('../../../workers/control-plane-host.ts', import.meta.url), { type: 'module', name });
     case 'worker-host':
       return new Worker(new URL('../../../workers/worker-host.ts', import.meta.url), { type: 'module', name });
+    case 'load-balancer':
+      return new Worker(new URL('../../../workers/load-balancer.ts', import.meta.url), { type: 'module', name });
     case 'workstation':
       return new Worker(new URL('../../../workers/workstation.ts', import.meta.url), { type: 'module', name });
     case 'memory-disks':

@@ -4,7 +4,7 @@ import { createHttpClient, lookUp } from '#host';
 import { errorMessage } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import type { KubeletContext } from './context.ts';
-import { acceptedPod, podOfManifest } from './static-pods.ts';
+import { acceptedPod, loadPodDefaults, podOfManifest } from './static-pods.ts';
 
 const TIMEOUT_MS = 10_000;
 const SYSTEM_CAS = '/etc/ssl/certs/ca-certificates.crt';
@@ -28,14 +28,23 @@ async function download({ process, settings }: KubeletContext): Promise<string> 
   }
 }
 
-function podsIn(text: string, context: KubeletContext): Pod[] {
+async function podsIn(text: string, context: KubeletContext): Promise<Pod[]> {
   const { process, settings } = context;
   if (text === '') return [];
+  const { applyPodDefaults } = await process.load(loadPodDefaults);
   const list = readYaml(text) as { kind?: string; items?: object[] } | null;
   const manifests =
     list?.kind === 'PodList' ? (list.items ?? []).map((item) => JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...item })) : [text];
   return manifests.flatMap((manifest) => {
-    const pod = podOfManifest(manifest, settings.staticPodUrl, settings.nodeName, process.crypto, process.clock.wallMs(), 'http');
+    const pod = podOfManifest(
+      manifest,
+      settings.staticPodUrl,
+      settings.nodeName,
+      process.crypto,
+      process.clock.wallMs(),
+      applyPodDefaults,
+      'http',
+    );
     return acceptedPod(context, pod, (message) => logFailure(context, message)) ?? [];
   });
 }

@@ -2,7 +2,7 @@
  * Static pods: manifests in a directory, made pods of this node without an API server; and their mirrors, the objects by which
  * the API shows them. A manifest that does not read keeps nothing running and is logged, as with the real kubelet.
  */
-import { applyPodDefaults, type Pod } from '#api';
+import type { Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
@@ -27,6 +27,8 @@ export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[ANN
 /** `namespace/name`. */
 export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
 
+export const loadPodDefaults = () => import('./static-pod-defaults.ts');
+
 /** The object of a manifest. Throws an Error with the decoder's words where there is none. */
 function decoded(text: string): Pod {
   const manifest = readYaml(text) as Pod | null;
@@ -41,7 +43,15 @@ function decoded(text: string): Pod {
 }
 
 /** Makes a pod of a manifest. Throws an Error where the text is no pod. The UID is a hash of node, file and content, so that a changed file is another pod. */
-export function podOfManifest(text: string, path: string, nodeName: string, crypto: Crypto, seenMs: number, source = 'file'): Pod {
+export function podOfManifest(
+  text: string,
+  path: string,
+  nodeName: string,
+  crypto: Crypto,
+  seenMs: number,
+  applyDefaults: (pod: Pod) => void,
+  source = 'file',
+): Pod {
   const manifest = decoded(text);
   if (!manifest.metadata?.name) throw new Error('invalid pod: metadata.name: Required value: name or generateName is required');
   if (!manifest.spec?.containers?.length) throw new Error('invalid pod: spec.containers: Required value');
@@ -62,7 +72,7 @@ export function podOfManifest(text: string, path: string, nodeName: string, cryp
     },
   };
   pod.spec = { ...pod.spec!, nodeName };
-  applyPodDefaults(pod);
+  applyDefaults(pod);
   // A node's own trouble must not evict what the node itself runs.
   if (
     !pod.spec.tolerations?.some((toleration) => toleration.operator === 'Exists' && toleration.effect === 'NoExecute' && !toleration.key)
@@ -96,6 +106,15 @@ export function watchManifests(
   const directory = settings.staticPodPath;
   if (!directory) return () => undefined;
   const seen = new Map<string, { text: string; pod: Pod | undefined }>();
+  let applyDefaults: ((pod: Pod) => void) | undefined;
+  const loadAndRead = (path: string): void =>
+    void process.load(loadPodDefaults).then(
+      ({ applyPodDefaults }) => {
+        applyDefaults = applyPodDefaults;
+        read(files);
+      },
+      (error: unknown) => onBroken(path, errorMessage(error)),
+    );
   const read = (tree: Files): void => {
     const names = tree.stat(directory)?.kind === 'directory' ? tree.list(directory).filter((name) => !name.startsWith('.')) : undefined;
     if (!tree.stat(directory))
@@ -103,6 +122,7 @@ export function watchManifests(
     const present = new Set<string>();
     for (const path of names?.map((name) => `${directory}/${name}`) ?? [directory]) {
       if (tree.stat(path)?.kind !== 'file') continue;
+      if (!applyDefaults) return loadAndRead(path);
       present.add(path);
       const text = tree.readText(path);
       // What does not read is told again with each look, as long as it stands there.
@@ -110,7 +130,7 @@ export function watchManifests(
       if (before?.pod && before.text === text) continue;
       let pod: Pod | undefined;
       try {
-        pod = podOfManifest(text, path, settings.nodeName, process.crypto, clock.wallMs());
+        pod = podOfManifest(text, path, settings.nodeName, process.crypto, clock.wallMs(), applyDefaults);
       } catch (error) {
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);

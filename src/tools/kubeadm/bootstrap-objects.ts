@@ -3,7 +3,6 @@
  * order. Plain data; creating them is somebody else's effect: an object that exists already is left as it is, so that the list may be applied again.
  */
 import type { Crypto } from '#host';
-import type { Release } from '#releases';
 import { encodeBase64, formatDuration } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
@@ -187,19 +186,6 @@ export function bootstrapTokenObjects(
     ]),
   ];
 }
-
-/** kubeadm notes a node's runtime in this annotation, unless it writes instance-config.yaml. */
-export const SOCKET_ANNOTATION = 'kubeadm.alpha.kubernetes.io/cri-socket';
-export const runtimeSocketAnnotation = Object.freeze({ [SOCKET_ANNOTATION]: 'unix:///var/run/containerd/containerd.sock' });
-
-/** phase mark-control-plane: a merge patch for the Node of a control plane, after it has registered. */
-export const markControlPlanePatch = (kubeadm: Release) => ({
-  metadata: {
-    ...(kubeadm.has('kubeadmInstanceConfig') ? {} : { annotations: runtimeSocketAnnotation }),
-    labels: { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
-  },
-  spec: { taints: [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }] },
-});
 
 /** phase addon: kube-proxy and CoreDNS. */
 function addonObjects(cluster: ClusterConfiguration, first: NodeConfiguration): ApiObject[] {

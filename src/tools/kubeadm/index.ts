@@ -1,12 +1,12 @@
 /** This module is kubeadm. Its phases are pure functions that produce a cluster's files and API objects. */
 export * from './configuration.ts';
-export { createAuthority, derivedClusterPki, issue, PKI_DIRECTORY, type Authority, type ClusterPki } from './pki.ts';
-export { HANDED_CREDENTIALS } from './kubelet-start.ts';
+export { createAuthority, derivedClusterPki, HANDED_CREDENTIALS, issue, PKI_DIRECTORY, type Authority, type ClusterPki } from './pki.ts';
 export { kubeconfigText } from './kubeconfigs.ts';
 export { joiningFiles, provisionControlPlane, provisionEtcdHost, provisionWorker } from './provision.ts';
 export { initObjects } from './bootstrap-objects.ts';
 export type { ApiObject } from './api-objects.ts';
-export { markControlPlane, markWorker, writeFiles } from './apply.ts';
+export { markControlPlane, markWorker } from './node-marks.ts';
+export { writeFiles } from './apply.ts';
 export { applyInitObjects, createOrUpdate } from './create-objects.ts';
 export { kubeadm, kubeadmWith } from './kubeadm.ts';
 export { joinEtcd } from './join/control-plane.ts';

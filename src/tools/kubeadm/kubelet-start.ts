@@ -4,9 +4,6 @@ import { writeYaml } from '#stdlib/yaml';
 import { addressInSubnet, clusterRelease, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { MANIFESTS_DIRECTORY } from './static-pods.ts';
 
-/** Credentials of a joining worker's kubelet, signed before the machine was switched on; `.crt` and `.key`. */
-export const HANDED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
-
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
 export const KUBELET_FLAGS = '/var/lib/kubelet/kubeadm-flags.env';
 export const INSTANCE_CONFIG = '/var/lib/kubelet/instance-config.yaml';

@@ -5,6 +5,8 @@ import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type No
 
 /** Directory of certificates and keys. */
 export const PKI_DIRECTORY = '/etc/kubernetes/pki';
+/** Credentials of a joining worker's kubelet, signed before the machine was switched on; `.crt` and `.key`. */
+export const HANDED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
 
 /** How long certificates and CAs are valid by default. */
 export const VALIDITY_MS = 365 * 24 * 60 * 60 * 1000;

@@ -2,8 +2,8 @@
 import type { Crypto } from '#host';
 import type { ClusterConfiguration, EtcdMember, GeneratedFile, NodeConfiguration } from './configuration.ts';
 import { controlPlaneKubeconfigs, kubeletIdentity, workerKubeconfig } from './kubeconfigs.ts';
-import { HANDED_CREDENTIALS, kubeletFiles } from './kubelet-start.ts';
-import { controlPlaneCertificates, etcdCertificates, PKI_DIRECTORY, sharedPkiFiles, type ClusterPki } from './pki.ts';
+import { kubeletFiles } from './kubelet-start.ts';
+import { controlPlaneCertificates, etcdCertificates, HANDED_CREDENTIALS, PKI_DIRECTORY, sharedPkiFiles, type ClusterPki } from './pki.ts';
 import { apiServerPod, controllerManagerPod, etcdPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from './static-pods.ts';
 
 /** What all provisioning starts from. */

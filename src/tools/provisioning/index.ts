@@ -7,4 +7,5 @@ export { kubeadmInit } from './kubeadm-init.ts';
 export { afterJoin } from './kubeadm-join.ts';
 export { provideMachineFiles, provideRootKubeconfig } from './machine-files.ts';
 export { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
-export { BACKENDS_FILE, provision, writePlan, type PlannedCluster, type Provisioning } from './provisioning.ts';
+export type { PlannedCluster, Provisioning } from './planned-cluster.ts';
+export { BACKENDS_FILE, provision, writePlan } from './provisioning.ts';

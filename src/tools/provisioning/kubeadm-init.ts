@@ -3,14 +3,13 @@
  * the control-plane nodes. Level, not edge: what is there is left alone, and a marker says when all is done.
  */
 import { loadKubeconfig, resources, restClient } from '#client';
-import { applyInitObjects, createOrUpdate, initObjects, markControlPlane, newToken } from '#kubeadm';
+import { applyInitObjects, createOrUpdate, markControlPlane } from '#kubeadm';
 import type { Process } from '#host';
 import { releaseOf } from '#releases';
 import type { Unit } from '#systemd';
-import { cloudManagerObjects } from './cloud-manager-objects.ts';
 import { nodeNetworkObjects } from './node-network-access.ts';
-import type { PlannedCluster } from './provisioning.ts';
-import { standardStorageClass } from './standard-storage-class.ts';
+import type { PlannedCluster } from './planned-cluster.ts';
+import { loadFirstBoot } from './provisioning.ts';
 
 const MARKER = '/var/lib/kubeadm/init-finished';
 /** What the marker says. Clusters stored with `done` gave the pod network no right to read NetworkPolicies; it is given at their next start. */
@@ -33,7 +32,7 @@ async function until(process: Process, act: () => Promise<unknown>): Promise<voi
 }
 
 /** The unit; it ends with 0 when everything stands and is not restarted then. */
-export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluster, cloudAddress?: string): Unit => ({
+export const kubeadmInit = (cluster: PlannedCluster, cloudAddress?: string): Unit => ({
   name: 'kubeadm-init',
   argv: [],
   restartMs: RETRY_MS,
@@ -46,7 +45,7 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       ...loadKubeconfig(files, CREDENTIALS, crypto),
       server: `https://${process.kernel!.facts.address}:6443`,
     };
-    const client = restClient({ network, clock, files, config: own, userAgent: `kubeadm/${configuration.kubernetesVersion}` });
+    const client = restClient({ network, clock, files, config: own, userAgent: `kubeadm/${cluster.configuration.kubernetesVersion}` });
     const finish = async (): Promise<number> => {
       files.makeDirectory('/var/lib/kubeadm', { recursive: true });
       files.write(MARKER, FINISHED);
@@ -57,12 +56,7 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       await until(process, () => createOrUpdate(client, nodeNetworkObjects()));
       return finish();
     }
-    const objects = [
-      ...initObjects(crypto, pki, configuration, controlPlanes[0]!, newToken(process), clock.wallMs()),
-      ...nodeNetworkObjects(),
-      standardStorageClass(),
-      ...(cloudAddress ? cloudManagerObjects(configuration, cloudAddress) : []),
-    ];
+    const objects = (await process.load(loadFirstBoot)).clusterObjects(process, cluster, cloudAddress);
     await until(process, async () => {
       await client.get(resources.namespaces, 'kube-public');
       // Side by side they share etcd's writes; what makes pods comes after all that pods need.
@@ -72,7 +66,7 @@ export const kubeadmInit = ({ configuration, controlPlanes, pki }: PlannedCluste
       if (unknown.length > 0)
         process.telemetry.log('warning', `kubeadm: the API has no ${[...new Set(unknown.map(({ kind }) => kind))].join(', ')}`);
     });
-    for (const { name } of controlPlanes) await until(process, () => markControlPlane(client, name, releaseOf(process)));
+    for (const { name } of cluster.controlPlanes) await until(process, () => markControlPlane(client, name, releaseOf(process)));
     return finish();
   },
 });

@@ -50,7 +50,7 @@ export interface BrowserDataCentreOptions {
 /** What a machine of a role is started from. A role unknown here gets the entry that carries everything. */
 const ENTRIES: Readonly<Record<string, MachineEntry>> = {
   worker: 'worker-host',
-  'load-balancer': 'worker-host',
+  'load-balancer': 'load-balancer',
   workstation: 'workstation',
 };
 

@@ -6,7 +6,7 @@ import * as Comlink from 'comlink';
 import { withinDeadline } from './management-calls.ts';
 
 /** The entries of machines: one that carries the control plane or etcd, one that carries neither, and the workstation. */
-export type MachineEntry = 'control-plane-host' | 'worker-host' | 'workstation';
+export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer' | 'workstation';
 /** One worker of each of these entries serves all labs of a page. */
 export type ServiceEntry = 'clock' | 'memory-disks';
 export type WorkerEntry = MachineEntry | ServiceEntry;

@@ -1,7 +1,7 @@
 /** `kubeadm join`: makes this machine a worker, or with --control-plane a further control plane, of a cluster that it finds by a token. */
 import { releaseOf } from '#releases';
 import { clientAt, readingText } from '../api-access.ts';
-import { markWorker } from '../apply.ts';
+import { markWorker } from '../node-marks.ts';
 import type { GeneratedFile } from '../configuration.ts';
 import {
   checkEtcd,

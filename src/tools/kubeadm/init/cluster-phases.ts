@@ -6,7 +6,7 @@ import { writeYaml } from '#stdlib/yaml';
 import { coreDnsObjects } from '../addons/coredns.ts';
 import { kubeProxyObjects } from '../addons/kube-proxy.ts';
 import type { ApiObject } from '../api-objects.ts';
-import { addControlPlaneMarks } from '../apply.ts';
+import { addControlPlaneMarks } from '../node-marks.ts';
 import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
 import { clusterServer } from '../configuration.ts';

@@ -10,7 +10,7 @@ import { formatDuration } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
 import { clusterServer, type GeneratedFile, type NodeConfiguration } from '../configuration.ts';
 import { kubeconfigText, kubeletCredentials } from '../kubeconfigs.ts';
-import { HANDED_CREDENTIALS } from '../kubelet-start.ts';
+import { HANDED_CREDENTIALS } from '../pki.ts';
 import { bootstrapClient, type Discovered, type JoinTarget } from './discovery.ts';
 import { DEFAULT_TIMEOUT_MS, until } from './patience.ts';
 

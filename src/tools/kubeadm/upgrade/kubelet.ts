@@ -2,7 +2,7 @@
 import { resources } from '#client';
 import { releaseOf } from '#releases';
 import { readYaml, writeYaml } from '#stdlib/yaml';
-import { SOCKET_ANNOTATION } from '../bootstrap-objects.ts';
+import { SOCKET_ANNOTATION } from '../node-marks.ts';
 import { CommandError } from '../command-error.ts';
 import { INSTANCE_CONFIG, instanceConfigFile, KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlagsFile } from '../kubelet-start.ts';
 import type { UpgradeRun } from './run.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createCrypto, createHttpClient, seededRandom } from '../../../../src/os/host/index.ts';
 import { kubelet } from '../../../../src/node/kubelet/kubelet.ts';
+import { applyPodDefaults } from '#api';
 import { podOfManifest } from '../../../../src/node/kubelet/static-pods.ts';
 import { createBench, type Bench } from '../containerd/machine.ts';
 
@@ -51,7 +52,7 @@ describe('a manifest', () => {
     ['without a version', '{kind: Pod}', 'Object \'apiVersion\' is missing in \'{"kind":"Pod"}\''],
     ['of another kind', '{kind: Pot, apiVersion: v1}', 'no kind "Pot" is registered for version "v1"'],
   ])('%s is no pod, in the words of the decoder', (_what, text, problem) => {
-    expect(() => podOfManifest(text, path, 'worker-1', createCrypto(seededRandom('manifest')), 0)).toThrow(problem);
+    expect(() => podOfManifest(text, path, 'worker-1', createCrypto(seededRandom('manifest')), 0, applyPodDefaults)).toThrow(problem);
   });
 });
 

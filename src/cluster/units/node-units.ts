@@ -1,4 +1,4 @@
-/** What machines without a control plane run from power-on, and what every node runs: its systemd units. The kubelet starts the rest. */
+/** Every node runs these systemd units from power-on. The kubelet starts the rest. */
 import { bridgeNetwork, nodeNetwork } from '#cni';
 import { containerd, inspectSandboxes, resumeShims } from '#containerd';
 import type { Catalog } from '#containerd/oci';
@@ -6,12 +6,9 @@ import type { management } from '#contracts';
 import type { Program } from '#host';
 import { standInHooks } from '#images';
 import { kubelet } from '#kubelet';
-import { afterJoin, NODE_NETWORK_KUBECONFIG, BACKENDS_FILE, type PlannedCluster } from '#provisioning';
+import { afterJoin, NODE_NETWORK_KUBECONFIG, type PlannedCluster } from '#provisioning';
 import type { Unit } from '#systemd';
 import { nodeCatalog } from '../images/node-images.ts';
-import { lazyAddon } from '../lazy/programs.ts';
-import { loadBalancer } from '../load-balancer.ts';
-import { cloudAddressOf } from '../machines/cloud-machines.ts';
 import { kubeletUnit } from './kubelet-unit.ts';
 import { keepingStartFiles } from '../machines/start-files.ts';
 
@@ -45,25 +42,5 @@ export function nodeUnits(boot: management.BootMessage, catalog: Catalog, withAp
   ];
 }
 
-/** The units of a worker host, the load balancer or the workstation. Throws for a role that carries a control plane. */
-export function workerUnitsOf(boot: management.BootMessage, cluster: PlannedCluster): Unit[] {
-  switch (boot.role) {
-    case 'worker':
-      return nodeUnits(boot, nodeCatalog(cluster.configuration.kubernetesVersion), true);
-    case 'load-balancer':
-      return [
-        {
-          name: 'load-balancer',
-          program: keepingStartFiles(loadBalancer),
-          argv: ['--listen=6443', '--check=readyz', '--ca-file=/etc/haproxy/ca.crt', `--backends-file=${BACKENDS_FILE}`],
-          restartMs: 1_000,
-        },
-        ...(cloudAddressOf(boot) ? [{ name: 'lab-cloud', program: lazyAddon('labCloud'), argv: [], restartMs: 1_000 }] : []),
-      ];
-    case 'workstation':
-      return [];
-    case 'control-plane':
-    case 'etcd':
-      throw new Error(`${boot.machine} has the role ${boot.role}, whose programs a worker machine does not carry`);
-  }
-}
+export const workerUnits = (boot: management.BootMessage, cluster: PlannedCluster): Unit[] =>
+  nodeUnits(boot, nodeCatalog(cluster.configuration.kubernetesVersion), true);

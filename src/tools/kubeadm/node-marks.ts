@@ -1,0 +1,40 @@
+/** kubeadm puts these labels, taints and annotations on a Node after it has registered. */
+import { resources, type RestClient } from '#client';
+import type { Release } from '#releases';
+
+/** kubeadm notes a node's runtime in this annotation, unless it writes instance-config.yaml. */
+export const SOCKET_ANNOTATION = 'kubeadm.alpha.kubernetes.io/cri-socket';
+const runtimeSocketAnnotation = Object.freeze({ [SOCKET_ANNOTATION]: 'unix:///var/run/containerd/containerd.sock' });
+
+/** phase mark-control-plane: a merge patch for the Node of a control plane, after it has registered. */
+const markControlPlanePatch = (kubeadm: Release) => ({
+  metadata: {
+    ...(kubeadm.has('kubeadmInstanceConfig') ? {} : { annotations: runtimeSocketAnnotation }),
+    labels: { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
+  },
+  spec: { taints: [{ effect: 'NoSchedule', key: 'node-role.kubernetes.io/control-plane' }] },
+});
+
+/** Labels and taints the Node of a control plane. Rejects with NotFound while it has not registered. */
+export async function markControlPlane(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
+  await client.patch(resources.nodes, nodeName, undefined, 'strategic', markControlPlanePatch(kubeadm));
+}
+
+/** Marks the Node like `markControlPlane`, and keeps its other taints, such as the one for a node that isn't ready. */
+export async function addControlPlaneMarks(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
+  const node = await client.get(resources.nodes, nodeName);
+  const { metadata, spec } = markControlPlanePatch(kubeadm);
+  const others = (node.spec?.taints ?? []).filter(
+    ({ key, effect }) => !spec.taints.some((own) => own.key === key && own.effect === effect),
+  );
+  await client.patch(resources.nodes, nodeName, undefined, 'strategic', {
+    metadata: { ...metadata, resourceVersion: node.metadata.resourceVersion },
+    spec: { taints: [...spec.taints, ...others] },
+  });
+}
+
+/** Notes the runtime's socket on the Node of a worker, if this release does that. Rejects with NotFound while it has not registered. */
+export async function markWorker(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
+  if (kubeadm.has('kubeadmInstanceConfig')) await client.get(resources.nodes, nodeName);
+  else await client.patch(resources.nodes, nodeName, undefined, 'merge', { metadata: { annotations: runtimeSocketAnnotation } });
+}

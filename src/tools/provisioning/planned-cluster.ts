@@ -1,0 +1,108 @@
+/** Turns the lab's plan and seed into the cluster's kubeadm configuration and certificate authorities. */
+import type { management } from '#contracts';
+import { createCrypto, seededRandom, type Crypto } from '#host';
+import {
+  defaultClusterConfiguration,
+  derivedClusterPki,
+  type ClusterConfiguration,
+  type ClusterPki,
+  type NodeConfiguration,
+} from '#kubeadm';
+import { releaseNamed } from '#releases';
+import type { Signers } from './certificates/reissue.ts';
+
+/** The part of the lab's cluster spec that provisioning reads; the lab hands it over as plain data. */
+export interface ProvisionedSpec {
+  readonly kubernetesVersion?: string;
+  readonly keepsRemoved?: boolean;
+  readonly topology: 'stacked' | 'external';
+  readonly proxyMode: 'iptables' | 'ipvs' | 'nftables';
+  readonly etcd: { readonly heartbeatMs: number; readonly electionMs: number; readonly quotaBytes: number };
+  readonly extraArgs: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+/** A machine as the lab planned it. */
+export interface ProvisionedMachine extends NodeConfiguration {
+  readonly role: management.BootMessage['role'];
+  readonly zone: string;
+  readonly isInCloud?: boolean;
+  /** Added to a running cluster: it joins it by itself at its first boot instead of being part of it from the start. */
+  readonly joins?: boolean;
+  /** `kubeadm join …` with a token, for machines that join. */
+  readonly joinCommand?: string;
+}
+
+/** What a boot message's `provisioning` holds. */
+export interface Provisioning {
+  readonly spec: ProvisionedSpec;
+  readonly machines: readonly ProvisionedMachine[];
+  /** Names of those without power. */
+  readonly off?: readonly string[];
+  readonly createdWallMs: number;
+}
+
+/** A planned cluster as kubeadm sees it, and its hosts. */
+export interface PlannedCluster {
+  readonly configuration: ClusterConfiguration;
+  readonly endpointAddress: string;
+  readonly controlPlanes: readonly NodeConfiguration[];
+  /** Hosts of etcd members: the control plane nodes themselves when stacked. */
+  readonly etcdHosts: readonly NodeConfiguration[];
+  readonly createdWallMs: number;
+  /** The authorities, each derived from the seed when it is asked for. */
+  readonly pki: ClusterPki;
+  /** What can reissue the cluster's certificates, given the authorities on its disks. */
+  readonly signersWith: (authorities: readonly management.AuthorityFiles[]) => Signers;
+}
+
+/** Gives each part of what is derived from a seed its own stream of keys. */
+export type CryptoOf = (part: string) => Crypto;
+
+export const derivedFrom =
+  (seed: string): CryptoOf =>
+  (part) =>
+    createCrypto(seededRandom(`${seed}/${part}`));
+
+/** What the seed and the plan make of a cluster. */
+export function plannedCluster(
+  seed: string,
+  { spec, machines, createdWallMs }: Provisioning,
+  cryptoOf: CryptoOf = derivedFrom(seed),
+): PlannedCluster {
+  const hosts = (role: ProvisionedMachine['role']): NodeConfiguration[] =>
+    machines.filter((machine) => machine.role === role && !machine.joins).map(({ name, address }) => ({ name, address }));
+  const controlPlanes = hosts('control-plane');
+  const etcdHosts = spec.topology === 'stacked' ? controlPlanes : hosts('etcd');
+  const endpointAddress = hosts('load-balancer')[0]?.address ?? controlPlanes[0]!.address;
+  const { heartbeatMs, electionMs, quotaBytes } = spec.etcd;
+  const pki = derivedClusterPki((part) => cryptoOf(`authorities/${part}`), createdWallMs);
+  return {
+    configuration: {
+      ...defaultClusterConfiguration,
+      kubernetesVersion: releaseNamed(spec.kubernetesVersion).version,
+      ...(spec.proxyMode === 'iptables' ? {} : { proxyMode: spec.proxyMode }),
+      controlPlaneEndpoint: `${endpointAddress}:6443`,
+      etcd:
+        spec.topology === 'stacked'
+          ? { kind: 'local' }
+          : { kind: 'external', endpoints: etcdHosts.map(({ address }) => `https://${address}:2379`) },
+      extraArgs: {
+        apiServer: { ...spec.extraArgs['kube-apiserver'] },
+        controllerManager: { ...spec.extraArgs['kube-controller-manager'] },
+        scheduler: { ...spec.extraArgs['kube-scheduler'] },
+        etcd: {
+          'heartbeat-interval': `${heartbeatMs}`,
+          'election-timeout': `${electionMs}`,
+          'quota-backend-bytes': `${quotaBytes}`,
+          ...spec.extraArgs['etcd'],
+        },
+      },
+    },
+    endpointAddress,
+    controlPlanes,
+    etcdHosts,
+    createdWallMs,
+    pki,
+    signersWith: (authorities) => ({ pki, authorities, cryptoOf }),
+  };
+}
