@@ -3,7 +3,7 @@
  * for what the server refused and RequestError where no answer came; repeats what the server asks to repeat (Retry-After).
  * Left out: protobuf, client-side rate limiting (the server's is enough).
  */
-import { formatJson, type KubeList, type KubeObject, parseJson, type Status } from '#apimachinery';
+import { formatJson, type KubeList, type KubeObject, parseJson, parseTrimmed, type Status } from '#apimachinery';
 import {
   createHttpClient,
   header,
@@ -51,6 +51,7 @@ export interface RawRequest {
   readonly traceparent?: string;
   /** False: an answer with Retry-After is given as it came, for a caller that passes answers on. */
   readonly repeats?: boolean;
+  readonly isTrimmed?: RequestOptions['isTrimmed'];
 }
 
 /** Options of every typed verb. */
@@ -58,6 +59,8 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
   readonly traceparent?: string;
+  /** Objects may come without their managed fields. */
+  readonly isTrimmed?: boolean;
 }
 /** Which objects of a collection. */
 export interface ListOptions extends RequestOptions {
@@ -73,8 +76,6 @@ export interface ListOptions extends RequestOptions {
 export interface WatchOptions extends ListOptions {
   readonly allowWatchBookmarks?: boolean;
   readonly timeoutSeconds?: number;
-  /** Objects may come without their managed fields. */
-  readonly isTrimmed?: boolean;
 }
 /** How to write. */
 export interface WriteOptions extends RequestOptions {
@@ -261,10 +262,11 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
 /** Objects come from JSON, so a name can be missing whatever its type says. It must not address the collection then. */
 const required = (name: string | undefined): string => name ?? '';
 const nameOf = (object: KubeObject): string => required(object.metadata.name);
-const limitsOf = ({ signal, timeoutMs, traceparent }: RequestOptions = {}): RequestOptions => ({
+const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed }: RequestOptions = {}): RequestOptions => ({
   ...(signal ? { signal } : {}),
   ...(timeoutMs === undefined ? {} : { timeoutMs }),
   ...(traceparent ? { traceparent } : {}),
+  ...(isTrimmed ? { isTrimmed } : {}),
 });
 const listQuery = (options: ListOptions): Record<string, string | number | boolean | undefined> => ({
   labelSelector: options.labelSelector,
@@ -301,7 +303,7 @@ function jsonOf(wire: Wire, server: string): Json {
       throw error instanceof NetworkError ? requestErrorOf(error, request.method, server + request.path, server) : error;
     }
     if (response.status >= 400) throw statusErrorOf(response.status, text, request.method, request.path);
-    return parseJson(text) as T;
+    return (request.isTrimmed ? parseTrimmed(text) : parseJson(text)) as T;
   };
 }
 

@@ -28,6 +28,13 @@ export interface StatusManager {
 }
 
 const RETRY_MS = 2_000;
+/**
+ * While this many writes are in flight, other pods wait for the next response, and then send their newest status together. As with a real
+ * kubelet, which writes one status at a time, a pod that starts in a large burst may never report a state that it has already left.
+ */
+const PROMPT_WRITES_MAX = 5;
+const REPLACED_MAX = 8;
+const TRIMMED = { isTrimmed: true };
 
 const isBlank = (value: unknown): boolean => value === undefined || value === null || value === '';
 
@@ -52,20 +59,48 @@ const over = (known: Pod, status: PodStatus): PodStatus => ({
   conditions: mergedConditions(known.status?.conditions, status.conditions),
 });
 
-/** Writes a status over what the API has. False: the pod is gone. */
-async function sendStatus(client: RestClient, known: Pod, status: PodStatus): Promise<boolean> {
+/** Writes a status over what the API has. Returns the written pod, or undefined if the pod is gone. */
+async function sendStatus(client: RestClient, known: Pod, status: PodStatus): Promise<Pod | undefined> {
   try {
-    await client.updateStatus(resources.pods, { ...known, status: over(known, status) });
+    return await client.updateStatus(resources.pods, { ...known, status: over(known, status) }, TRIMMED);
   } catch (error) {
-    if (error instanceof StatusError && isNotFound(error)) return false;
+    if (error instanceof StatusError && isNotFound(error)) return undefined;
     if (!(error instanceof StatusError) || !isConflict(error)) throw error;
     // Somebody else wrote the pod since our cache saw it: its newest version, with our status.
     const { name, namespace } = known.metadata;
     const fresh = await client.get(resources.pods, name, namespace);
-    if (fresh.metadata.uid !== known.metadata.uid) return false;
-    await client.updateStatus(resources.pods, { ...fresh, status: over(fresh, status) });
+    if (fresh.metadata.uid !== known.metadata.uid) return undefined;
+    return client.updateStatus(resources.pods, { ...fresh, status: over(fresh, status) }, TRIMMED);
   }
-  return true;
+}
+
+/** Counts the writes in flight. */
+class WritesInFlight {
+  private count = 0;
+  private readonly waiting: (() => void)[] = [];
+
+  get isBusy(): boolean {
+    return this.count >= PROMPT_WRITES_MAX;
+  }
+
+  /** Resolves when the next write has succeeded or failed. */
+  next(): Promise<void> {
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+
+  track<T>(write: Promise<T>): Promise<T> {
+    this.count++;
+    return write.finally(() => {
+      this.count--;
+      for (const resume of this.waiting.splice(0)) resume();
+    });
+  }
+}
+
+/** The watch can lag behind the response to a write, and another write over one of the `replaced` resource versions would conflict. */
+interface Written {
+  readonly pod: Pod;
+  readonly replaced: readonly (string | undefined)[];
 }
 
 /** Makes the manager. */
@@ -75,16 +110,24 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
   const statuses = process.checkpoint.map<PodStatus>('statuses');
   const pending = new Set<string>();
   const sending = new Map<string, Promise<void>>();
+  const writes = new WritesInFlight();
+  const written = new Map<string, Written>();
 
   /** False: the API has no such pod. */
   const sendOnce = async (uid: string, status: PodStatus | undefined): Promise<boolean> => {
-    const known = apiPod(uid);
-    if (!client || !status || !known) return false;
-    return isSameStatus(known.status, over(known, status)) || (await sendStatus(client, known, status));
+    const watched = apiPod(uid);
+    if (!client || !status || !watched) return false;
+    if (!written.get(uid)?.replaced.includes(watched.metadata.resourceVersion)) written.delete(uid);
+    const { pod: known = watched, replaced = [] } = written.get(uid) ?? {};
+    if (isSameStatus(known.status, over(known, status))) return true;
+    const pod = await writes.track(sendStatus(client, known, status));
+    if (pod && statuses.has(uid)) written.set(uid, { pod, replaced: [...replaced, known.metadata.resourceVersion].slice(-REPLACED_MAX) });
+    return pod !== undefined;
   };
   const run = async (uid: string): Promise<void> => {
     while (pending.has(uid)) {
       try {
+        if (writes.isBusy) await writes.next();
         const status = statuses.get(uid);
         if (!(await sendOnce(uid, status)) || statuses.get(uid) === status) pending.delete(uid);
       } catch (error) {
@@ -134,6 +177,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
     },
     forget(uid) {
       statuses.delete(uid);
+      written.delete(uid);
       pending.delete(uid);
     },
   };
