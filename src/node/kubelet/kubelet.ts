@@ -252,8 +252,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
   if (runtimeError) return fail(process, runtimeProblem(settings, rpcText(runtimeError)));
   process.telemetry.onInspect(() => insideOf(sources, statuses, probes));
   sources.start();
-  const wake = (uid?: string): void => (uid === undefined ? workers.wakeAll() : workers.wake(uid));
-  followRuntime(context, () => sources.pods(), wake, sources.runtimeChanged);
+  followRuntime(context, () => sources.pods(), workers, sources.runtimeChanged);
   node.start();
   eviction.start();
   if (settings.hasServer && !['0.0.0.0', '127.0.0.1', settings.nodeIp].includes(settings.address))

@@ -34,6 +34,8 @@ export interface PodWorkers {
   /** Something of it has changed in the runtime or by a probe. */
   wake(uid: string): void;
   wakeAll(): void;
+  /** The runtime has created or started something of the pod. If the running sync makes the pod ready, that needs no further sync. */
+  noteStart(uid: string): void;
   /** Ends a pod for good: it fails with the reason given and its containers are stopped. */
   evict(uid: string, rejection: Rejection): void;
   has(uid: string): boolean;
@@ -44,6 +46,8 @@ interface Worker {
   graceSeconds: number | undefined;
   isWorking: boolean;
   isDirty: boolean;
+  /** The runtime has reported a start during the running sync. */
+  hasSeenStart?: boolean;
   stopTimer: Stop;
 }
 
@@ -90,10 +94,11 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     worker.isWorking = true;
     let retryMs: number | undefined;
     while (worker.isDirty && workers.get(uid) === worker) {
-      worker.isDirty = false;
+      worker.isDirty = worker.hasSeenStart = false;
       worker.stopTimer();
+      const { lifecycle } = worker.record;
+      const wasPending = lifecycle.state.startsWith('pending.');
       try {
-        const { lifecycle } = worker.record;
         if (lifecycle.isActive) retryMs = await options.sync(worker.record);
         else if (lifecycle.state === 'terminating') await terminate(worker, uid);
         else await settle(worker, uid);
@@ -104,6 +109,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         if (!(error instanceof RpcError)) telemetry.log('error', `unexpected: ${error instanceof Error ? (error.stack ?? text) : text}`);
         retryMs = RUNTIME_RETRY_MS;
       }
+      worker.isDirty ||= worker.hasSeenStart && !(wasPending && lifecycle.state === 'running.ready');
     }
     worker.isWorking = false;
     if (workers.get(uid) !== worker) return;
@@ -172,6 +178,11 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       wake(pod.metadata.uid!);
     },
     wake,
+    noteStart(uid) {
+      const worker = workers.get(uid);
+      if (worker?.isWorking) worker.hasSeenStart = true;
+      else wake(uid);
+    },
     wakeAll() {
       for (const uid of workers.keys()) wake(uid);
     },

@@ -2,6 +2,7 @@
 import type { Pod } from '#api';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
+import type { PodWorkers } from './pod-workers.ts';
 
 const RETRY_MS = 1_000;
 /**
@@ -13,14 +14,14 @@ const RELIST_MS = 1_000;
 const restartsAfterSession = ({ spec }: Pod): boolean => spec?.restartPolicy === 'Always' && spec.containers.some(({ stdin }) => stdin);
 
 /**
- * Wakes pods whose containers changed; undefined: all, because the change cannot be told.
- * `changed` hears the same, and of a stream that broke. Runs until the process ends.
+ * Wakes pods whose containers changed, until the process ends. `changed` gets each such pod's UID, or undefined if any pod may have
+ * changed because the stream is new or broke.
  */
 export function followRuntime(
   context: KubeletContext,
   pods: () => readonly Pod[],
-  wake: (uid: string | undefined) => void,
-  changed: typeof wake,
+  workers: PodWorkers,
+  changed: (uid: string | undefined) => void,
 ): void {
   const { cri, process } = context;
   const run = async (): Promise<never> => {
@@ -28,13 +29,15 @@ export function followRuntime(
       try {
         const events = await cri.events();
         changed(undefined);
-        wake(undefined);
+        workers.wakeAll();
         for (let event = await events.receive(); event; event = await events.receive()) {
           const { type, podUid } = event;
           changed(podUid);
+          if (!podUid) continue;
           const stopped = type === 'CONTAINER_STOPPED_EVENT' && pods().find(({ metadata }) => metadata.uid === podUid);
-          if (stopped && restartsAfterSession(stopped)) void process.clock.sleep(RELIST_MS).then(() => wake(podUid));
-          else if (podUid) wake(podUid);
+          if (stopped && restartsAfterSession(stopped)) void process.clock.sleep(RELIST_MS).then(() => workers.wake(podUid));
+          else if (type === 'CONTAINER_CREATED_EVENT' || type === 'CONTAINER_STARTED_EVENT') workers.noteStart(podUid);
+          else workers.wake(podUid);
         }
       } catch (error) {
         process.telemetry.log('warning', `Evented PLEG: failed to get container events: ${errorMessage(error)}`);

@@ -36,6 +36,12 @@ async function readStored(core: Core, kindName: string, namespace: string, name:
   return kind && (await core.store.get(kind, storageKey(kind, name, namespace)))?.object;
 }
 
+/** As in kube-apiserver, a pod's node comes from the watch cache if it's there. */
+async function readNode(core: Core, name: string): Promise<KubeObject | undefined> {
+  const kind = kindByGroupKind('', 'Node')!;
+  return core.caches.of(kind).get(storageKey(kind, name, ''))?.object ?? readStored(core, 'Node', '', name);
+}
+
 function checkUid(object: KubeObject, reference: BoundObjectRef): BoundReference {
   const { name, uid = '' } = object.metadata;
   if (reference.uid && reference.uid !== uid) {
@@ -64,7 +70,7 @@ async function boundTo(
   const pod = object as Pod;
   if ((pod.spec?.serviceAccountName ?? '') !== account)
     throw badRequest(`cannot bind token for serviceaccount "${account}" to pod running with different serviceaccount name.`);
-  const node = pod.spec?.nodeName ? await readStored(core, 'Node', '', pod.spec.nodeName) : undefined;
+  const node = pod.spec?.nodeName ? await readNode(core, pod.spec.nodeName) : undefined;
   return { ...(node ? { node: { name: node.metadata.name, uid: node.metadata.uid ?? '' } } : {}), pod: bound };
 }
 
@@ -103,11 +109,16 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   await admitMutating(core, attributes);
   await admitValidating(core, attributes);
   checkExpiration(seconds);
-  const account = await readStored(core, 'ServiceAccount', namespace, name);
+  // Reads that reach etcd together share one round of confirmation. A problem with the account is reported first.
+  const [account, [binding]] = await Promise.all([
+    readStored(core, 'ServiceAccount', namespace, name),
+    Promise.allSettled([boundTo(core, namespace, name, request.spec?.boundObjectRef)]),
+  ]);
   if (!account) throw notFound({ group: '', resource: 'serviceaccounts' }, name);
   if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(metadata, account.metadata);
   if (!config.signingKey) throw badRequest('this server has no key to sign tokens with');
-  const bound = await boundTo(core, namespace, name, request.spec?.boundObjectRef);
+  if (binding.status === 'rejected') throw binding.reason;
+  const bound = binding.value;
   const audiences = request.spec?.audiences?.length ? request.spec.audiences : config.audiences;
   const nowSeconds = Math.floor(nowMs / 1000);
   const isExtended = bound.pod !== undefined && seconds === EXTENDED_FOR_SECONDS && !request.spec?.audiences?.length;

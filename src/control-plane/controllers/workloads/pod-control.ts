@@ -38,7 +38,7 @@ export interface PodControl {
 /** Makes a pod and tells of it; rejects, having told, where the API server refuses. */
 async function createPod(control: PodControl, owner: KubeObject, pod: Pod): Promise<void> {
   try {
-    const created = await control.client.create(resources.pods, pod);
+    const created = await control.client.create(resources.pods, pod, { isTrimmed: true });
     control.events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${created.metadata.name}`);
   } catch (error) {
     control.expectations.created(objectKey(owner));
@@ -60,10 +60,13 @@ async function deletePod(control: PodControl, owner: KubeObject, pod: Pod): Prom
   }
 }
 
+/** Larger batches, with the bindings and tokens that follow, exceed an API server's writes in flight, and each refusal costs a second. */
+const BATCH_MAX = 64;
+
 /** Runs `count` creations in batches of 1, 2, 4 …, stopping after a batch with a failure: a template that is refused is refused once, not 500 times. */
 export async function slowStart(count: number, create: (index: number) => Promise<void>): Promise<{ created: number; error: unknown }> {
   let created = 0;
-  for (let batch = Math.min(count, 1); batch > 0; batch = Math.min(2 * batch, count - created)) {
+  for (let batch = Math.min(count, 1); batch > 0; batch = Math.min(2 * batch, BATCH_MAX, count - created)) {
     const results = await Promise.allSettled(Array.from({ length: batch }, (_unused, at) => create(created + at)));
     const failed = results.find((result) => result.status === 'rejected');
     created += results.filter((result) => result.status === 'fulfilled').length;
