@@ -113,11 +113,14 @@ export function createImageService(options: ImageServiceOptions): ImageService {
   const { find, keep } = localImages(options);
   const pulling = new Map<string, Promise<string>>();
   const pull = async (reference: string, definition?: ImageDefinition): Promise<string> => {
+    const startedMs = clock.monotonicMs();
     await catalog.prepare(reference, load);
     const resolved = asDefined(catalog.resolve(reference, crypto), definition);
     const known = store.get(configDigest(crypto, resolved));
     // Layers that are here are not sent again; the registry is asked nevertheless.
-    await clock.sleep(known ? Math.min(pullDurationMs(resolved), 250) : pullDurationMs(resolved));
+    const durationMs = known ? Math.min(pullDurationMs(resolved), 250) : pullDurationMs(resolved);
+    // Loading the image's code counts as part of the pull.
+    await clock.sleep(Math.max(0, durationMs - (clock.monotonicMs() - startedMs)));
     return keep(reference, definition).id;
   };
   return {
