@@ -1,10 +1,11 @@
 /** Starts the workstation. A file of its own, so that its worker carries the shell and kubectl and nothing of the servers. */
-import { addonManifests } from '#addons';
 import type { management } from '#contracts';
 import type { Machine } from '#host';
 import { createWorkstation } from '#workstation';
 import { workstationCompleter, workstationPrograms } from '../shells/workstation-shell.ts';
 import { bootMachine, type MachineControl } from './boot-machine.ts';
+
+const homeFiles = () => import('../lazy/home-files.ts');
 
 /** Provisions and starts the workstation. */
 export const startWorkstation = (machine: Machine, boot: management.BootMessage): Promise<MachineControl> =>
@@ -12,7 +13,7 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
     {
       units: () => [],
       offers: (init, cluster) =>
-        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, addonManifests }),
+        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }),
     },
     machine,
     boot,

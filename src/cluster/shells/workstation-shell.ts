@@ -1,18 +1,15 @@
 /** Lists the programs that the workstation's shell finds by name. */
-import { addonManifests } from '#addons';
 import type { workstation } from '#contracts';
-import { benchmark, etcdctl } from '#etcdctl';
-import { lazyProgram } from '#host';
+import { lazyProgram, type Program } from '#host';
 import { kubectl, kubectlCompleter, kubectlWithPlugins, kustomize } from '#kubectl';
-import { commonTools, ssh, sudo } from '#node-tools';
 import { curlWith, download, edit, genericPrograms, manWith, shell, wgetWith, yq, type Completer, type Programs } from '#shell';
 import { lazyTool } from '../lazy/programs.ts';
 import { builtInPage } from './built-in-pages.ts';
-import { etcdSnapshotTool } from './etcd-tools.ts';
 import { helm, withHelmCompletion } from './helm-tools.ts';
 import { workstationHint } from './missing-commands.ts';
 import { addPackageTools, upgradable } from './workstation-packages.ts';
 
+const loadTools = () => import('../lazy/workstation-tools.ts');
 const loadMinikube = () => import('../lazy/minikube.ts');
 const loadDatabaseClients = () => import('../lazy/database-clients.ts');
 
@@ -25,14 +22,15 @@ export const workstationCompleter: Completer = withHelmCompletion(kubectlComplet
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
 export function workstationPrograms(askLab: workstation.AskLab): Programs {
   const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
-  for (const [name, program] of commonTools()) programs.set(name, program);
+  const addTool = (name: string, pick: (tools: Awaited<ReturnType<typeof loadTools>>) => Program) =>
+    programs.set(name, lazyProgram(loadTools, pick));
+  for (const name of ['openssl', 'scp', 'timedatectl']) addTool(name, ({ commonTools }) => commonTools().get(name)!);
   programs.set('kubectl', kubectlWithPlugins(programs));
   programs.set('curl', curlWith(builtInPage));
   programs.set('wget', wgetWith(builtInPage));
   programs.set('k', kubectlWithPlugins(programs));
-  programs.set('etcdctl', etcdctl(programs));
-  programs.set('benchmark', benchmark);
-  // It's rarely typed here, so the workstation doesn't load it at boot.
+  addTool('etcdctl', ({ etcdctl }) => etcdctl(programs));
+  addTool('benchmark', ({ benchmark }) => benchmark);
   programs.set(
     'kubeadm',
     lazyTool(({ kubeadm }) => kubeadm),
@@ -41,7 +39,9 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   programs.set('kustomize', upgradable('kubectl', kustomize));
   programs.set(
     'minikube',
-    lazyProgram(loadMinikube, ({ minikubeWith }) => minikubeWith({ programs, askLab, addons: Object.keys(addonManifests) })),
+    lazyProgram(loadMinikube, ({ minikubeWith, addonManifests }) =>
+      minikubeWith({ programs, askLab, addons: Object.keys(addonManifests) }),
+    ),
   );
   for (const [name, image] of Object.entries(DATABASE_CLIENTS))
     programs.set(
@@ -51,11 +51,15 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   programs.set('edit', edit);
   programs.set('download', download);
   programs.set('yq', yq);
-  programs.set('man', manWith(programs));
-  programs.set('ssh', ssh);
-  programs.set('etcdutl', etcdSnapshotTool);
+  // man lists a tool's options, which its loader doesn't declare.
+  addTool('man', ({ commonTools }) => manWith(new Map([...programs, ...commonTools()])));
+  addTool('ssh', ({ ssh }) => ssh);
+  programs.set(
+    'etcdutl',
+    lazyTool(({ etcdSnapshotTool }) => etcdSnapshotTool),
+  );
   addPackageTools(programs);
-  programs.set('sudo', sudo(programs));
+  addTool('sudo', ({ sudo }) => sudo(programs));
   for (const name of ['sh', 'bash']) programs.set(name, shell({ programs, completer: workstationCompleter }));
   return programs;
 }

@@ -20,6 +20,7 @@ export { isDefaultClass } from './storage/storageclass.ts';
 export { withDisruptionAllowed, type DisruptionStatus } from './policy/disruptions.ts';
 export { dropOfOtherReleases } from './schema/other-releases.ts';
 export { hasSchema, schemaNamed } from './schema/compile.ts';
+export { patchSchemaOf } from './schema/patch-schema.ts';
 export { conversionError } from './schema/unstructured.ts';
 export type { SchemaNode } from './schema/schema-node.ts';
 export { customResourceCleanup } from './apiextensions/customresourcedefinition.ts';

@@ -1,5 +1,5 @@
 /** Documents of a text: YAML or JSON, several one after the other, with the complaints of Go's parsers. */
-import { parseJson } from '#apimachinery';
+import { parseJson, type JsonObject } from '#apimachinery';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import { jsonComplaint } from './json-syntax.ts';
@@ -46,3 +46,6 @@ function jsonDocuments(text: string, source: string): unknown[] {
   }
   return values;
 }
+
+/** A map of the JSON world. */
+export const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);

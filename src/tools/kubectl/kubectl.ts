@@ -1,18 +1,18 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
-import { BrokenPipeError, type Process, type Program } from '#host';
+import { BrokenPipeError, lazyProgram, type Process, type Program } from '#host';
 import { isRemovedIn, releaseOf, removalWarning } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { FlagError } from '#stdlib';
 import type { Command } from './command.ts';
-import { commands as allCommands } from './commands/index.ts';
-import { complete, COMPLETE_VERBS } from './complete/index.ts';
+import { get } from './commands/get.ts';
 import { checkWriteFlags } from './dry-run.ts';
 import { CommandError, errorText, exitCodeOf, isPrintableError, PrintError, SilentExit } from './errors.ts';
 import { commandsIn, flagsOf, globalFlagsOf, hasKuberc, hasKyaml, withKyamlListed } from './features.ts';
 import { findCommand, takesValue, type Found } from './find-command.ts';
 import { checkSupport, deprecationNotices, parseCommandFlags, type Flags } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
-import { findWithPreferences } from './kuberc/apply.ts';
+import { mayHavePreferences } from './kuberc/location.ts';
+import { loadGoTemplate, loadKyaml } from './lazy-parts.ts';
 import { runPlugin } from './plugins.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
@@ -23,7 +23,8 @@ import { openSession } from './session.ts';
  */
 const START_MS = 25;
 
-const loadKyaml = () => import('./printers/kyaml.ts');
+const loadAllCommands = () => import('./all-commands.ts');
+type AllCommands = Awaited<ReturnType<typeof loadAllCommands>>;
 
 async function unknownCommand(process: Process, commands: readonly Command[], word: string): Promise<number> {
   const near = suggestions(
@@ -77,7 +78,9 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   const session = openSession(process, withoutOwn(flags, command), kubectl);
   let exitCode = 1;
   try {
-    if (flags.text('output') === 'kyaml' && hasKyaml(process)) session.writeKyaml = (await process.load(loadKyaml)).kyamlWriter(path);
+    if (flags.text('output') === 'kyaml' && hasKyaml(process)) session.writeKyaml = (await loadKyaml(process)).kyamlWriter(path);
+    if (/^(go-)?template/.test(flags.text('output')) || flags.given('template'))
+      session.templateWriter = (await loadGoTemplate(process)).templateWriter;
     if (flags.on('match-server-version')) await requireSameVersion(session);
     await checkWriteFlags(session, flags, command);
     exitCode = (await command.run({ session, flags, args: flags.args, dashAt: flags.dashAt, path, command })) ?? 0;
@@ -95,7 +98,11 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
 }
 
 /** Prints the problems of the kuberc file, and returns undefined if one of them stops kubectl. */
-async function applyPreferences(process: Process, commands: readonly Command[]): Promise<Found | undefined> {
+async function applyPreferences(
+  process: Process,
+  commands: readonly Command[],
+  { findWithPreferences }: AllCommands,
+): Promise<Found | undefined> {
   const messages: string[] = [];
   let found: Found | undefined;
   try {
@@ -108,12 +115,8 @@ async function applyPreferences(process: Process, commands: readonly Command[]):
   return found;
 }
 
-async function run(process: Process, programs?: Programs): Promise<number> {
-  const [verb = '', ...words] = process.argv;
-  const commands = commandsIn(releaseOf(process), allCommands);
-  if (COMPLETE_VERBS.includes(verb)) return complete(process, commands, verb, words);
-  const found = hasKuberc(process) ? await applyPreferences(process, commands) : findCommand(commands, process.argv);
-  if (!found) return 1;
+async function runFound(process: Process, commands: readonly Command[], found: Found, programs?: Programs): Promise<number> {
+  const [verb = ''] = process.argv;
   const { command } = found;
   try {
     await process.clock.sleep(START_MS);
@@ -145,6 +148,22 @@ async function run(process: Process, programs?: Programs): Promise<number> {
     await process.stderr.write(text.endsWith('\n') ? text : `${text}\n`);
     return exitCodeOf(error);
   }
+}
+
+async function runWithAll(process: Process, all: AllCommands, programs?: Programs): Promise<number> {
+  const [verb = '', ...words] = process.argv;
+  const commands = commandsIn(releaseOf(process), all.commands);
+  if (all.COMPLETE_VERBS.includes(verb)) return all.complete(process, commands, verb, words);
+  const found = hasKuberc(process) ? await applyPreferences(process, commands, all) : findCommand(commands, process.argv);
+  return found ? runFound(process, commands, found, programs) : 1;
+}
+
+/** Most people start with `get`, so it doesn't wait for the other commands, unless a kuberc file could refer to them. */
+async function run(process: Process, programs?: Programs): Promise<number> {
+  if (process.argv[0] !== get.name || (hasKuberc(process) && mayHavePreferences(process)))
+    return lazyProgram(loadAllCommands, (all) => () => runWithAll(process, all, programs))(process);
+  const commands = commandsIn(releaseOf(process), [get]);
+  return runFound(process, commands, findCommand(commands, process.argv));
 }
 
 /** This kubectl has only its built-in commands. `process.argv` is without its name; KUBECONFIG and HOME come from the environment. */

@@ -6,7 +6,7 @@ import { errorMessage } from '#stdlib';
 import { manifestText, parseManifest } from './documents.ts';
 import { CommandError } from './errors.ts';
 import { readUrl } from './documentation/read-url.ts';
-import { buildKustomization } from './kustomize/index.ts';
+import { loadKustomize } from './lazy-parts.ts';
 import type { Flags } from './flags.ts';
 import type { Session } from './session.ts';
 
@@ -72,6 +72,7 @@ export const manifestsOf = ({ release }: Session, text: string, source: string):
 async function readAllManifests(session: Session, flags: Flags): Promise<Manifest[]> {
   if (flags.text('kustomize') !== '') {
     if (flags.list('filename').length > 0) throw new CommandError('only one of -f or -k can be specified');
+    const { buildKustomization } = await loadKustomize(session.process);
     const built = await buildKustomization(session.process, flags.text('kustomize'));
     return built.flatMap((object) => flatten(object, flags.text('kustomize')));
   }

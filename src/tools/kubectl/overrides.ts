@@ -7,7 +7,7 @@ import {
   type JsonObject,
   type KubeObject,
 } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { defineFlag } from './common-flags.ts';
 import { parseDocuments } from './documents.ts';
 import { CommandError } from './errors.ts';
@@ -28,7 +28,7 @@ export function withOverrides(object: KubeObject, flags: Flags): KubeObject {
   if (!['merge', 'strategic', 'json'].includes(type)) throw new CommandError(`invalid override type: ${type}`);
   const patch = parseDocuments(text, 'overrides')[0];
   if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(patch)) as KubeObject;
-  const kind = kindOf(object.apiVersion, object.kind);
-  if (type === 'merge' || !kind) return applyMergePatch(object, patch) as KubeObject;
-  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, fieldSchemaOf(kind)) as unknown as KubeObject;
+  const schema = patchSchemaOf(object);
+  if (type === 'merge' || !schema) return applyMergePatch(object, patch) as KubeObject;
+  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, schema) as unknown as KubeObject;
 }

@@ -31,6 +31,8 @@ export interface Session {
   readonly release: Release;
   /** kubectl loads this before it runs a command with `-o kyaml`, if it has that format. */
   writeKyaml?: (object: KubeObject) => string;
+  /** kubectl loads this before it runs a command with a Go template. */
+  templateWriter?: (source: string, allowMissingKeys: boolean) => (object: KubeObject) => string;
   /** kubectl itself, for an editor that calls it. Completion starts no editor and has none. */
   readonly program?: Program | undefined;
   readonly config: RestConfig;

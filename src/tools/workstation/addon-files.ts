@@ -7,9 +7,7 @@ import flaky from './home/images/flaky.yaml?raw';
 import hanging from './home/images/hanging.yaml?raw';
 import leaking from './home/images/leaking.yaml?raw';
 import slow from './home/images/slow.yaml?raw';
-
-/** Copies of what was last handed out, by which a student's edit is told from an older version. */
-export const ORIGINALS = '/usr/share/addons';
+import { ORIGINALS } from './ordered-addons.ts';
 
 /** Writes those that are missing, and renews those that nobody has edited. */
 function provide(files: Files, own: string, originals: string, manifests: Readonly<Record<string, string>>): void {

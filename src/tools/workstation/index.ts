@@ -1,2 +1,4 @@
 /** The workstation is the learner's machine, outside the cluster. It has shell sessions, an HTTP client for the page, and the files in `home/`. */
+export { provideAddonFiles } from './addon-files.ts';
+export { provideSamples } from './samples.ts';
 export { createWorkstation, type Workstation } from './workstation.ts';

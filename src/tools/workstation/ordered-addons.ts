@@ -3,8 +3,10 @@ import type { RestClient } from '#client';
 import type { workstation } from '#contracts';
 import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
-import { ORIGINALS } from './addon-files.ts';
 import { awaitClusterReady, type Expected } from './readiness.ts';
+
+/** Copies of what was last handed out, by which a student's edit is told from an older version. */
+export const ORIGINALS = '/usr/share/addons';
 
 /** Holds a file for each that was created, so that one which the student has removed stays away. */
 const CREATED = '/var/lib/cloud/instance';

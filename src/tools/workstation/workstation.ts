@@ -5,6 +5,7 @@ import {
   createPseudoTerminal,
   createRpcClient,
   type ByteWriter,
+  type Importer,
   type Machine,
   type Process,
   type PseudoTerminal,
@@ -21,12 +22,12 @@ import {
   keepShellState,
 } from '#shell';
 import { errorMessage, sendNumbered } from '#stdlib';
-import { provideAddonFiles } from './addon-files.ts';
+import type { provideAddonFiles } from './addon-files.ts';
 import { serveFiles } from './files/operations.ts';
 import { startAddons } from './ordered-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { adminConfig, createFetches, createRequestClients } from './requests.ts';
-import { provideSamples } from './samples.ts';
+import type { provideSamples } from './samples.ts';
 
 /** What the workstation offers the lab. */
 export type Workstation = workstation.WorkstationManagement;
@@ -37,8 +38,13 @@ export interface WorkstationSoftware {
   readonly programs: (askLab: workstation.AskLab) => Programs;
   /** Completes the arguments of these programs. */
   readonly completer: Completer;
-  /** The text of each file in ~/addons, by the add-on's name. */
-  readonly addonManifests: Readonly<Record<string, string>>;
+  /** Imports the files of the home directory, all in one download. */
+  readonly homeFiles: Importer<{
+    /** The text of each file in ~/addons, by the add-on's name. */
+    readonly addonManifests: Readonly<Record<string, string>>;
+    readonly provideAddonFiles: typeof provideAddonFiles;
+    readonly provideSamples: typeof provideSamples;
+  }>;
 }
 
 const HOME = '/home/student';
@@ -229,14 +235,15 @@ export async function createWorkstation(
   machine: Machine,
   init: Process,
   { signersWith }: PlannedCluster,
-  { programs: programsWith, completer, addonManifests }: WorkstationSoftware,
+  { programs: programsWith, completer, homeFiles }: WorkstationSoftware,
 ): Promise<Workstation> {
   const { files, network, clock } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
   keepHome(init);
   if (!init.checkpoint.isResumed) {
-    provideSamples(files, HOME);
-    provideAddonFiles(files, HOME, addonManifests);
+    const loaded = await machine.loadModule(homeFiles);
+    loaded.provideSamples(files, HOME);
+    loaded.provideAddonFiles(files, HOME, loaded.addonManifests);
   }
   // The page and outside clients make their requests on a user's behalf.
   const clients = createRequestClients({ ...init, network: { ...network, noteChange: init.kernel!.noteChange } }, () =>
@@ -258,7 +265,10 @@ export async function createWorkstation(
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),
     awaitAnswer: (withinMs) => awaitAnswer(init, () => clients.kept, withinMs),
-    startAddons: (names, expected) => startAddons({ init, client: clients.kept, run: runs.run, addonManifests }, names, expected),
+    async startAddons(names, expected) {
+      const { addonManifests } = await init.load(homeFiles);
+      return startAddons({ init, client: clients.kept, run: runs.run, addonManifests }, names, expected);
+    },
     renewObjectCertificates: (authorities) => renewObjectCertificates(init, () => clients.kept, signersWith(authorities)),
     async dialCall(address, port, method, request) {
       const rpc = createRpcClient(network, clock, address, port);

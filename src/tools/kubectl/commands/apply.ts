@@ -7,7 +7,7 @@ import {
   type JsonObject,
   type KubeObject,
 } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, dryRunFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -15,7 +15,7 @@ import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.
 import { dryRunSuffix, fieldValidationOf, dryRunOf, type DryRun } from '../dry-run.ts';
 import { goResource, isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError, ErrorList, WrappedError } from '../errors.ts';
-import { isObject } from '../kustomize/resource.ts';
+import { isObject } from '../documents.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { hasFiles, readManifests, withoutResourceVersion } from '../manifests.ts';
 import { toJson } from '../printers/json.ts';
@@ -46,14 +46,9 @@ const isEmptyPatch = (patch: unknown): boolean => typeof patch === 'object' && p
 export function threeWayPatch(modified: KubeObject, current: KubeObject): { patch: unknown; contentType: string } {
   const lastApplied = current.metadata.annotations?.[LAST_APPLIED];
   const original = (lastApplied ? parseJson(lastApplied) : undefined) as JsonObject | undefined;
-  const kind = kindOf(modified.apiVersion, modified.kind);
-  if (!kind) return { patch: createThreeWayMergePatch(original, modified, current), contentType: 'application/merge-patch+json' };
-  const patch = createThreeWayStrategicPatch(
-    original ?? {},
-    modified as unknown as JsonObject,
-    current as unknown as JsonObject,
-    fieldSchemaOf(kind),
-  );
+  const schema = patchSchemaOf(modified);
+  if (!schema) return { patch: createThreeWayMergePatch(original, modified, current), contentType: 'application/merge-patch+json' };
+  const patch = createThreeWayStrategicPatch(original ?? {}, modified as unknown as JsonObject, current as unknown as JsonObject, schema);
   return { patch, contentType: 'application/strategic-merge-patch+json' };
 }
 

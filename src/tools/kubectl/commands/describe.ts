@@ -4,8 +4,8 @@ import { allNamespacesFlag, defineFlag, filenameFlags, selectorFlags } from '../
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
 import { CommandError } from '../errors.ts';
-import { descriptionOf } from '../describe/index.ts';
 import { DescriptionWriter, type EventFacts } from '../describe/writer.ts';
+import { loadDescriptions } from '../lazy-parts.ts';
 import { hasFiles } from '../manifests.ts';
 import { fetchInfos, listInChunks, listObjects, readTargets, throwCollected, type Info, type Target } from '../targets.ts';
 
@@ -59,6 +59,7 @@ async function run(invocation: Invocation): Promise<void> {
       else errors.push(error);
     }
   }
+  const { descriptionOf } = await loadDescriptions(session.process);
   const isOneObject = infos.length === 1 && !hasMissed;
   const hasEvents = isOneObject || flags.given('show-events') || !session.release.has('describeEventsOfOneObject');
   for (const [at, info] of infos.entries()) {

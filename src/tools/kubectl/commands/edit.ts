@@ -1,6 +1,6 @@
 /** kubectl edit and apply edit-last-applied: objects as YAML in an editor, and a patch of what was changed. */
 import { createThreeWayMergePatch, createTwoWayMergePatch, StatusError, type JsonObject, type KubeObject } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -44,13 +44,13 @@ async function save(invocation: Invocation, info: Info, before: KubeObject, afte
   const what = `${groupResource(info.resource)} "${info.name}"`;
   if (after.metadata?.name !== before.metadata.name || after.kind !== before.kind || after.apiVersion !== before.apiVersion)
     throw new CommandError('At least one of apiVersion, kind and name was changed');
-  const kind = kindOf(after.apiVersion, after.kind);
+  const schema = patchSchemaOf(after);
   const recorded = withChangeCause(invocation, after);
   const [old, next] = [
     before as unknown as JsonObject,
     (flags.on('save-config') ? withLastApplied(recorded) : recorded) as unknown as JsonObject,
   ];
-  const patch = kind ? createTwoWayMergePatch(old, next, fieldSchemaOf(kind)) : createThreeWayMergePatch(old, next, old);
+  const patch = schema ? createTwoWayMergePatch(old, next, schema) : createThreeWayMergePatch(old, next, old);
   if (Object.keys(patch as object).length === 0) {
     await session.out(`${printedName(info.resource, info.name)} skipped\n`);
     return { reasons: [], failed: false };
@@ -61,7 +61,7 @@ async function save(invocation: Invocation, info: Info, before: KubeObject, afte
       method: 'PATCH',
       path: pathOf(info.resource, info.namespace, info.name, flags.text('subresource') || undefined),
       query: { fieldManager: flags.text('field-manager'), fieldValidation: fieldValidationOf(flags) },
-      contentType: kind ? PATCH_TYPES.strategic : PATCH_TYPES.merge,
+      contentType: schema ? PATCH_TYPES.strategic : PATCH_TYPES.merge,
       body: toJson(patch, 0),
     });
   } catch (error) {

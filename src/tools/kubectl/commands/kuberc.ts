@@ -7,7 +7,8 @@ import type { Command, Invocation } from '../command.ts';
 import { defineFlag, outputFlags } from '../common-flags.ts';
 import { CommandError } from '../errors.ts';
 import { hasKuberc } from '../features.ts';
-import { findKuberc, PREFERENCE_TYPE, readKuberc, type Entry, type KubercFile, type Preferences } from '../kuberc/file.ts';
+import { PREFERENCE_TYPE, readKuberc, type Entry, type Preferences } from '../kuberc/file.ts';
+import { findKuberc, type KubercFile } from '../kuberc/location.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { readLine } from '../questions.ts';
 

@@ -4,10 +4,11 @@ import { writeYaml } from '#stdlib/yaml';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
-import { buildKustomization } from '../kustomize/index.ts';
+import { loadKustomize } from '../lazy-parts.ts';
 
 async function run({ session, args, flags }: Invocation): Promise<void> {
   if (args.length > 1) throw new CommandError('specify one path to kustomization.yaml');
+  const { buildKustomization } = await loadKustomize(session.process);
   const text = (await buildKustomization(session.process, args[0] ?? '.')).map(writeYaml).join('---\n');
   const output = flags.text('output');
   if (output === '') return session.out(text);

@@ -9,7 +9,7 @@ import {
   type JsonObject,
   type KubeObject,
 } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { quoteGo } from '#stdlib';
 import { readAll, type Process } from '#host';
 import { resolvePath } from '#shell';
@@ -47,9 +47,9 @@ function readPatch(text: string): unknown {
 function patchedHere(object: KubeObject, type: string, text: string): KubeObject {
   const [patch] = parseDocuments(text, 'patch');
   if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(patch)) as KubeObject;
-  const kind = kindOf(object.apiVersion, object.kind);
-  if (type === 'merge' || !kind) return applyMergePatch(object, patch) as KubeObject;
-  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, fieldSchemaOf(kind)) as unknown as KubeObject;
+  const schema = patchSchemaOf(object);
+  if (type === 'merge' || !schema) return applyMergePatch(object, patch) as KubeObject;
+  return applyStrategicMergePatch(object as unknown as JsonObject, patch as JsonObject, schema) as unknown as KubeObject;
 }
 
 async function runPatch(invocation: Invocation): Promise<void> {

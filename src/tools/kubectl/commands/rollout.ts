@@ -8,7 +8,7 @@ import { dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
 import { DescriptionWriter } from '../describe/writer.ts';
-import { writePodTemplate } from '../describe/workloads.ts';
+import { loadDescriptions } from '../lazy-parts.ts';
 import { PATCH_TYPES, patchFlags, report, sendPatch, type Templated } from '../patches.ts';
 import { describeLayout } from '../printers/layouts.ts';
 import { objectPrinter } from '../printers/output.ts';
@@ -62,7 +62,8 @@ async function runStatus(invocation: Invocation): Promise<void> {
   }
 }
 
-function templateText({ session }: Invocation, { template }: Revision): string {
+async function templateText({ session }: Invocation, { template }: Revision): Promise<string> {
+  const { writePodTemplate } = await loadDescriptions(session.process);
   const writer = new DescriptionWriter(session.release);
   writePodTemplate(writer, template);
   return writer.textWithTabs();
@@ -82,7 +83,7 @@ async function writeHistory(invocation: Invocation, info: Info, revisions: reado
   if (requested > 0) {
     const found = revisions.find(({ revision }) => revision === requested);
     if (!found) throw new CommandError(`unable to find the specified revision`);
-    return session.out(`${printedAs} with revision #${requested}\n${templateText(invocation, found)}\n`);
+    return session.out(`${printedAs} with revision #${requested}\n${await templateText(invocation, found)}\n`);
   }
   if (revisions.length === 0) return session.out(`${printedAs} \nNo rollout history found.\n`);
   const rows = revisions.map(({ revision, changeCause }) => [String(revision), changeCause || '<none>']);

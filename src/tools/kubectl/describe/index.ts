@@ -27,6 +27,8 @@ import {
   describeStatefulSet,
 } from './workloads.ts';
 
+export { writePodTemplate } from './workloads.ts';
+
 /** The description of a kind. */
 export function descriptionOf(group: string, kind: string): Description {
   const known: Readonly<Record<string, Description<never>>> = {

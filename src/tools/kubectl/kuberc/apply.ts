@@ -7,7 +7,8 @@ import { CommandError, isPrintableError } from '../errors.ts';
 import { flagsOf } from '../features.ts';
 import { findCommand, type Found } from '../find-command.ts';
 import { parseCommandFlags, type FlagSpec } from '../flags.ts';
-import { findKuberc, readKuberc, type Entry, type Preferences } from './file.ts';
+import { readKuberc, type Entry, type Preferences } from './file.ts';
+import { findKuberc } from './location.ts';
 
 /** From this log level on, kubectl says why it skips a document. */
 const DETAILS_LEVEL = 5;

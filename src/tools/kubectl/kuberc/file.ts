@@ -1,9 +1,9 @@
 /** This finds and reads the kuberc file, which holds a user's aliases and default flags (pkg/kuberc). */
 import type { Process } from '#host';
 import { releaseOf, type Release } from '#releases';
-import { resolvePath } from '#shell';
 import { readYaml, YamlError } from '#stdlib/yaml';
 import { CommandError } from '../errors.ts';
+import type { KubercFile } from './location.ts';
 
 /** This is an entry of `aliases` or of `defaults`. Only an alias has a name and arguments. */
 export interface Entry {
@@ -68,23 +68,6 @@ function decode(text: string, release: Release): Decoded {
     return fields;
   };
   return { preferences: read(document, preferenceShape(release), '') as Preferences, unknownFields: unknownFields.sort() };
-}
-
-export interface KubercFile {
-  /** This is the path as the user wrote it. */
-  readonly name: string;
-  readonly path: string;
-  readonly isExplicit: boolean;
-}
-
-/** `flag` is the value of --kuberc. Returns undefined if KUBERC is `off`. Throws CommandError. */
-export function findKuberc(process: Process, flag: string): KubercFile | undefined {
-  const { KUBERC = '', HOME = '/root' } = process.env;
-  if (KUBERC === 'off' && flag) throw new CommandError('disabling kuberc via KUBERC=off and passing kuberc flag are mutually exclusive');
-  if (KUBERC === 'off') return undefined;
-  const chosen = flag || (releaseOf(process).has('kubercVariable') ? KUBERC : '');
-  const name = chosen || `${HOME}/.kube/kuberc`;
-  return { name, path: resolvePath(process.cwd, name), isExplicit: chosen !== '' };
 }
 
 /** Returns the file's first valid document, and calls `onSkipped` for each one before it. Throws CommandError. */

@@ -2,7 +2,7 @@
 import type { JsonObject, KubeObject } from '#apimachinery';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { parseDocuments } from '../documents.ts';
+import { isObject, parseDocuments } from '../documents.ts';
 import { readUrl } from '../documentation/read-url.ts';
 import { CommandError } from '../errors.ts';
 import { missingText, rootDirectory, rootFile } from './files.ts';
@@ -14,7 +14,7 @@ import { runJsonPatches, runPatches } from './patches.ts';
 import { fixReferences } from './references.ts';
 import { directoryUrl, downloadKustomization, fileUrl, isUrl, refuseOtherRepository, withDownloads } from './remote.ts';
 import { runReplacements } from './replacements.ts';
-import { identityOf, identityText, isObject, isSameIdentity, rememberIdentity, resourceOf, type Resource } from './resource.ts';
+import { identityOf, identityText, isSameIdentity, rememberIdentity, resourceOf, type Resource } from './resource.ts';
 import { affixNames, setAnnotations, setImages, setLabels, setNamespace, setReplicas } from './transformers.ts';
 
 const withPrefix = (words: string, error: unknown): unknown =>

@@ -1,6 +1,6 @@
 /** Fields by path (`spec/template/spec/containers/image`): lists on the way mean each of their elements. */
 import type { JsonObject } from '#apimachinery';
-import { isObject } from './resource.ts';
+import { isObject } from '../documents.ts';
 
 /** A path in objects of some kinds. */
 export interface FieldSpec {

@@ -3,10 +3,11 @@ import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { baseName } from '#shell';
 import { encodeBase64 } from '#stdlib';
+import { isObject } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootFile, type Root } from './files.ts';
 import type { GeneratorArgs, GeneratorOptions, Kustomization } from './kustomization.ts';
-import { identitiesOf, isObject, isSameIdentity, resourceOf, type Identity, type Resource } from './resource.ts';
+import { identitiesOf, isSameIdentity, resourceOf, type Identity, type Resource } from './resource.ts';
 
 type Pair = readonly [key: string, value: Uint8Array];
 

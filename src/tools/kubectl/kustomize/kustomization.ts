@@ -2,10 +2,9 @@
 import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { joinPath } from '#shell';
-import { parseDocuments } from '../documents.ts';
+import { isObject, parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import type { FieldSpec } from './field-path.ts';
-import { isObject } from './resource.ts';
 
 /** Which resources something is for; names, kinds and so on are anchored regular expressions. */
 export interface Selector {

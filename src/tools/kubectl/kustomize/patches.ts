@@ -4,20 +4,11 @@ import { fieldSchemaOf, kindOf } from '#api';
 import type { Process } from '#host';
 import { loadRegexps } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
-import { parseDocuments } from '../documents.ts';
+import { isObject, parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Patch } from './kustomization.ts';
-import {
-  identitiesOf,
-  identityText,
-  isObject,
-  isSameIdentity,
-  rememberIdentity,
-  type Identity,
-  type Metadata,
-  type Resource,
-} from './resource.ts';
+import { identitiesOf, identityText, isSameIdentity, rememberIdentity, type Identity, type Metadata, type Resource } from './resource.ts';
 import { isSelected } from './selection.ts';
 import { mergeStrategic } from './strategic.ts';
 

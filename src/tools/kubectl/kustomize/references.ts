@@ -1,8 +1,9 @@
 /** References by name: when a resource's name has changed, everything of the build that names it is changed with it. */
+import { isObject } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { changeField, isSpecFor, partsOf, type FieldSpec } from './field-path.ts';
 import { podSpecPaths } from './pod-templates.ts';
-import { effectiveNamespace, identitiesOf, identityOf, isObject, type Resource } from './resource.ts';
+import { effectiveNamespace, identitiesOf, identityOf, type Resource } from './resource.ts';
 import type { JsonObject } from '#apimachinery';
 
 /** What may name resources of a kind. */

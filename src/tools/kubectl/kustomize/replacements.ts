@@ -2,11 +2,11 @@
 import { deepCopy } from '#apimachinery';
 import type { Process } from '#host';
 import { loadRegexps, type Regexps } from '#stdlib';
-import { parseDocuments } from '../documents.ts';
+import { isObject, parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Replacement, ReplacementOptions, ReplacementTarget, Selector } from './kustomization.ts';
-import { identitiesOf, isObject, type Resource } from './resource.ts';
+import { identitiesOf, type Resource } from './resource.ts';
 import { isSelected } from './selection.ts';
 
 /** `spec.template.spec.containers.[name=web].image` in parts; `\.` is a dot in a name, brackets hold anything. */

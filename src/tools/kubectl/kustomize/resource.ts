@@ -1,6 +1,7 @@
 /** A resource under customisation: the object, the names it has had, and what generators said of it (kustomize's resource.Resource). */
 import { deepCopy, type JsonObject } from '#apimachinery';
 import { kindOf } from '#api';
+import { isObject } from '../documents.ts';
 
 /** Under which name and namespace a resource was known at one stage. */
 export interface Identity {
@@ -31,9 +32,6 @@ export interface Metadata {
   annotations?: Record<string, string>;
   [field: string]: unknown;
 }
-
-/** A map of the JSON world. */
-export const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Group and version of an apiVersion. */
 export function groupVersionOf(apiVersion: string): { group: string; version: string } {

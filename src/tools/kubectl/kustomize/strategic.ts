@@ -3,7 +3,7 @@
  * in the patch's order, and lists of maps are told apart by all of their keys.
  */
 import { deepCopy, deepEqual, untypedSchema, type FieldSchema, type JsonObject } from '#apimachinery';
-import { isObject } from './resource.ts';
+import { isObject } from '../documents.ts';
 
 const DIRECTIVE = '$patch';
 

@@ -1,10 +1,11 @@
 /** What a kustomization does to every resource it meant: namespace, prefix and suffix, labels, annotations, images, replicas. */
 import type { JsonObject } from '#apimachinery';
+import { isObject } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { changeField, isSpecFor, partsOf, type FieldSpec } from './field-path.ts';
 import type { ImageChange, Kustomization } from './kustomization.ts';
 import { templateMetadataPaths } from './pod-templates.ts';
-import { identitiesOf, isClusterScoped, isObject, rememberIdentity, type Resource } from './resource.ts';
+import { identitiesOf, isClusterScoped, rememberIdentity, type Resource } from './resource.ts';
 
 function changeAll(
   resources: readonly Resource[],

@@ -1,6 +1,19 @@
 /** The templates of `-o go-template`: Go's functions, plus kubectl's `exists` and `base64decode`. */
-import { Base64Error, decodeBase64Text } from '#stdlib';
-import { BUILTINS, executeTemplate, fail, goFunction, indexOne, parseTemplate, type GoFunctions, type Template } from '#stdlib/template';
+import { Base64Error, decodeBase64Text, errorMessage } from '#stdlib';
+import {
+  BUILTINS,
+  executeTemplate,
+  fail,
+  goFunction,
+  goText,
+  indexOne,
+  parseTemplate,
+  TemplateError,
+  type GoFunctions,
+  type Template,
+} from '#stdlib/template';
+import { CommandError, PrintError } from '../errors.ts';
+import { toCompactJson } from './json.ts';
 
 function exists(item: unknown, ...keys: unknown[]): boolean {
   let current = item;
@@ -37,3 +50,25 @@ export const parseOutputTemplate = (source: string): Template => parseTemplate('
 /** Throws TemplateError. */
 export const runOutputTemplate = (template: Template, data: unknown, allowMissingKeys: boolean): string =>
   executeTemplate(template, data, { functions: FUNCTIONS, missingKey: allowMissingKeys ? 'invalid' : 'error' });
+
+/** If the template fails halfway, the error carries the output so far and the data. Throws CommandError. */
+export function templateWriter(source: string, allowMissingKeys: boolean): (data: unknown) => string {
+  let template: Template;
+  try {
+    template = parseOutputTemplate(source);
+  } catch (error) {
+    throw new CommandError(`error parsing template ${source}, ${errorMessage(error)}`);
+  }
+  return (data) => {
+    try {
+      return runOutputTemplate(template, data, allowMissingKeys);
+    } catch (error) {
+      if (!(error instanceof TemplateError)) throw error;
+      const help = `Printing more information for debugging the template:\n\ttemplate was:\n\t\t${source}\n\traw data was:\n\t\t${toCompactJson(data)}\n\tobject given to template engine was:\n\t\t${goText(data)}\n\n`;
+      throw new PrintError(
+        `${error.printed}Error executing template: ${error.message}. ${help}`,
+        `error executing template ${JSON.stringify(source)}: ${error.message}`,
+      );
+    }
+  };
+}

@@ -3,13 +3,12 @@ import { type JsonPath, type KubeObject, parseGroupVersion, parseJsonPath, relax
 import { resolvePath } from '#shell';
 import { alignTabs, errorMessage } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
-import { CommandError, PrintError } from '../errors.ts';
+import { CommandError } from '../errors.ts';
 import { withKyamlListed } from '../features.ts';
 import type { Flags } from '../flags.ts';
-import { goSource, goText, TemplateError, type Template } from '#stdlib/template';
-import { parseOutputTemplate, runOutputTemplate } from './go-template.ts';
+import { goSource, goText } from '#stdlib/template';
 import type { Session } from '../session.ts';
-import { toJson, toCompactJson } from './json.ts';
+import { toJson } from './json.ts';
 import { tableLayout } from './layouts.ts';
 
 /** Prints objects one at a time; `text` gives what one object adds to the output. */
@@ -66,33 +65,6 @@ function jsonPathPrinter(template: string, flags: Flags, asJson: boolean): Objec
       } catch (error) {
         throw new CommandError(
           `error executing jsonpath "${template}": Error executing template: ${errorMessage(error)}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSource(object)}\n\n`,
-        );
-      }
-    },
-  };
-}
-
-/** A Go template. What goes wrong in the middle of it is told where the output stopped, with all there is to find the reason. */
-function templatePrinter(source: string, flags: Flags, clean: (object: KubeObject) => KubeObject): ObjectPrinter {
-  let template: Template;
-  try {
-    template = parseOutputTemplate(source);
-  } catch (error) {
-    throw new CommandError(`error parsing template ${source}, ${errorMessage(error)}`);
-  }
-  const allowMissingKeys = flags.on('allow-missing-template-keys');
-  return {
-    isColumns: false,
-    text(object) {
-      const data = clean(object);
-      try {
-        return runOutputTemplate(template, data, allowMissingKeys);
-      } catch (error) {
-        if (!(error instanceof TemplateError)) throw error;
-        const help = `Printing more information for debugging the template:\n\ttemplate was:\n\t\t${source}\n\traw data was:\n\t\t${toCompactJson(data)}\n\tobject given to template engine was:\n\t\t${goText(data)}\n\n`;
-        throw new PrintError(
-          `${error.printed}Error executing template: ${error.message}. ${help}`,
-          `error executing template ${JSON.stringify(source)}: ${error.message}`,
         );
       }
     },
@@ -195,7 +167,8 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
     case 'templatefile': {
       if (argument === undefined || argument === '') throw new CommandError('template format specified but no template given');
       const source = format.endsWith('file') ? fileText(session, argument, '') : argument;
-      return templatePrinter(source, flags, clean);
+      const write = session.templateWriter!(source, flags.on('allow-missing-template-keys'));
+      return { isColumns: false, text: (object) => write(clean(object)) };
     }
     case 'custom-columns':
       return forGet ? columnsPrinter(argument ?? '', flags.on('no-headers')) : unknown();

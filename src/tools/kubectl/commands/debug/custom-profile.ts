@@ -1,11 +1,10 @@
 /** kubectl debug --custom: a partial container spec that is merged into the debugging container. */
 import { applyStrategicMergePatch, type JsonObject } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { resolvePath } from '#shell';
 import type { Invocation } from '../../command.ts';
-import { parseDocuments } from '../../documents.ts';
+import { isObject, parseDocuments } from '../../documents.ts';
 import { CommandError } from '../../errors.ts';
-import { isObject } from '../../kustomize/resource.ts';
 
 const FIXED_FIELDS = ['name', 'command', 'image', 'lifecycle', 'volumeDevices'];
 
@@ -31,7 +30,7 @@ export function customized<T extends { name: string }>(invocation: Invocation, c
   const merged = applyStrategicMergePatch(
     podWith(container),
     podWith({ ...profile, name: container.name }),
-    fieldSchemaOf(kindOf('v1', 'Pod')!),
+    patchSchemaOf({ apiVersion: 'v1', kind: 'Pod' })!,
   );
   return (merged as unknown as { spec: { containers: [T] } }).spec.containers[0];
 }

@@ -1,6 +1,6 @@
 /** kubectl debug: an ephemeral container in a pod, a copy of a pod to look into, or a pod on a node. */
 import { createTwoWayMergePatch, deepCopy, type JsonObject, type KubeObject } from '#apimachinery';
-import { fieldSchemaOf, kindOf, type Container, type EphemeralContainer, type Pod } from '#api';
+import { patchSchemaOf, type Container, type EphemeralContainer, type Pod } from '#api';
 import { randomSuffix } from '#host';
 import { defineFlag, filenameFlags } from '../../common-flags.ts';
 import type { Command, Invocation } from '../../command.ts';
@@ -82,7 +82,11 @@ async function addEphemeral(invocation: Invocation, pod: Pod): Promise<Debugged>
     ...(pod.spec?.ephemeralContainers ?? []).filter((one) => one.name !== name),
     customized(invocation, container),
   ];
-  const patch = createTwoWayMergePatch(pod as unknown as JsonObject, after as unknown as JsonObject, fieldSchemaOf(kindOf('v1', 'Pod')!));
+  const patch = createTwoWayMergePatch(
+    pod as unknown as JsonObject,
+    after as unknown as JsonObject,
+    patchSchemaOf({ apiVersion: 'v1', kind: 'Pod' })!,
+  );
   const path = pathOf(await session.discovery.resourceOf('pods'), pod.metadata.namespace, pod.metadata.name, 'ephemeralcontainers');
   const changed = await session.json<Pod>({ method: 'PATCH', path, contentType: PATCH_TYPES.strategic, body: patch });
   return { pod: changed, container: name };

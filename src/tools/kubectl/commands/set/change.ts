@@ -1,6 +1,6 @@
 /** What the verbs below `kubectl set` share: each object's pod spec is changed on a copy, and the difference sent as a patch. */
 import { createTwoWayMergePatch, deepCopy, StatusError, type JsonObject, type KubeObject } from '#apimachinery';
-import { fieldSchemaOf, kindOf } from '#api';
+import { patchSchemaOf } from '#api';
 import { compileGlob } from '#stdlib';
 import type { Invocation } from '../../command.ts';
 import { dryRunOf } from '../../dry-run.ts';
@@ -59,9 +59,9 @@ export async function saveChange(invocation: Invocation, info: Info, changed: Ku
   const { flags } = invocation;
   const after = withChangeCause(invocation, changed);
   const dryRun = dryRunOf(flags);
-  const kind = kindOf(info.object.apiVersion, info.object.kind);
-  if (!kind) throw new CommandError(`no kind "${info.object.kind}" is registered for version "${info.object.apiVersion}"`);
-  const patch = createTwoWayMergePatch(info.object as unknown as JsonObject, after as unknown as JsonObject, fieldSchemaOf(kind));
+  const schema = patchSchemaOf(info.object);
+  if (!schema) throw new CommandError(`no kind "${info.object.kind}" is registered for version "${info.object.apiVersion}"`);
+  const patch = createTwoWayMergePatch(info.object as unknown as JsonObject, after as unknown as JsonObject, schema);
   const isEmpty = Object.keys(patch).length === 0;
   if (isEmpty && !messages.printsUnchanged) return;
   if (flags.on('local') || dryRun === 'client') return report(invocation, info, after, messages.done);

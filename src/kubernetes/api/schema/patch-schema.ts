@@ -1,0 +1,20 @@
+/** A client needs only a kind's structure for a strategic patch. This finds it without loading the kinds and their validation. */
+import type { FieldSchema } from '#apimachinery';
+import { schemaNamed } from './compile.ts';
+import facts from './facts.json' with { type: 'json' };
+
+/** The schemas are named after the first word of their group. A test compares this list with the kinds. */
+const GROUPS = `apps autoscaling batch policy admissionregistration.k8s.io apiextensions.k8s.io apiregistration.k8s.io certificates.k8s.io
+coordination.k8s.io discovery.k8s.io events.k8s.io flowcontrol.apiserver.k8s.io networking.k8s.io node.k8s.io rbac.authorization.k8s.io
+resource.k8s.io scheduling.k8s.io storage.k8s.io`;
+
+/** These have a schema, but the API server doesn't store them. */
+const NOT_STORED = /^(Binding|Eviction|Scale|MutatingAdmissionPolicy.*|.*List)$/;
+
+/** Returns the structure of a built-in kind, or undefined for any other kind. */
+export function patchSchemaOf({ apiVersion, kind }: { readonly apiVersion: string; readonly kind: string }): FieldSchema | undefined {
+  if (apiVersion !== 'v1' && !GROUPS.split(/\s/).some((group) => apiVersion.startsWith(`${group}/`))) return undefined;
+  const name = apiVersion === 'v1' ? `core.v1.${kind}` : `${apiVersion.replace(/(\.[^/]*)?\//, '.')}.${kind}`;
+  const schema = name in facts.schemas && !NOT_STORED.test(kind) ? schemaNamed(name) : undefined;
+  return schema?.field('kind') && schema.field('metadata') ? schema : undefined;
+}
