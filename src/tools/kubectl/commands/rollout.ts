@@ -134,7 +134,7 @@ async function undo(invocation: Invocation, info: Info): Promise<void> {
   if (revisions.at(-1) === target)
     return report(invocation, info, info.object, `skipped rollback (current template already matches revision ${target.revision})`);
   const dryRun = dryRunOf(flags);
-  if (dryRun === 'client') return report(invocation, info, info.object, templateText(invocation, target));
+  if (dryRun === 'client') return report(invocation, info, info.object, await templateText(invocation, target));
   await sendPatch(invocation, info, target.patch, target.patchType);
   await report(invocation, info, info.object, 'rolled back');
 }
