@@ -2,7 +2,7 @@
 import type { WorkerEntry } from '#host/browser';
 import type { StartWorker } from './start-worker.ts';
 
-const ENTRIES: readonly WorkerEntry[] = ['clock', 'control-plane-host', 'worker-host', 'workstation'];
+const ENTRIES: readonly WorkerEntry[] = ['control-plane-host', 'worker-host', 'workstation', 'clock', 'memory-disks'];
 
 /** The returned `start` hands out a waiting worker before it starts another. */
 export function withEarlyWorkers(start: StartWorker): { start: StartWorker; startEarly(): void; endUnused(): void } {

@@ -34,6 +34,8 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
   let timeout: ReturnType<typeof setTimeout> | undefined;
   let waitsUntilMs = Infinity;
   let round = 0;
+  /** What the keeper knows from the last report. Each of its messages asks for a new one. */
+  let reported: { readonly nextAtMs: number | undefined; readonly balance: number } | undefined;
   let isAdvancing = false;
   let willWait = false;
   let lastCheckMs = realNowMs();
@@ -84,6 +86,10 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
     const { isIdle, card } = machine();
     if (mode.kind !== 'granted' || isAdvancing || !isIdle) return;
     const nextAtMs = machine().nextTimerAtMs();
+    const balance = card.sent - card.received;
+    // The keeper only adds up the balances, so a machine that has answered one frame with another has no news.
+    if (reported?.balance === balance && reported.nextAtMs === nextAtMs) return;
+    reported = { nextAtMs, balance };
     send({
       kind: 'idle',
       round,
@@ -139,6 +145,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
     attach(newPort, onMode) {
       port = newPort;
       turns.listen<KeeperMessage>(port, (data) => {
+        reported = undefined;
         // A turn of the queue, whose end reports.
         if (data.kind === 'ask') return machine().queue.enqueue(() => undefined);
         if (data.kind !== 'grant') {
