@@ -51,8 +51,7 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
   programs.set('edit', edit);
   programs.set('download', download);
   programs.set('yq', yq);
-  // man lists a tool's options, which its loader doesn't declare.
-  addTool('man', ({ commonTools }) => manWith(new Map([...programs, ...commonTools()])));
+  programs.set('man', manWith(programs));
   addTool('ssh', ({ ssh }) => ssh);
   programs.set(
     'etcdutl',

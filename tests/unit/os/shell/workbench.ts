@@ -13,6 +13,7 @@ import {
 } from '#host';
 import { busyboxPrograms, createShellSession, genericPrograms, runInteractive, shell, type ShellSession } from '#shell';
 import { loadRegexps } from '#stdlib';
+import { PROGRAM_GROUPS } from '../../../../src/os/shell/programs/index.ts';
 
 const emptyDisk = (): Disk => ({
   log: () => ({ append: () => Promise.resolve(), compactTo: () => Promise.resolve(), read: () => Promise.resolve([]) }),
@@ -63,6 +64,7 @@ export async function createWorkbench(
   env: Readonly<Record<string, string>> = {},
   wallMs = Date.UTC(2026, 10, 20, 10, 0, 0),
 ): Promise<Workbench> {
+  const imports: Promise<unknown>[] = [];
   const machine = createMachine(
     { name: 'workstation', address: '10.0.0.5', zone: 'a', seed: 'test', incarnation: 1, wallMs },
     {
@@ -72,6 +74,11 @@ export async function createWorkbench(
       transmit: () => false,
       requestLink: () => undefined,
       asset: (name) => Promise.reject(new Error(`no asset ${name}`)),
+      load(importer) {
+        const loading = importer();
+        imports.push(loading);
+        return loading;
+      },
       onTimerSet: () => undefined,
     },
   );
@@ -93,14 +100,18 @@ export async function createWorkbench(
       if (step > MAX_STEPS) throw new Error('the line did not end');
       await machine.advanceTo(machine.timers.nowMs);
       await new Promise((resolve) => setImmediate(resolve));
+      if (imports.length > 0) {
+        await Promise.allSettled(imports.splice(0));
+        continue;
+      }
       const next = machine.nextTimerAtMs();
       if (!settled && next !== undefined && machine.isIdle) await machine.advanceTo(Math.min(next, machine.timers.nowMs + STEP_MS));
     }
     return promise;
   };
   const process = await drive(started);
-  // Importing takes real time, which `drive` doesn't wait for.
-  await loadRegexps();
+  // Importing takes real time, which tests that count turns don't wait for.
+  await Promise.all([loadRegexps(), ...PROGRAM_GROUPS.map(({ load }) => machine.loadModule(load))]);
   const session = createShellSession(process, { programs: testPrograms(more) });
   const alone = (line: string, name: 'bash' | 'dash' | 'busybox' = 'bash'): Promise<Ran> => {
     const home = '/home/student';
