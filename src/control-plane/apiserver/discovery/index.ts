@@ -1,7 +1,7 @@
 /** Serves discovery: /, /api, /apis, /version and below, in the representation the client prefers. */
 import type { Kind } from '#api';
 import { failure } from '#apimachinery';
-import { header, type HttpAnswer } from '#host';
+import { header, type HttpAnswer, hashText } from '#host';
 import { toHex } from '../authentication/encoding.ts';
 import type { RemoteVersion } from '../aggregation/remote.ts';
 import type { Core, Exchange } from '../core.ts';
@@ -41,7 +41,8 @@ function aggregatedAnswer(core: Core, exchange: Exchange, remote?: readonly Remo
   if (!exchange.release.has('omitsUnsetCreationTimestamp'))
     for (const { metadata } of items) Object.assign(metadata, { creationTimestamp: null });
   const body = `${JSON.stringify({ ...document, items })}\n`;
-  const digest = toHex(core.crypto.sha256(body)).toUpperCase();
+  // SHA-256 of the whole document is slow in JavaScript, and a checksum tells its versions apart just as well.
+  const digest = toHex(core.crypto.sha256(`${body.length} ${hashText(body)}`)).toUpperCase();
   const etag = `"${digest}${digest}"`;
   const headers: [string, string][] = [
     ['content-type', aggregatedType],

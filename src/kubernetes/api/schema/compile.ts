@@ -258,15 +258,21 @@ const compilerOf = memoize((minor: Minor | undefined) => compiled(minor && relea
 /** The part of schema names the facts leave out. */
 const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.pkg\.apis|kube-aggregator\.pkg\.apis)\./;
 
+export const shortNameOf = (name: string): string => name.replace(sharedPrefix, '');
+
+/** Returns a struct's fields as the facts write them, without compiling them. Other types have none. */
+export const fieldFactsOf = (shortName: string, release?: Release): ReadonlyMap<string, string> =>
+  new Map(fieldTextsOf(source[shortName]!, release));
+
 /** Whether a release has a type, such as "io.k8s.api.resource.v1.DeviceClass". */
 export function hasSchema(name: string, release: Release): boolean {
-  const since = source[name.replace(sharedPrefix, '')]?.since;
+  const since = source[shortNameOf(name)]?.since;
   return !since || release.includes(since);
 }
 
 /** Returns a type such as "io.k8s.api.core.v1.Pod" as one release knows it, or with the fields of all. Throws for an unknown name. */
 export function schemaNamed(name: string, release?: Release): SchemaNode {
-  const node = compilerOf(release?.minor)(name.replace(sharedPrefix, ''));
+  const node = compilerOf(release?.minor)(shortNameOf(name));
   if (!node) throw new Error(`there is no schema named ${name}`);
   return node;
 }

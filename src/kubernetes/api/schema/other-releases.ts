@@ -1,45 +1,55 @@
 // API servers of several releases share one etcd during an upgrade, and objects outlive the release that wrote them. A real server
 // decodes each stored object into its own types. The lab serves the stored JSON, so it removes what those types wouldn't hold.
-import type { Release } from '#releases';
-import { schemaNamed } from './compile.ts';
-import type { SchemaNode } from './schema-node.ts';
+import { type Release, releaseNamed, type Minor } from '#releases';
 import { memoize } from '#stdlib';
+import { fieldFactsOf, shortNameOf } from './compile.ts';
+import { unsetValuesOf } from './go-fields.ts';
 
 /** A step names a field that the release lacks, one that it omits while it's null, or one that leads to more steps. */
-interface Step {
-  readonly field: string;
-  readonly action: 'drop' | 'drop-null' | 'enter';
-}
+type Step =
+  | { readonly field: string; readonly action: 'drop' | 'drop-null' }
+  | { readonly field: string; readonly action: 'enter'; readonly steps: readonly Step[]; readonly depth: number };
+
+/** This matches a field that holds a named type, inside any number of lists and maps. */
+const REFERENCE = /^!?([[{]*)@([^|]+)/;
 
 /** Only a few paths of an object differ between releases, so they're found once for each struct of a release. */
-const planOf = memoize<SchemaNode['fields'], { steps?: Step[] }>(() => ({}));
+const plansOf = memoize<Minor, Map<string, readonly Step[]>>(() => new Map());
 
-function stepsOf(node: SchemaNode): readonly Step[] {
-  const inner = node.items ?? node.values;
-  if (node.type !== 'struct') return inner ? stepsOf(inner) : [];
-  const plan = planOf(node.fields);
-  if (plan.steps) return plan.steps;
+/** This reads the raw facts, because a starting server would otherwise compile almost every schema twice. */
+function stepsOf(struct: string, minor: Minor): readonly Step[] {
+  const known = plansOf(minor).get(struct);
+  if (known) return known;
   // Types refer to each other in circles, so the list is stored before it's filled.
-  const steps: Step[] = (plan.steps = []);
-  const whole = schemaNamed(node.structName);
-  for (const field of whole.fields.keys()) {
-    const own = node.field(field);
-    if (!own) steps.push({ field, action: 'drop' });
-    else if (whole.unsetValues?.[field] !== node.unsetValues?.[field]) steps.push({ field, action: 'drop-null' });
-    else if (stepsOf(own).length > 0) steps.push({ field, action: 'enter' });
+  const steps: Step[] = [];
+  plansOf(minor).set(struct, steps);
+  const release = releaseNamed(minor);
+  const own = fieldFactsOf(struct, release);
+  const omitted = unsetValuesOf(struct, release) ? undefined : unsetValuesOf(struct, undefined);
+  for (const field of fieldFactsOf(struct).keys()) {
+    const text = own.get(field);
+    if (text === undefined) steps.push({ field, action: 'drop' });
+    else if (omitted && field in omitted) steps.push({ field, action: 'drop-null' });
+    else {
+      const match = REFERENCE.exec(text);
+      if (!match) continue;
+      const inner = stepsOf(match[2]!, minor);
+      if (inner.length > 0) steps.push({ field, action: 'enter', steps: inner, depth: match[1]!.length });
+    }
   }
   return steps;
 }
 
-function prune(value: unknown, node: SchemaNode): number {
+/** `depth` counts the lists and maps around the structs that the steps apply to. */
+function prune(value: unknown, steps: readonly Step[], depth: number): number {
   if (typeof value !== 'object' || value === null) return 0;
-  const inner = node.items ?? node.values;
-  if (inner) return Object.values(value).reduce((count: number, each) => count + prune(each, inner), 0);
+  if (depth > 0) return Object.values(value).reduce((count: number, each) => count + prune(each, steps, depth - 1), 0);
   const object = value as Record<string, unknown>;
   let count = 0;
-  for (const { field, action } of stepsOf(node)) {
-    if (action === 'enter') count += prune(object[field], node.field(field)!);
-    else if (action === 'drop' ? field in object : object[field] === null) {
+  for (const step of steps) {
+    const { field } = step;
+    if (step.action === 'enter') count += prune(object[field], step.steps, step.depth);
+    else if (step.action === 'drop' ? field in object : object[field] === null) {
       delete object[field];
       count++;
     }
@@ -49,4 +59,4 @@ function prune(value: unknown, node: SchemaNode): number {
 
 /** Removes what only other releases write from an object of the named type, in place. Returns whether there was any. */
 export const dropOfOtherReleases = (type: string, object: object, release: Release): boolean =>
-  prune(object, schemaNamed(type, release)) > 0;
+  prune(object, stepsOf(shortNameOf(type), release.minor), 0) > 0;

@@ -11,6 +11,7 @@ import { generateRsa, isRsa, rsaPublicKeyOf, signRsa, verifyRsa } from './rsa.ts
 import { derNull } from './signatures.ts';
 import { makeCertificateRequest, parseCertificateRequest } from './certificate-request.ts';
 import { derPublicKey, isSignedBy, issueCertificate, parseCertificate, publicKeyOf } from './x509.ts';
+import { createNewest } from './newest.ts';
 
 const toPem = (label: string, bytes: Uint8Array): string =>
   `-----BEGIN ${label}-----\n${encodeBase64(bytes).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
@@ -62,6 +63,8 @@ function decoding<T>(decode: () => T): T {
 
 /** Creates cryptography that draws its keys and serial numbers from `random`. */
 export function createCrypto(random: Random): Crypto {
+  // The components of a node read the same few CA files dozens of times while they start.
+  const parsed = createNewest<readonly Certificate[]>();
   return {
     generateKey: () => keyOf(ecdsa.secretFrom(random.bytes(SECRET_SEED_BYTES))),
     generateRsaKey: (bits) => keyOf(generateRsa(bits, (length) => random.bytes(length))),
@@ -82,7 +85,11 @@ export function createCrypto(random: Random): Crypto {
       return parseCertificateRequest(block);
     },
     certificatesToPem: (certificates) => certificates.map((certificate) => toPem('CERTIFICATE', certificate.der)).join(''),
-    certificatesFromPem: (pem): Certificate[] => decoding(() => fromPem(pem, 'CERTIFICATE').map(parseCertificate)),
+    certificatesFromPem(pem) {
+      const certificates = parsed.get(pem) ?? decoding(() => fromPem(pem, 'CERTIFICATE').map(parseCertificate));
+      parsed.set(pem, certificates);
+      return [...certificates];
+    },
     keyToPem: (key) =>
       isRsa(key.secret)
         ? toPem(
