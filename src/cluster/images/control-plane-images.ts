@@ -1,7 +1,7 @@
 /** The images only the control plane's hosts carry: etcd, kube-apiserver and the controller managers, as their manifests name them. */
-import { kubeApiserver, apiServerFlags } from '#apiserver';
+import { kubeApiserver } from '#apiserver';
 import type { Catalog } from '#containerd/oci';
-import { kubeControllerManager, controllerManagerFlags } from '#controllers';
+import { kubeControllerManager } from '#controllers';
 import { etcd } from '#etcd';
 import { CLOUD_MANAGER_REPOSITORY } from '#provisioning';
 import { lazyAddon } from '../lazy/programs.ts';
@@ -20,7 +20,7 @@ export const controlPlaneCatalog = (kubernetesVersion: string): Catalog =>
       name: 'kube-apiserver',
       about:
         'The API server checks and stores the objects of the API and answers requests for them; every other component goes through it.',
-      flags: apiServerFlags,
+      flags: async () => (await import('../lazy/flag-help.ts')).apiServerFlags,
       program: kubeApiserver,
       sizeBytes: 30_071_307,
       cpuMillis: 40,
@@ -29,7 +29,7 @@ export const controlPlaneCatalog = (kubernetesVersion: string): Catalog =>
     kubernetesImage(kubernetesVersion, {
       name: 'kube-controller-manager',
       about: 'The controller manager runs the loops that bring the cluster from the state it is in to the state that is asked for.',
-      flags: controllerManagerFlags,
+      flags: async () => (await import('../lazy/flag-help.ts')).controllerManagerFlags,
       printsUsage: true,
       program: kubeControllerManager,
       sizeBytes: 27_635_030,

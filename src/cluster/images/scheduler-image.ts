@@ -1,6 +1,6 @@
 /** The image of kube-scheduler: a control plane boots from it, other nodes load it when they are asked to. */
 import type { CatalogImage } from '#images';
-import { kubeScheduler, schedulerFlags } from '#scheduler';
+import { kubeScheduler } from '#scheduler';
 import { kubernetesImage } from './component-image.ts';
 
 /** For `kubernetesVersion`. */
@@ -8,7 +8,7 @@ export const schedulerImage = (kubernetesVersion: string): CatalogImage =>
   kubernetesImage(kubernetesVersion, {
     name: 'kube-scheduler',
     about: 'The scheduler finds a node for each pod: it filters those where the pod may run, and takes the best of them.',
-    flags: schedulerFlags,
+    flags: async () => (await import('../lazy/flag-help.ts')).schedulerFlags,
     printsUsage: true,
     program: kubeScheduler,
     sizeBytes: 21_775_548,

@@ -17,6 +17,7 @@ import { resourceSliceValidation } from './resource/resourceslice-validation.ts'
 import { webhookValidation } from './admissionregistration/webhook-validation.ts';
 import { policyValidation, policyBindingValidation } from './admissionregistration/policy-validation.ts';
 import { definitionValidation } from './apiextensions/definition-validation.ts';
+import { attachmentValidation } from './storage/volumeattachment-validation.ts';
 
 const validations: Readonly<Record<string, Validation>> = {
   'v1.Job': jobValidation,
@@ -24,6 +25,7 @@ const validations: Readonly<Record<string, Validation>> = {
   'v2.HorizontalPodAutoscaler': autoscalerValidation,
   'v1.HorizontalPodAutoscaler': autoscalerV1Validation,
   'v1.PersistentVolume': persistentVolumeValidation,
+  'v1.VolumeAttachment': attachmentValidation,
   'v1.LimitRange': limitRangeValidation,
   'v1.ResourceQuota': resourceQuotaValidation,
   'v1.Ingress': ingressValidation,

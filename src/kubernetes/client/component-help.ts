@@ -1,14 +1,14 @@
 /** What a component says of itself when asked on its command line: `--version` and `-h`. Anything else starts it. */
-import { hasFlag } from './component-flags.ts';
-import type { Process, Program } from '#host';
+import type { Process, Program, Importer } from '#host';
 import { FlagError } from '#stdlib';
+import { hasFlag } from './component-flags.ts';
 
 /** A component as its help shows it. */
 export interface ComponentManual {
   readonly name: string;
   readonly about: string;
-  /** Each flag is a line `name|type|default|description`. A line without `|` is a group's heading. */
-  readonly flags: string;
+  /** Each flag is a line `name|type|default|description`. A line without `|` is a group's heading. A long list loads on first use. */
+  readonly flags: string | Importer<string>;
   /** Whether a wrong flag is answered with the whole help, as cobra does unless it is told not to. */
   readonly printsUsage?: boolean;
 }
@@ -23,8 +23,9 @@ function flagLine(line: string): { head: string; text: string } {
 const GLOBAL = ['Global flags:', 'help|||help for COMPONENT', 'version|version[=true]||print the version and end'];
 
 /** The text of `-h`. */
-function helpText({ name, about, flags }: ComponentManual): string {
-  const lines = [...flags.split('\n'), ...GLOBAL.map((line) => line.replace('COMPONENT', name))];
+async function helpText(process: Process, { name, about, flags }: ComponentManual): Promise<string> {
+  const list = typeof flags === 'string' ? flags : await process.load(flags);
+  const lines = [...list.split('\n'), ...GLOBAL.map((line) => line.replace('COMPONENT', name))];
   const heads = lines.filter((line) => line.includes('|')).map((line) => flagLine(line).head.length);
   const width = Math.max(...heads) + 3;
   const body = lines.map((line) => {
@@ -40,7 +41,7 @@ export const withHelp =
   (program: Program, manual: ComponentManual): Program =>
   async (process) => {
     if (!hasFlag('help', process.argv)) return program(process);
-    await process.stdout.write(helpText(manual));
+    await process.stdout.write(await helpText(process, manual));
     return 0;
   };
 
@@ -52,7 +53,7 @@ const withFlagErrors =
       return await program(process);
     } catch (error) {
       if (!(error instanceof FlagError)) throw error;
-      const usage = manual.printsUsage ? `${helpText(manual).slice(manual.about.length + 2)}\n` : '';
+      const usage = manual.printsUsage ? `${(await helpText(process, manual)).slice(manual.about.length + 2)}\n` : '';
       await process.stderr.write(`${usage}Error: ${error.message}\n`);
       return 1;
     }

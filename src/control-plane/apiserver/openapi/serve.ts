@@ -4,7 +4,11 @@ import { header, type HttpAnswer } from '#host';
 import type { Core, Exchange } from '../core.ts';
 import { acceptClauses } from '../media-types.ts';
 import type { EncodedDocument, OpenApiDocuments } from './documents.ts';
-import { OPENAPI_V2_PROTOBUF, OPENAPI_V2_PROTOBUF_ANSWER } from './version2-protobuf.ts';
+
+/** The media type of the answer (the one asked for has an @ where this has its third dot). */
+const OPENAPI_V2_PROTOBUF_ANSWER = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
+/** The media type, as kubectl asks for it. */
+const OPENAPI_V2_PROTOBUF = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
 
 /** What the v2 document depends on. */
 const BOTH_ENCODINGS = 'Accept-Encoding, Accept';

@@ -3,11 +3,6 @@
  * reads is written: title, version and definitions; the paths are in the JSON form.
  */
 
-/** The media type of the answer (the one asked for has an @ where this has its third dot). */
-export const OPENAPI_V2_PROTOBUF_ANSWER = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
-/** The media type, as kubectl asks for it. */
-export const OPENAPI_V2_PROTOBUF = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
-
 type Json = Readonly<Record<string, unknown>>;
 
 const encoder = new TextEncoder();

@@ -10,7 +10,6 @@ import {
   path,
   required,
   semanticEqual,
-  tooLong,
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
@@ -19,25 +18,14 @@ import { goSyntax } from '../go/syntax.ts';
 import type { PersistentVolume } from '../types.ts';
 import { validateAccessModes, volumeModes } from './access-modes.ts';
 import { validateNodeSelector } from './scheduling-validation.ts';
-import { hasNoBacksteps, sharedSourceChecks, validateIscsi, type Source } from './shared-volume-sources.ts';
+import { hasNoBacksteps, sharedSourceChecks, validateIscsi, type Source, validateDriverName } from './shared-volume-sources.ts';
 import { equalAs } from '../schema/semantic-equality.ts';
 import type { Validation } from '../kind.ts';
 
 type Spec = NonNullable<PersistentVolume['spec']>;
 
 const at = path('spec');
-
-const maxDriverName = 63;
 const csiSecrets = ['controllerPublishSecretRef', 'controllerExpandSecretRef', 'nodePublishSecretRef', 'nodeExpandSecretRef'] as const;
-
-/** Checks the name of a CSI driver, in which case doesn't matter. */
-export function validateDriverName(field: FieldPath, name: string): FieldError[] {
-  return [
-    ...(name ? [] : [required(field)]),
-    ...(name.length > maxDriverName ? [tooLong(field, maxDriverName)] : []),
-    ...validateFormat(field, name, (text) => isDns1123Subdomain(text.toLowerCase())),
-  ];
-}
 
 function validateCsi(csi: NonNullable<Spec['csi']>, field: FieldPath): FieldError[] {
   return [

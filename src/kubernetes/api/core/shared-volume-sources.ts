@@ -1,5 +1,15 @@
 // Validation of the volume sources that pods and PersistentVolumes have in common. The lab can mount only hostPath and nfs of them.
-import { invalid, isDns1123Label, isInRange, notSupported, required, type FieldError, type FieldPath } from '#apimachinery';
+import {
+  invalid,
+  isDns1123Label,
+  isInRange,
+  notSupported,
+  required,
+  type FieldError,
+  type FieldPath,
+  isDns1123Subdomain,
+  tooLong,
+} from '#apimachinery';
 import { validateEnum, validateFormat, validateRequired } from '../field-rules.ts';
 import type { Volume } from '../types.ts';
 
@@ -125,3 +135,14 @@ export const sharedSourceChecks = {
   ],
   scaleIO: requires('gateway', 'system', 'volumeName'),
 } satisfies Partial<SourceChecks>;
+
+const maxDriverName = 63;
+
+/** Checks the name of a CSI driver, in which case doesn't matter. */
+export function validateDriverName(field: FieldPath, name: string): FieldError[] {
+  return [
+    ...(name ? [] : [required(field)]),
+    ...(name.length > maxDriverName ? [tooLong(field, maxDriverName)] : []),
+    ...validateFormat(field, name, (text) => isDns1123Subdomain(text.toLowerCase())),
+  ];
+}

@@ -18,8 +18,7 @@ import type { Volume } from '../types.ts';
 import { validateFieldRef, validateResourceFieldRef } from './env-validation.ts';
 import { validateLocalPath } from './mount-validation.ts';
 import { validateClaimSpec } from './persistentvolumeclaim.ts';
-import { requires, sharedSourceChecks, type Source, type SourceChecks } from './shared-volume-sources.ts';
-import { validateDriverName } from './persistentvolume-validation.ts';
+import { requires, sharedSourceChecks, type Source, type SourceChecks, validateDriverName } from './shared-volume-sources.ts';
 
 const volumeFieldPaths = ['metadata.annotations', 'metadata.labels', 'metadata.name', 'metadata.namespace', 'metadata.uid'];
 const maxMode = 0o777;

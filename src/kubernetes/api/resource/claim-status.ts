@@ -13,7 +13,7 @@ import {
   type FieldPath,
 } from '#apimachinery';
 import { canonicalCidr } from '../address-rules.ts';
-import { validateDriverName } from '../core/persistentvolume-validation.ts';
+import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { validateNodeSelector } from '../core/scheduling-validation.ts';
 import { validateEnum, validateFormat, validateRequired } from '../field-rules.ts';
 import { goSyntax } from '../go/syntax.ts';

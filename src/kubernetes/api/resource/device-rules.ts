@@ -14,7 +14,7 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
-import { validateDriverName } from '../core/persistentvolume-validation.ts';
+import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { validateFormat } from '../field-rules.ts';
 import type { ValidationContext } from '../kind.ts';
 import type { Added } from '../schema/added-types.ts';

@@ -1,6 +1,6 @@
 // This file validates ResourceSlices. The API server loads it on first use.
 import { invalid, isDns1123Label, isDns1123Subdomain, path, required, type FieldError, type FieldPath } from '#apimachinery';
-import { validateDriverName } from '../core/persistentvolume-validation.ts';
+import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { validateNodeSelector } from '../core/scheduling-validation.ts';
 import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { goSyntax } from '../go/syntax.ts';

@@ -1,6 +1,6 @@
 // CSINode: the storage drivers of a node (registry/storage/csinode); its kubelet keeps it.
 import { duplicate, invalid, isQualifiedName, path, required, type FieldError, type FieldPath } from '#apimachinery';
-import { validateDriverName } from '../core/persistentvolume-validation.ts';
+import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { defineKind } from '../define-kind.ts';
 import { validateFormat, validateImmutable } from '../field-rules.ts';
 import { ageColumn, integerColumn, nameColumn } from '../tables.ts';
