@@ -36,7 +36,7 @@ export function explainPod(pod: PodObject, allEvents: readonly EventObject[], no
     return [texts.nodeLost(spec.nodeName)];
   if (metadata.deletionTimestamp) return [];
   // A notice about a field doesn't explain why a pod isn't ready.
-  const aboutFailures = events.filter(({ message }) => !message?.startsWith('The field '));
+  const aboutFailures = events.filter(({ message = '' }) => !/^The field\b/.test(message));
   const isPrepared = status.phase !== 'Pending' || conditionHolds(status.conditions, 'PodReadyToStartContainers');
   return [
     ...(isPrepared ? [] : explainSetup(events)),
