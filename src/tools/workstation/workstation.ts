@@ -60,37 +60,31 @@ const ENVIRONMENT = {
   EDITOR: 'vi',
 };
 
-/** Shows the commands of all terminals and sessions. It hides their holders, because a killed one would leave its terminal hanging. */
-function commandsUnder(init: Process): NonNullable<Process['userProcesses']> {
+/** Shows the commands of the holders that aren't hidden. It omits the holders, because a killed one would leave its terminal hanging. */
+function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean): NonNullable<Process['userProcesses']> {
   const kernel = init.kernel!;
-  const processes = () => kernel.processes().filter(({ parentPid }) => parentPid > init.pid);
+  const processes = () => {
+    const commands = kernel.processes().filter(({ parentPid }) => parentPid > init.pid);
+    const parents = new Map(commands.map(({ pid, parentPid }) => [pid, parentPid]));
+    const holderOf = (pid: number): number => (parents.has(pid) ? holderOf(parents.get(pid)!) : pid);
+    return commands.filter(({ pid }) => !isHidden(holderOf(pid)));
+  };
   return { processes, signal: (pid, signal) => processes().some((info) => info.pid === pid) && kernel.signal(pid, signal) };
 }
 
-/** A process that lives until told: the holder of a session or a terminal. */
-function startHolder(
-  init: Process,
-  uplink: downloads.Uplink,
-  checkpointKey: string,
-): Promise<{ process: Process; end: (code: number) => void }> {
-  return new Promise((resolve) => {
-    init.spawn(
-      (process) =>
-        new Promise<number>((end) => {
-          resolve({ process, end });
-        }),
-      {
-        name: 'bash',
-        argv: ['bash'],
-        isUser: true,
-        uplink,
-        userProcesses: commandsUnder(init),
-        checkpointKey,
-        env: ENVIRONMENT,
-        cwd: HOME,
-      },
-    );
-  });
+/** Starts the process that holds a session or a terminal until `end` is called. No other shell sees a private holder's commands. */
+type StartHolder = (checkpointKey: string, isPrivate?: boolean) => Promise<{ process: Process; end: (code: number) => void }>;
+
+function createHolders(init: Process, uplink: downloads.Uplink): StartHolder {
+  const privatePids = new Set<number>();
+  return (checkpointKey, isPrivate) =>
+    new Promise((resolve) => {
+      const hold = (process: Process) => new Promise<number>((end) => resolve({ process, end }));
+      const userProcesses = commandsUnder(init, (other): boolean => other !== pid && privatePids.has(other));
+      const options = { name: 'bash', argv: ['bash'], isUser: true, uplink, userProcesses, checkpointKey, env: ENVIRONMENT, cwd: HOME };
+      const { pid } = init.spawn(hold, options);
+      if (isPrivate) privatePids.add(pid);
+    });
 }
 
 function writerTo(fd: 1 | 2, onOutput: (fd: 1 | 2, text: string) => Promise<void>): ByteWriter {
@@ -123,11 +117,12 @@ interface HeldSession {
   readonly end: (code: number) => void;
 }
 
-function createRuns(init: Process, uplink: downloads.Uplink, programs: () => Programs): Pick<Workstation, 'run' | 'interrupt'> {
+function createRuns(startHolder: StartHolder, programs: () => Programs): Pick<Workstation, 'run' | 'interrupt'> {
   const sessions = new Map<string, Promise<HeldSession>>();
   const runs = new Map<string, AbortController>();
   const open = async (name: string): Promise<HeldSession> => {
-    const { process, end } = await startHolder(init, uplink, `session/${name}`);
+    // Lessons, add-ons and views run in named sessions, and a learner's `pkill kubectl` must not end their commands.
+    const { process, end } = await startHolder(`session/${name}`, name !== 'default');
     const shell = createShellSession(process, { programs: programs() });
     await keepShellState(shell);
     return { shell, end };
@@ -175,8 +170,7 @@ function createRuns(init: Process, uplink: downloads.Uplink, programs: () => Pro
 }
 
 function createTerminals(
-  init: Process,
-  uplink: downloads.Uplink,
+  startHolder: StartHolder,
   programs: () => Programs,
   completer: Completer,
 ): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
@@ -185,7 +179,7 @@ function createTerminals(
     async openTerminal(id, size, onOutput, onExit, hasMarks, onRequest) {
       const screen = writerTo(1, (_, text) => onOutput(text));
       const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
-      const { process, end } = await startHolder(init, uplink, id);
+      const { process, end } = await startHolder(id);
       const session = createShellSession(process, { programs: programs() });
       open.set(id, pty);
       // The shell uses the terminal directly and not through its process, so that you can type while the cluster is paused.
@@ -253,14 +247,15 @@ export async function createWorkstation(
   const programs = (): Programs => programsWith((request) => askLab(request));
   let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);
   const uplink = sendNumbered((id, request?: downloads.Request) => askForFile(id, request));
-  const runs = createRuns(init, uplink, programs);
+  const startHolder = createHolders(init, uplink);
+  const runs = createRuns(startHolder, programs);
   return {
     connectLab(...connected) {
       [askLab, askForFile] = connected;
       return Promise.resolve();
     },
     ...runs,
-    ...createTerminals(init, uplink, programs, completer),
+    ...createTerminals(startHolder, programs, completer),
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: (expected) => awaitClusterReady(init, clients.kept, expected),

@@ -19,6 +19,13 @@ test.each([
   expect(output.trim()).toBe(expected);
 });
 
+test("pkill reaches a named session's commands only from that session", async () => {
+  const inLesson = (line: string) => student.attempt(line, 5_000, 'lesson');
+  await inLesson('timeout 99 kubectl get pods --watch &>/dev/null & sleep 1');
+  expect(await student.sh('pkill -c kubectl; sleep 1')).toBe('0\n');
+  expect(await inLesson('pkill -c kubectl')).toMatchObject({ stdout: '1\n' });
+});
+
 test('crictl logs its calls if a flag or its file says so, and has help for each command', async () => {
   const crictl = (args: string) => student.sh(`ssh worker-1 'echo debug: true >loud; crictl ${args}' 2>&1`);
   for (const flags of ['-D', '-c loud']) expect(await crictl(`${flags} pods`)).toMatch(/ListPodSandboxResponse: .*kube-proxy/);
