@@ -113,7 +113,17 @@ function validateSelectableFields({ selectableFields }: Version, root: JsonSchem
 const isShared = (versions: readonly Version[], field: keyof Version): boolean =>
   versions.every((version) => deepEqual(version[field], versions[0]![field]));
 
-function validateSchemas(versions: readonly Version[], regexps: Regexps): FieldError[] {
+/** An earlier version of the lab may have stored a schema that is now refused. Its errors don't block a change. */
+function newSchemaErrors(root: JsonSchema, stored: readonly Version[], at: FieldPath, regexps: Regexps): FieldError[] {
+  const errors = validateSchema(root, at, regexps);
+  if (errors.length === 0) return [];
+  const known = stored.flatMap(({ schema }) =>
+    schema?.openAPIV3Schema ? validateSchema(schema.openAPIV3Schema as JsonSchema, at, regexps) : [],
+  );
+  return errors.filter((error) => !known.some((each) => deepEqual(each, error)));
+}
+
+function validateSchemas(versions: readonly Version[], stored: readonly Version[], regexps: Regexps): FieldError[] {
   const isSchemaShared = isShared(versions, 'schema');
   return versions.flatMap((version, index) => {
     const place = spec.child('versions').index(index);
@@ -132,7 +142,7 @@ function validateSchemas(versions: readonly Version[], regexps: Regexps): FieldE
     const isFirstUse = !isSchemaShared || index === 0;
     return [
       ...(isFirstUse && hasStatus ? validateRootForStatus(root, schemaAt) : []),
-      ...(isFirstUse ? validateSchema(root, schemaAt, regexps) : []),
+      ...(isFirstUse ? newSchemaErrors(root, stored, schemaAt, regexps) : []),
       ...validateSelectableFields(version, root, fieldsAt),
     ];
   });
@@ -262,8 +272,7 @@ function validateDefinition(crd: CustomResourceDefinition, { regexps }: Validati
   errors.push(...validateGroup(group));
   if (!scope) errors.push(required(spec.child('scope')));
   else if (!scopes.includes(scope)) errors.push(notSupported(spec.child('scope'), scope, scopes));
-  // Schemas that an earlier version stored may have patterns that Go refuses. Such a definition can still be labeled and deleted.
-  if (!deepEqual(versions, old?.spec.versions)) errors.push(...validateSchemas(versions, regexps!));
+  if (!deepEqual(versions, old?.spec.versions)) errors.push(...validateSchemas(versions, old?.spec.versions ?? [], regexps!));
   errors.push(...validateVersions(versions), ...validateNames(names));
   errors.push(...validateConversion(wanted.conversion));
   if (wanted.preserveUnknownFields)

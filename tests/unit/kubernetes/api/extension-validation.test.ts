@@ -129,6 +129,21 @@ describe("a definition's schema", () => {
     [withRule('1 + 1'), 'cel expression must evaluate to a bool'],
   ])('refuses %j', (field, error) => expect(errorsIn(field)).toEqual(only(error)));
 
+  it('can still be changed if an earlier version stored a rule that costs too much', () => {
+    const costly = { type: 'array', items: { type: 'string' }, 'x-kubernetes-validations': [{ rule: "self.all(x, x.contains('a'))" }] };
+    const kind = kindOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition')!;
+    const definition = (more: object): KubeObject => {
+      const schema = { openAPIV3Schema: { type: 'object', properties: { a: costly, ...more } } };
+      const versions = [{ name: 'v1', served: true, storage: true, schema }];
+      const spec = { group: 'example.com', scope: 'Cluster', names: { kind: 'Sock', plural: 'socks' }, versions };
+      return defaulted('apiextensions.k8s.io/v1', kind.kind, { spec });
+    };
+    const context = { release: releaseNamed(), regexps: createRegexps() } as StrategyContext;
+    const errorsWith = (b: object): string[] => beforeUpdate(kind, definition({ b }), definition({}), context).map(formatFieldError);
+    expect(errorsWith({ type: 'string' })).toEqual([]);
+    expect(errorsWith(costly)).toEqual(only('properties[b].x-kubernetes-validations[0].rule: Forbidden'));
+  });
+
   it('prunes a null without a warning, unless the field is nullable', () => {
     const properties = { a: { type: 'string' }, b: { type: 'string', nullable: true } };
     expect(pruneBySchema({ a: null, b: null }, { properties })).toEqual({ value: { b: null }, unknownFields: [] });
