@@ -107,16 +107,28 @@ async function keyFor(process: Process, options: Options): Promise<PrivateKey> {
   return key;
 }
 
-async function show(process: Process, options: Options): Promise<number> {
-  const { crypto, stdout, stderr } = process;
+async function readRequest(process: Process, options: Options) {
   const pem = await readInput(process, options.value('in'), 'X509 request');
-  let request: ReturnType<typeof crypto.certificateRequestFromPem>;
   try {
-    request = crypto.certificateRequestFromPem(pem);
+    return { pem, request: process.crypto.certificateRequestFromPem(pem) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     throw new OpensslError(`Unable to load X509 request\n${error.message}`);
   }
+}
+
+/** With -x509, the request of -in supplies the subject and the public key. As in OpenSSL, -new and -newkey override it. */
+async function requestToSign(process: Process, options: Options) {
+  if (options.value('in') === undefined || options.has('new') || options.has('newkey')) return undefined;
+  const { request } = await readRequest(process, options);
+  if (options.value('key') === undefined) throw new OpensslError('Must provide a signature key using -key or provide -CA / -CAkey');
+  await process.stderr.write('Warning: No -copy_extensions given; ignoring any extensions in the request\n');
+  return request;
+}
+
+async function show(process: Process, options: Options): Promise<number> {
+  const { crypto, stdout, stderr } = process;
+  const { pem, request } = await readRequest(process, options);
   if (options.has('verify')) await stderr.write('Certificate request self-signature verify OK\n');
   if (options.has('text')) await stdout.write(`${requestText(request, requestedExtensions(pem))}\n`);
   if (options.has('subject')) await stdout.write(`subject=${nameText(request.subject)}\n`);
@@ -131,10 +143,14 @@ export async function req(process: Process, words: readonly string[]): Promise<n
   if (!['new', 'x509', 'newkey'].some((name) => options.has(name))) return show(process, options);
   const path = options.value('config');
   const sections = parseSections(path === undefined ? DEFAULT_CONFIGURATION : await readInput(process, path, 'configuration'));
-  const subject = await subjectOf(process, options, sections);
+  const request = await requestToSign(process, options);
+  const subject = request && !options.has('subj') ? request.subject : await subjectOf(process, options, sections);
   const settings = wantedExtensions(options, sections);
   const key = await keyFor(process, options);
-  const plan = { settings, sections, subject, publicKey: key.publicKey };
+  const { publicKey } = request ?? key;
+  if (crypto.publicKeyToPem(publicKey) !== crypto.publicKeyToPem(key.publicKey))
+    await process.stderr.write('Warning: Signature key and public key of cert do not match\n');
+  const plan = { settings, sections, subject, publicKey };
   if (!options.has('x509')) {
     const extensions = await buildExtensions(process, plan);
     await writeOutput(process, options.value('out'), crypto.certificateRequestToPem({ subject, extensions }, key));
@@ -149,6 +165,6 @@ export async function req(process: Process, words: readonly string[]): Promise<n
     notBeforeMs: nowMs,
     notAfterMs: nowMs + Number(options.value('days') ?? 30) * DAY_MS,
   };
-  await writeOutput(process, options.value('out'), crypto.certificatesToPem([crypto.issueCertificate(template, key.publicKey, key)]));
+  await writeOutput(process, options.value('out'), crypto.certificatesToPem([crypto.issueCertificate(template, publicKey, key)]));
   return 0;
 }

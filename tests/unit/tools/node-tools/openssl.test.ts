@@ -53,6 +53,19 @@ describe('openssl', () => {
     expect(await site.run('passwd -6 a')).toMatchObject({ code: 1, stderr: expect.stringContaining("doesn't support -6") });
   });
 
+  it('turns a request into a self-signed certificate', async () => {
+    await site.run('req -newkey rsa:1024 -nodes -keyout /own.key -subj /CN=own -out /own.csr');
+    const sign = (more: string) => site.run(`req -x509 -in /own.csr ${more}`);
+    const certificate = new X509Certificate((await sign('-key /own.key')).stdout);
+    expect([certificate.subject, certificate.verify(certificate.publicKey)]).toEqual(['CN=own', true]);
+    await site.run('genrsa -out /unrelated.key 1024');
+    const { stdout, stderr } = await sign('-key /unrelated.key -subj /CN=renamed');
+    const other = new X509Certificate(stdout);
+    expect([other.subject, other.publicKey.equals(certificate.publicKey)]).toEqual(['CN=renamed', true]);
+    expect(stderr).toContain('do not match');
+    expect(await sign('')).toMatchObject({ code: 1, stderr: expect.stringContaining('Must provide a signature key') });
+  });
+
   it('makes a key, a request and a certificate that an authority signed', async () => {
     await site.run('req -x509 -newkey rsa:1024 -nodes -keyout /ca.key -out /ca.crt -subj /CN=ca -days 10');
     await site.run('genrsa -out /jane.key 1024');
