@@ -57,6 +57,18 @@ describe('probes and users', () => {
     ['kubectl exec data -- sh -c "ls /v; cat /v/dir/file"', /^dir\nfile\n1\n$/],
   ])('%s', async (line, expected) => expect(await student.sh(line)).toMatch(expected));
 
+  it("restores an etcd pod's own data with a snapshot", async () => {
+    const { lab, settle, sh } = student;
+    const inBoth = (words: string) => sh(`for pod in store neighbor; do kubectl exec $pod -- etcdctl ${words}; done`);
+    await inBoth('put /key before');
+    const { id } = await settle(lab.snapshots.take());
+    await inBoth('put /key after');
+    await settle(lab.snapshots.restore(id));
+    await sh('sleep 5');
+    expect(await inBoth('get --prefix /')).toBe('/key\nbefore\n'.repeat(2));
+    expect(await sh('kubectl get pod store')).toMatch(/1\/1 +Running +0 /);
+  });
+
   it("doesn't take an etcd pod for the cluster's etcd", async () => {
     const machines = await student.lab.machines.list();
     const describeMachine = (wanted: string) => JSON.stringify(machines.find(({ name }) => name === wanted));
