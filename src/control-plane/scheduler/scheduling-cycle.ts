@@ -4,7 +4,7 @@
  */
 import type { Node, Pod } from '#api';
 import { formatTime } from '#apimachinery';
-import { observedGenerationOf, resources, type RestClient, type SeriesEventRecorder } from '#client';
+import { NO_DEVICES_NOTICE, observedGenerationOf, resources, type RestClient, type SeriesEventRecorder } from '#client';
 import type { Clock, Histogram, Counter, Random, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import type { SchedulerCache } from './cache.ts';
@@ -129,6 +129,7 @@ async function handleFailure(
   scheduler.nominator.note(pod, nominatedNodeName);
   queue.addUnschedulable({ ...queued, pod }, rejectedBy);
   events.event(pod, undefined, 'Warning', 'FailedScheduling', 'Scheduling', message);
+  if (pod.spec?.resourceClaims?.length) events.event(pod, undefined, 'Warning', 'LabLimitation', 'Scheduling', NO_DEVICES_NOTICE);
   try {
     await patchCondition(scheduler, pod, reason, message, nominatedNodeName);
   } catch (error) {

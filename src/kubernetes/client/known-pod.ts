@@ -41,3 +41,6 @@ export function podKnownTo(release: Release, pod: Pod): Pod {
 /** Returns the `observedGeneration` that a component adds to a pod's status or condition. A static pod has no generation. */
 export const observedGenerationOf = (release: Release, { metadata: { generation } }: Pod): { observedGeneration?: number } =>
   generation && release.has('PodObservedGenerationTracking') ? { observedGeneration: generation } : {};
+
+/** The scheduler records this as a LabLimitation, and so does the kubelet for a pod that names its node. */
+export const NO_DEVICES_NOTICE = "A pod with resourceClaims can't start, because nothing allocates devices in this lab.";

@@ -4,6 +4,7 @@
  */
 import type { Container, Pod } from '#api';
 import { maybeParseTime } from '#apimachinery';
+import { NO_DEVICES_NOTICE } from '#client';
 import { RpcError, type Span } from '#host';
 import { MAX_BACK_OFF_MS } from '#lifecycle';
 import { affinityProblem, hasUncheckedAffinity } from './admission.ts';
@@ -98,6 +99,7 @@ const beginSpan = ({ process }: KubeletContext, { metadata }: Pod): Span =>
 async function createSandbox({ cri, recorder, settings, process }: KubeletContext, pod: Pod, attempt: number): Promise<string | undefined> {
   // Such a pod gets here only if it names its node, and so bypasses the scheduler.
   if (pod.spec?.resourceClaims?.length) {
+    recorder.event(pod, 'Warning', 'LabLimitation', NO_DEVICES_NOTICE);
     const message = 'Failed to prepare dynamic resources: nothing allocates devices in this lab';
     return void recorder.event(pod, 'Warning', 'FailedPrepareDynamicResources', message);
   }

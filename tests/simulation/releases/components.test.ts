@@ -159,7 +159,7 @@ describe('Kubernetes 1.35', () => {
     await pod('train', [shell('true')], { resourceClaims });
     await pod('pinned', [shell('true')], { resourceClaims, nodeName: 'worker-1' });
     await wait(2);
-    for (const name of ['train', 'pinned']) expect(await events(`pod/${name}`)).toContain('nothing allocates devices in this lab');
+    for (const name of ['train', 'pinned']) expect(await events(`pod/${name}`)).toMatch(/LabLimitation.*nothing allocates devices/);
     await sh('kubectl delete pod pinned && sleep 1');
     expect(await get('resourceclaims', '{.items[*].metadata.name}')).toMatch(/^train-gpu-\w+$/);
     await sh('kubectl config set-context --current --namespace default && kubectl delete namespace devices');
