@@ -38,6 +38,9 @@ class LongFirst extends BaseSequencer {
   }
 }
 
+/** The projects share this, because a second compilation would empty the folder that the first one's tests import from. */
+const compiled = compiledSources();
+
 export default defineConfig({
   base: './',
   plugins: [
@@ -102,7 +105,7 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        plugins: [compiledSources()],
+        plugins: [compiled],
         test: {
           ...inNode,
           isolate: false,
@@ -114,7 +117,7 @@ export default defineConfig({
       { extends: true, test: { ...inNode, name: 'vectors', include: filesOf('vectors'), testTimeout: 60_000 } },
       {
         extends: true,
-        plugins: [compiledSources()],
+        plugins: [compiled],
         test: {
           ...inNode,
           isolate: false,
