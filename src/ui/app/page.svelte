@@ -44,7 +44,7 @@
 </script>
 
 <svelte:document onkeydown={(event) => followSearchKey(event, views)} />
-<svelte:window onkeydown={followPaneKeys} />
+<svelte:window onkeydown={followPaneKeys} onkeydowncapture={({ key = '' }) => views.lab.pace.noteKey(key)} />
 
 {#if startup.isWaitingForStart}
   <Lazy load={loadStill} />

@@ -27,3 +27,16 @@ test('what is steady stays the same object until it differs', () => {
   names = 'a';
   expect(read()).toEqual(['a']);
 });
+
+test('only a crowd waits for a typist, and not forever', () => {
+  const pace = new Pace();
+  let changes = 0;
+  const yieldsAfter = (key: string, pods = 300): boolean => {
+    if (key) pace.noteKey(key);
+    pace.sample(pods, (changes += 100));
+    return pace.isYielding;
+  };
+  expect(yieldsAfter('k', 20)).toBe(false);
+  expect([...'kubectl get'].map((key) => Number(yieldsAfter(key))).join('')).toBe('11111111001');
+  expect(['Enter', 'k', ''].map((key) => yieldsAfter(key))).toEqual([false, true, false]);
+});

@@ -164,7 +164,12 @@ export class LabView {
   }
 
   #pacedBatch(flush: () => void, intervalMs: number): FrameBatch {
-    return createPacedBatch(this.#scheduler, flush, () => this.pace.every(intervalMs, this.phase === 'booting'));
+    return createPacedBatch(
+      this.#scheduler,
+      flush,
+      () => this.pace.every(intervalMs, this.phase === 'booting'),
+      () => this.pace.isYielding,
+    );
   }
 
   #onCluster(lab: Lab): void {

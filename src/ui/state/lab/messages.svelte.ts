@@ -58,6 +58,8 @@ export class Messages {
   /** Frames per link since the meter was started. */
   readonly #metered = new KeyedBuffer<number>();
   #meter: number | undefined;
+  /** The next value of `dense`. A link spans the map, so showing it in a frame of its own would repaint all the machines again. */
+  #rates = this.dense;
   /** Frames per direction of a hairline since they were last shown. */
   readonly #frames = new KeyedBuffer<number>();
   /** When each direction of a link last carried frames, in real milliseconds, and how many it carried recently. */
@@ -109,7 +111,7 @@ export class Messages {
     for (const buffer of [this.#frames, this.#metered, this.#lastTraffic]) buffer.take();
     this.marks = [];
     this.slowMarks = [];
-    this.dense = {};
+    this.dense = this.#rates = {};
     this.#unsubscribe = this.#isSeen && this.isOn ? this.#subscribe?.() : undefined;
   }
 
@@ -118,7 +120,7 @@ export class Messages {
     const nowMs = performance.now();
     for (const { link, isBack } of legs) {
       this.#metered.set(link, (this.#metered.get(link) ?? 0) + frames);
-      if (link in this.dense) continue;
+      if (link in this.#rates) continue;
       const key = `${isBack ? BACK : ''}${link}`;
       this.#frames.set(key, (this.#frames.get(key) ?? 0) + frames);
       const before = this.#lastTraffic.get(key) ?? { atMs: -QUIET_MS, recent: 0 };
@@ -142,7 +144,10 @@ export class Messages {
     this.#meter = undefined;
     const rates = [...this.#metered.take()].map(([link, frames]) => [link, Math.round((frames * SECOND_MS) / (nowMs - startMs))] as const);
     const dense = rates.filter(([, rate]) => rate >= DENSE_PER_SECOND);
-    if (dense.length + Object.keys(this.dense).length > 0) this.dense = Object.fromEntries(dense);
+    if (dense.length + Object.keys(this.#rates).length > 0) {
+      this.#rates = Object.fromEntries(dense);
+      this.#batch.request();
+    }
     // Silence has to be noticed, too.
     if (dense.length > 0) this.#startMeter(nowMs);
   }
@@ -175,6 +180,7 @@ export class Messages {
   }
 
   #show(): void {
+    this.dense = this.#rates;
     // eslint-disable-next-line no-restricted-globals -- the reader's clock: marks move at the reader's pace
     const nowMs = performance.now();
     const underWay = this.marks.filter(({ untilMs }) => untilMs > nowMs);

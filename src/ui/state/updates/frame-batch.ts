@@ -36,9 +36,14 @@ export function createFrameBatch(
 
 /**
  * Calls `flush` at most once in `everyMs` (read each time), however often it is requested. A hidden page waits for the
- * frame it is seen in.
+ * frame it is seen in. While `isYielding`, the batch skips its turns.
  */
-export function createPacedBatch(scheduler: UpdateScheduler, flush: () => void, everyMs = (): number => UPDATE_INTERVAL_MS): FrameBatch {
+export function createPacedBatch(
+  scheduler: UpdateScheduler,
+  flush: () => void,
+  everyMs = (): number => UPDATE_INTERVAL_MS,
+  isYielding = (): boolean => false,
+): FrameBatch {
   const frame = createFrameBatch(flush);
   let forget: (() => void) | undefined;
   return {
@@ -46,6 +51,7 @@ export function createPacedBatch(scheduler: UpdateScheduler, flush: () => void, 
       forget ??= scheduler.at(everyMs(), () => {
         forget = undefined;
         if (document.hidden) frame.request();
+        else if (isYielding()) this.request();
         else flush();
       });
     },

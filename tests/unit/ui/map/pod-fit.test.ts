@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitPods, isNamed } from '../../../../src/ui/features/cluster/map/pod-fit.ts';
+import { fitPods, isNamed, joinLines } from '../../../../src/ui/features/cluster/map/pod-fit.ts';
 import { podGroups } from '../../../../src/ui/features/cluster/map/pod-groups.ts';
 import { ownersOf, podEnd } from '../../../../src/ui/features/cluster/map/pod-owners.ts';
 import type { PodObject } from '../../../../src/ui/model/objects.ts';
@@ -54,4 +54,14 @@ test('the pods of owners that have no room at all are counted on the last line',
   const { lines, omitted } = fit(pods, 3);
   expect(lines).toHaveLength(2);
   expect(lines.flat().flatMap((run) => run.pods).length + omitted.length).toBe(24);
+});
+
+test('the middle lines of an owner become one block, which breaks where they did', () => {
+  const blocks = joinLines(fit([...replicas('web', 12), ...replicas('www', 4)], 9).lines);
+  expect(blocks.map(({ runs, breaks }) => [runs[0]!.pods.length, ...[...breaks].map(podEnd)])).toEqual([
+    [3],
+    [9, 'p0006', 'p0009'],
+    [3],
+    [1],
+  ]);
 });

@@ -29,7 +29,9 @@
   const { lab, router, learning, layout: pageLayout, parameters, panels } = views;
   /** Without the dock's tabs, this line leads to the panels. */
   const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isPhone && parameters.panels.includes('terminal'));
-  const names = $derived(pending.map(({ metadata }) => metadata.name).join(', '));
+  /** More names than this don't fit the line, but the browser would still lay them out. */
+  const NAMES_MAX = 50;
+  const names = $derived(pending.map(({ metadata }) => metadata.name));
   const texts = $derived(clusterSceneTexts());
 </script>
 
@@ -41,10 +43,10 @@
         {texts.legend.unheard}
       </p>
     {:else if pending.length > 0}
-      <p class="wrong truncated" role="status" title={names}>
+      <p class="wrong truncated" role="status" title={names.join(', ')}>
         <button type="button" class="truncated" onclick={() => router.select({ kind: 'pod', key: keyOf(pending[0]!) })}>
           <Icon name="CircleDashed" />
-          {texts.legend.pending(pending.length, names)}
+          {texts.legend.pending(pending.length, names.slice(0, NAMES_MAX).join(', '))}
         </button>
       </p>
     {/if}

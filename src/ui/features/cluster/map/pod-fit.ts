@@ -69,7 +69,7 @@ function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
   const lines: PodRun[][] = [];
   let usedPx = Infinity;
   for (const [group, form] of forms) {
-    if (usedPx + GROUP_GAP_PX + widthOf(group, form) <= linePx) usedPx += GROUP_GAP_PX;
+    if (usedPx < linePx && usedPx + GROUP_GAP_PX + widthOf(group, form) <= linePx) usedPx += GROUP_GAP_PX;
     else [lines[lines.length], usedPx] = [[], 0];
     let run: PodRun = { group, form, hasLabel: !isAlone(group), pods: [] };
     lines.at(-1)!.push(run);
@@ -139,4 +139,27 @@ export function fitPods(groups: readonly PodGroup[], linePx: number, most: numbe
   const withImages = new Map([...forms].map(([group, form]) => [group, form === 'names' ? 'images' : form] as const));
   const longer = flow(withImages, linePx);
   return { lines: longer.length <= most ? longer : flow(forms, linePx), omitted };
+}
+
+/** One line, or several that hold nothing but the middle of one group. */
+interface PodBlock {
+  readonly runs: readonly PodRun[];
+  /** The pods that begin its second and later lines. */
+  readonly breaks: Set<PodObject>;
+}
+
+const isMiddle = (runs: readonly PodRun[]): boolean =>
+  runs.length === 1 && runs[0]!.pods[0] !== runs[0]!.group.pods[0] && !runs[0]!.hasLabel;
+
+/** A new pod pushes many others to their next line. Within a block, they keep their elements when that happens. */
+export function joinLines(lines: PodLines['lines']): PodBlock[] {
+  const blocks: PodBlock[] = [];
+  for (const runs of lines) {
+    const last = blocks.at(-1);
+    if (last && isMiddle(last.runs) && isMiddle(runs)) {
+      last.runs[0]!.pods.push(...runs[0]!.pods);
+      last.breaks.add(runs[0]!.pods[0]!);
+    } else blocks.push({ runs: runs.map((run) => ({ ...run, pods: [...run.pods] })), breaks: new Set() });
+  }
+  return blocks;
 }

@@ -4,7 +4,7 @@
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { conditionHolds, keyOf, type PodObject } from '../../../model/objects.ts';
   import PodChip from './pod-chip.svelte';
-  import { fitPods, isNamed, type PodGroup } from './pod-fit.ts';
+  import { fitPods, isNamed, joinLines, type PodGroup } from './pod-fit.ts';
   import { versionText } from './pod-groups.ts';
 
   interface Props {
@@ -41,8 +41,8 @@
 {/snippet}
 
 <div class="pods" class:heard={lab.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
-  {#each fitted.lines as runs, at (at)}
-    <div class="line">
+  {#each joinLines(fitted.lines) as { runs, breaks }, at (at)}
+    <div class="line" class:joined={breaks.size > 0} style:grid-row="span {breaks.size + 1}">
       {#each runs as run (run.group.key)}
         {@const { group, form } = run}
         <div class="owner">
@@ -51,7 +51,7 @@
               ><span class="truncated">{group.name}</span><i>{versionText(group, form === 'images')}</i></span
             >
           {/if}
-          {#each run.pods as pod (keyOf(pod))}<PodChip {pod} isSquare={!isNamed(run)} {isStale} />{/each}
+          {#each run.pods as pod (keyOf(pod))}{#if breaks.has(pod)}<br />{/if}<PodChip {pod} isSquare={!isNamed(run)} {isStale} />{/each}
           {#if form === 'count'}{@render count(group.pods)}{/if}
         </div>
       {/each}
@@ -83,6 +83,20 @@
   .line {
     gap: 10px;
     overflow: hidden;
+  }
+  /* Each line of a block is as high as a row of the grid with its gap. */
+  .joined .owner {
+    display: block;
+    font-size: 0;
+    line-height: 26px;
+  }
+  :global(.dense) .joined .owner {
+    line-height: 22px;
+  }
+  .joined :global(.pod) {
+    max-width: 100%;
+    margin-right: 4px;
+    vertical-align: middle;
   }
   .name {
     display: flex;
