@@ -41,6 +41,11 @@ class LongFirst extends BaseSequencer {
 /** The projects share this, because a second compilation would empty the folder that the first one's tests import from. */
 const compiled = compiledSources();
 
+/** The lazy modules that every boot loads. A group also takes what they import. */
+const LAB_PARTS = /src[\\/](lab[\\/](index|fetch|file|browser[\\/]prepared-clusters)|os[\\/]host[\\/]browser[\\/]index)\.ts$/;
+const MAP_PARTS =
+  /src[\\/]ui[\\/].*[\\/](cluster-headline|legend|links|pod-lines|undo-verbs|typed-commands|command-tracker)\.svelte(\.ts)?$/;
+
 export default defineConfig({
   base: './',
   plugins: [
@@ -67,8 +72,14 @@ export default defineConfig({
       output: {
         entryFileNames: 'page/[name]-[hash].js',
         chunkFileNames: 'page/[name]-[hash].js',
-        // What the first paint needs is one file: many small ones compress worse.
-        codeSplitting: { groups: [{ name: 'index', tags: ['$initial'] }] },
+        // The first paint, the lab and the rest of the first screen are one file each: many small ones compress worse, and wait for each other.
+        codeSplitting: {
+          groups: [
+            { name: 'index', tags: ['$initial'] },
+            { name: 'lab', test: LAB_PARTS },
+            { name: 'map-parts', test: MAP_PARTS },
+          ],
+        },
       },
     },
   },

@@ -150,7 +150,7 @@ describe('links and hosting', () => {
     ['a chunk that workers share', /\/shared\/node-/, /node-\S{8}\.js/],
     ['a machine’s entry', /\/control-plane-host-/, /control-plane-host-\*\.js/],
     ['the clock’s entry', /\/workers\/clock-/, /clock-\*\.js/],
-    ['the page’s code for a lab', /\/page\/file-/, /file-\S{8}\.js/],
+    ['the page’s code for a lab', /\/page\/lab-/, /lab-\S{8}\.js/],
   ])('without %s, one message names the file and offers a reload, not a new cluster', async (_, files, name) => {
     await openWithout(files, TINY);
     await notices().toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file \S+ The lab may have .* kept\. Reload$/);
