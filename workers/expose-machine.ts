@@ -3,10 +3,7 @@ import * as Comlink from 'comlink';
 import { isRoutineSpan, takeBatch, type MachineControl } from '#cluster';
 import type { management } from '#contracts';
 import type { Machine } from '#host';
-import { createBrowserMachine, paceTelemetry, type BrowserMachine, ForcedGc } from '#host/browser';
-
-/** The last machine's memory is given back when the next one has had time to resume. */
-const COLLECT_AFTER_MS = 1_500;
+import { createBrowserMachine, paceTelemetry, type BrowserMachine, collectAfterResume } from '#host/browser';
 
 function releaseCallbacks(args: readonly unknown[]): void {
   for (const argument of args) if (typeof argument === 'function') (argument as unknown as Comlink.ProxyMethods)[Comlink.releaseProxy]();
@@ -86,8 +83,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       for (const { port } of waitingLinks.values()) port.close();
       waitingLinks.clear();
       host = control = undefined;
-      // eslint-disable-next-line no-restricted-globals -- real time: the worker has no machine whose clock it could use
-      setTimeout(() => new ForcedGc().collect(), COLLECT_AFTER_MS);
+      collectAfterResume();
     },
     connect(_peer: string, peerAddress: string, incarnation: number, port: MessagePort): void {
       if (host) host.connect(peerAddress, incarnation, port);

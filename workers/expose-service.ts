@@ -1,5 +1,6 @@
 /** The worker's side of `WorkerPool.connect`: each port that arrives gets an instance of its own, until the page closes it. */
 import * as Comlink from 'comlink';
+import { collectAfterResume } from '#host/browser';
 
 export function exposeService(create: () => { close(): void }): void {
   addEventListener('message', ({ ports: [port] }: MessageEvent) => {
@@ -10,6 +11,7 @@ export function exposeService(create: () => { close(): void }): void {
       event.stopImmediatePropagation();
       service.close();
       port.close();
+      collectAfterResume();
     });
     Comlink.expose(service, port);
   });

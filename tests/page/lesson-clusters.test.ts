@@ -42,7 +42,7 @@ describe("a lesson's cluster", () => {
     await open.ready();
   }
 
-  beforeAll(() => visit(2, '?controlPlanes=3&workers=3'));
+  beforeAll(() => visit(4, '?controlPlanes=3&workers=3'));
   afterAll(() => open?.close());
 
   test("takes the workers of the learner's own cluster, which wakes as it was", async () => {
@@ -55,7 +55,9 @@ describe("a lesson's cluster", () => {
     await openLesson('lose-quorum');
     await open.page.evaluate(() => lab.lessons.reset());
     expect(await open.sh('kubectl get configmaps,deployments -o name')).toBe('configmap/kube-root-ca.crt\ndeployment.apps/web\n');
-    expect(await started()).toBe(count);
+    // With 4 GiB, no second cluster starts while the learner reads.
+    await open.sh('sleep 2');
+    expect([await started(), machineWorkers()]).toEqual([count, 6]);
     await closeLesson();
     expect(await own()).toEqual(before);
     expect(await open.sh('echo $MINE $PWD; kubectl get configmap mine -o name')).toBe('kept /tmp\nconfigmap/mine\n');

@@ -1,11 +1,11 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
+import { collectAfterResume } from '#host/browser';
 import { catchUpClock, completeSpec, shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
+import { hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
 
 /** The checks of a lesson look at the cluster no more often. */
 const CHECKS_EVERY_MS = 25;
-/** A device needs this much memory for a second cluster. Firefox and Safari don't say how much they have, so they get none. */
-const STANDBY_MIN_GIB = 4;
 
 export function after(ms: number, callback: () => void): () => void {
   /* eslint-disable no-restricted-globals -- the reader's clock, not the lab's */
@@ -18,7 +18,6 @@ type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<Made
 
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
 export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {
-  const { deviceMemory = 0 } = navigator as { readonly deviceMemory?: number };
   /** The browser's cache keeps the files. */
   async function download(spec: Partial<ClusterSpec>): Promise<void> {
     const addresses = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
@@ -27,8 +26,8 @@ export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: bool
   return {
     realWallMs,
     openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab> =>
-      makeLab({ ...shared, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }),
+      makeLab({ ...shared, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }).finally(collectAfterResume),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),
-    standby: isAlone ? undefined : { hasMemory: deviceMemory >= STANDBY_MIN_GIB, download, catchUp: catchUpClock, after },
+    standby: isAlone ? undefined : { hasMemory: hasSpareMemory(), download, catchUp: catchUpClock, after },
   };
 }

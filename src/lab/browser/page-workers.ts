@@ -1,6 +1,7 @@
 /** Where the workers of a page come from: its site, or blobs where the browser starts none from an address. */
 import type { WorkerPool } from '#host/browser';
 import { countedWorkers } from './counted-workers.ts';
+import { hasSpareMemory } from './device-memory.ts';
 import { withEarlyWorkers } from './early-workers.ts';
 import { withSpareCopies } from './spare-copies.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
@@ -32,7 +33,7 @@ export function pageWorkers(idle: Promise<void>): PageWorkers {
       import('#lab').then(({ MAX_MACHINES }) => MAX_MACHINES),
       import('#host/browser').then(({ WorkerPool }) => WorkerPool),
     ]).then(
-      ([start, most, Pool]) => new Pool(countedWorkers(start, most)),
+      ([start, most, Pool]) => new Pool(countedWorkers(start, most), hasSpareMemory()),
       (error: unknown) => {
         chosen = undefined;
         throw error;

@@ -5,6 +5,7 @@
  */
 const MESSAGES_PER_COLLECTION = 10_000;
 const BUFFER_BYTES = 128 * 2 ** 20;
+const RESUME_MS = 1_500;
 
 /** What the messages of one worker leave behind. */
 export class ForcedGc {
@@ -25,4 +26,9 @@ export class ForcedGc {
       this.bytes = 0;
     }
   }
+}
+
+/** Gives back what the last cluster has left in this thread, once the next one has had time to resume. */
+export function collectAfterResume(): void {
+  setTimeout(() => new ForcedGc().collect(), RESUME_MS);
 }

@@ -12,4 +12,4 @@ export { storedClusters } from './stored-clusters.ts';
 export { paceTelemetry } from './telemetry-pace.ts';
 export { valueStore } from './value-store.ts';
 export { WorkerPool, type WorkerEntry } from './worker-pool.ts';
-export { ForcedGc } from './forced-gc.ts';
+export { collectAfterResume } from './forced-gc.ts';

@@ -40,7 +40,11 @@ export class WorkerPool {
   readonly #spares = new Map<PooledWorker, ReturnType<typeof setTimeout>>();
   readonly #services = new Map<ServiceEntry, Service>();
 
-  constructor(private readonly startWorker: (entry: WorkerEntry, name: string) => Worker) {}
+  constructor(
+    private readonly startWorker: (entry: WorkerEntry, name: string) => Worker,
+    /** Without it, the workers that a new cluster doesn't need end at once. */
+    private readonly keepsSurplus = true,
+  ) {}
 
   take(entry: MachineEntry, name: string): PooledWorker {
     const spares = [...this.#spares.keys()].filter((spare) => spare.entry === entry);
@@ -64,6 +68,7 @@ export class WorkerPool {
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
     }
+    if (!this.keepsSurplus) this.clear();
     for (const worker of taken) this.#keep(worker, LINGER_MS.warmed);
   }
 

@@ -9,7 +9,7 @@ interface FakeWorker {
   isTerminated: boolean;
 }
 
-function poolOf(most = Infinity) {
+function poolOf(most = Infinity, keepsSurplus = true) {
   const started: FakeWorker[] = [];
   const pool = new WorkerPool((_entry, name) => {
     if (started.filter(({ isTerminated }) => !isTerminated).length >= most) throw new RangeError('too many workers');
@@ -22,7 +22,7 @@ function poolOf(most = Infinity) {
       port1.close();
     };
     return Object.assign(port1, { terminate }) as unknown as Worker;
-  });
+  }, keepsSurplus);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   return { pool, started };
 }
@@ -69,4 +69,11 @@ test('waiting workers make room when the page has too many', () => {
     ['workstation', false],
   ]);
   expect(() => pool.take('worker-host', 'worker-1')).toThrow('too many workers');
+});
+
+test.each([true, false])("a worker that the next cluster doesn't need waits only if there is memory: %s", (keepsSurplus) => {
+  const { pool, started } = poolOf(Infinity, keepsSurplus);
+  for (const used of [pool.take('worker-host', 'worker-1'), pool.take('worker-host', 'worker-2')]) pool.retire(used);
+  pool.warmUp([['worker-host', 'worker-1']]);
+  expect(started.map(({ isTerminated }) => isTerminated)).toEqual([false, !keepsSurplus]);
 });
