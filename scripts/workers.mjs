@@ -89,12 +89,19 @@ function groupsOf(chunks) {
     const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
     return { name, test: (id) => modules.has(id) };
   };
+  const alsoOnWorkstation = (entry) => graph(entry).filter((chunk) => workstation.includes(chunk));
   const groups = [
     group('foundation', balancer),
     group('client', client),
     group('node', [...client, ...node]),
     // A control plane node has the schema anyway, so its kubelet finds the defaults of static pods without another request.
     group('schema', [...client, ...schema]),
+    // The control plane shares JSONPath with kubectl, and must not load kubectl for it.
+    group('jsonpath', [...client, ...alsoOnWorkstation('control-plane-host')]),
+    // A node loads the workstation's code in three steps: for an image, for a container's shell, and for a login.
+    group('programs', [...client, ...alsoOnWorkstation('common-images')]),
+    group('shell', [...client, ...alsoOnWorkstation('common-images'), ...alsoOnWorkstation('basic')]),
+    group('kubectl', [...client, ...workstation]),
   ];
   return { includeDependenciesRecursively: false, groups };
 }
