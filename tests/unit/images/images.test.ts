@@ -65,6 +65,19 @@ describe('images of small servers', () => {
     );
   });
 
+  it('goproxy forwards a request for a full URL, and explains why others fail', async () => {
+    const bench = await createBench();
+    const proxy = await start(bench, 'proxy', 'registry.k8s.io/goproxy:0.1');
+    await proxy.sh('mkdir /tmp/www; echo behind the proxy > /tmp/www/page');
+    const send = (line: string, before = ''): Promise<string> =>
+      proxy.sh(`${before} (printf '${line} HTTP/1.0\\r\\n\\r\\n'; sleep 1) | nc 127.0.0.1 8080`);
+    expect(await send('GET http://localhost:9000/page', 'httpd -p 9000 -h /tmp/www; sleep 1;')).toMatch(/200 OK.*behind the proxy/s);
+    expect(await send('GET http://localhost:9001/')).toMatch(/ 500 .*refused/s);
+    expect(await send('GET /')).toMatch(/ 500 .*This is a proxy server/s);
+    expect(await send('GET http://[')).toContain('400 Bad Request');
+    expect(await send('CONNECT localhost:9000')).toMatch(/ 501 .*no CONNECT tunnels/s);
+  });
+
   it('are the conformance suite agnhost: arguments, netexec and its endpoints, a controlled end', async () => {
     const bench = await createBench();
     const image = 'registry.k8s.io/e2e-test-images/agnhost:2.53';

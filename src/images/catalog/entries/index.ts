@@ -6,6 +6,7 @@ import { conformanceImages } from './conformance.ts';
 import { courseImages } from './course-servers.ts';
 import { documentationImages } from './documentation.ts';
 import { ealenEchoServer, echoserver, kicbaseEchoServer } from './echo-server.ts';
+import { goproxy } from './goproxy.ts';
 import { guestbook } from './guestbook.ts';
 import { helloWorld } from './hello-world.ts';
 import { pause } from './pause.ts';
@@ -31,6 +32,7 @@ export const genericImages: readonly CatalogImage[] = Object.freeze([
   echoserver,
   ealenEchoServer,
   agnhost,
+  goproxy,
   livenessImage,
   serveHostnameImage,
   testWebserverImage,
