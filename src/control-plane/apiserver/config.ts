@@ -1,4 +1,5 @@
 /** The settings of one API server as its flags give them, decoded: certificates and keys are parsed, durations are milliseconds. */
+import type { FrontProxyRules } from '#client';
 import { releaseNamed, type Release } from '#releases';
 import type { Certificate, PrivateKey } from '#host';
 
@@ -32,8 +33,7 @@ export interface ApiServerConfig {
   clientCas: readonly Certificate[];
   /** --requestheader-client-ca-file: callers it signed speak for the user in their X-Remote-* headers. */
   requestHeaderCas: readonly Certificate[];
-  /** --requestheader-allowed-names; empty allows all. */
-  readonly requestHeaderNames: readonly string[];
+  readonly frontProxy: FrontProxyRules;
   /** --authorization-mode, in order. */
   readonly authorizationModes: readonly string[];
   /** --enable-admission-plugins beyond the defaults. */
@@ -82,7 +82,7 @@ export const defaultConfig: ApiServerConfig = {
   verificationKeys: [],
   clientCas: [],
   requestHeaderCas: [],
-  requestHeaderNames: [],
+  frontProxy: { allowedNames: [], userHeaders: [], groupHeaders: [], extraPrefixes: [] },
   authorizationModes: ['Node', 'RBAC'],
   enabledAdmission: ['NodeRestriction'],
   disabledAdmission: [],

@@ -1,5 +1,5 @@
 /** kube-apiserver's command line, as kubeadm writes it, read into settings. Files are read and keys parsed here. */
-import { configuredRelease, flagzText, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning } from '#client';
+import { configuredRelease, flagzText, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning, frontProxyRules } from '#client';
 import { releaseOf, type Release } from '#releases';
 import type { Certificate, Identity, Process } from '#host';
 import { errorMessage, isIpv4Cidr, type Flags } from '#stdlib';
@@ -114,7 +114,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
     verificationKeys: verificationKeys(process, flags),
     clientCas: files.certificates('client-ca-file'),
     requestHeaderCas: files.certificates('requestheader-client-ca-file'),
-    requestHeaderNames: flags.list('requestheader-allowed-names'),
+    frontProxy: frontProxyRules(flags, { hasDefaults: false }),
     authorizationModes: listOr(flags.list('authorization-mode'), ['AlwaysAllow']),
     enabledAdmission: flags.list('enable-admission-plugins'),
     disabledAdmission: flags.list('disable-admission-plugins'),

@@ -6,13 +6,19 @@ import { ipv4Range, isIpv4Cidr, numberToIpv4 } from '#stdlib';
 import { nodeReference } from './node-lifecycle/reference.ts';
 import type { ManagerController } from './manager/settings.ts';
 
-/** The first block of `maskSize` bits of the cluster's range that no node has; undefined when all are taken. */
-export function nextCidr(clusterCidr: string, maskSize: number, taken: ReadonlySet<string>): string | undefined {
+/** The first block of `maskSize` bits of the cluster's range that neither a node nor Services use; undefined when all are taken. */
+export function nextCidr(
+  clusterCidr: string,
+  maskSize: number,
+  taken: ReadonlySet<string>,
+  serviceCidrs: readonly string[] = [],
+): string | undefined {
   const size = 2 ** (32 - maskSize);
   const cluster = ipv4Range(clusterCidr);
-  for (let offset = 0; offset < cluster.size; offset += size) {
-    const text = `${numberToIpv4(cluster.base + offset)}/${maskSize}`;
-    if (!taken.has(text)) return text;
+  const services = serviceCidrs.filter((cidr) => isIpv4Cidr(cidr)).map(ipv4Range);
+  for (let base = cluster.base; base < cluster.base + cluster.size; base += size) {
+    const text = `${numberToIpv4(base)}/${maskSize}`;
+    if (!taken.has(text) && !services.some((range) => range.base < base + size && base < range.base + range.size)) return text;
   }
   return undefined;
 }
@@ -38,7 +44,7 @@ export const nodeIpamController: ManagerController = defineController({
           reserved.delete(name);
           return;
         }
-        const cidr = reserved.get(name) ?? nextCidr(cluster, settings.nodeCidrMaskSize, takenBlocks());
+        const cidr = reserved.get(name) ?? nextCidr(cluster, settings.nodeCidrMaskSize, takenBlocks(), settings.serviceCidrs);
         if (!cidr) {
           events.event({ reference: nodeReference(node) }, 'Normal', 'CIDRNotAvailable', `Node ${name} status is now: CIDRNotAvailable`);
           throw new Error('CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range');

@@ -21,10 +21,17 @@ import {
 import type { Release } from '#releases';
 import { errorMessage } from '#stdlib';
 import { featureMetric } from './component-gates.ts';
+import { isFrontProxy, proxiedUser, type FrontProxyRules } from './front-proxy.ts';
 import type { RestClient } from './rest-client.ts';
 
+/** The front proxies that a server believes, and the CAs of its ordinary clients. */
+interface Trust {
+  readonly clientCas?: readonly Certificate[];
+  readonly frontProxy?: FrontProxyRules & { readonly cas: readonly Certificate[] };
+}
+
 /** What a component's port serves. */
-export interface ComponentServerOptions {
+export interface ComponentServerOptions extends Trust {
   readonly network: Network;
   readonly telemetry: Telemetry;
   readonly port: number;
@@ -32,7 +39,6 @@ export interface ComponentServerOptions {
   readonly address?: string;
   /** With it the port speaks TLS. */
   readonly identity?: Identity;
-  readonly clientCas?: readonly Certificate[];
   /** Asks the API server who may read; without it everything is open (kube-proxy's metrics port). */
   readonly reviewer?: RestClient;
   /** Named checks of /healthz, /livez and /readyz: resolves to the reason of a failure, or undefined. */
@@ -69,10 +75,19 @@ function health(path: string, checks: Readonly<Record<string, () => string | und
 interface Reviewed {
   readonly user: string;
   readonly groups: readonly string[];
+  readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
-async function authenticate(request: IncomingRequest, reviewer: RestClient): Promise<Reviewed | undefined> {
+async function authenticate(
+  request: IncomingRequest,
+  reviewer: RestClient,
+  { frontProxy, clientCas = [] }: Trust,
+): Promise<Reviewed | undefined> {
   const certificate = request.peer.certificate;
+  if (certificate && frontProxy && isFrontProxy(certificate, frontProxy.cas, clientCas)) {
+    const proxied = proxiedUser(certificate, frontProxy, request.headers);
+    return proxied && { user: proxied.name, groups: [...new Set([...proxied.groups, 'system:authenticated'])], extra: proxied.extra };
+  }
   if (certificate) return { user: certificate.subject.commonName, groups: [...certificate.subject.organizations, 'system:authenticated'] };
   const token = /^Bearer (.+)$/i.exec(header(request.headers, 'authorization') ?? '')?.[1];
   if (!token) return { user: 'system:anonymous', groups: ['system:unauthenticated'] };
@@ -86,10 +101,8 @@ async function authenticate(request: IncomingRequest, reviewer: RestClient): Pro
   return { user: review.status.user?.username ?? '', groups: review.status.user?.groups ?? [] };
 }
 
-/** What an API server behind the aggregator knows of a request. */
-interface Known {
-  /** Whom the front proxy speaks for. */
-  readonly proxied?: Reviewed | undefined;
+/** What a server knows about a request and its clients. */
+interface Known extends Trust {
   readonly resourceAttributes?: Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name', string>> | undefined;
 }
 
@@ -98,9 +111,10 @@ export async function delegatedRefusal(
   request: IncomingRequest,
   path: string,
   reviewer: RestClient,
-  { proxied, resourceAttributes }: Known = {},
+  known: Known = {},
 ): Promise<HttpAnswer | undefined> {
-  const user = proxied ?? (await authenticate(request, reviewer));
+  const { resourceAttributes } = known;
+  const user = await authenticate(request, reviewer, known);
   const refuse = (code: number, reason: 'Unauthorized' | 'Forbidden', message: string): HttpAnswer => ({
     status: code,
     headers: [['content-type', 'application/json']],
@@ -112,6 +126,7 @@ export async function delegatedRefusal(
   const spec = {
     user: user.user,
     groups: user.groups,
+    ...(user.extra && { extra: user.extra }),
     ...(resourceAttributes ? { resourceAttributes } : { nonResourceAttributes: { path, verb } }),
   };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', spec };
@@ -135,7 +150,7 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
     const [path = '/', query = ''] = request.path.split('?');
     if (path === '/healthz' || path === '/livez' || path === '/readyz')
       return handlers[path]?.(request) ?? health(path, checks, new URLSearchParams(query).has('verbose'));
-    const refused = reviewer && (await delegatedRefusal(request, path, reviewer));
+    const refused = reviewer && (await delegatedRefusal(request, path, reviewer, options));
     if (refused) return refused;
     if (path === '/flagz' && flagz) return plain(200, flagz);
     if (path === '/metrics')
@@ -145,10 +160,11 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
       };
     return handlers[path]?.(request) ?? plain(404, '404 page not found\n');
   };
+  const clientCas = [...(options.clientCas ?? []), ...(options.frontProxy?.cas ?? [])];
   const listen = {
     ...(options.address && options.address !== '0.0.0.0' ? { address: options.address } : {}),
     ...(options.identity ? { identity: options.identity } : {}),
-    ...(options.clientCas ? { clientCas: options.clientCas } : {}),
+    ...(clientCas.length > 0 ? { clientCas } : {}),
   };
   return listenHttp(network, options.port, listen, handle, (error) =>
     telemetry.log('error', `http: panic serving: ${errorMessage(error)}`),

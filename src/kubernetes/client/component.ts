@@ -7,6 +7,7 @@ import { unusedFlagsWarning } from './component-flags.ts';
 import { configuredRelease, flagzText } from './component-gates.ts';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
 import { eventRecorder } from './event-recorder.ts';
+import { frontProxyRules } from './front-proxy.ts';
 import { klogTelemetry } from './klog.ts';
 import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.ts';
 import { leaderElect } from './leader-election.ts';
@@ -81,6 +82,7 @@ async function serve(
   );
   const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release) });
   const clientCa = flags.get('client-ca-file');
+  const proxyCa = flags.get('requestheader-client-ca-file');
   const port = flags.number('secure-port', component.port);
   if (port === 0) return;
   await serveComponent({
@@ -102,6 +104,9 @@ async function serve(
       ),
     ),
     ...(clientCa ? { clientCas: crypto.certificatesFromPem(files.readText(clientCa)) } : {}),
+    ...(proxyCa
+      ? { frontProxy: { ...frontProxyRules(flags, { hasDefaults: true }), cas: crypto.certificatesFromPem(files.readText(proxyCa)) } }
+      : {}),
     ...(reviewer ? { reviewer } : {}),
     checks: { ping: () => undefined, ...component.checks },
   });

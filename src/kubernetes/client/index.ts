@@ -44,3 +44,4 @@ export * from './volume-matching.ts';
 export * from './component-help.ts';
 export * from './leader-flag-help.ts';
 export { RESUME_QUIET_MS } from './event-correlator.ts';
+export { frontProxyRules, isFrontProxy, proxiedUser, type FrontProxyRules } from './front-proxy.ts';

@@ -7,18 +7,18 @@ import { loopbackContext } from '../registry/write-context.ts';
 import { ensureObject } from './ensure.ts';
 
 function wantedData(core: Core): Record<string, string> {
-  const { clientCaPem, requestHeaderCaPem, requestHeaderNames } = core.config;
+  const { clientCaPem, requestHeaderCaPem, frontProxy } = core.config;
   const data: Record<string, string> = {};
   if (clientCaPem) data['client-ca-file'] = clientCaPem;
   if (!requestHeaderCaPem) return data;
   return {
     ...data,
-    'requestheader-allowed-names': JSON.stringify(requestHeaderNames),
+    'requestheader-allowed-names': JSON.stringify(frontProxy.allowedNames),
     'requestheader-client-ca-file': requestHeaderCaPem,
-    'requestheader-extra-headers-prefix': '["X-Remote-Extra-"]',
-    'requestheader-group-headers': '["X-Remote-Group"]',
+    'requestheader-extra-headers-prefix': JSON.stringify(frontProxy.extraPrefixes),
+    'requestheader-group-headers': JSON.stringify(frontProxy.groupHeaders),
     'requestheader-uid-headers': '["X-Remote-Uid"]',
-    'requestheader-username-headers': '["X-Remote-User"]',
+    'requestheader-username-headers': JSON.stringify(frontProxy.userHeaders),
   };
 }
 

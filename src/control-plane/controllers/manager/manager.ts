@@ -29,6 +29,7 @@ function settingsOf(flags: Flags, process: Process, release: Release): Controlle
     rootCa: rootCaFile ? process.files.readText(rootCaFile) : '',
     allocateNodeCidrs: flags.on('allocate-node-cidrs', false),
     clusterCidr: flags.get('cluster-cidr') ?? '',
+    serviceCidrs: flags.get('service-cluster-ip-range')?.split(',') ?? [],
     nodeCidrMaskSize: flags.number('node-cidr-mask-size', flags.number('node-cidr-mask-size-ipv4', 24)),
     nodeMonitorPeriodMs: flags.durationMs('node-monitor-period', 5_000),
     nodeMonitorGracePeriodMs: flags.durationMs('node-monitor-grace-period', 50_000),

@@ -10,6 +10,7 @@ export interface ControllerSettings {
   readonly rootCa: string;
   readonly allocateNodeCidrs: boolean;
   readonly clusterCidr: string;
+  readonly serviceCidrs: readonly string[];
   readonly nodeCidrMaskSize: number;
   readonly nodeMonitorPeriodMs: number;
   readonly nodeMonitorGracePeriodMs: number;

@@ -197,6 +197,7 @@ describe('node health', () => {
   });
 
   it('gives out the first free block and none beyond the range', () => {
+    expect(nextCidr('10.0.0.0/16', 24, new Set(), ['10.0.0.0/23', '10.0.2.16/28', 'fd00::/112'])).toBe('10.0.3.0/24');
     expect(nextCidr('10.244.0.0/16', 24, new Set(['10.244.0.0/24', '10.244.2.0/24']))).toBe('10.244.1.0/24');
     expect(nextCidr('10.0.0.0/23', 24, new Set(['10.0.0.0/24', '10.0.1.0/24']))).toBeUndefined();
   });
