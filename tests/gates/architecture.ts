@@ -214,7 +214,7 @@ export const registries: readonly Registry[] = [
   {
     what: 'image',
     files: /^src\/images\/catalog\/entries\/.+\.ts$/,
-    indexes: /^src\/images\/catalog\/entries\/index\.ts$/,
+    indexes: /^src\/images\/catalog\/entries\/(index|common-images)\.ts$/,
     member: /export const \w+: \w*Image\w*\b/,
   },
   { what: 'fault', files: /^src\/lab\/faults\/.+\.ts$/, indexes: /^src\/lab\/faults\/index\.ts$/, member: /export const \w+: \w*Fault\b/ },

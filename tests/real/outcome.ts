@@ -5,8 +5,6 @@ import type { Case } from './cases.ts';
 import { isMap, valueAt, type JsonMap } from './json.ts';
 import { isSuccess, type ApiResponse } from './server.ts';
 
-
-
 export interface Outcome {
   readonly code: number;
   /** The object of a successful response, without its managed fields. */

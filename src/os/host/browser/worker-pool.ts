@@ -5,7 +5,7 @@
 import * as Comlink from 'comlink';
 import { withinDeadline } from './management-calls.ts';
 
-/** The entries of machines: one that carries the control plane or etcd, one that carries neither, and the workstation. */
+/** Each role has its own entry, except that an etcd host uses the entry of a control plane node. */
 export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer' | 'workstation';
 /** One worker of each of these entries serves all labs of a page. */
 export type ServiceEntry = 'clock' | 'memory-disks';
