@@ -44,13 +44,14 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
 
 /**
  * Clusters have most of their bytes in common, so most build on another: the one of their topology that is nearest in size. The
- * common shapes of the current release stand alone, because a second file would slow their start noticeably. So does
- * the smallest of any other topology.
+ * common shapes of the current release stand alone, because a second file would slow their start noticeably. So do the first cluster of a link
+ * without a version, and the smallest of any other topology.
  */
 export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
   const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
-  const bases = clusters.filter(({ key }) => commonShapes(CURRENT).map(shapeKey).includes(key));
+  const alone = [...commonShapes(CURRENT), commonShapes(UNVERSIONED)[0]!].map(shapeKey);
+  const bases = clusters.filter(({ key }) => alone.includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))
     if (!bases.some(({ spec }) => spec.topology === cluster.spec.topology)) bases.push(cluster);
   const files = clusters.map((cluster) => {

@@ -13,7 +13,7 @@ import { createThreads } from './threads.mjs';
 const KEPT_MS = 7 * 24 * 60 * 60 * 1_000;
 /** A device whose clock is up to this far behind the build's can still use the clusters. */
 const AGE_MS = 10 * 60 * 1_000;
-/** Each thread needs its own memory and compiles the simulator again, and only four clusters have no base to wait for. */
+/** Each thread needs its own memory and compiles the simulator again, and few clusters have no base to wait for. */
 const THREADS_MAX = 4;
 
 /**

@@ -10,7 +10,7 @@ const FORMAT = 1;
 /** A table ends after about this many characters. */
 const TABLE_LENGTH = 1_000_000;
 
-type Header = Omit<ClusterSnapshot, 'machines'> & { readonly format: number };
+type Header = Omit<ClusterSnapshot, 'machines'> & { readonly format: number; readonly isRelative?: true };
 
 interface EncodedMachine {
   readonly name: string;
@@ -20,12 +20,12 @@ interface EncodedMachine {
   readonly memory?: { readonly uptimeMs: number; readonly entries: EncodedMachine['files'] } | undefined;
 }
 
-/** The tables start with `firstTexts`. A caller that compresses the result can put similar texts next to each other there. */
-export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, firstTexts: readonly string[] = []): unknown[] {
+/** With `isRelative`, each number is the difference from the one before, which compresses better. Only prepared clusters use that. */
+export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, isRelative = false): unknown[] {
   const numbers = new Map<string, number>();
   const tables: string[][] = [];
   let length = Infinity;
-  const numberOf = (text: string): number => {
+  const indexOf = (text: string): number => {
     if (numbers.has(text)) return numbers.get(text)!;
     if (length > TABLE_LENGTH) {
       tables.push([]);
@@ -36,7 +36,12 @@ export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, firstTe
     numbers.set(text, numbers.size);
     return numbers.size - 1;
   };
-  firstTexts.forEach(numberOf);
+  let last = 0;
+  const numberOf = (text: string): number => {
+    const origin = isRelative ? last : 0;
+    last = indexOf(text);
+    return last - origin;
+  };
   const encodeEntries = (entries: readonly management.ImageEntry[]): EncodedMachine['files'] =>
     entries.map(([key, text]) => [key, numberOf(text)]);
   const encoded = Object.entries(machines).map(([name, { disk, files, memory }]): EncodedMachine => ({
@@ -46,18 +51,20 @@ export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, firstTe
     files: encodeEntries(files),
     memory: memory && { uptimeMs: memory.uptimeMs, entries: encodeEntries(memory.entries) },
   }));
-  return [{ ...header, format: FORMAT } satisfies Header, ...tables, ...encoded];
+  return [{ ...header, format: FORMAT, ...(isRelative && { isRelative }) } satisfies Header, ...tables, ...encoded];
 }
 
 /** Throws a LabError if the values aren't a whole snapshot of this format. */
 export function decodeSnapshot([first, ...rest]: readonly unknown[]): ClusterSnapshot {
-  const { format, ...header } = (first ?? {}) as Header;
+  const { format, isRelative, ...header } = (first ?? {}) as Header;
   const texts = rest.filter((value) => Array.isArray(value)).flat() as string[];
   const encoded = rest.filter((value) => !Array.isArray(value)) as EncodedMachine[];
   if (format !== FORMAT || encoded.length !== header.state.plan.length) throw new LabError({ what: 'snapshot-unreadable' });
-  const textAt = (at: number): string => {
-    if (at >= texts.length) throw new LabError({ what: 'snapshot-unreadable' });
-    return texts[at]!;
+  let last = 0;
+  const textAt = (number: number): string => {
+    last = isRelative ? last + number : number;
+    if (last >= texts.length) throw new LabError({ what: 'snapshot-unreadable' });
+    return texts[last]!;
   };
   const decodeEntries = (entries: EncodedMachine['files']): management.ImageEntry[] => entries.map(([key, at]) => [key, textAt(at)]);
   const decode = ({ batches, records, files, memory }: EncodedMachine): MachineImage => ({

@@ -6,15 +6,40 @@
 import { concatBytes } from '#stdlib';
 
 /** gzip is good enough for shorter repetitions. */
-const REPEAT_MIN = 64;
+const REPEAT_MIN = 32;
+/** Two objects often differ only in a UID or a time, so a repetition continues at the same distance. That costs less to store. */
+const CONTINUED_MIN = 16;
 const HASHED = 32;
 const TABLE_BITS = 22;
 /** How many earlier places with the same hash are compared. */
 const CANDIDATES_MAX = 64;
 const HEAD_BYTES = 8;
+/** An instruction is three 32-bit numbers: how many bytes remain, and the distance (0 for the last one) and length of a repetition. */
+const INSTRUCTION_BYTES = 12;
 const MULTIPLIER = 0x9e3779b1;
 /** A byte has this weight in the rolling hash when it leaves the hashed window. */
 const OLDEST_WEIGHT = Number(BigInt.asIntN(32, BigInt(MULTIPLIER) ** BigInt(HASHED)));
+
+/** Swaps the rows and columns of a table, because gzip does better with similar bytes side by side. */
+function transposed(bytes: Uint8Array, rows: number): Uint8Array {
+  const result = new Uint8Array(bytes.length);
+  const columns = bytes.length / rows;
+  for (let row = 0; row < rows; row++)
+    for (let column = 0; column < columns; column++) result[column * rows + row] = bytes[row * columns + column]!;
+  return result;
+}
+
+function bytesOf(numbers: readonly number[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(4 * numbers.length));
+  numbers.forEach((number, at) => view.setUint32(4 * at, number));
+  return new Uint8Array(view.buffer);
+}
+
+function repeatedLength(bytes: Uint8Array, from: number, at: number): number {
+  let length = 0;
+  while (from + length < at && at + length < bytes.length && bytes[from + length] === bytes[at + length]) length++;
+  return length;
+}
 
 export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array()): Uint8Array {
   const bytes = concatBytes([base, own]);
@@ -22,50 +47,48 @@ export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array
   const instructions: [literal: number, distance: number, length: number][] = [];
   const literals: Uint8Array[] = [];
   let copied = base.length;
+  let distance = 0;
   let rolling = bytes.subarray(0, HASHED - 1).reduce((sum, byte) => Math.imul(sum + byte, MULTIPLIER), 0);
   for (let at = 0; at + HASHED <= bytes.length; at++) {
     rolling = Math.imul(rolling + bytes[at + HASHED - 1]!, MULTIPLIER);
     const hash = rolling >>> (32 - TABLE_BITS);
     rolling = (rolling - Math.imul(bytes[at]!, OLDEST_WEIGHT)) | 0;
-    let best = 0;
-    let bestLength = REPEAT_MIN - 1;
-    for (let from = latest[hash]!, tries = 0; at >= copied && from >= 0 && tries < CANDIDATES_MAX; from = earlier[from]!, tries++) {
-      if (bytes[from + bestLength] !== bytes[at + bestLength]) continue;
-      let length = 0;
-      while (from + length < at && at + length < bytes.length && bytes[from + length] === bytes[at + length]) length++;
-      if (length > bestLength) [best, bestLength] = [from, length];
-    }
     earlier[at] = latest[hash]!;
     latest[hash] = at;
-    if (bestLength < REPEAT_MIN) continue;
-    instructions.push([at - copied, at - best, bestLength]);
+    if (at < copied) continue;
+    let best = at - distance;
+    let length = repeatedLength(bytes, best, at);
+    let toBeat = length + REPEAT_MIN - 1;
+    for (let from = earlier[at]!, tries = 0; from >= 0 && tries < CANDIDATES_MAX; from = earlier[from]!, tries++) {
+      const found = bytes[from + toBeat] === bytes[at + toBeat] ? repeatedLength(bytes, from, at) : 0;
+      if (found > toBeat) [best, length, toBeat] = [from, found, found];
+    }
+    if (length < CONTINUED_MIN) continue;
+    instructions.push([at - copied, at - best === distance ? 0 : at - best, length]);
     literals.push(bytes.subarray(copied, at));
-    copied = at + bestLength;
+    distance = at - best;
+    copied = at + length;
   }
-  // Each kind of number gets a column of its own, because gzip does better with similar numbers side by side.
-  const columns = new TextEncoder().encode(JSON.stringify([0, 1, 2].map((column) => instructions.map((each) => each[column]))));
-  const head = new DataView(new ArrayBuffer(HEAD_BYTES));
-  head.setUint32(0, bytes.length);
-  head.setUint32(4, columns.length);
-  return concatBytes([new Uint8Array(head.buffer), columns, ...literals, bytes.subarray(copied)]);
+  const columns = transposed(bytesOf(instructions.flat()), instructions.length);
+  return concatBytes([bytesOf([bytes.length, columns.length]), columns, ...literals, bytes.subarray(copied)]);
 }
 
 export function restoreRepeats(packed: Uint8Array, base: Uint8Array = new Uint8Array()): Uint8Array {
   const head = new DataView(packed.buffer, packed.byteOffset, HEAD_BYTES);
   const bytes = new Uint8Array(head.getUint32(0));
   let read = HEAD_BYTES + head.getUint32(4);
-  const [literals, distances, lengths] = JSON.parse(new TextDecoder().decode(packed.subarray(HEAD_BYTES, read))) as [
-    number[],
-    number[],
-    number[],
-  ];
+  const instructions = new DataView(transposed(packed.subarray(HEAD_BYTES, read), INSTRUCTION_BYTES).buffer);
   bytes.set(base);
   let at = base.length;
-  for (const [index, literal] of literals.entries()) {
+  let distance = 0;
+  for (let offset = 0; offset < instructions.byteLength; offset += INSTRUCTION_BYTES) {
+    const literal = instructions.getUint32(offset);
+    distance = instructions.getUint32(offset + 4) || distance;
+    const length = instructions.getUint32(offset + 8);
     bytes.set(packed.subarray(read, (read += literal)), at);
-    const from = (at += literal) - distances[index]!;
-    bytes.copyWithin(at, from, from + lengths[index]!);
-    at += lengths[index]!;
+    at += literal;
+    bytes.copyWithin(at, at - distance, at - distance + length);
+    at += length;
   }
   bytes.set(packed.subarray(read), at);
   return bytes.subarray(base.length);

@@ -147,6 +147,7 @@ describe('a named snapshot', () => {
     await lab.machines.freeze('control-plane');
     const snapshot = await lab.snapshots.read((await lab.snapshots.take()).id);
     expect(decodeSnapshot(JSON.parse(JSON.stringify(encodeSnapshot(snapshot))) as unknown[])).toEqual(snapshot);
+    expect(decodeSnapshot(encodeSnapshot(snapshot, true))).toEqual(snapshot);
   });
 });
 
