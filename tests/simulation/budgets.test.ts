@@ -38,4 +38,15 @@ it('a boot and an idle minute stay within their budgets, and near them', async (
   await expectCost('boot', () => settle(lab.ready));
   await simulation.run(SETTLE_MS);
   await expectCost('idleMinute', () => simulation.run(60_000));
+
+  // After a power cut the controllers' accounts exist, and only a controller that has work requests a token.
+  const accountPaths: string[] = [];
+  lab.on('span', ({ attributes }) => {
+    const isByManager = attributes['enduser.id'] === 'system:kube-controller-manager' && attributes['http.request.method'] === 'POST';
+    if (isByManager && String(attributes['url.path']).includes('/serviceaccounts')) accountPaths.push(String(attributes['url.path']));
+  });
+  await settle(Promise.all([1, 2, 3].map((at) => lab.machines.restart(`control-plane-${at}`))));
+  await simulation.run(30_000);
+  expect(accountPaths.join()).toContain('/token');
+  expect(accountPaths.length).toBeLessThan(10);
 });

@@ -5,10 +5,13 @@ import type { StartWorker } from './start-worker.ts';
 
 /** This leaves connections free for the files that a command is waiting for. */
 const FETCHES_AT_ONCE = 4;
+/** A learner's first commands need these files. */
+const FIRST = /\/(all-commands|basic|utilities)-[^/]+$/;
 
 /** Returns `start`, whose workers can ask for a copy. The copies are downloaded after `idle`, or when a worker asks. */
 export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartWorker {
   const copies = new Map<string, Promise<Blob>>();
+  const waiting: string[] = [];
   let lastDownloads: Promise<unknown> = idle;
 
   function copyOf(address: string): Promise<Blob | undefined> {
@@ -18,7 +21,7 @@ export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartW
     return ignoreFailure(copy, 'a machine reports the file when it needs it');
   }
 
-  function downloadAll(waiting: string[]): Promise<unknown> {
+  function downloadAll(): Promise<unknown> {
     const work = async (): Promise<void> => {
       while (waiting.length > 0) await copyOf(waiting.shift()!);
     };
@@ -26,7 +29,8 @@ export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartW
   }
 
   function answer({ data: { lazyFiles, copy }, ports: [port] }: MessageEvent<{ lazyFiles?: string[]; copy?: string }>): void {
-    if (lazyFiles) lastDownloads = lastDownloads.then(() => downloadAll(lazyFiles));
+    for (const address of lazyFiles ?? []) waiting[FIRST.test(address) ? 'unshift' : 'push'](address);
+    if (lazyFiles) lastDownloads = lastDownloads.then(downloadAll);
     if (copy) void copyOf(copy).then((blob) => port?.postMessage(blob));
   }
 

@@ -2,11 +2,18 @@
 import { isAlreadyExists } from '#apimachinery';
 import { resourcePath, resources, type LeadingContext } from '#client';
 import type { Process } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, ignoreFailure } from '#stdlib';
 
 const TOKEN_SECONDS = 3600;
 const TOKEN_RENEW_SHARE = 0.8;
 const RETRY_MS = 1_000;
+
+/** Returns the accounts that an earlier leader has created. */
+export async function existingAccounts({ client, signal }: LeadingContext): Promise<string[]> {
+  const listing = client.list(resources.serviceaccounts, { namespace: 'kube-system', resourceVersion: '0', signal });
+  const accounts = await ignoreFailure(listing, 'each account is then created, which logs a failure');
+  return accounts?.items.map(({ metadata }) => metadata.name) ?? [];
+}
 
 /** The token of one account. */
 export class AccountToken {
@@ -21,18 +28,28 @@ export class AccountToken {
     private readonly leading: LeadingContext,
     private readonly account: string,
   ) {
-    const save = (): readonly [token: string, renewWallMs: number] => [this.#token, this.#renewWallMs];
-    [this.#token, this.#renewWallMs] = process.checkpoint.keep(`token/${account}`, save) ?? ['', 0];
-    this.#hasAccount = this.#token !== '';
+    const save = (): readonly [token: string, renewWallMs: number, hasAccount?: boolean] => [
+      this.#token,
+      this.#renewWallMs,
+      this.#hasAccount,
+    ];
+    [this.#token, this.#renewWallMs, this.#hasAccount = false] = process.checkpoint.keep(`token/${account}`, save) ?? ['', 0];
+    this.#hasAccount ||= this.#token !== '';
   }
 
   get text(): string {
     return this.#token;
   }
 
-  /** Whether it comes from a snapshot. Such a token isn't looked at until a controller needs it, which most of them never do. */
-  get isResumed(): boolean {
-    return this.#hasAccount;
+  /**
+   * Resolves when the account exists. If it already did, this resolves to true and requests no token, because most controllers never
+   * need one.
+   */
+  async ensureAccount(existing: () => Promise<string[]>): Promise<boolean> {
+    this.#hasAccount ||= (await existing()).includes(this.account);
+    if (this.#hasAccount) return true;
+    await this.ready();
+    return false;
   }
 
   /** Resolves when there is a token that hasn't expired. From then on it's renewed in time. */

@@ -18,7 +18,7 @@ import type { Flags } from '#stdlib';
 import { availableIn, releaseOf, type Release } from '#releases';
 import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
-import { AccountToken } from './account-token.ts';
+import { AccountToken, existingAccounts } from './account-token.ts';
 
 /** Settings of the controllers from flags. Throws FileError's text for a missing root CA. */
 function settingsOf(flags: Flags, process: Process, release: Release): ControllerSettings {
@@ -99,20 +99,21 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
   const signals = signalTree(signal);
   const withAccounts = flags.on('use-service-account-credentials', false);
   const clients = new Map<string, Promise<RestClient>>();
+  let accounts: Promise<string[]> | undefined;
+  const existing = (): Promise<string[]> => (accounts ??= existingAccounts(leading));
   const clientOf = (account: string): Promise<RestClient> => {
     if (!withAccounts || account === '') return Promise.resolve(leading.clientFor(account));
     const known = clients.get(account);
     if (known) return known;
     const token = new AccountToken(process, { ...leading, signal: signals.fork().signal }, account);
-    const { isResumed } = token;
-    const made = Promise.resolve(isResumed || token.ready()).then(() => {
+    const made = token.ensureAccount(existing).then((isDeferred) => {
       const { identity: _own, ...config } = root.config;
       return restClient({
         network,
         clock,
         files,
         config: { ...config, token: () => token.text },
-        ...(isResumed && { beforeRequest: () => token.ready() }),
+        ...(isDeferred && { beforeRequest: () => token.ready() }),
         userAgent: userAgentOf('kube-controller-manager', settings.release, `system:serviceaccount:kube-system:${account}`),
       });
     });

@@ -66,3 +66,25 @@ test('an aligned timer waits once for a whole second of the wall clock, and then
   await vi.advanceTimersByTimeAsync(5_000);
   expect(ticks).toEqual([1_000, 2_000, 3_700, 4_700]);
 });
+
+test('an idle machine reports when its balance of frames or its next timer changes, and when the keeper asks', () => {
+  const card = { sent: 0, received: 0 };
+  let nextAtMs = 100;
+  const queue = { resume: vi.fn(), enqueue: vi.fn() };
+  const machine = { card, queue, timers: createTimerHeap(vi.fn()), isIdle: true, nextTimerAtMs: () => nextAtMs } as unknown as Machine;
+  const [listen, postMessage] = [vi.fn<BrowserTurns['listen']>(), vi.fn()];
+  const driver = createTimeDriver(() => machine, 0, { listen } as unknown as BrowserTurns);
+  driver.attach({ postMessage } as unknown as MessagePort);
+  const receive = listen.mock.lastCall![1];
+  const reportsAfter = (change: () => unknown): number => {
+    postMessage.mockClear();
+    change();
+    driver.idleWatch.onIdle();
+    return postMessage.mock.calls.length;
+  };
+  expect(reportsAfter(() => receive({ kind: 'granted', labMs: 0 }))).toBe(1);
+  expect(reportsAfter(() => Object.assign(card, { sent: 1, received: 1 }))).toBe(0);
+  expect(reportsAfter(() => card.received++)).toBe(1);
+  expect(reportsAfter(() => (nextAtMs = 50))).toBe(1);
+  expect(reportsAfter(() => receive({ kind: 'ask' }))).toBe(1);
+});
