@@ -5,14 +5,14 @@ import { eraseState, followErasing, loadFirstLanguage, mountErasedPage, readPara
 async function main(): Promise<void> {
   const parameters = readParameters(location.search);
   reloadIfCached();
-  if (parameters.start === 'auto' && !eraseState()) prefetchLab();
+  if (parameters.start === 'auto' && !eraseState()) prefetchLab(parameters);
   const languageError = await loadFirstLanguage(parameters.language);
   if (eraseState()) return mountErasedPage(pageElement());
   followErasing();
   const page = showPage(parameters);
   if (languageError) page.notify(languageError);
   await page.started;
-  if (parameters.start !== 'auto') prefetchLab();
+  if (parameters.start !== 'auto') prefetchLab(parameters);
   await openCluster(page, parameters).catch(page.fail);
   await endUnusedWorkers();
 }

@@ -21,7 +21,10 @@ const idle = new Promise<void>((resolve) => (onIdle = resolve));
 const { pool: workers, startEarly, endUnused } = pageWorkers(idle);
 
 /** Whoever needs one of these files or workers asks again, and reports a failure. */
-export const prefetchLab = (): void => void Promise.allSettled([startEarly(), labParts(), prepared()]);
+export function prefetchLab({ spec, lesson, task }: PageParameters): void {
+  const expectsLoadBalancer = spec.controlPlanes !== 1 && !lesson && !task;
+  void Promise.allSettled([startEarly(expectsLoadBalancer), labParts(), prepared()]);
+}
 
 /** The page may have no lab, or one that doesn't need every kind of worker. */
 export async function endUnusedWorkers(): Promise<void> {

@@ -5,7 +5,11 @@ import type { StartWorker } from './start-worker.ts';
 const ENTRIES: readonly WorkerEntry[] = ['control-plane-host', 'worker-host', 'workstation', 'clock', 'memory-disks'];
 
 /** The returned `start` hands out a waiting worker before it starts another. */
-export function withEarlyWorkers(start: StartWorker): { start: StartWorker; startEarly(): void; endUnused(): void } {
+export function withEarlyWorkers(start: StartWorker): {
+  start: StartWorker;
+  startEarly(hasLoadBalancer: boolean): void;
+  endUnused(): void;
+} {
   const waiting = new Map<WorkerEntry, Worker>();
   function take(entry: WorkerEntry): Worker | undefined {
     const worker = waiting.get(entry);
@@ -14,14 +18,14 @@ export function withEarlyWorkers(start: StartWorker): { start: StartWorker; star
   }
   return {
     start: (entry, name) => take(entry) ?? start(entry, name),
-    startEarly() {
-      for (const entry of ENTRIES) {
+    startEarly(hasLoadBalancer) {
+      for (const entry of ENTRIES.concat(hasLoadBalancer ? 'load-balancer' : [])) {
         const worker = start(entry, entry);
         // Whoever needs it starts another worker, and reports the failure if that one fails too.
         worker.addEventListener('error', () => take(entry)?.terminate());
         waiting.set(entry, worker);
       }
     },
-    endUnused: () => ENTRIES.forEach((entry) => take(entry)?.terminate()),
+    endUnused: () => waiting.forEach((_, entry) => take(entry)?.terminate()),
   };
 }

@@ -18,7 +18,7 @@ export interface PageWorkers {
   /** Rejects if a script can't be downloaded. */
   readonly pool: () => Promise<WorkerPool>;
   /** Starts one worker of each kind, before the cluster's shape is known. */
-  readonly startEarly: () => Promise<void>;
+  readonly startEarly: (hasLoadBalancer: boolean) => Promise<void>;
   /** Terminates those that no cluster has taken. */
   readonly endUnused: () => void;
 }
@@ -39,5 +39,9 @@ export function pageWorkers(idle: Promise<void>): PageWorkers {
         throw error;
       },
     ));
-  return { pool, startEarly: async () => (blobWorkers() ? void (await pool()) : site.startEarly()), endUnused: site.endUnused };
+  return {
+    pool,
+    startEarly: async (hasLoadBalancer) => (blobWorkers() ? void (await pool()) : site.startEarly(hasLoadBalancer)),
+    endUnused: site.endUnused,
+  };
 }
