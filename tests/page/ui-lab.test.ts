@@ -30,7 +30,7 @@ describe('the page over a real cluster', () => {
     await served?.close();
   });
 
-  test('paints before it fetches workers and the terminal', () => {
+  test('fetches its own script before the workers and the terminal', () => {
     const firstScript = served.served.findIndex(({ path }) => path.includes('/page/index-'));
     const firstLate = served.served.findIndex(({ path }) => path.includes('/workers/') || path.includes('/screen-'));
     expect(firstScript).toBeGreaterThanOrEqual(0);

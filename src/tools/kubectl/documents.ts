@@ -47,5 +47,5 @@ function jsonDocuments(text: string, source: string): unknown[] {
   return values;
 }
 
-/** A map of the JSON world. */
+/** Returns true for a JSON object, and false for an array or null. */
 export const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);

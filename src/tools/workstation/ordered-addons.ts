@@ -5,7 +5,7 @@ import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { awaitClusterReady, type Expected } from './readiness.ts';
 
-/** Copies of what was last handed out, by which a student's edit is told from an older version. */
+/** This folder holds the unedited manifests, so that the workstation can tell a student's edit from an older version. */
 export const ORIGINALS = '/usr/share/addons';
 
 /** Holds a file for each that was created, so that one which the student has removed stays away. */

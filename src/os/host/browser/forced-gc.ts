@@ -28,7 +28,7 @@ export class ForcedGc {
   }
 }
 
-/** Gives back what the last cluster has left in this thread, once the next one has had time to resume. */
+/** Collects the previous cluster's garbage in this thread, once the next one has had time to resume. */
 export function collectAfterResume(): void {
   setTimeout(() => new ForcedGc().collect(), RESUME_MS);
 }

@@ -42,7 +42,7 @@ export class WorkerPool {
 
   constructor(
     private readonly startWorker: (entry: WorkerEntry, name: string) => Worker,
-    /** Without it, the workers that a new cluster doesn't need end at once. */
+    /** If this is false, the workers that a new cluster doesn't need end at once. */
     private readonly keepsSurplus = true,
   ) {}
 
