@@ -52,12 +52,13 @@ describe("a lesson's cluster", () => {
     const pods = () => open.sh("kubectl get pods -A -o jsonpath='{.items[*].status.containerStatuses[*].containerID}'");
     const [before, podsBefore, count] = [await own(), await pods(), await started()];
     await openLesson('kill-the-etcd-leader');
+    expect(await started()).toBe(count);
     await openLesson('lose-quorum');
     await open.page.evaluate(() => lab.lessons.reset());
     expect(await open.sh('kubectl get configmaps,deployments -o name')).toBe('configmap/kube-root-ca.crt\ndeployment.apps/web\n');
-    // With 4 GiB, no second cluster starts while the learner reads.
+    // With 4 GiB, the control plane's workers have been replaced once, and no second cluster starts while the learner reads.
     await open.sh('sleep 2');
-    expect([await started(), machineWorkers()]).toEqual([count, 6]);
+    expect([await started(), machineWorkers()]).toEqual([count + 3, 6]);
     await closeLesson();
     expect(await own()).toEqual(before);
     expect(await open.sh('echo $MINE $PWD; kubectl get configmap mine -o name')).toBe('kept /tmp\nconfigmap/mine\n');

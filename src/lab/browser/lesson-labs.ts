@@ -23,10 +23,16 @@ export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: bool
     const addresses = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
     for (const address of addresses ?? []) await (await fetch(address)).arrayBuffer();
   }
+  async function makeRoom(mayStart: Promise<unknown> | undefined): Promise<void> {
+    await mayStart;
+    if (!hasSpareMemory()) (await shared.workers()).releaseGrown();
+  }
   return {
     realWallMs,
     openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab> =>
-      makeLab({ ...shared, prepared, spec, mayStart, from, cluster: 'lesson', storage: 'memory' }).finally(collectAfterResume),
+      makeLab({ ...shared, prepared, spec, mayStart: makeRoom(mayStart), from, cluster: 'lesson', storage: 'memory' }).finally(
+        collectAfterResume,
+      ),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),
     standby: isAlone ? undefined : { hasMemory: hasSpareMemory(), download, catchUp: catchUpClock, after },
   };

@@ -24,6 +24,8 @@ export interface PooledWorker {
   readonly remote: Comlink.Remote<{ reset(): void }>;
   /** Resolves to false if the worker has to be replaced. */
   readonly isUsable: Promise<boolean>;
+  /** How many machines have ended in it. */
+  readonly uses: number;
 }
 
 /** One lab's connection to a service. It receives the worker's `error` events too. */
@@ -57,7 +59,10 @@ export class WorkerPool {
   /** Takes back a worker whose machine has ended. */
   retire(used: PooledWorker): void {
     const reset = withinDeadline(used.remote.reset(), `${used.name} resets`, RESET_WITHIN_MS);
-    this.#keep({ ...used, isUsable: Promise.allSettled([reset]).then(([{ status }]) => status === 'fulfilled') }, LINGER_MS.retired);
+    this.#keep(
+      { ...used, uses: used.uses + 1, isUsable: Promise.allSettled([reset]).then(([{ status }]) => status === 'fulfilled') },
+      LINGER_MS.retired,
+    );
   }
 
   /** Makes sure that a worker is waiting for each of these machines. If the page has no room, the machine's own boot reports that. */
@@ -102,6 +107,11 @@ export class WorkerPool {
     for (const spare of [...this.#spares.keys()]) this.#terminate(spare);
   }
 
+  /** Terminates the waiting control plane workers that have been reused. V8 enlarges their heaps with each resume, and is slow to shrink them. */
+  releaseGrown(): void {
+    for (const spare of [...this.#spares.keys()]) if (spare.entry === 'control-plane-host' && spare.uses > 1) this.#terminate(spare);
+  }
+
   #start(entry: MachineEntry, name: string): PooledWorker {
     let worker: Worker;
     try {
@@ -111,7 +121,7 @@ export class WorkerPool {
       this.clear();
       worker = this.startWorker(entry, name);
     }
-    return { entry, name, worker, remote: Comlink.wrap(worker), isUsable: Promise.resolve(true) };
+    return { entry, name, worker, remote: Comlink.wrap(worker), isUsable: Promise.resolve(true), uses: 0 };
   }
 
   #keep(spare: PooledWorker, lingerMs: number): void {

@@ -77,3 +77,14 @@ test.each([true, false])("a worker that the next cluster doesn't need waits only
   pool.warmUp([['worker-host', 'worker-1']]);
   expect(started.map(({ isTerminated }) => isTerminated)).toEqual([false, !keepsSurplus]);
 });
+
+test('only a control plane worker that has been reused counts as grown', () => {
+  const { pool, started } = poolOf();
+  const endCluster = (): boolean[] => {
+    for (const entry of ['control-plane-host', 'worker-host'] as const) pool.retire(pool.take(entry, entry));
+    pool.releaseGrown();
+    return started.map(({ isTerminated }) => isTerminated);
+  };
+  expect(endCluster()).toEqual([false, false]);
+  expect(endCluster()).toEqual([true, false]);
+});
