@@ -7,13 +7,13 @@ import { fork } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
 import { basename, join } from 'node:path';
-import { build, minifySync } from 'vite';
+import { build } from 'vite';
 import { scriptsInAscii } from './ascii.mjs';
 import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 import { scriptsOnly } from './scripts-only.mjs';
-import { graphOf } from './worker-entries.mjs';
+import { groupsOf } from './worker-groups.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
 export const workerEntries = readdirSync(join(root, 'workers'))
@@ -57,54 +57,6 @@ async function bundle(entries, output) {
 
 /** They run no machine and are small, so each is one file. */
 const ALONE = ['clock', 'memory-disks'];
-/** A request costs a worker as much as reading several times so much. */
-const SMALL_BYTES = 4_000;
-
-/** Minifying is slow, so the trial bundle isn't minified, and this does it only for a chunk that may turn out small. */
-const isSmall = ({ isEntry, isDynamicEntry, fileName, code }) =>
-  !isEntry &&
-  !isDynamicEntry &&
-  code.length < 5 * SMALL_BYTES &&
-  minifySync(fileName, code, { mangle: { toplevel: true } }).code.length < SMALL_BYTES;
-
-/**
- * The bundler divides code by who uses it, so each lazy module cuts the code of a boot into more files. These groups join them again.
- * A chunk goes into the first group that it fits with all its imports, so a group imports only earlier ones and there is no cycle.
- */
-function groupsOf(chunks) {
-  const graph = (entry) =>
-    graphOf(
-      chunks.find(({ name, isEntry, isDynamicEntry }) => (isEntry || isDynamicEntry) && name === entry),
-      chunks,
-    );
-  const [balancer, node, controlPlane, workstation] = ['load-balancer', 'worker-host', 'control-plane-host', 'workstation'].map((entry) =>
-    graph(entry).slice(1),
-  );
-  const schema = graph('static-pod-defaults');
-  const small = chunks.filter(isSmall);
-  const smallOfBoots = small.filter((chunk) => controlPlane.includes(chunk) || workstation.includes(chunk));
-  const client = [...balancer, ...node.filter((chunk) => workstation.includes(chunk) || schema.includes(chunk)), ...smallOfBoots];
-  const group = (name, parts) => {
-    const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each));
-    const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
-    return { name, test: (id) => modules.has(id) };
-  };
-  const alsoOnWorkstation = (entry) => graph(entry).filter((chunk) => workstation.includes(chunk));
-  const groups = [
-    group('foundation', balancer),
-    group('client', client),
-    group('node', [...client, ...node]),
-    // A control plane node has the schema anyway, so its kubelet finds the defaults of static pods without another request.
-    group('schema', [...client, ...schema]),
-    // The control plane shares JSONPath with kubectl, and must not load kubectl for it.
-    group('jsonpath', [...client, ...alsoOnWorkstation('control-plane-host')]),
-    // A node loads the workstation's code in three steps: for an image, for a container's shell, and for a login.
-    group('programs', [...client, ...alsoOnWorkstation('common-images')]),
-    group('shell', [...client, ...alsoOnWorkstation('common-images'), ...alsoOnWorkstation('basic')]),
-    group('kubectl', [...client, ...workstation]),
-  ];
-  return { includeDependenciesRecursively: false, groups };
-}
 
 /** The chunks of all workers, as modules of a format; nothing is written. */
 export async function buildWorkers(format = 'es') {

@@ -1,7 +1,7 @@
 /** docker.io/library/redis: a key-value server on port 6379 that keeps its data in /data, and redis-cli. */
+import { lazyProgram } from '#host';
 import { ON_ALPINE, type CatalogImage } from '../catalog-image.ts';
 import { entrypoint } from '../../base/entrypoint.ts';
-import { redisCli } from '../../redis/cli.ts';
 import { redisServer } from '../../redis/server.ts';
 import { userland, type System } from '../../base/userland.ts';
 import { knownVersions } from '../official-versions.ts';
@@ -10,12 +10,15 @@ import { checkedServer } from '../../facts/startup.ts';
 
 const REDIS = requireFacts('redis');
 
+/** The client's line editor brings the shell with it. */
+const loadCli = () => import('../../redis/cli.ts');
+
 function programsOn(system: System): CatalogImage['programs'] {
   const programs: CatalogImage['programs'] = userland({
     system,
     own: {
       '/usr/local/bin/redis-server': checkedServer(REDIS, redisServer),
-      '/usr/local/bin/redis-cli': redisCli,
+      '/usr/local/bin/redis-cli': lazyProgram(loadCli, ({ redisCli }) => redisCli),
       '/usr/local/bin/docker-entrypoint.sh': entrypoint(
         'docker-entrypoint.sh',
         () => programs,
