@@ -4,6 +4,7 @@
  */
 import { header, type HttpAnswer, type IncomingRequest } from '#host';
 import type { KubeletContext } from '../context.ts';
+import { text } from './text-answer.ts';
 
 /** Users who may do everything here, as the RBAC of kubeadm grants it through system:kubelet-api-admin. */
 const ADMINISTRATORS: readonly string[] = ['kube-apiserver-kubelet-client'];
@@ -26,8 +27,6 @@ interface Caller {
 }
 
 const ANONYMOUS: Caller = Object.freeze({ username: 'system:anonymous', groups: ['system:unauthenticated'] });
-
-const text = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 
 /** Judges requests: the refusal, or undefined. */
 export function createAccess({ client, process, settings }: KubeletContext): (request: IncomingRequest) => Promise<HttpAnswer | undefined> {

@@ -1,0 +1,8 @@
+/** The kubelet's ports answer in plain text. */
+import type { HttpAnswer } from '#host';
+
+export const text = (status: number, body: string): HttpAnswer => ({
+  status,
+  headers: [['content-type', 'text/plain; charset=utf-8']],
+  body,
+});
