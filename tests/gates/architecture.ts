@@ -136,7 +136,6 @@ export const packages: readonly PackageRule[] = [
   { name: '@lucide/svelte', modules: ['ui'], why: 'the icons' },
   { name: 'svelte', modules: ['ui'], why: 'the page' },
   { name: '@xterm/xterm', modules: ['ui'], why: 'the terminal, loaded after first paint' },
-  { name: '@xterm/addon-unicode11', modules: ['ui'], why: 'emoji take two cells, as the shell expects' },
   { name: 'get-east-asian-width', modules: ['stdlib'], why: 'the width of characters on a terminal' },
   { name: '@xterm/addon-fit', modules: ['ui'], why: 'the terminal fills its panel' },
   { name: '@codemirror/state', modules: ['ui'], why: 'the code editor, loaded on first use' },

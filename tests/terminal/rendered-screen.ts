@@ -1,10 +1,10 @@
 /** This terminal emulator turns a program's output into what a person would see. It's the page's xterm.js without the DOM. */
 import { createRequire } from 'node:module';
+import { useShellWidths } from '../../src/ui/features/workbench/terminal/cell-widths.ts';
 
 // Both packages are CommonJS bundles whose names Node can't import.
 const load = createRequire(import.meta.url);
 const { Terminal } = load('@xterm/headless') as typeof import('@xterm/headless');
-const { Unicode11Addon } = load('@xterm/addon-unicode11') as typeof import('@xterm/addon-unicode11');
 
 export interface Size {
   readonly columns: number;
@@ -18,8 +18,7 @@ export class RenderedScreen {
 
   constructor({ columns, rows }: Size) {
     this.xterm = new Terminal({ cols: columns, rows, scrollback: 100_000, allowProposedApi: true });
-    this.xterm.loadAddon(new Unicode11Addon());
-    this.xterm.unicode.activeVersion = '11';
+    useShellWidths(this.xterm.unicode);
   }
 
   write(text: string): void {

@@ -1,6 +1,5 @@
 /** One xterm.js screen, loaded after first paint: its theme from the page's palette, its size from its panel, its text for the transcript. */
 import { FitAddon } from '@xterm/addon-fit';
-import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
@@ -11,6 +10,7 @@ import { followPrompts, linesOf, type PromptListener } from './prompts.ts';
 import { observeVisibility } from './visibility.ts';
 import { adoptRefusedStyles } from './refused-styles.ts';
 import type { EditorDrafts } from './editor-drafts.ts';
+import { useShellWidths } from './cell-widths.ts';
 
 const SCROLLBACK_LINES = 5_000;
 const FONT_PX = 13;
@@ -135,8 +135,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     // The choice of a Unicode version is a proposed API.
     allowProposedApi: true,
   });
-  terminal.loadAddon(new Unicode11Addon());
-  terminal.unicode.activeVersion = '11';
+  useShellWidths(terminal.unicode);
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(element);
