@@ -36,7 +36,7 @@ function parseGate(setting: string): [name: string, isOn: boolean] {
   }
 }
 
-function gatesOf(flags: Flags): ReadonlyMap<string, boolean> {
+export function gatesOf(flags: Flags): ReadonlyMap<string, boolean> {
   try {
     return new Map(flags.list('feature-gates').map(parseGate));
   } catch (error) {

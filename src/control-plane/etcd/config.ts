@@ -1,7 +1,7 @@
 /** etcd's configuration comes from the flags that kubeadm and the documentation use, with their defaults and error texts. */
 import type { Release } from '#releases';
 import { parseDuration, type Flags } from '#stdlib';
-import { flagWarnings } from './command-line.ts';
+import { flagWarnings, gatesOf } from './command-line.ts';
 import { checkUrl, parseInitialCluster, type InitialMember } from './identity.ts';
 
 /** Files of one TLS side. */
@@ -38,6 +38,7 @@ export interface EtcdConfig {
   readonly quotaBytes: number;
   readonly isQuotaDefault: boolean;
   readonly maxRequestBytes: number;
+  readonly initialCorruptCheck: boolean;
   readonly preVote: boolean;
   readonly strictReconfigCheck: boolean;
   /** `--unsafe-no-fsync`: the log is acknowledged before it is durable; a power cut takes its last seconds. */
@@ -86,7 +87,12 @@ const READ = [
   'experimental-snapshot-catchup-entries',
   'watch-progress-notify-interval',
   'snapshot-catchup-entries',
+  'experimental-initial-corrupt-check',
+  'feature-gates',
 ];
+
+/** This is the only feature gate that has an effect. */
+const CORRUPT_CHECK = 'InitialCorruptCheck';
 
 function urls(flags: Flags, name: string, fallback: string): readonly string[] {
   const given = flags.list(name);
@@ -127,6 +133,8 @@ export function configOf(flags: Flags, release: Release): EtcdConfig {
     throw new Error(`--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`);
   if (electionMs > 50_000) throw new Error(`--election-timeout[${electionMs}ms] is too long, and should be set less than 50000ms`);
   const quota = flags.number('quota-backend-bytes', 0);
+  const gates = gatesOf(flags);
+  const ignoredGates = [...gates].filter(([gate]) => gate !== CORRUPT_CHECK).map(([gate, isOn]) => `feature-gates=${gate}=${isOn}`);
   return {
     release,
     name,
@@ -150,12 +158,13 @@ export function configOf(flags: Flags, release: Release): EtcdConfig {
     quotaBytes: quota === 0 ? 2 * 1024 * 1024 * 1024 : quota,
     isQuotaDefault: quota === 0,
     maxRequestBytes: flags.number('max-request-bytes', 1.5 * 1024 * 1024),
+    initialCorruptCheck: gates.get(CORRUPT_CHECK) ?? flags.on('experimental-initial-corrupt-check', false),
     preVote: flags.on('pre-vote', true),
     isFsyncOff: flags.on('unsafe-no-fsync', false),
     strictReconfigCheck: flags.on('strict-reconfig-check', true),
     watchProgressNotifyMs: flags.durationMs(givenName(flags, 'watch-progress-notify-interval'), 600_000),
     autoCompaction: autoCompaction(flags),
     warnings: flagWarnings(flags, release),
-    ignoredFlags: flags.names.filter((given) => !READ.includes(given)),
+    ignoredFlags: [...flags.names.filter((given) => !READ.includes(given)), ...ignoredGates],
   };
 }

@@ -47,6 +47,8 @@ export class EtcdMember implements MemberCore {
   raft!: RaftNode;
   loop!: ReadyLoop;
   transport!: Transport;
+  /** Whether the member has begun to serve clients. */
+  hasStarted = false;
   readonly #lifecycle: MemberLifecycle;
   readonly #listeners = new Set<MemberListener>();
   readonly #checkVersion: () => void;

@@ -5,6 +5,7 @@ import { etcdVersionOf } from '#releases';
 import { errorMessage } from '#stdlib';
 import { bootstrap, type Bootstrap } from './bootstrap.ts';
 import type { EtcdConfig } from './config.ts';
+import { checkCorruption } from './corruption-check.ts';
 import { openDataDirectory, type DataDirectory } from './data-directory.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { EtcdMember } from './member.ts';
@@ -175,7 +176,11 @@ export async function startMember(process: Process, config: EtcdConfig, dialOpti
     throw error;
   });
   const start = config.isForcedNew && !found.isFirst ? await forceNewCluster(found, directory) : found;
-  return runMember(process, config, { start, directory, lifecycle }, (member) =>
+  const onReplayed = (member: EtcdMember): void => {
+    if (!config.initialCorruptCheck || start.isFirst || process.checkpoint.isResumed) return;
+    checkCorruption(process, member, dialOptions).catch((error: unknown) => member.fatal('checkInitialHashKV failed', error));
+  };
+  return runMember(process, config, { start, directory, lifecycle, onReplayed }, (member) =>
     createTransport(process, config, start, member, dialOptions),
   );
 }
@@ -185,6 +190,8 @@ export interface MemberOrigin {
   readonly start: Bootstrap;
   readonly directory: Pick<DataDirectory, 'log' | 'snapshots'>;
   readonly lifecycle: MemberLifecycle;
+  /** It's called once the member has applied the committed entries on its disk. */
+  readonly onReplayed?: (member: EtcdMember) => void;
 }
 
 /**
@@ -204,7 +211,7 @@ function withKeptCommit({ checkpoint }: MemberGround, start: Bootstrap, view: ()
 export async function runMember(
   process: MemberGround,
   config: EtcdConfig,
-  { start: found, directory, lifecycle }: MemberOrigin,
+  { start: found, directory, lifecycle, onReplayed }: MemberOrigin,
   makeTransport: (member: EtcdMember) => Transport,
 ): Promise<StartedMember> {
   const { clock, telemetry } = process;
@@ -260,11 +267,11 @@ export async function runMember(
   member.listen(traceApply(member));
   if (start.snapshot) member.applier.restore(start.snapshot);
   for (const peer of start.peers) transport.setPeer(peer.id, raftIdOf(peer.id), peer.peerUrls);
-  return { member, mirror, loop, published: begin(process, config, member) };
+  return { member, mirror, loop, published: begin(process, config, member, onReplayed) };
 }
 
 /** Starts the member's clock. Resolves when it may serve clients, which a resumed member does even without a quorum. */
-async function begin(process: MemberGround, config: EtcdConfig, member: EtcdMember): Promise<void> {
+async function begin(process: MemberGround, config: EtcdConfig, member: EtcdMember, onReplayed: MemberOrigin['onReplayed']): Promise<void> {
   const state = { isPublished: false, wasLeader: false };
   const saved = process.checkpoint?.keep('member', () => ({ ...state, wasLeader: state.wasLeader || member.isLeader }));
   Object.assign(state, saved);
@@ -273,9 +280,10 @@ async function begin(process: MemberGround, config: EtcdConfig, member: EtcdMemb
       if (!saved?.isPublished) adjustTicks(process, config, member);
       else if (saved.wasLeader) campaignAgain(process, config, member);
       if (state.wasLeader) process.clock.after(config.electionMs, () => (state.wasLeader = false));
+      onReplayed?.(member);
       resolve();
     }),
   );
   await (state.isPublished ? caughtUp : publish(process, member));
-  state.isPublished = true;
+  state.isPublished = member.hasStarted = true;
 }

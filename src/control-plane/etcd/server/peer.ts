@@ -1,7 +1,8 @@
-/** What a member serves on its peer port (2380): Raft messages, the list of members, and what only the leader can answer. */
+/** What a member serves on its peer port (2380): Raft messages, the list of members, its hash, and what only the leader can answer. */
 import type { etcd, raftPeer } from '#contracts';
 import { RpcError, type RpcService, type RpcStream } from '#host';
 import type { PeerMembers } from '../bootstrap.ts';
+import { hashForPeer, type HashRequest } from '../corruption-check.ts';
 import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { receiveFromPeer } from '../peers.ts';
@@ -14,6 +15,7 @@ export function peerService(member: EtcdMember, settings: ClusterSettings): RpcS
     unary: {
       'Raft/Members': (): Promise<PeerMembers> =>
         Promise.resolve({ clusterId: member.settings.clusterId, members: member.state.membership.list() }),
+      'Raft/HashKV': async (request: HashRequest) => hashForPeer(member, request),
       async 'Lease/LeaseRenew'(request: { readonly id: string }): Promise<number> {
         const ttl = await renewHere(member, request.id);
         if (ttl === undefined) throw etcdError('notLeader');
@@ -69,7 +71,9 @@ export function peerServiceFrom(service: Deferred<RpcService>): RpcService {
     },
   ];
   return {
-    unary: Object.fromEntries(['Raft/Members', 'Lease/LeaseRenew', 'Lease/LeaseTimeToLive', 'Cluster/MemberPromote'].map(unary)),
+    unary: Object.fromEntries(
+      ['Raft/Members', 'Raft/HashKV', 'Lease/LeaseRenew', 'Lease/LeaseTimeToLive', 'Cluster/MemberPromote'].map(unary),
+    ),
     streaming: { 'Raft/Message': async (stream, call) => (await service.whenThere).streaming!['Raft/Message']!(stream, call) },
   };
 }
