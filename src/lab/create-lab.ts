@@ -59,7 +59,7 @@ class RunningLab implements Lab {
     (machine) => {
       const uplink = serveNumbered((request: downloads.Request, signal) => answerDownload(this.#options, request, signal));
       this.#withdrawDownloads = uplink.abortAll;
-      return machine.connectLab((request) => answerWorkstation(this, this.#events, request), uplink.receive);
+      return machine.connectLab((request) => answerWorkstation(this, this.#events, this.#options.dashboardUrl, request), uplink.receive);
     },
   );
   readonly #time: LabTime;

@@ -53,7 +53,7 @@ export function lessonsOf(
         language: document.documentElement.lang,
         storeOf: platformProgress() ?? deviceProgress,
         device: { ...deviceOf(parameters, page), after },
-        ...lessonLabs({ workers, prepared, ...page.fileSources }, embed),
+        ...lessonLabs({ workers, prepared, ...page.labOptions }, embed),
       });
       onLoad?.(classroom);
       await page.teach(course);

@@ -55,7 +55,7 @@ export async function buildLab(
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,
     onDiscard: (files) => page.recover(files, parameters.cluster),
-    ...page.fileSources,
+    ...page.labOptions,
     ...course,
     ...(store ? { store } : {}),
   });
@@ -75,7 +75,7 @@ export async function openAside(
   const beganMs = realWallMs();
   return Promise.all(
     specs.map((spec) =>
-      makeLab({ ...page.fileSources, workers, spec, from, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs }),
+      makeLab({ ...page.labOptions, workers, spec, from, cluster: 'compared', storage: 'memory', clock, realWallMs: () => beganMs }),
     ),
   );
 }

@@ -57,8 +57,8 @@ export interface MountedPage {
   /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
-  /** Every lab of the page gets the files behind outside URLs from these. */
-  readonly fileSources: Pick<LabOptions, 'downloads' | 'requestFile'>;
+  /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
+  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
@@ -140,7 +140,7 @@ export function mountPage(
     started,
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
-    fileSources: fileSourcesOf(views),
+    labOptions: { ...fileSourcesOf(views), dashboardUrl },
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);
@@ -192,7 +192,10 @@ export function mountPage(
   };
 }
 
-function fileSourcesOf({ downloads }: Views): MountedPage['fileSources'] {
+/** A frame has no address that the learner could open. */
+const dashboardUrl = (): string | undefined => (parent === window ? new URL('#dashboard', location.href).href : undefined);
+
+function fileSourcesOf({ downloads }: Views): MountedPage['labOptions'] {
   const load = () => import('./features/workbench/downloads/file-sources.ts');
   return {
     downloads: async (url) => (await load()).findFile(downloads, url),

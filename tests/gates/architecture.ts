@@ -41,7 +41,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   crictl: ['shell', 'host', 'contracts'],
   'node-tools': ['systemd', 'shell', 'host', 'contracts'],
   kubectl: ['shell', ...clientModules],
-  minikube: ['shell', 'host', 'contracts'],
+  minikube: ['apimachinery', 'shell', 'host', 'contracts'],
   helm: ['kubectl', 'shell', ...clientModules],
   etcdctl: ['shell', 'host', 'contracts', 'etcd/client'],
   provisioning: ['kubeadm', 'node-tools', 'systemd', 'shell', ...clientModules, 'contracts'],

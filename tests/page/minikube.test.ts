@@ -12,6 +12,11 @@ describe('minikube in the page', () => {
   });
   afterAll(() => open?.close());
 
+  test("prints the address of the page's dashboard", async () => {
+    const url = (await open.sh('minikube dashboard --url 2>/dev/null')).trim();
+    expect(url).toBe(new URL('#dashboard', open.page.url()).href);
+  });
+
   test('opens a Service in the browser panel, and the dashboard', async () => {
     await open.sh(
       'minikube start && kubectl create deployment web --image=nginx && kubectl expose deployment web --port=80 --type=NodePort',

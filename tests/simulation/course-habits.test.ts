@@ -12,10 +12,10 @@ beforeAll(async () => {
 });
 afterAll(() => student.lab.close());
 
-test('minikube start says what it is, adds nodes and switches to a working context', async () => {
+test('minikube start uses the existing cluster, adds nodes and switches to a working context', async () => {
   const wanted = (await nodeNames()).length + 1;
   const { stdout, stderr } = (await student.attempt(`minikube start --driver=docker --nodes ${wanted}`, LONG_MS))!;
-  expect(stdout).toContain("isn't the real minikube");
+  expect(stdout).toContain('Using the existing cluster');
   expect(stderr).toContain('--driver has no effect');
   expect(await nodeNames()).toHaveLength(wanted);
   expect(await student.sh('kubectl config current-context')).toBe('minikube\n');
@@ -27,6 +27,17 @@ test('minikube start says what it is, adds nodes and switches to a working conte
   );
   expect(await student.sh('minikube ssh hostname; minikube ssh -n minikube-m02 -- hostname')).toBe('control-plane\nworker-1\n');
   expect(await student.sh('minikube kubectl -- get namespace default -o name')).toBe('namespace/default\n');
+});
+
+test('minikube start warns only about a size that the nodes lack', async () => {
+  const warnings = async (flags: string) => (await student.run(`minikube start ${flags}`)).stderr;
+  expect(await warnings('--memory 8g --cpus 4 --disk-size 102400')).toBe('');
+  expect(await warnings('--memory 3000 --cpus 4')).toMatch(/^! You cannot change the memory size for an existing .*\n$/);
+  expect(await warnings('--cpus 16')).toMatch(/cannot change the CPUs.*\n! In the lab, --cpus doesn't enlarge/);
+});
+
+test.each(['help', 'version'])('minikube %s says what the program is', async (command) => {
+  expect(await student.sh(`minikube ${command}`)).toContain("isn't the real minikube");
 });
 
 test('a Service and an Ingress answer at the addresses that minikube prints', async () => {
@@ -51,6 +62,8 @@ test.each([
   ['minikube status -p other', 'Profile "other" not found'],
   ['minikube start -p ../x', "Profile name '../x' is not valid"],
   ['minikube start --gpus all', 'unknown flag: --gpus'],
+  ['minikube start --memory lots', "Unable to parse memory 'lots'"],
+  ['minikube dashboard --url', 'no URL of its own'],
   ['minikube docker-env', 'A ConfigMap can define one'],
   ['minikube ssh -n m09', 'Node m09 does not exist'],
   ['yes | minikube delete', 'Nothing was deleted'],

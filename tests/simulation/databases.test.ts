@@ -215,6 +215,8 @@ describe('small databases', () => {
     it.each([
       ['mysql guarded --dry-run -e "delete from t"', "unrecognized option '--dry-run'"],
       ['mysql guarded --help -e "delete from t"', 'Usage: mysql'],
+      ['mysql --xml --skip-ssl -Ne "select 7"', 'SIMULATED: the lab ignores --xml.\n'],
+      ...['--help', '--version', '-e help'].map((words) => [`mysql ${words}`, 'a small part of SQL']),
       ['mysql guarded other -e "delete from t"', 'Usage: mysql'],
       ['mysql guarded --safe-updates -e "delete from t"', 'ERROR 1175'],
       ['mysql guarded -e "set sql_safe_updates = 1; update t set name = 1 where name > 0"', 'ERROR 1175'],
@@ -235,6 +237,8 @@ describe('small databases', () => {
     });
 
     it.each([
+      ['psql -x --csv -c "select 7"', 'SIMULATED: the lab ignores -x, --csv.\n'],
+      ...['--help', '--version', '-c help'].map((words) => [`psql ${words}`, 'a small part of SQL']),
       ['psql -s -c "delete from t"', "invalid option -- 's'"],
       ['psql -c "delete from t; where id = 1"', 'does not know'],
       ['psql -c "begin; delete from t; rollback"', 'BEGIN\nDELETE 3\nROLLBACK\n'],
@@ -265,6 +269,9 @@ describe('small databases', () => {
 
     it.each([
       ["--dry-run --eval 'db.t.drop()'", "unrecognized option '--dry-run'"],
+      ['--tls --quiet --eval 1', 'SIMULATED: the lab ignores --tls.\n'],
+      ["--eval 'db.t.countDocuments({}, {limit: 1})'", 'ignores the options {"limit":1}'],
+      ...['--help', '--version', '--eval help'].map((words) => [words, 'no other JavaScript']),
       ["--nodb --eval 'db.t.drop()'", 'No connected database'],
       ["--eval 'db.t.deleteMany({}).limit(1)'", 'does not know "limit"'],
       ["--eval 'db.t.deleteMany({}, {justOne: true})'", 'does not know'],
@@ -310,7 +317,8 @@ describe('small databases', () => {
       ['pw', /postgres=# $/],
       ['\\c template1', /template1=# $/],
       ['\\q', /\$/],
-      ['kubectl exec -it mongo-0 -- mongosh -u u -p pw shop', /shop> $/],
+      ['kubectl exec -it mongo-0 -- mongosh -u u -p pw shop', /Using MongoDB:.*\n\nshop> $/],
+      ['db.socks.aggregate([])', /: SIMULATED: the lab does not know "aggregate".*\nshop> $/],
       ['show collections', /^show collections\nsocks\nshop> $/],
       ['exit', /\$/],
       ['kubectl run -it --rm --image=mysql:5.6 --restart=Never client -- mysql -h my -ppw', /try pressing enter|mysql> $/],

@@ -15,6 +15,14 @@ export function readCommandLine({ name, argv }: Pick<Process, 'name' | 'argv'>, 
   }
 }
 
+/** Names the given options that have no effect. `honored` lists those that the client acts on, or that ask for what it does anyway. */
+export async function reportIgnored({ stderr }: Process, { sequence }: GivenOptions, honored: string): Promise<void> {
+  const known = optionNames(honored);
+  const ignored = sequence.flatMap(({ name }) => (name && !known.includes(name) && !/^(no|skip|disable)-/.test(name) ? name : []));
+  const spelled = [...new Set(ignored)].map((name) => (name.length > 1 ? `--${name}` : `-${name}`));
+  if (spelled.length > 0) await stderr.write(`SIMULATED: the lab ignores ${spelled.join(', ')}.\n`);
+}
+
 /** The flags of a server, which has hundreds that may be passed over; those in `valued` take a value. */
 export const readServerFlags = (process: Process, ...valued: readonly string[]): GivenOptions =>
   readCommandLine(process, { longValues: valued, allowUnknown: true });
@@ -44,6 +52,8 @@ export async function promptPassword(process: Process, prompt: string): Promise<
 
 /** How a client takes statements. */
 export interface Dialogue {
+  /** This is the answer to `help`. */
+  readonly help?: string;
   prompt(isContinued: boolean): string;
   /** The length of the first whole statement of a text; 0 while there is none. */
   lengthOfFirst(text: string): number;
@@ -60,6 +70,10 @@ export async function converse(process: Process, dialogue: Dialogue, script?: st
       continue;
     }
     count++;
+    if (dialogue.help && !pending && /^\s*(help(\(\))?|\\[h?])[\s;]*$/i.test(line)) {
+      await process.stdout.write(`${dialogue.help}\n`);
+      continue;
+    }
     if (!pending) first = count;
     if (pending || !/^\s*(--|#|\/\/)/.test(line)) pending = `${pending}${line}\n`.trimStart();
     while (pending) {

@@ -1,7 +1,7 @@
 /** mongosh and mongo. A statement is a chain of calls with literals as arguments; it is read, never run as JavaScript. */
 import type { Process, Program } from '#host';
 import type { OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, scriptAt } from './command-line.ts';
+import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
 import { MONGO_KNOWS, projected, sorted, valueAt, type Json } from './mongo-collection.ts';
 import { complain, isoTime, print } from './software.ts';
 import { Tokens, unescaped } from './tokens.ts';
@@ -24,7 +24,16 @@ interface Shell {
   call(method: string, args?: readonly Json[], database?: string, collection?: string): Promise<Json>;
 }
 
-/** Options about display, TLS and the API's version are accepted and change nothing. */
+const ABOUT = 'SIMULATED: it knows the common methods of a collection, and no other JavaScript.';
+const HONORED = 'u p f host port eval nodb norc quiet disableImplicitSessions';
+/** The server reads only this many arguments of these methods. The next one holds options. */
+const ARGUMENT_COUNTS: ReadonlyMap<string, number> = new Map([
+  ...optionNames('insert insertOne insertMany count countDocuments createCollection createUser').map((name) => [name, 1] as const),
+  ['find', 2],
+  ['findOne', 2],
+]);
+
+/** Options about display, TLS and the API's version only get a warning. */
 const OPTIONS: OptionSpec = {
   flags: 'h',
   values: 'upf',
@@ -95,6 +104,8 @@ function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
       ({ name, args }) => args && !['count', 'pretty', 'toArray', ...(isCursor ? ['sort', 'skip', 'limit'] : [])].includes(name),
     );
     if (stray) throw unknown(stray.name, MONGO_KNOWS);
+    const ignored = method.args[ARGUMENT_COUNTS.get(method.name) ?? method.args.length];
+    if (ignored) await complain(shell.process, `SIMULATED: the lab ignores the options ${JSON.stringify(ignored)} of ${method.name}.`);
     let value = await shell.call(method.name, method.args, database, collection);
     if (method.name === 'auth') shell.login = method.args;
     if (method.name === 'find') {
@@ -158,8 +169,9 @@ function lengthOfFirst(text: string): number {
 /** mongosh [ADDRESS | DATABASE] [--host HOST] [-u USER -p PASSWORD] [--eval STATEMENTS] [FILE.js]. */
 export const mongosh: Program = async (process) => {
   const flags = readCommandLine({ name: process.name, argv: withEmptyPassword(process.argv) }, OPTIONS);
-  if (flags.has('h')) return print(process, `$ ${process.name} [options] [db address] [file names (ending in .js)]`);
-  if (flags.has('version')) return print(process, `${process.env['MONGO_VERSION']}`);
+  if (flags.has('h')) return print(process, `$ ${process.name} [options] [db address] [file names (ending in .js)]`, ABOUT);
+  if (flags.has('version')) return print(process, `${process.env['MONGO_VERSION']}`).then(() => complain(process, ABOUT, 0));
+  await reportIgnored(process, flags, HONORED);
   const [given = '', extra] = flags.operands.filter((word) => !word.endsWith('.js'));
   if (extra !== undefined) throw unknown(extra, 'one address, and files that end in .js');
   const uri = partsOfUri(/[:/.]/.test(given) ? given : `${flags.value('host') ?? ''}/${given}`);
@@ -188,13 +200,7 @@ export const mongosh: Program = async (process) => {
     ...[...flags.values('f'), ...flags.operands.filter((word) => word.endsWith('.js'))].map((name) => scriptAt(process, name)),
   ];
   if (!scripts.length && process.stdin.terminal)
-    await print(
-      process,
-      `Connecting to:\t\tmongodb://${host}:${port}/`,
-      `Using MongoDB:\t\t${version}`,
-      'SIMULATED: it knows the common methods of a collection, and no other JavaScript.',
-      '',
-    );
+    await print(process, `Connecting to:\t\tmongodb://${host}:${port}/`, `Using MongoDB:\t\t${version}`, '');
   const results: (Json | undefined)[] = [];
   const showLast = async (): Promise<void> => {
     const last = results.pop();
@@ -212,7 +218,7 @@ export const mongosh: Program = async (process) => {
   };
   await converse(
     process,
-    { prompt: (isContinued) => (isContinued ? '... ' : `${shell.database}> `), lengthOfFirst, run },
+    { help: ABOUT, prompt: (isContinued) => (isContinued ? '... ' : `${shell.database}> `), lengthOfFirst, run },
     scripts.length ? scripts.join('\n') : undefined,
   );
   if (flags.has('eval')) await showLast();

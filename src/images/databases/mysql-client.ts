@@ -1,7 +1,7 @@
 /** mysql, mysqladmin and MariaDB's healthcheck.sh. The server's socket file holds its port, and leads there over the loopback. */
 import type { Process, Program } from '#host';
 import type { GivenOptions, OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, readCommandLine } from './command-line.ts';
+import { promptPassword, converse, optionNames, readCommandLine, reportIgnored } from './command-line.ts';
 import { complain, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
@@ -10,7 +10,10 @@ import { clientOf, isAway, Refusal, unknown } from './wire.ts';
 
 export const MYSQL_SOCKET = '/var/run/mysqld/mysqld.sock';
 
-/** Options about display, TLS and buffers are accepted and change nothing. */
+const ABOUT = 'SIMULATED: it knows a small part of SQL.';
+const HONORED = 'A B D E N P U b e f h n p r s t u init-command raw unbuffered';
+
+/** Options about display, TLS and buffers only get a warning. */
 const OPTIONS: OptionSpec = {
   flags: 'ABCEGHILNTUVXbcfinqrstvw?',
   values: 'huPeDS',
@@ -101,12 +104,15 @@ function summaryOf({ rows, count = 0, database }: Outcome): string {
 export const mysqlClient: Program = async (process) => {
   const flags = readMysqlOptions(process, false);
   const usage = `Usage: ${process.name} [OPTIONS] [database]`;
-  if (flags.last('?', 'I')) return print(process, usage);
+  if (flags.last('?', 'I')) return print(process, usage, ABOUT);
   if (flags.operands.length > 1) return complain(process, usage);
   const { session, query, errorOf } = await logIn(process, flags, true);
   const mariadb = process.env['MARIADB_VERSION'];
   if (flags.has('V'))
-    return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`);
+    return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`).then(() =>
+      complain(process, ABOUT, 0),
+    );
+  await reportIgnored(process, flags, HONORED);
   for (const statement of ['', ...flags.values('init-command')]) {
     const entry = await query(statement);
     if (entry instanceof Refusal) return complain(process, `ERROR ${errorOf(entry).join(': ')}`);
@@ -132,14 +138,8 @@ export const mysqlClient: Program = async (process) => {
   };
   const prompt = (isContinued: boolean): string =>
     isContinued ? '    -> ' : mariadb ? `MariaDB [${session.database ?? '(none)'}]> ` : 'mysql> ';
-  if (isInteractive)
-    await print(
-      process,
-      `Welcome to the ${mariadb ? 'MariaDB' : 'MySQL'} monitor.  Commands end with ;.`,
-      'SIMULATED: it knows a small part of SQL.',
-      '',
-    );
-  await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, false) }, script);
+  if (isInteractive) await print(process, `Welcome to the ${mariadb ? 'MariaDB' : 'MySQL'} monitor.  Commands end with ;.`, '');
+  await converse(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, false) }, script);
   return isInteractive ? print(process, 'Bye') : code;
 };
 

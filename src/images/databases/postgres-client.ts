@@ -1,7 +1,7 @@
 /** psql, pg_isready, createdb and dropdb. What the real ones send through the socket goes over the loopback. */
 import type { Process, Program } from '#host';
 import { createConfirm, type GivenOptions, type OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, scriptAt } from './command-line.ts';
+import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
 import { complain, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
@@ -10,7 +10,10 @@ import { clientOf, isAway, Refusal, unknown } from './wire.ts';
 
 const CONNECTION = { host: 'h', port: 'p', username: 'U', 'no-password': 'w', password: 'W', version: 'V', help: '?' } as const;
 
-/** Options about display and logs are accepted and change nothing. -s, which would ask before each statement, is refused. */
+const ABOUT = 'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.';
+const HONORED = '1 A F U X c d f h l p q t v w';
+
+/** Options about display and logs only get a warning. -s, which would ask before each statement, is refused. */
 const PSQL_OPTIONS: OptionSpec = {
   flags: '01?AEHSVWXabelnqtwxz',
   values: 'FLPRTUcdfhopv',
@@ -110,10 +113,11 @@ const isImplicitTransaction = (text: string, { state }: SqlRequest): boolean =>
 /** psql [-h HOST] [-U USER] [-d DATABASE] [-tA] [-c STATEMENTS | -f FILE | -l]. */
 export const psql: Program = async (process) => {
   const flags = readCommandLine(process, PSQL_OPTIONS);
-  if (flags.has('?')) return print(process, 'Usage:', '  psql [OPTION]... [DBNAME [USERNAME]]');
+  if (flags.has('?')) return print(process, 'Usage:', '  psql [OPTION]... [DBNAME [USERNAME]]', ABOUT);
   const target = targetOf(process, flags);
   const { session, query } = target;
-  if (flags.has('V')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`);
+  if (flags.has('V')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`).then(() => complain(process, ABOUT, 0));
+  await reportIgnored(process, flags, HONORED);
   if (flags.has('l')) session.database = 'postgres';
   const problem = await logIn(process, target);
   if (problem) return complain(process, `${process.name}: error: ${problem}`, 2);
@@ -144,13 +148,7 @@ export const psql: Program = async (process) => {
     return true;
   };
   const prompt = (isContinued: boolean): string => `${session.database}${isContinued ? '-' : '='}# `;
-  if (!scripts.length && process.stdin.terminal)
-    await print(
-      process,
-      `psql (${process.env['PG_VERSION']})`,
-      'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.',
-      '',
-    );
+  if (!scripts.length && process.stdin.terminal) await print(process, `psql (${process.env['PG_VERSION']})`, 'Type "help" for help.', '');
   const control = async (statement: string): Promise<void> => {
     const outcome = await query(statement);
     if (outcome instanceof Refusal) code = await complain(process, `ERROR:  ${outcome.message}`, code || 1);
@@ -162,7 +160,7 @@ export const psql: Program = async (process) => {
     const isImplicit = at < commands.length && isImplicitTransaction(script!, session);
     hasFailed = false;
     if (isImplicit) await control('begin');
-    await converse(process, { prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
+    await converse(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
     if (isImplicit) await control(hasFailed ? 'rollback' : 'commit');
     if (hasFailed && (stopsOnError || code === 2)) break;
   }
@@ -184,6 +182,7 @@ export const databaseTool =
     if (name.includes('"')) throw unknown(name, 'names without double quotes');
     if (flags.has('i') && !(await createConfirm(process)(`Database "${name}" will be permanently removed.\nAre you sure? (y/n) `)))
       return 0;
+    await reportIgnored(process, flags, 'U f h i p w if-exists');
     const connection = ['h', 'p', 'U'].flatMap((letter) => flags.values(letter).flatMap((value) => [`-${letter}`, value]));
     const statement = `${verb} database ${flags.has('if-exists') ? 'if exists ' : ''}"${name}"`;
     return psql({ ...process, argv: [...connection, ...(flags.has('w') ? ['-w'] : []), '-qdpostgres', '-c', statement] });

@@ -18,7 +18,7 @@ export interface FetchHead {
 
 /** What a program on the workstation may ask of the lab. */
 export type LabRequest =
-  | { readonly do: 'list' | 'reset' }
+  | { readonly do: 'list' | 'reset' | 'locate-dashboard' }
   | { readonly do: 'add'; readonly role: 'control-plane' | 'worker' }
   | { readonly do: 'power-on' | 'power-off' | 'thaw' | 'remove'; readonly machine: string }
   | { readonly do: 'show'; readonly view: 'dashboard' | 'browser'; readonly url?: string };
@@ -33,8 +33,14 @@ export interface LabMachine {
   readonly components: Readonly<Record<string, string>>;
 }
 
-/** Resolves to the machines that were listed or added. */
-export type AskLab = (request: LabRequest) => Promise<readonly LabMachine[]>;
+export interface LabAnswer {
+  /** These machines were listed or added. */
+  readonly machines?: readonly LabMachine[];
+  /** This is the dashboard's address, if it has one. */
+  readonly url?: string | undefined;
+}
+
+export type AskLab = (request: LabRequest) => Promise<LabAnswer>;
 
 /** What the workstation does for the page. */
 export interface WorkstationManagement {

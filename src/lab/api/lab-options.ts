@@ -20,6 +20,8 @@ export interface PreparedClusterCache {
 
 /** What a lab is made from. */
 export interface LabOptions extends DownloadOptions {
+  /** Returns the address of the page's dashboard, if it has one. */
+  readonly dashboardUrl?: () => string | undefined;
   /** Used for a fresh cluster; a stored one keeps its own. */
   readonly spec?: Partial<ClusterSpec>;
   readonly dataCentre: management.DataCentre;

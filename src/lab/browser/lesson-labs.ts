@@ -14,7 +14,7 @@ export function after(ms: number, callback: () => void): () => void {
   /* eslint-enable no-restricted-globals */
 }
 
-type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile'>;
+type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl'>;
 
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
 export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {

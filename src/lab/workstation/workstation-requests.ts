@@ -11,25 +11,32 @@ const describe = ({ name, roles, state, address, components }: MachineInfo): wor
   components: Object.fromEntries(components.map((component) => [component.name, component.state])),
 });
 
-export async function answerWorkstation(lab: Lab, events: Events, request: workstation.LabRequest): ReturnType<workstation.AskLab> {
+export async function answerWorkstation(
+  lab: Lab,
+  events: Events,
+  dashboardUrl: (() => string | undefined) | undefined,
+  request: workstation.LabRequest,
+): ReturnType<workstation.AskLab> {
   const { machines } = lab;
   switch (request.do) {
     case 'list':
-      return (await machines.list()).map(describe);
+      return { machines: (await machines.list()).map(describe) };
     case 'add':
-      return [describe(await machines.add({ role: request.role }))];
+      return { machines: [describe(await machines.add({ role: request.role }))] };
     case 'power-on':
-      return machines.powerOn(request.machine).then(() => []);
+      return machines.powerOn(request.machine).then(() => ({}));
     case 'power-off':
-      return machines.powerOff(request.machine).then(() => []);
+      return machines.powerOff(request.machine).then(() => ({}));
     case 'thaw':
-      return machines.thaw(request.machine).then(() => []);
+      return machines.thaw(request.machine).then(() => ({}));
     case 'remove':
-      return machines.remove(request.machine).then(() => []);
+      return machines.remove(request.machine).then(() => ({}));
     case 'reset':
-      return lab.reset().then(() => []);
+      return lab.reset().then(() => ({}));
     case 'show':
       events.emit('show', { view: request.view, ...(request.url === undefined ? {} : { url: request.url }) });
-      return [];
+      return {};
+    case 'locate-dashboard':
+      return { url: dashboardUrl?.() };
   }
 }

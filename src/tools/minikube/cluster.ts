@@ -4,6 +4,7 @@ import { enableAddon, resolveAddon } from './addons.ts';
 import { MinikubeError, USAGE_EXIT_CODE, wantsJson, type Command, type Invocation } from './command.ts';
 import { addNode, findNode, listMachines, listNodes, setPower, type LabNode } from './nodes.ts';
 import { clusterVersion, DEFAULT_PROFILE, removeProfile, writeContext } from './profiles.ts';
+import { compareSizes, readSizes } from './sizes.ts';
 import { asAdmin, confirm, kubectl, readKubeconfig, tryKubectl } from './tools.ts';
 
 const HA_NODES = 3;
@@ -15,9 +16,6 @@ const NO_MACHINE = 'the nodes are simulated';
 const INEFFECTIVE: Readonly<Record<string, string>> = {
   driver: NO_MACHINE,
   'vm-driver': NO_MACHINE,
-  cpus: NO_MACHINE,
-  memory: NO_MACHINE,
-  'disk-size': NO_MACHINE,
   force: 'minikube checks nothing that it could override',
   'container-runtime': 'every node runs containerd',
   cni: 'the cluster has its own network plugin, which supports NetworkPolicies',
@@ -75,12 +73,14 @@ async function start(invocation: Invocation): Promise<void> {
       USAGE_EXIT_CODE,
     );
   for (const addon of flags.list('addons')) resolveAddon(invocation, addon);
-  await print("* This isn't the real minikube. The lab already has a cluster, and this command connects you to it.");
+  const sizes = readSizes(invocation);
+  await print('* Using the existing cluster');
   for (const name of flags.names) if (INEFFECTIVE[name]) await note(`! --${name} has no effect, because ${INEFFECTIVE[name]}.`);
   if (profile !== DEFAULT_PROFILE) await note(`! The lab has one cluster, so the profile "${profile}" is another name for it.`);
   await Promise.all((await listMachines(invocation)).map((machine) => setPower(invocation, machine, true)));
   await print('* Verifying Kubernetes components ...');
   await awaitCluster(invocation);
+  await compareSizes(invocation, sizes);
   if (flags.given('kubernetes-version')) await compareVersion(invocation);
   await growCluster(invocation);
   for (const addon of flags.list('addons')) await enableAddon(invocation, addon);
@@ -141,7 +141,10 @@ async function remove(invocation: Invocation): Promise<void> {
     await removeProfile(invocation);
     return print(`* Removed the profile "${profile}". The lab's cluster keeps running.`);
   }
-  await confirm(invocation, "This deletes the lab's cluster and the files in your home directory, and starts a new cluster.");
+  await confirm(
+    invocation,
+    "This deletes the lab's cluster and the files in your home directory, and starts a new cluster with nodes of the same size.",
+  );
   await print('* Deleting the cluster ...');
   await askLab({ do: 'reset' });
 }

@@ -5,7 +5,7 @@ import { asAdmin, confirm, kubectl, tryKubectl } from './tools.ts';
 
 export type LabNode = workstation.LabMachine;
 
-export const listMachines = ({ askLab }: Invocation): Promise<readonly LabNode[]> => askLab({ do: 'list' });
+export const listMachines = async ({ askLab }: Invocation): Promise<readonly LabNode[]> => (await askLab({ do: 'list' })).machines!;
 
 /** The machines that are Kubernetes nodes, control plane nodes first. */
 export async function listNodes(invocation: Invocation): Promise<LabNode[]> {
@@ -32,7 +32,7 @@ const namedNode = async (invocation: Invocation, name: string): Promise<LabNode>
 
 export async function addNode({ askLab, print }: Invocation, role: 'control-plane' | 'worker'): Promise<void> {
   await print(`* Adding a ${role === 'worker' ? 'worker' : 'control plane'} node ...`);
-  const [added] = await askLab({ do: 'add', role });
+  const [added] = (await askLab({ do: 'add', role })).machines!;
   await print(`* Successfully added ${added!.name}!`);
 }
 

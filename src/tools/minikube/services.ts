@@ -68,8 +68,13 @@ async function list(invocation: Invocation): Promise<void> {
   await invocation.print(isJson ? JSON.stringify(services) : tableOf(services));
 }
 
-async function dashboard({ flags, print, askLab }: Invocation): Promise<void> {
-  if (flags.on('url')) return print("* The dashboard is part of the lab's page, so it has no URL of its own. Select Dashboard there.");
+async function dashboard({ flags, print, note, askLab }: Invocation): Promise<void> {
+  if (flags.on('url')) {
+    const { url } = await askLab({ do: 'locate-dashboard' });
+    if (!url) throw new MinikubeError("The dashboard is part of the lab's page, so it has no URL of its own here. Select Dashboard there.");
+    await note('* Open this URL in the same browser tab, because the cluster runs there.');
+    return print(url);
+  }
   await print("* Opening the dashboard in the lab's page ...");
   await askLab({ do: 'show', view: 'dashboard' });
 }
