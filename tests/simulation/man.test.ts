@@ -13,7 +13,7 @@ afterAll(() => student.lab.close());
 test.each(['', 'ssh control-plane'])('every program, builtin and subcommand has a page: %s man', async (prefix) => {
   const programs = prefix
     ? await student.sh(`${prefix} ls /usr/bin`)
-    : [...workstationPrograms(() => Promise.resolve([])).keys()].join(' ');
+    : [...workstationPrograms(() => Promise.resolve({})).keys()].join(' ');
   const names = new Set(`${programs} ${await student.sh('help | grep "^ "')}`.match(/\S+/g));
   let changes = 0;
   student.lab.on('change', () => changes++);
