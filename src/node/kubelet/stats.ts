@@ -7,9 +7,6 @@ import { diskSpace, SYSTEM_USAGE } from '#host';
 import { LABEL_CONTAINER_NAME, LABEL_POD_NAME, LABEL_POD_NAMESPACE, LABEL_POD_UID } from './cri-client.ts';
 import type { KubeletContext } from './context.ts';
 
-/** What the node's own programs (containerd, kubelet, the kernel) are taken to use beside containers. */
-export const systemMemoryBytes = SYSTEM_USAGE.memoryBytes;
-
 interface Usage {
   readonly memoryBytes: number;
   readonly cpuNanoseconds: number;
@@ -24,7 +21,7 @@ function nodeUsage(context: KubeletContext, stats: readonly cri.ContainerStats[]
   // From the kernel: a sum over containers would shrink when one of them ends.
   const { userSeconds, systemSeconds } = context.process.kernel!.usage.read();
   return {
-    memoryBytes: sum(stats).memoryBytes + systemMemoryBytes,
+    memoryBytes: sum(stats).memoryBytes + SYSTEM_USAGE.memoryBytes,
     cpuNanoseconds: Math.round((userSeconds + systemSeconds) * 1e9),
   };
 }

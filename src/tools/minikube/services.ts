@@ -71,7 +71,7 @@ async function list(invocation: Invocation): Promise<void> {
 async function dashboard({ flags, print, note, askLab }: Invocation): Promise<void> {
   if (flags.on('url')) {
     const { url } = await askLab({ do: 'locate-dashboard' });
-    if (!url) throw new MinikubeError("The dashboard is part of the lab's page, so it has no URL of its own here. Select Dashboard there.");
+    if (!url) return print("* The dashboard is part of the lab's page, so it has no URL of its own here. Select Dashboard there.");
     await note('* Open this URL in the same browser tab, because the cluster runs there.');
     return print(url);
   }
