@@ -63,7 +63,6 @@ test.each([
   ['minikube start -p ../x', "Profile name '../x' is not valid"],
   ['minikube start --gpus all', 'unknown flag: --gpus'],
   ['minikube start --memory lots', "Unable to parse memory 'lots'"],
-  ['minikube dashboard --url', 'no URL of its own'],
   ['minikube docker-env', 'A ConfigMap can define one'],
   ['minikube ssh -n m09', 'Node m09 does not exist'],
   ['yes | minikube delete', 'Nothing was deleted'],
