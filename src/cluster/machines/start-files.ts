@@ -10,13 +10,12 @@ const READ_AT_START = /^\/etc\/(?!kubernetes\/manifests|cni\/)|^\/var\/lib\/(?:k
 
 const textAt = (files: Files, path: string): string | undefined => (files.stat(path)?.kind === 'file' ? files.readText(path) : undefined);
 
-function startFiles({ files, clock, checkpoint }: Process): Files {
-  const endMs = clock.monotonicMs() + START_MS;
+function startFiles({ files, checkpoint }: Process, isStarting: () => boolean): Files {
   const read = new Map<string, string>();
   const changed = () => [...read].filter(([path, text]) => textAt(files, path) !== text);
   const old = checkpoint.keepEach('start-files', changed);
   for (const [path, text] of old) read.set(path, text);
-  const oldText = (path: string): string | undefined => (clock.monotonicMs() < endMs ? old.get(path) : undefined);
+  const oldText = (path: string): string | undefined => (isStarting() ? old.get(path) : undefined);
   return {
     ...files,
     stat(path, options) {
@@ -26,7 +25,7 @@ function startFiles({ files, clock, checkpoint }: Process): Files {
     },
     readText(path) {
       const text = oldText(path) ?? files.readText(path);
-      if (read.has(path) || (clock.monotonicMs() < endMs && READ_AT_START.test(path))) read.set(path, text);
+      if (read.has(path) || (isStarting() && READ_AT_START.test(path))) read.set(path, text);
       return text;
     },
   };
@@ -35,5 +34,15 @@ function startFiles({ files, clock, checkpoint }: Process): Files {
 /** Returns the program with files that remember what it read at its start. */
 export const keepingStartFiles =
   (program: Program): Program =>
-  (process) =>
-    program({ ...process, files: startFiles(process) });
+  (process) => {
+    const { clock } = process;
+    let endMs = clock.monotonicMs() + START_MS;
+    const isStarting = (): boolean => clock.monotonicMs() < endMs;
+    // A component may need code to read a file, and the time of that download doesn't count.
+    const load: Process['load'] = (importer) => {
+      const leftMs = endMs - clock.monotonicMs();
+      const loading = process.load(importer);
+      return leftMs > 0 ? loading.finally(() => (endMs = Math.max(endMs, clock.monotonicMs() + leftMs))) : loading;
+    };
+    return program({ ...process, load, files: startFiles(process, isStarting) });
+  };

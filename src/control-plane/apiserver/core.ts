@@ -144,6 +144,7 @@ export interface Exchange {
   wrote?(object: KubeObject): void;
   /** Hears that a watch began too far back, for its span: the answer's own status is 200. */
   watchExpired?(): void;
+  readonly load: Process['load'];
   /** The whole body; throws 413 beyond the limit. */
   readBody(): Promise<string>;
   /** The body as it comes, whatever it is, for those who pass it on. */

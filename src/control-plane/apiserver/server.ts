@@ -189,6 +189,7 @@ async function runChain(
       ...(trace ? { trace } : {}),
       wrote: (object) => (spanDetails.written = object),
       watchExpired: () => (spanDetails.isWatchExpired = true),
+      load: core.load,
       readBody: () => readLimitedBody(request, core),
       chunks: () => request.chunks(),
     };

@@ -2,7 +2,6 @@
  * The file of `--config`, a KubeSchedulerConfiguration: kubeconfig, leader election, and profiles with their plugins. Of the plugins'
  * arguments only NodeResourcesFit's kind of scoring has an effect; what has none is named, so that the scheduler can warn.
  */
-import { readYamlStrict } from '#stdlib/yaml';
 import type { Plugin, PluginRegistration } from './framework.ts';
 import { plugins } from './plugins/index.ts';
 import { nodeResourcesFit } from './plugins/node-resources-fit.ts';
@@ -131,10 +130,10 @@ function profilesOf(value: unknown, ignored: string[]): ProfileConfiguration[] {
   });
 }
 
-/** Reads the file's text. Throws an Error that names the wrong field. */
-export function readConfiguration(text: string): Configuration {
+/** Reads the file's value. Throws an Error that names the wrong field. */
+export function readConfiguration(file: unknown): Configuration {
   const ignored: string[] = [];
-  const fields = fieldsAt(readYamlStrict(text), '', ['apiVersion', 'kind', 'clientConnection', 'leaderElection', 'profiles'], ignored);
+  const fields = fieldsAt(file, '', ['apiVersion', 'kind', 'clientConnection', 'leaderElection', 'profiles'], ignored);
   const [kind, version] = [textAt(fields['kind'], 'kind'), textAt(fields['apiVersion'], 'apiVersion')];
   if (kind !== 'KubeSchedulerConfiguration' || version !== 'kubescheduler.config.k8s.io/v1')
     throw new Error(`no kind "${kind}" is registered for version "${version}"`);

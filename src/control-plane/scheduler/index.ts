@@ -3,6 +3,7 @@ import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, S
 import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
+import { loadYamlReader } from '#stdlib/yaml';
 import type { Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
 
@@ -18,7 +19,8 @@ async function configurationOf(process: Process, path: string): Promise<Configur
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
   const text = process.files.readText(path);
-  const configuration = (await process.load(loadScheduling)).readConfiguration(text);
+  const [{ readConfiguration }, { readYamlStrict }] = await Promise.all([process.load(loadScheduling), loadYamlReader(process)]);
+  const configuration = readConfiguration(readYamlStrict(text));
   for (const field of configuration.ignored) klogTelemetry(process).log('warning', `"${field}" in ${path} has no effect in this lab`);
   return configuration;
 }

@@ -44,12 +44,12 @@ export function userAgentOf(component: string, { version }: Release, suffix = ''
 const durationFlag = (flags: Flags, name: string): number | undefined => (flags.given(name) ? flags.durationMs(name) : undefined);
 
 /** The configuration of a kubeconfig, read once for all who ask for the same file. */
-type ConfigAt = (path: string) => RestConfig;
+type ConfigAt = (path: string) => Promise<RestConfig>;
 
-function kubeconfigsOf({ files, crypto }: Process): ConfigAt {
+function kubeconfigsOf(process: Process): ConfigAt {
   const read = new Map<string, RestConfig>();
-  return (path) => {
-    const config = read.get(path) ?? loadKubeconfig(files, path, crypto);
+  return async (path) => {
+    const config = read.get(path) ?? (await loadKubeconfig(process, path));
     read.set(path, config);
     return config;
   };
@@ -77,9 +77,10 @@ async function serve(
 ): Promise<void> {
   const { files, crypto, network, clock } = process;
   // Both files must load. One client then serves for token reviews and access reviews.
-  const [config] = [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')].flatMap((path) =>
-    path ? configAt(path) : [],
-  );
+  const configs: RestConfig[] = [];
+  for (const path of [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')])
+    if (path) configs.push(await configAt(path));
+  const [config] = configs;
   const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release) });
   const clientCa = flags.get('client-ca-file');
   const proxyCa = flags.get('requestheader-client-ca-file');
@@ -173,7 +174,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     if (!path && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
     const configAt = kubeconfigsOf(process);
-    const config = path ? configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
+    const config = path ? await configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
     const clientFor = (suffix: string): RestClient =>
       restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release, suffix) });

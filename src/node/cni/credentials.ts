@@ -6,15 +6,16 @@
 import { loadKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
 import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
+import { YamlLoadError } from '#stdlib/yaml';
 
 const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 const KUBELET_PKI = '/var/lib/kubelet/pki';
+const LOAD_RETRY_MS = 10_000;
 
 type Credentials = Pick<RestConfig, 'rootCas' | 'identity' | 'impersonate'>;
 
 /** Returns undefined unless the kubelet knows a new CA. */
-function rotatedCredentials({ files, crypto }: Process, { rootCas = [], identity }: RestConfig): Credentials | undefined {
-  const kubelet = loadKubeconfig(files, KUBELET_CONF, crypto);
+function rotatedCredentials({ crypto }: Process, kubelet: RestConfig, { rootCas = [], identity }: RestConfig): Credentials | undefined {
   const added = (kubelet.rootCas ?? []).filter((ca) => !rootCas.some((known) => known.publicKey.join() === ca.publicKey.join()));
   if (added.length === 0) return undefined;
   const [certificate, user] = [kubelet.identity?.chain.at(-1), identity?.chain[0]?.subject.commonName];
@@ -23,25 +24,27 @@ function rotatedCredentials({ files, crypto }: Process, { rootCas = [], identity
 }
 
 /** Returns a client for the kubeconfig at `path` that keeps working through a CA rotation. */
-export function nodeNetworkClient(process: Process, path: string, userAgent: string): RestClient {
-  const { files, crypto, network, clock, telemetry } = process;
-  const own = loadKubeconfig(files, path, crypto);
+export async function nodeNetworkClient(process: Process, path: string, userAgent: string): Promise<RestClient> {
+  const { files, network, clock, telemetry } = process;
+  const own = await loadKubeconfig(process, path);
   const config = { ...own };
   const client = restClient({ network, clock, files, config, userAgent });
   let rotated: Credentials | undefined;
-  const follow = (): void => {
+  const follow = async (): Promise<void> => {
     if (!files.stat(KUBELET_CONF)?.sizeBytes || !files.stat(path)) return;
-    const before = rotated;
+    let current: Credentials | undefined;
     try {
-      rotated = rotatedCredentials(process, own);
+      current = rotatedCredentials(process, await loadKubeconfig(process, KUBELET_CONF), own);
     } catch (error) {
+      if (error instanceof YamlLoadError) clock.after(LOAD_RETRY_MS, () => void follow());
       return telemetry.log('info', `Keeping the current credentials: ${errorMessage(error)}`);
     }
-    if (rotated === before) return;
+    if (current === rotated) return;
+    rotated = current;
     Object.assign(config, { impersonate: undefined }, own, rotated);
     client.close();
   };
-  follow();
-  for (const watched of [KUBELET_CONF, KUBELET_PKI]) files.watch(watched, follow);
+  for (const watched of [KUBELET_CONF, KUBELET_PKI]) files.watch(watched, () => void follow());
+  await follow();
   return client;
 }

@@ -24,6 +24,7 @@ import {
 import { releaseOf, type Release } from '#releases';
 import type { HttpAnswer, Process, Program, ServiceRule, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
+import { withYamlReader } from '#stdlib/yaml';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
 import { ENDPOINT_LOG_LEVEL, endpointLog } from './endpoint-log.ts';
 import { PROXY_FLAGS } from './flag-types.ts';
@@ -46,9 +47,9 @@ interface Health {
   nodeEligible: boolean;
 }
 
-function restConfigOf(process: Process, configuration: ProxyConfiguration): RestConfig {
+async function restConfigOf(process: Process, configuration: ProxyConfiguration): Promise<RestConfig> {
   return configuration.kubeconfig
-    ? loadKubeconfig(process.files, configuration.kubeconfig, process.crypto)
+    ? await loadKubeconfig(process, configuration.kubeconfig)
     : inClusterConfig(process.files, process.env, process.crypto);
 }
 
@@ -194,7 +195,8 @@ export const kubeProxy: Program = async (process) => {
   try {
     if (!process.kernel) throw new Error('can only be run by root: operation not permitted');
     const file = flags.get('config');
-    const configuration = parseProxyConfiguration(file ? process.files.readText(file) : 'kind: KubeProxyConfiguration');
+    const text = file ? process.files.readText(file) : 'kind: KubeProxyConfiguration';
+    const configuration = await withYamlReader(process, (readYaml) => parseProxyConfiguration(text, readYaml));
     const warn = (message: string): void => telemetry.log('warning', message);
     const release = configuredRelease('kube-proxy', releaseOf(process), flags, warn, configuration.featureGates);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
@@ -203,7 +205,7 @@ export const kubeProxy: Program = async (process) => {
       network,
       clock,
       files,
-      config: restConfigOf(process, configuration),
+      config: await restConfigOf(process, configuration),
       userAgent: userAgentOf('kube-proxy', release),
     });
     telemetry.log('info', `Server info version="${release.version}"`);

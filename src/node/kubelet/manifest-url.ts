@@ -2,7 +2,7 @@
 import type { Pod } from '#api';
 import { createHttpClient, lookUp } from '#host';
 import { errorMessage } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
+import { loadYamlReader } from '#stdlib/yaml';
 import type { KubeletContext } from './context.ts';
 import { acceptedPod, loadPodDefaults, podOfManifest } from './static-pods.ts';
 
@@ -32,12 +32,13 @@ async function podsIn(text: string, context: KubeletContext): Promise<Pod[]> {
   const { process, settings } = context;
   if (text === '') return [];
   const { applyPodDefaults } = await process.load(loadPodDefaults);
+  const { readYaml } = await loadYamlReader(process);
   const list = readYaml(text) as { kind?: string; items?: object[] } | null;
   const manifests =
     list?.kind === 'PodList' ? (list.items ?? []).map((item) => JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...item })) : [text];
   return manifests.flatMap((manifest) => {
     const pod = podOfManifest(
-      manifest,
+      readYaml(manifest),
       settings.staticPodUrl,
       settings.nodeName,
       process.crypto,

@@ -7,7 +7,7 @@ import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from
 import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
 import { errorMessage } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
+import { isSimpleYaml, loadYamlReader, requireSimpleYaml, type ReadYaml } from '#stdlib/yaml';
 import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
 import { referencedResource } from './pod-references.ts';
@@ -30,8 +30,8 @@ export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/$
 export const loadPodDefaults = () => import('./static-pod-defaults.ts');
 
 /** The object of a manifest. Throws an Error with the decoder's words where there is none. */
-function decoded(text: string): Pod {
-  const manifest = readYaml(text) as Pod | null;
+function decoded(value: unknown): Pod {
+  const manifest = value as Pod | null;
   for (const [field, name] of [
     ['kind', 'Kind'],
     ['apiVersion', 'apiVersion'],
@@ -42,9 +42,9 @@ function decoded(text: string): Pod {
   return manifest!;
 }
 
-/** Makes a pod of a manifest. Throws an Error where the text is no pod. The UID is a hash of node, file and content, so that a changed file is another pod. */
+/** Makes a pod of a manifest. Throws an Error where the value is no pod. The UID is a hash of node, file and content, so that a changed file is another pod. */
 export function podOfManifest(
-  text: string,
+  value: unknown,
   path: string,
   nodeName: string,
   crypto: Crypto,
@@ -52,7 +52,7 @@ export function podOfManifest(
   applyDefaults: (pod: Pod) => void,
   source = 'file',
 ): Pod {
-  const manifest = decoded(text);
+  const manifest = decoded(value);
   if (!manifest.metadata?.name) throw new Error('invalid pod: metadata.name: Required value: name or generateName is required');
   if (!manifest.spec?.containers?.length) throw new Error('invalid pod: spec.containers: Required value');
   const pod = structuredClone(manifest);
@@ -107,13 +107,13 @@ export function watchManifests(
   if (!directory) return () => undefined;
   const seen = new Map<string, { text: string; pod: Pod | undefined }>();
   let applyDefaults: ((pod: Pod) => void) | undefined;
-  const loadAndRead = (path: string): void =>
-    void process.load(loadPodDefaults).then(
-      ({ applyPodDefaults }) => {
-        applyDefaults = applyPodDefaults;
-        read(files);
-      },
-      (error: unknown) => onBroken(path, errorMessage(error)),
+  let readYaml: ReadYaml | undefined;
+  // If code fails to load, all pods stay as they are until the next check.
+  const readAfter = (loading: Promise<unknown>): void =>
+    void loading.then(
+      () => read(files),
+      (error: unknown) =>
+        process.telemetry.log('error', `"Unable to read config path" err=${JSON.stringify(errorMessage(error))} path="${directory}"`),
     );
   const read = (tree: Files): void => {
     const names = tree.stat(directory)?.kind === 'directory' ? tree.list(directory).filter((name) => !name.startsWith('.')) : undefined;
@@ -122,15 +122,16 @@ export function watchManifests(
     const present = new Set<string>();
     for (const path of names?.map((name) => `${directory}/${name}`) ?? [directory]) {
       if (tree.stat(path)?.kind !== 'file') continue;
-      if (!applyDefaults) return loadAndRead(path);
+      if (!applyDefaults) return readAfter(process.load(loadPodDefaults).then((loaded) => (applyDefaults = loaded.applyPodDefaults)));
       present.add(path);
       const text = tree.readText(path);
       // What does not read is told again with each look, as long as it stands there.
       const before = seen.get(path);
       if (before?.pod && before.text === text) continue;
+      if (!readYaml && !isSimpleYaml(text)) return readAfter(loadYamlReader(process).then((loaded) => (readYaml = loaded.readYaml)));
       let pod: Pod | undefined;
       try {
-        pod = podOfManifest(text, path, settings.nodeName, process.crypto, clock.wallMs(), applyDefaults);
+        pod = podOfManifest((readYaml ?? requireSimpleYaml)(text), path, settings.nodeName, process.crypto, clock.wallMs(), applyDefaults);
       } catch (error) {
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);

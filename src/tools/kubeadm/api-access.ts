@@ -1,10 +1,11 @@
 /** How kubeadm reaches the API: which kubeconfig it takes, a client for it, and its patience with a server that does not answer. */
 import { StatusError } from '#apimachinery';
-import { loadKubeconfig, RequestError, restClient, type RestClient } from '#client';
+import { readKubeconfig, RequestError, restClient, type RestClient } from '#client';
 import type { Process } from '#host';
 import { releaseOf } from '#releases';
 import { resolvePath } from '#shell';
 import type { Flags } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 
 export const ADMIN_CONF = '/etc/kubernetes/admin.conf';
@@ -30,9 +31,9 @@ export const readingText = (process: Process, prefix: string): string =>
 
 /** A client for a kubeconfig. Throws CommandError where there is none. */
 export function clientAt(process: Process, path: string): RestClient {
-  const { network, clock, files, crypto } = process;
+  const { network, clock, files } = process;
   if (!files.stat(path)) throw new CommandError(`failed to load admin kubeconfig: open ${path}: no such file or directory`);
-  return restClient({ network, clock, files, config: loadKubeconfig(files, path, crypto), userAgent: userAgentOf(process) });
+  return restClient({ network, clock, files, config: readKubeconfig(process, path, readYaml), userAgent: userAgentOf(process) });
 }
 
 /** A client for the kubeconfig that the flags name. */

@@ -3,6 +3,7 @@ import { BrokenPipeError, lazyProgram, type Process, type Program } from '#host'
 import { isRemovedIn, releaseOf, removalWarning } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { FlagError } from '#stdlib';
+import { requireSimpleYaml } from '#stdlib/yaml';
 import type { Command } from './command.ts';
 import { get } from './commands/get.ts';
 import { checkWriteFlags } from './dry-run.ts';
@@ -11,8 +12,10 @@ import { commandsIn, flagsOf, globalFlagsOf, hasKuberc, hasKyaml, withKyamlListe
 import { findCommand, takesValue, type Found } from './find-command.ts';
 import { checkSupport, deprecationNotices, parseCommandFlags, type Flags } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
+import { hasSimpleConfig } from './kubeconfig-files.ts';
 import { mayHavePreferences } from './kuberc/location.ts';
-import { loadGoTemplate, loadKyaml } from './lazy-parts.ts';
+import { loadDocuments, loadGoTemplate, loadKyaml } from './lazy-parts.ts';
+import { hasFiles } from './manifests.ts';
 import { runPlugin } from './plugins.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
@@ -75,7 +78,10 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   }
   const warnings = checkSupport(flags, specs);
   if (warnings) await process.stderr.write(warnings);
-  const session = openSession(process, withoutOwn(flags, command), kubectl);
+  // The other commands come with the full YAML reader anyway.
+  const isSimple = path === 'kubectl get' && !hasFiles(flags) && hasSimpleConfig(process, flags);
+  const readYaml = isSimple ? requireSimpleYaml : (await loadDocuments(process)).readYaml;
+  const session = openSession(process, withoutOwn(flags, command), readYaml, kubectl);
   let exitCode = 1;
   try {
     if (flags.text('output') === 'kyaml' && hasKyaml(process)) session.writeKyaml = (await loadKyaml(process)).kyamlWriter(path);

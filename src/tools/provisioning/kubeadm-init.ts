@@ -38,11 +38,11 @@ export const kubeadmInit = (cluster: PlannedCluster, cloudAddress?: string): Uni
   restartMs: RETRY_MS,
   isOneShot: true,
   program: async (process) => {
-    const { files, crypto, clock, network } = process;
+    const { files, clock, network } = process;
     const isInitialized = files.stat(MARKER) !== undefined;
     if (isInitialized && (files.readText(MARKER) === FINISHED || !files.stat(CREDENTIALS))) return 0;
     const own = {
-      ...loadKubeconfig(files, CREDENTIALS, crypto),
+      ...(await loadKubeconfig(process, CREDENTIALS)),
       server: `https://${process.kernel!.facts.address}:6443`,
     };
     const client = restClient({ network, clock, files, config: own, userAgent: `kubeadm/${cluster.configuration.kubernetesVersion}` });

@@ -16,9 +16,9 @@ const SIGNATURE = 'jws-kubeconfig-';
 
 /** Rejects with what is wrong with the cluster as it can be discovered now. */
 async function discover(process: Process): Promise<void> {
-  const { files, crypto, network, clock } = process;
+  const { files, network, clock } = process;
   // Anybody may look: without the certificate that joining would bring.
-  const config = { ...loadKubeconfig(files, KUBELET_CONF, crypto), identity: undefined };
+  const config = { ...(await loadKubeconfig(process, KUBELET_CONF)), identity: undefined };
   const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   try {
     const { data = {} } = await client.get(resources.configmaps, 'cluster-info', 'kube-public');
@@ -31,8 +31,8 @@ async function discover(process: Process): Promise<void> {
 
 /** Notes on the Node what kubeadm notes, once the kubelet has registered it. */
 async function markNode(process: Process): Promise<void> {
-  const { files, crypto, network, clock, hostname, telemetry } = process;
-  const config = loadKubeconfig(files, KUBELET_CONF, crypto);
+  const { files, network, clock, hostname, telemetry } = process;
+  const config = await loadKubeconfig(process, KUBELET_CONF);
   const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   for (;;) {
     try {

@@ -81,12 +81,14 @@ describe('the reader', () => {
   });
 });
 
-test('kubectl, the API server and kubeconfig files share the limits', () => {
+test('kubectl, the API server and kubeconfig files share the limits', async () => {
   expect(() => parseManifest(ALIAS_BOMB, 'bomb.yaml')).toThrow(
     'error parsing bomb.yaml: error converting YAML to JSON: yaml: document contains excessive aliasing',
   );
-  expect(() => parseYamlBody(ALIAS_BOMB)).toThrow('error converting YAML to JSON: yaml: document contains excessive aliasing');
-  expect(() => parseKubeconfig(ALIAS_BOMB, 'config')).toThrow(
+  await expect(parseYamlBody({ load: (importer) => importer() }, ALIAS_BOMB)).rejects.toThrow(
+    'error converting YAML to JSON: yaml: document contains excessive aliasing',
+  );
+  expect(() => parseKubeconfig(ALIAS_BOMB, 'config', readYaml)).toThrow(
     'error loading config file "config": yaml: document contains excessive aliasing',
   );
   expect(() => parseManifest(`{"a": ${'['.repeat(20_000)}`, 'deep.json')).toThrow(

@@ -90,9 +90,14 @@ function unknownInOperations(operations: readonly object[]): string[] {
 }
 
 /** Reads a patch body of a kind. Throws 400. */
-export function parsePatch(kind: Pick<Kind, 'schema'> & Kind, type: PatchType, text: string): ParsedPatch {
+export async function parsePatch(
+  exchange: Exchange,
+  kind: Pick<Kind, 'schema'> & Kind,
+  type: PatchType,
+  text: string,
+): Promise<ParsedPatch> {
   if (type === 'apply') {
-    const { value, duplicates } = parseYamlBody(text);
+    const { value, duplicates } = await parseYamlBody(exchange, text);
     return { type, value, faults: duplicates, apply: (document) => document };
   }
   const body = decodePatchText(text, type);
@@ -269,7 +274,7 @@ export async function patchObject(core: Core, exchange: Exchange, kind: Kind, su
   const type = patchTypeOf(exchange, kind);
   const options = readWriteOptions(exchange, 'PatchOptions');
   const text = await exchange.readBody();
-  const patch = parsePatch(kind, type, text);
+  const patch = await parsePatch(exchange, kind, type, text);
   const context: WriteContext = {
     user: exchange.user,
     manager: options.manager,

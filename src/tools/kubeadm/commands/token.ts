@@ -1,8 +1,9 @@
 /** `kubeadm token`: bootstrap tokens as Secrets in kube-system. */
 import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
-import { loadKubeconfig, resources } from '#client';
+import { readKubeconfig, resources } from '#client';
 import { decodeBase64Text, humanDuration } from '#stdlib';
+import { readYaml } from '#stdlib/yaml';
 import { clientOf, kubeconfigPath, persist } from '../api-access.ts';
 import { bootstrapTokenSecret } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
@@ -31,7 +32,7 @@ async function create({ process, flags, args, isDryRun, timeouts }: Invocation):
     await persist(process, () => client.create(resources.secrets, secret as unknown as Secret), timeouts.kubernetesAPICall);
   }
   if (!flags.on('print-join-command')) return `${value}\n`;
-  const config = loadKubeconfig(process.files, kubeconfigPath(process, flags), process.crypto);
+  const config = readKubeconfig(process, kubeconfigPath(process, flags), readYaml);
   const hash = caCertHash(process.crypto, config.rootCas![0]!.publicKey);
   const certificateKey = flags.get('certificate-key');
   const more = certificateKey === undefined ? '' : `--control-plane --certificate-key ${certificateKey}`;

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { ConfigMap, Endpoints, EndpointSlice, Event, Namespace, Node, Pod } from '#api';
 import type { Program } from '#host';
 import { kubeControllerManager } from '#controllers';
-import { loadKubeconfig, resources, restClient } from '#client';
+import { readKubeconfig, resources, restClient } from '#client';
+import { readYaml } from '#stdlib/yaml';
 import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
 
 const FLAGS = [
@@ -69,7 +70,7 @@ describe('kube-controller-manager', () => {
       const client = restClient({
         network: process.network,
         clock: process.clock,
-        config: loadKubeconfig(process.files, '/kubeconfig', process.crypto),
+        config: readKubeconfig(process, '/kubeconfig', readYaml),
         userAgent: 'test',
       });
       await client.delete(resources.namespaces, 'team');

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventsV1Event, Pod } from '#api';
 import type { Program } from '#host';
 import { kubeScheduler } from '#scheduler';
+import { readYamlStrict } from '#stdlib/yaml';
 import { readConfiguration } from '../../../../src/control-plane/scheduler/configuration.ts';
 import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
 import { requests } from './world.ts';
@@ -52,7 +53,7 @@ describe('a KubeSchedulerConfiguration', () => {
 
   it('sets weights, and names what has no effect', () => {
     const read = readConfiguration(
-      `${HEAD}parallelism: 4\nprofiles: [{ plugins: { score: { enabled: [{ name: ImageLocality, weight: 7 }] } } }]`,
+      readYamlStrict(`${HEAD}parallelism: 4\nprofiles: [{ plugins: { score: { enabled: [{ name: ImageLocality, weight: 7 }] } } }]`),
     );
     expect(read).toMatchObject({ ignored: ['parallelism'], profiles: [{ schedulerName: 'default-scheduler' }] });
     expect(read.profiles[0]!.plugins.find(({ name }) => name === 'ImageLocality')?.weight).toBe(7);
@@ -65,6 +66,6 @@ describe('a KubeSchedulerConfiguration', () => {
     [`${HEAD}profiles: [{ schedulerName: a }, { schedulerName: a }]`, 'profiles[1].schedulerName: Duplicate value: "a"'],
     [`${HEAD}profiles: [{ plugins: { score: { enabled: [{ name: Luck }] } } }]`, 'plugin "Luck" does not exist'],
   ])('is refused with the field that is wrong (%#)', (text, message) => {
-    expect(() => readConfiguration(text)).toThrow(message);
+    expect(() => readConfiguration(readYamlStrict(text))).toThrow(message);
   });
 });

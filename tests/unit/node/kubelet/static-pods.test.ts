@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createCrypto, createHttpClient, seededRandom } from '../../../../src/os/host/index.ts';
 import { kubelet } from '../../../../src/node/kubelet/kubelet.ts';
 import { applyPodDefaults } from '#api';
+import { readYaml } from '#stdlib/yaml';
 import { podOfManifest } from '../../../../src/node/kubelet/static-pods.ts';
 import { createBench, type Bench } from '../containerd/machine.ts';
 
@@ -52,7 +53,9 @@ describe('a manifest', () => {
     ['without a version', '{kind: Pod}', 'Object \'apiVersion\' is missing in \'{"kind":"Pod"}\''],
     ['of another kind', '{kind: Pot, apiVersion: v1}', 'no kind "Pot" is registered for version "v1"'],
   ])('%s is no pod, in the words of the decoder', (_what, text, problem) => {
-    expect(() => podOfManifest(text, path, 'worker-1', createCrypto(seededRandom('manifest')), 0, applyPodDefaults)).toThrow(problem);
+    expect(() => podOfManifest(readYaml(text), path, 'worker-1', createCrypto(seededRandom('manifest')), 0, applyPodDefaults)).toThrow(
+      problem,
+    );
   });
 });
 
@@ -68,6 +71,28 @@ describe('a kubelet without API server', () => {
     expect((await bench.simulation.settle(health.request({ method: 'GET', path: '/healthz', headers: [] }), 5_000, 'healthz')).status).toBe(
       200,
     );
+  });
+
+  it('keeps a pod while the reader for its edited manifest fails to load, and tries again', async () => {
+    const bench = await createBench();
+    const { files } = bench.machine;
+    let isOffline = false;
+    files.makeDirectory('/manifests');
+    files.write('/manifests/web.yaml', manifest('nginx:1.27'));
+    bench.machine.spawn(
+      (process) => kubelet({ ...process, load: (importer) => (isOffline ? Promise.reject(new Error('offline')) : process.load(importer)) }),
+      { name: 'kubelet', privileged: true, argv: ['--pod-manifest-path=/manifests'] },
+    );
+    await bench.simulation.run(5_000);
+    const pid = nginxPid(bench);
+    isOffline = true;
+    files.write('/manifests/web.yaml', manifest('nginx:1.27', '    env: [{name: A, value: b}]'));
+    await bench.simulation.run(30_000);
+    expect([running(bench, 'nginx'), nginxPid(bench)]).toEqual([1, pid]);
+    isOffline = false;
+    await bench.simulation.run(30_000);
+    expect(running(bench, 'nginx')).toBe(1);
+    expect(nginxPid(bench)).not.toBe(pid);
   });
 
   it('neither restarts nor doubles what runs when it is started again', async () => {
