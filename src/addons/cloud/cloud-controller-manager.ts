@@ -43,7 +43,19 @@ export const cloudControllerManager: Program = withFlags(
         for (const controller of controllers.filter(isEnabled)) {
           const checkpoint = process.checkpoint.within(controller.name);
           const events = eventRecorder({ client, clock, telemetry, checkpoint, component: controller.eventSource ?? controller.name });
-          startController(controller, { client, informers, events, clock, random, crypto, files, telemetry, settings, signal });
+          startController(controller, {
+            client,
+            informers,
+            events,
+            clock,
+            random,
+            crypto,
+            files,
+            telemetry,
+            load: process.load,
+            settings,
+            signal,
+          });
         }
         informers.start(signal);
         return Promise.resolve();

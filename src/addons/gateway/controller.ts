@@ -50,7 +50,7 @@ export const gatewayController: Program = exporter({ string: 'create-gateway-cla
   const events = eventRecorder({ client, clock, telemetry, checkpoint, component: NAME });
   startController(
     { name: NAME, workers: 1, build: () => controllerBody(context) },
-    { client, informers, events, clock, random, crypto, files, telemetry, settings: undefined, signal },
+    { client, informers, events, clock, random, crypto, files, telemetry, load: process.load, settings: undefined, signal },
   );
   await listenAt(
     process,

@@ -55,7 +55,16 @@ async function control(process: Process, name: string, role: string | undefined)
     component: controller === provisioner ? `${name}_${process.hostname}` : `${controller.name} ${name}`,
   });
   const { signal } = new AbortController();
-  startController(controller, { ...parts, crypto, files, informers, events, signal, settings: driverOf(process, name) });
+  startController(controller, {
+    ...parts,
+    crypto,
+    files,
+    informers,
+    events,
+    signal,
+    load: process.load,
+    settings: driverOf(process, name),
+  });
   informers.start(signal);
   await new Promise<void>((resolve) => process.onSignal('TERM', resolve));
 }

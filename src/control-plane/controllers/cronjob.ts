@@ -1,145 +1,17 @@
 /** cronjob-controller: makes Jobs when a schedule says so, one at a time or several, and keeps the last few (cronjob_controllerv2). */
-import { parseSchedule, type CronJob, type Job, type Schedule } from '#api';
-import { asDouble, deepEqual, formatTime, isAlreadyExists, isConflict, isControlledBy, isNotFound, parseTime } from '#apimachinery';
-import { defineController, resources, watchObjects, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
-import { errorMessage, timeZoneNamed, type TimeZone } from '#stdlib';
-import { dueTime, hasFailed, isOver, jobOf, referenceOf, reviewJobs } from './cronjob/plan.ts';
-import type { ManagerContext, ManagerController } from './manager/settings.ts';
+import { isConflict, isControlledBy, isNotFound } from '#apimachinery';
+import { defineController, resources, watchObjects } from '#client';
+import type { ManagerController } from './manager/settings.ts';
 
-/** A time is looked at a little after it, so that the clock has certainly passed it. */
-const AFTER_MS = 100;
-
-async function deleteJob(client: RestClient, events: EventRecorder, cronJob: CronJob, name: string): Promise<void> {
-  try {
-    await client.delete(resources.jobs, name, cronJob.metadata.namespace, { propagationPolicy: 'Background' });
-    events.event(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
-}
-
-/** Deletes finished Jobs beyond the limits of their kind, the oldest first. */
-async function cleanUp(client: RestClient, events: EventRecorder, cronJob: CronJob, jobs: readonly Job[]): Promise<void> {
-  const start = ({ status, metadata }: Job): string => status?.startTime ?? metadata.creationTimestamp ?? '';
-  const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cronJob.spec ?? {};
-  for (const [limit, isKind] of [
-    [successfulJobsHistoryLimit, (job: Job) => isOver(job) && !hasFailed(job)],
-    [failedJobsHistoryLimit, hasFailed],
-  ] as const) {
-    const finished = jobs.filter(isKind).sort((a, b) => (start(a) < start(b) ? -1 : 1));
-    for (const job of finished.slice(0, Math.max(0, finished.length - limit))) await deleteJob(client, events, cronJob, job.metadata.name);
-  }
-}
-
-type Status = NonNullable<CronJob['status']>;
-
-/** The schedule in its zone; undefined, having told, where one of them is none. */
-function scheduleOf(events: EventRecorder, cronJob: CronJob): { schedule: Schedule; zone: TimeZone | undefined } | undefined {
-  const { schedule: text = '', timeZone } = cronJob.spec ?? {};
-  const zone = timeZone === undefined ? undefined : timeZoneNamed(timeZone);
-  const warn = (reason: string, message: string): undefined => events.event(cronJob, 'Warning', reason, message) as undefined;
-  if (timeZone !== undefined && !zone)
-    return warn('UnknownTimeZone', `invalid timeZone: ${JSON.stringify(timeZone)}: unknown time zone ${timeZone}`);
-  const { schedule, error = '' } = parseSchedule(text);
-  return schedule ? { schedule, zone } : warn('UnparseableSchedule', `unparseable schedule: ${JSON.stringify(text)} : ${error}`);
-}
-
-/** One look at one CronJob: `status` becomes what is to be written. */
-class Pass {
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly cronJob: CronJob,
-    public status: Status,
-  ) {}
-
-  private warn(type: 'Normal' | 'Warning', reason: string, message: string): void {
-    this.context.events.event(this.cronJob, type, reason, message);
-  }
-
-  /** Makes the Job of a due time, as the policy lets it. */
-  private async start(dueMs: number): Promise<void> {
-    const { client, events } = this.context;
-    const { concurrencyPolicy } = this.cronJob.spec!;
-    const active = this.status.active ?? [];
-    if (concurrencyPolicy === 'Forbid' && active.length > 0)
-      return this.warn(
-        'Normal',
-        'JobAlreadyActive',
-        'Not starting job because prior execution is running and concurrency policy is Forbid',
-      );
-    if (concurrencyPolicy === 'Replace') {
-      for (const { name } of active) await deleteJob(client, events, this.cronJob, name ?? '');
-      this.status = { ...this.status, active: [] };
-    }
-    const planned = jobOf(this.cronJob, dueMs);
-    let made: Job;
-    try {
-      made = await client.create(resources.jobs, planned);
-      this.warn('Normal', 'SuccessfulCreate', `Created job ${made.metadata.name}`);
-    } catch (error) {
-      if (!isAlreadyExists(error)) {
-        this.warn('Warning', 'FailedCreate', `Error creating job: ${errorMessage(error)}`);
-        throw error;
-      }
-      // Made in a pass whose end was not written; or it is somebody else's, and this time is passed over.
-      made = await client.get(resources.jobs, planned.metadata.name, planned.metadata.namespace);
-      if (!isControlledBy(made, this.cronJob)) return;
-    }
-    const running = isOver(made) ? [] : [referenceOf(made)];
-    this.status = { ...this.status, active: [...(this.status.active ?? []), ...running], lastScheduleTime: formatTime(dueMs) as never };
-  }
-
-  /** Starts what is due, and says when to look again. */
-  async keepTime(): Promise<ReconcileResult | undefined> {
-    const found = scheduleOf(this.context.events, this.cronJob);
-    if (!found || this.cronJob.spec?.suspend) return undefined;
-    const nowMs = this.context.clock.wallMs();
-    const { dueMs, tooMany, nextMs } = dueTime(this.cronJob, found.schedule, nowMs, found.zone);
-    if (tooMany)
-      this.warn(
-        'Warning',
-        'TooManyMissedTimes',
-        'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
-      );
-    const deadline = this.cronJob.spec?.startingDeadlineSeconds;
-    const isPastDeadline = dueMs !== undefined && deadline !== undefined && dueMs + asDouble(deadline) * 1_000 < nowMs;
-    if (isPastDeadline)
-      this.warn(
-        'Warning',
-        'MissSchedule',
-        `Missed scheduled time to start a job: ${new Date(dueMs).toUTCString().replace('GMT', '+0000')}`,
-      );
-    const { lastScheduleTime } = this.status;
-    const isDone = dueMs !== undefined && lastScheduleTime !== undefined && parseTime(String(lastScheduleTime)) === dueMs;
-    if (dueMs !== undefined && !isPastDeadline && !isDone) await this.start(dueMs);
-    return nextMs === undefined ? undefined : { requeueAfterMs: nextMs - nowMs + AFTER_MS };
-  }
-}
+const loadSync = () => import('./cronjob/sync.ts');
 
 export const cronjobController: ManagerController = defineController({
   name: 'cronjob-controller',
   workers: 5,
   build(context) {
-    const { client, informers, events } = context;
+    const { informers } = context;
     const cronJobs = informers.informer(resources.cronjobs);
     const jobs = informers.informer(resources.jobs);
-    const write = async (cronJob: CronJob, { active, ...rest }: Status): Promise<void> => {
-      const status = { ...(active?.length ? { active } : {}), ...rest };
-      if (!deepEqual(status, cronJob.status ?? {})) await client.updateStatus(resources.cronjobs, { ...cronJob, status });
-    };
-    const sync = async (cronJob: CronJob): Promise<ReconcileResult | undefined> => {
-      const own = jobs.lister.inNamespace(cronJob.metadata.namespace ?? '').filter((job) => isControlledBy(job, cronJob));
-      const { active, lastSuccessfulTime, events: jobEvents } = reviewJobs(cronJob, own);
-      for (const { type, reason, message } of jobEvents) events.event(cronJob, type, reason, message);
-      await cleanUp(client, events, cronJob, own);
-      const reviewed = { ...cronJob.status, active: [...active], ...(lastSuccessfulTime ? { lastSuccessfulTime } : {}) } as Status;
-      const pass = new Pass(context, cronJob, reviewed);
-      try {
-        return await pass.keepTime();
-      } finally {
-        await write(cronJob, pass.status);
-      }
-    };
     return {
       watches: [
         watchObjects(cronJobs),
@@ -150,10 +22,12 @@ export const cronjobController: ManagerController = defineController({
         ),
       ],
       async reconcile(key) {
+        const { syncCronJob } = await context.load(loadSync);
         const cronJob = cronJobs.lister.get(key);
         if (!cronJob || cronJob.metadata.deletionTimestamp) return undefined;
+        const own = jobs.lister.inNamespace(cronJob.metadata.namespace ?? '').filter((job) => isControlledBy(job, cronJob));
         try {
-          return await sync(cronJob);
+          return await syncCronJob(context, cronJob, own);
         } catch (error) {
           if (isNotFound(error)) return undefined;
           if (isConflict(error)) return { requeueAfterMs: 20 };

@@ -2,197 +2,22 @@
  * horizontal-pod-autoscaler-controller: keeps the size of its target between least and most, and there where the metrics stand at their targets; says
  * why where it can compute nothing.
  */
-import type { HorizontalPodAutoscaler, Pod } from '#api';
-import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondition, type Condition } from '#apimachinery';
-import { defineController, podKnownTo, resources, watchObjects } from '#client';
-import { kindByGroupKind } from '#api';
-import { errorMessage } from '#stdlib';
-import { judgeMetric, type Judged } from './horizontal-pod-autoscaler/metrics.ts';
-import { pace, type Memory, type Paced } from './horizontal-pod-autoscaler/pace.ts';
-import type { ManagerContext, ManagerController } from './manager/settings.ts';
+import type { HorizontalPodAutoscaler } from '#api';
+import { defineController, resources, watchObjects } from '#client';
+import type { ManagerController } from './manager/settings.ts';
+import type { Selectors } from './horizontal-pod-autoscaler/sync.ts';
+import type { Memory } from './horizontal-pod-autoscaler/pace.ts';
 
+const loadSync = () => import('./horizontal-pod-autoscaler/sync.ts');
 /** --horizontal-pod-autoscaler-sync-period. */
 const SYNC_MS = 15_000;
-
-interface Scale {
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly resourceVersion?: string };
-  readonly spec: { readonly replicas?: number };
-  readonly status?: { readonly replicas?: number; readonly selector?: string };
-}
-
-/** The path of the target's scale subresource; undefined for a kind nobody serves. */
-function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
-  const { apiVersion = 'v1', kind, name } = autoscaler.spec!.scaleTargetRef;
-  const group = apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
-  const target = kindByGroupKind(group, kind);
-  if (!target) return undefined;
-  const root = group === '' ? `/api/${target.version}` : `/apis/${group}/${target.version}`;
-  return `${root}/namespaces/${autoscaler.metadata.namespace ?? ''}/${target.plural}/${name}/scale`;
-}
-
-/** What one pass has found out, for the status. */
-interface Found {
-  readonly current: number;
-  readonly desired: number;
-  readonly metrics?: readonly object[];
-}
-type SetCondition = (type: string, status: 'True' | 'False', reason: string, message: string) => void;
-
-/** The selector of each autoscaler's target as it was last seen, by the autoscaler's uid. */
-type Selectors = Map<string, ReturnType<typeof parseSelector>>;
-
-/** One pass over one autoscaler. */
-class Pass {
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly autoscaler: HorizontalPodAutoscaler,
-    private readonly memory: Memory,
-    private readonly reportCondition: SetCondition,
-    private readonly selectors: Selectors,
-  ) {}
-
-  private get spec(): NonNullable<HorizontalPodAutoscaler['spec']> {
-    return this.autoscaler.spec!;
-  }
-
-  /** Reports whether other autoscalers control some of the pods too. If they do, none of them may scale. */
-  private reportAmbiguity(selector: string, pods: readonly Pod[]): boolean {
-    const { informers, events } = this.context;
-    const { namespace = '' } = this.autoscaler.metadata;
-    const controlling = informers
-      .informer(resources.horizontalpodautoscalers)
-      .lister.inNamespace(namespace)
-      .filter(({ metadata: { uid = '' } }) => pods.some(({ metadata }) => this.selectors.get(uid)?.matches(metadata.labels)));
-    if (controlling.length < 2) return false;
-    const names = controlling.map(({ metadata }) => `${namespace}/${metadata.name}`).join(' ');
-    const message = `pods by selector ${selector} are controlled by multiple HPAs: [${names}]`;
-    events.event(this.autoscaler, 'Warning', 'AmbiguousSelector', message);
-    this.reportCondition('ScalingActive', 'False', 'AmbiguousSelector', message);
-    events.event(this.autoscaler, 'Warning', 'FailedComputeMetricsReplicas', message);
-    return true;
-  }
-
-  /** Asks every metric; the one that wants most decides. Undefined where nothing may be done. */
-  private async judge(scale: Scale, replicas: number): Promise<{ wanted?: Judged & { replicas: number }; metrics: object[] }> {
-    const { client, clock, events, informers } = this.context;
-    const { release } = this.context.settings;
-    const { namespace = '' } = this.autoscaler.metadata;
-    const selector = scale.status?.selector ?? '';
-    const chosen = parseSelector(selector);
-    const pods = informers
-      .informer(resources.pods)
-      .lister.inNamespace(namespace)
-      .filter(({ metadata }) => chosen.matches(metadata.labels))
-      .map((pod) => podKnownTo(release, pod));
-    this.selectors.set(this.autoscaler.metadata.uid ?? '', chosen);
-    if (this.reportAmbiguity(selector, pods)) return { metrics: [] };
-    const behavior = release.has('HPAConfigurableTolerance') ? this.spec.behavior : undefined;
-    const surroundings = { client, namespace, selector, pods, replicas, behavior, nowMs: clock.wallMs() };
-    const judged = await Promise.all((this.spec.metrics ?? []).map((metric) => judgeMetric(metric, surroundings)));
-    const valid = judged.filter((each) => 'replicas' in each);
-    const invalid = judged.filter((each) => 'message' in each);
-    for (const { reason, message } of invalid) events.event(this.autoscaler, 'Warning', reason, message);
-    // Each keeps its place: tables pair them with the spec's by position.
-    const metrics = judged.map((each) => ('status' in each ? each.status : { type: '' }));
-    const wanted = valid.reduce<(typeof valid)[number] | undefined>(
-      (most, each) => (most && most.replicas >= each.replicas ? most : each),
-      undefined,
-    );
-    const [first] = invalid;
-    // A metric that says nothing might have wanted more: then nothing is taken away.
-    if (first && (!wanted || wanted.replicas < replicas)) {
-      this.reportCondition('ScalingActive', 'False', first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
-      const counts = `${invalid.length} invalid out of ${judged.length}`;
-      const cause = `invalid metrics (${counts}), first error is: ${first.failure}: ${first.message}`;
-      events.event(this.autoscaler, 'Warning', 'FailedComputeMetricsReplicas', cause);
-      return { metrics };
-    }
-    return { ...(wanted ? { wanted } : {}), metrics };
-  }
-
-  private paced(replicas: number, wanted: number, nowMs: number): Paced {
-    const paced = pace(this.spec, replicas, wanted, this.memory, nowMs);
-    this.reportCondition('AbleToScale', 'True', ...paced.able);
-    this.reportCondition('ScalingLimited', paced.isLimited ? 'True' : 'False', ...paced.limited);
-    return paced;
-  }
-
-  async run(path: string): Promise<Found> {
-    const { client, clock, events } = this.context;
-    const { minReplicas = 1, maxReplicas } = this.spec;
-    const nowMs = clock.wallMs();
-    const scale = await client.json<Scale>({ method: 'GET', path });
-    this.reportCondition('AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
-    const current = scale.spec.replicas ?? 0;
-    // A new autoscaler, or a new leader, takes nothing away before a whole window has passed.
-    if (this.memory.recommendations.length === 0) this.memory.recommendations.push({ atMs: nowMs, replicas: current });
-    if (current === 0 && minReplicas !== 0) {
-      this.reportCondition(
-        'ScalingActive',
-        'False',
-        'ScalingDisabled',
-        'scaling is disabled since the replica count of the target is zero',
-      );
-      return { current, desired: 0 };
-    }
-    let desired = Math.min(Math.max(current, minReplicas), maxReplicas);
-    let why = `Current number of replicas ${current > maxReplicas ? 'above Spec.MaxReplicas' : 'below Spec.MinReplicas'}`;
-    let metrics: readonly object[] | undefined;
-    if (desired === current) {
-      const judged = await this.judge(scale, current);
-      ({ metrics } = judged);
-      if (!judged.wanted) return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, metrics };
-      const { replicas, subject } = judged.wanted as { replicas: number; subject: string };
-      const found = `the HPA was able to successfully calculate a replica count from ${subject}`;
-      this.reportCondition('ScalingActive', 'True', 'ValidMetricFound', found);
-      why = replicas > current ? `${subject} above target` : replicas < current ? 'All metrics below target' : '';
-      desired = this.paced(current, replicas, nowMs).replicas;
-    }
-    if (desired !== current) {
-      try {
-        await client.json({ method: 'PUT', path, body: { ...scale, spec: { ...scale.spec, replicas: desired } } });
-      } catch (error) {
-        events.event(this.autoscaler, 'Warning', 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${errorMessage(error)}`);
-        this.reportCondition(
-          'AbleToScale',
-          'False',
-          'FailedUpdateScale',
-          `the HPA controller was unable to update the target scale: ${errorMessage(error)}`,
-        );
-        return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, ...(metrics ? { metrics } : {}) };
-      }
-      this.memory.changes.push({ atMs: nowMs, by: desired - current });
-      events.event(this.autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`);
-      this.reportCondition(
-        'AbleToScale',
-        'True',
-        'SucceededRescale',
-        `the HPA controller was able to update the target scale to ${desired}`,
-      );
-    }
-    return { current, desired, ...(metrics ? { metrics } : {}) };
-  }
-}
-
-/** The status after a pass. */
-function statusOf({ status }: HorizontalPodAutoscaler, found: Found, conditions: readonly Condition[], now: string): object {
-  const isRescaled = found.desired !== found.current && conditions.some(({ reason }) => reason === 'SucceededRescale');
-  return {
-    ...status,
-    currentReplicas: found.current || undefined,
-    desiredReplicas: found.desired,
-    conditions,
-    ...(found.metrics ? { currentMetrics: found.metrics.length > 0 ? found.metrics : null } : {}),
-    ...(isRescaled ? { lastScaleTime: now } : {}),
-  };
-}
 
 export const horizontalPodAutoscalerController: ManagerController = defineController({
   name: 'horizontal-pod-autoscaler-controller',
   account: 'horizontal-pod-autoscaler',
   workers: 5,
   build(context) {
-    const { client, informers, clock, events } = context;
+    const { informers, clock } = context;
     const autoscalers = informers.informer(resources.horizontalpodautoscalers);
     /** When each is due: like the real queue, which lets every autoscaler pass once in a period, the first time after one. */
     const dueMs = new Map<string, number>();
@@ -203,38 +28,10 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
       memories.set(uid, known);
       return known;
     };
-    const pass = async (autoscaler: HorizontalPodAutoscaler): Promise<void> => {
-      const now = formatTime(clock.wallMs());
-      let conditions = (autoscaler.status?.conditions ?? []) as Condition[];
-      const reportCondition: SetCondition = (type, status, reason, message) => {
-        conditions = setCondition(conditions, { type, status, reason, message }, now);
-      };
-      let found: Found = { current: autoscaler.status?.currentReplicas ?? 0, desired: autoscaler.status?.desiredReplicas ?? 0 };
-      try {
-        const path = scalePath(autoscaler);
-        const { kind, apiVersion = '' } = autoscaler.spec!.scaleTargetRef;
-        if (path === undefined) throw new Error(`no matches for kind "${kind}" in group "${apiVersion}"`);
-        found = await new Pass(context, autoscaler, memoryOf(autoscaler), reportCondition, selectors).run(path);
-      } catch (error) {
-        reportCondition(
-          'AbleToScale',
-          'False',
-          'FailedGetScale',
-          `the HPA controller was unable to get the target's current scale: ${errorMessage(error)}`,
-        );
-        events.event(autoscaler, 'Warning', 'FailedGetScale', errorMessage(error));
-      }
-      const status = statusOf(autoscaler, found, conditions, now);
-      if (deepEqual(status, autoscaler.status)) return;
-      await client.updateStatus(resources.horizontalpodautoscalers, { ...autoscaler, status } as never).catch((failure: unknown) => {
-        // The watch brings the newer version, and with it another pass.
-        if (!isConflict(failure) && !isNotFound(failure)) throw failure;
-      });
-    };
-
     return {
       watches: [watchObjects(autoscalers), { informer: informers.informer(resources.pods), connect: () => undefined }],
       async reconcile(key) {
+        const { syncAutoscaler } = await context.load(loadSync);
         const autoscaler = autoscalers.lister.get(key);
         if (!autoscaler?.spec || autoscaler.metadata.deletionTimestamp) {
           const known = new Set(autoscalers.lister.list().map(({ metadata }) => metadata.uid));
@@ -247,7 +44,7 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
           return { requeueAfterMs: waitMs };
         }
         dueMs.set(key, clock.monotonicMs() + SYNC_MS);
-        await pass(autoscaler);
+        await syncAutoscaler(context, autoscaler, memoryOf(autoscaler), selectors);
         return { requeueAfterMs: SYNC_MS };
       },
     };

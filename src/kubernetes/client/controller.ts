@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '#apimachinery';
 import { objectKey } from '#apimachinery';
-import type { Clock, Crypto, Files, Random, Telemetry, Checkpoint } from '#host';
+import type { Clock, Crypto, Files, Process, Random, Telemetry, Checkpoint } from '#host';
 import { errorMessage } from '#stdlib';
 import type { Availability } from '#releases';
 import type { EventRecorder } from './event-recorder.ts';
@@ -22,6 +22,7 @@ export interface ControllerContext<Settings = unknown> {
   readonly crypto: Crypto;
   readonly files: Files;
   readonly telemetry: Telemetry;
+  readonly load: Process['load'];
   readonly settings: Settings;
   /** It keeps the controller's timers across a snapshot. */
   readonly checkpoint?: Checkpoint;

@@ -42,7 +42,7 @@ interface URL {
   password: string;
   toString(): string;
 }
-declare var URL: { new (url: string, base?: string | URL): URL };
+declare var URL: { new (url: string, base?: string | URL): URL; canParse(url: string): boolean };
 
 interface AbortSignal {
   readonly aborted: boolean;

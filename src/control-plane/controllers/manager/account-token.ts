@@ -1,7 +1,7 @@
 /** With `--use-service-account-credentials`, each controller has a ServiceAccount in kube-system. This file keeps its token fresh. */
 import { isAlreadyExists } from '#apimachinery';
 import { resourcePath, resources, type LeadingContext } from '#client';
-import type { Process } from '#host';
+import { FOR_OUTAGES, type Process } from '#host';
 import { errorMessage, ignoreFailure } from '#stdlib';
 
 const TOKEN_SECONDS = 3600;
@@ -28,13 +28,11 @@ export class AccountToken {
     private readonly leading: LeadingContext,
     private readonly account: string,
   ) {
-    const save = (): readonly [token: string, renewWallMs: number, hasAccount?: boolean] => [
-      this.#token,
-      this.#renewWallMs,
-      this.#hasAccount,
-    ];
-    [this.#token, this.#renewWallMs, this.#hasAccount = false] = process.checkpoint.keep(`token/${account}`, save) ?? ['', 0];
-    this.#hasAccount ||= this.#token !== '';
+    const { checkpoint } = process;
+    // A prepared cluster leaves the tokens out, because they expire an hour after the build.
+    const save = (): readonly [token: string, renewWallMs: number] => [this.#token, this.#renewWallMs];
+    [this.#token, this.#renewWallMs] = checkpoint.within(FOR_OUTAGES).keep(`token/${account}`, save) ?? ['', 0];
+    this.#hasAccount = checkpoint.keep(`account/${account}`, () => this.#hasAccount || this.#token !== '') ?? false;
   }
 
   get text(): string {
