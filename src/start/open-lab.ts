@@ -15,6 +15,17 @@ declare global {
 /** A cluster that has just become ready has calmed down after this time. */
 const IDLE_AFTER_MS = 2_000;
 
+/** A cluster that never calms down still gets its offline copy. */
+const IDLE_WAITS_MAX = 10;
+
+async function untilIdle(page: MountedPage): Promise<void> {
+  for (let waits = 0; waits < IDLE_WAITS_MAX; waits++) {
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    await new Promise((resolve) => setTimeout(resolve, IDLE_AFTER_MS));
+    if (!page.isBusy()) return;
+  }
+}
+
 let onIdle: () => void;
 /** Downloads that the first cluster doesn't need wait for this. */
 const idle = new Promise<void>((resolve) => (onIdle = resolve));
@@ -97,8 +108,9 @@ export async function openLab(
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab, idle);
-  // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
-  void ignoreFailure(lab.ready, 'the page reports a failed boot').then(() => setTimeout(onIdle, IDLE_AFTER_MS));
+  void ignoreFailure(lab.ready, 'the page reports a failed boot')
+    .then(() => untilIdle(page))
+    .then(onIdle);
   // The lessons are fetched before the learner asks for one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
     void ignoreFailure(

@@ -57,6 +57,8 @@ export interface MountedPage {
   /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
+  /** Whether many pods are changing. */
+  isBusy(): boolean;
   /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
   readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
@@ -98,6 +100,7 @@ export function mountPage(
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
   const trace = new RequestTrace(lab.batched);
   const messages = new Messages(lab.batched, lab.everySecond);
+  messages.isCrowded = () => lab.pace.isCrowded;
   const terminals = new Terminals();
   const parameters = {
     ...requested,
@@ -140,6 +143,7 @@ export function mountPage(
     started,
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
+    isBusy: () => views.lab.pace.isCrowded,
     labOptions: { ...fileSourcesOf(views), dashboardUrl },
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;

@@ -51,6 +51,8 @@ export class Messages {
   isWanted = (): boolean => false;
   /** Whether the cluster runs at real speed and without a fault. */
   isCalm = (): boolean => false;
+  /** While a crowd of pods changes, the links show only their rates, because moving marks would take the machines' CPU time. */
+  isCrowded = (): boolean => false;
   #ids = 0;
   #isSeen = false;
   #subscribe: (() => () => void) | undefined;
@@ -131,7 +133,7 @@ export class Messages {
     }
     this.#startMeter(nowMs);
     if (legs.length === 0) return;
-    if (this.#isPulseDue(nowMs)) this.#batch.request();
+    if (this.#isPulseDue(nowMs) && !this.isCrowded()) this.#batch.request();
     else if (this.isCalm()) this.#slowBatch.request();
   }
 

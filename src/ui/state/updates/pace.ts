@@ -14,7 +14,8 @@ const UNSEEN_SECONDS = 10;
 export class Pace {
   /** False while all of the page is scrolled out of the one around it. */
   isInView = true;
-  #isCrowded = false;
+  /** Whether too many pods are changing to follow a single one. */
+  isCrowded = false;
   #changes = 0;
   #seconds = 0;
   #hasTyped = false;
@@ -33,15 +34,15 @@ export class Pace {
 
   /** Call it on each tick with the number of pods and the total number of their changes. */
   sample(pods: number, changes: number): void {
-    this.#isCrowded = pods >= CROWD.pods && changes - this.#changes >= CROWD.changes;
+    this.isCrowded = pods >= CROWD.pods && changes - this.#changes >= CROWD.changes;
     this.#changes = changes;
-    this.#typingSamples = this.#isCrowded && this.#hasTyped ? this.#typingSamples + 1 : 0;
+    this.#typingSamples = this.isCrowded && this.#hasTyped ? this.#typingSamples + 1 : 0;
     this.#hasTyped = false;
   }
 
   /** How often to show now what is usually shown every `usualMs`. */
   every(usualMs: number, isBooting: boolean): number {
-    if (this.#isCrowded) return CROWD.everyMs;
+    if (this.isCrowded) return CROWD.everyMs;
     return isBooting ? CLOCK_PERIOD_MS : usualMs;
   }
 
