@@ -1,3 +1,4 @@
+// @ts-check
 /**
  * The bundler divides code by who uses it, so each lazy module cuts the code of a boot into more files. These groups join the chunks of a
  * trial bundle again. A chunk goes into the first group that lists it with all its imports, so no cycle can form.
@@ -5,31 +6,44 @@
 import { minifySync } from 'vite';
 import { graphOf } from './worker-entries.mjs';
 
-/** A request costs a worker as much as reading several times so much. */
+/** @typedef {import('vite').Rolldown.OutputChunk} Chunk */
+
+/** A request costs a worker more time than reading this much code. */
 const SMALL_BYTES = 4_000;
 
-/** Minifying is slow, so the trial bundle isn't minified, and this does it only for a chunk that may turn out small. */
+/**
+ * Minifying is slow, so the trial bundle isn't minified, and this does it only for a chunk that may turn out small.
+ * @param {Chunk} chunk
+ */
 const isSmall = ({ isEntry, isDynamicEntry, fileName, code }) =>
   !isEntry &&
   !isDynamicEntry &&
   code.length < 5 * SMALL_BYTES &&
   minifySync(fileName, code, { mangle: { toplevel: true } }).code.length < SMALL_BYTES;
 
+/** @type {(some: Chunk[], others: Chunk[]) => Chunk[]} */
 const shared = (some, others) => some.filter((chunk) => others.includes(chunk));
 
-/** Returns the bundler's `codeSplitting` option. */
+/**
+ * Returns the bundler's `codeSplitting` option.
+ * @param {Chunk[]} chunks
+ */
 export function groupsOf(chunks) {
+  /** @type {(module: string) => Chunk[]} */
   const graph = (module) => {
     const entry = chunks.find(({ name, isEntry, isDynamicEntry }) => (isEntry || isDynamicEntry) && name === module);
     if (!entry) throw new Error(`No worker or lazy module is named ${module}.`);
     return graphOf(entry, chunks).filter(({ isEntry }) => !isEntry);
   };
+  /** @type {(name: string, parts: Chunk[]) => { name: string, test: (id: string) => boolean }} */
   const group = (name, parts) => {
+    /** @param {Chunk} chunk */
     const fits = (chunk) => graphOf(chunk, chunks).every((each) => parts.includes(each));
     const modules = new Set(chunks.filter(fits).flatMap(({ moduleIds }) => moduleIds));
     return { name, test: (id) => modules.has(id) };
   };
-  const [balancer, node, controlPlane, workstation] = ['load-balancer', 'worker-host', 'control-plane-host', 'workstation'].map(graph);
+  const [balancer, node] = [graph('load-balancer'), graph('worker-host')];
+  const [controlPlane, workstation] = [graph('control-plane-host'), graph('workstation')];
   const schema = graph('static-pod-defaults');
   const small = chunks.filter(isSmall);
   const client = [...balancer, ...shared(controlPlane, workstation), ...shared(node, [...schema, ...small])];

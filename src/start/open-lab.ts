@@ -26,10 +26,7 @@ async function untilIdle(page: MountedPage): Promise<void> {
   }
 }
 
-let onIdle: () => void;
-/** Downloads that the first cluster doesn't need wait for this. */
-const idle = new Promise<void>((resolve) => (onIdle = resolve));
-const { pool: workers, startEarly, endUnused } = pageWorkers(idle);
+const { pool: workers, startEarly, endUnused, idle, onIdle } = pageWorkers();
 
 /** Whoever needs one of these files or workers asks again, and reports a failure. */
 export function prefetchLab({ spec, lesson, task }: PageParameters): void {

@@ -21,7 +21,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'host/simulated': [],
   api: ['apimachinery'],
   contracts: [],
-  shell: ['host', 'contracts'],
+  shell: ['host'],
   etcd: ['raft', 'host', 'contracts', 'lifecycle'],
   'etcd/client': ['host', 'contracts'],
   client: ['apimachinery', 'api', 'host', 'lifecycle'],

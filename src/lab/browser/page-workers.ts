@@ -21,10 +21,14 @@ export interface PageWorkers {
   readonly startEarly: (hasLoadBalancer: boolean) => Promise<void>;
   /** Terminates those that no cluster has taken. */
   readonly endUnused: () => void;
+  /** Downloads that the first cluster doesn't need wait for this, and `onIdle` resolves it. */
+  readonly idle: Promise<void>;
+  readonly onIdle: () => void;
 }
 
-/** Code that the machines don't need yet is downloaded after `idle`. */
-export function pageWorkers(idle: Promise<void>): PageWorkers {
+export function pageWorkers(): PageWorkers {
+  let onIdle = (): void => undefined;
+  const idle = new Promise<void>((resolve) => (onIdle = resolve));
   const site = withEarlyWorkers(withSpareCopies(startWorker, idle));
   let chosen: Promise<WorkerPool> | undefined;
   const pool = (): Promise<WorkerPool> =>
@@ -40,6 +44,8 @@ export function pageWorkers(idle: Promise<void>): PageWorkers {
       },
     ));
   return {
+    idle,
+    onIdle,
     pool,
     startEarly: async (hasLoadBalancer) => (blobWorkers() ? void (await pool()) : site.startEarly(hasLoadBalancer)),
     endUnused: site.endUnused,

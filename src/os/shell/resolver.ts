@@ -2,10 +2,12 @@
  * Resolves a URL outside the lab for kubectl, kustomize, curl, wget and Helm. It tries the files that the lab was given, then the built-in
  * ones, and then it asks the page. A process in a pod has no uplink, so it gets only what its program has built in.
  */
-import type { downloads } from '#contracts';
 import { localAddressOf, type Process } from '#host';
 import { isBeyondLab, type Outside, type Page } from './outside.ts';
 import { addressesOf } from './resolve.ts';
+
+type Request = Parameters<NonNullable<Process['uplink']>>[0];
+type Provenance = Pick<Extract<Request, { isTyped: boolean }>, 'isTyped' | 'isNamed' | 'lineId'>;
 
 export const GITHUB_FILES = 'https://raw.githubusercontent.com';
 
@@ -36,7 +38,7 @@ const namesUrl = (line: string, url: string): boolean =>
   });
 
 /** Says how much of a process's request for this URL is the learner's own doing. */
-export const provenanceOf = ({ terminal }: Process, url: string): Pick<downloads.MissingFile, 'isTyped' | 'isNamed' | 'lineId'> => ({
+export const provenanceOf = ({ terminal }: Process, url: string): Provenance => ({
   isTyped: terminal?.isTyped ?? false,
   isNamed: namesUrl(terminal?.commandLine?.text ?? '', url),
   lineId: terminal?.commandLine?.id,

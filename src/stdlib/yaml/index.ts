@@ -3,5 +3,5 @@ export { YamlError } from './error.ts';
 export { isSimpleYaml, loadYamlReader, requireSimpleYaml, withYamlReader, YamlLoadError, type ReadYaml } from './on-demand.ts';
 export { outlineYaml, type YamlField, type YamlNode, type YamlOutline, type YamlRange } from './outline.ts';
 export { parseFirstDocument, type ParsedYaml } from './parse.ts';
-export { readYaml, readYamlDocuments, readYamlStrict, readYamlWithDuplicates } from './read.ts';
+export { readYaml, readYamlDocuments, readYamlStrict } from './read.ts';
 export { doubleQuoted, numberScalar, plainAllowed, UNPRINTABLE, writePrettyYaml, writeYaml } from './write.ts';

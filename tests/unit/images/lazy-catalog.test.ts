@@ -1,9 +1,10 @@
 /** A catalog loads its lazy parts in order, and only as far as an image needs. */
 import { expect, test } from 'vitest';
 import { createCrypto, seededRandom, type Process } from '#host';
-import { createCatalog, nginx, pause, redis, standInImage } from '#images';
+import { createCatalog, pause, redis, standInImage } from '#images';
 import { publishedImages } from '../../../src/cluster/lazy/published-images.ts';
 import { remainingImages } from '../../../src/cluster/lazy/remaining-images.ts';
+import { nginx } from '../../../src/images/catalog/entries/nginx.ts';
 
 const crypto = createCrypto(seededRandom('catalog'));
 const parts = [{ images: [nginx] }, { images: [redis] }, { images: [], fallback: standInImage }];

@@ -14,10 +14,6 @@ import { redis } from './redis.ts';
 import { perlImage } from './perl.ts';
 import { polinuxStress, progriumStress, vishStressImage } from './stress.ts';
 
-export { alpine } from './alpine.ts';
-export { busybox } from './busybox.ts';
-export { httpd } from './httpd.ts';
-export { nginx } from './nginx.ts';
 export { redis };
 
 /** Images that know nothing of Kubernetes. */

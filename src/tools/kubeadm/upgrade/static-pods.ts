@@ -2,7 +2,7 @@
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
-import { formatDuration, unifiedDiff } from '#stdlib';
+import { formatDuration, unifiedDiff, ignoreFailure } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
@@ -34,8 +34,10 @@ export const manifestsDiff = ({ files }: Process, manifests: readonly GeneratedF
 
 /** Returns the hash of the manifest that a component runs from, if it's ready with the given image. */
 async function readyHash({ client, node }: Replacement, name: string, image: string | undefined): Promise<string | undefined> {
-  // The request fails while the API server or its etcd member is restarting.
-  const pod: Pod | undefined = await client.get(resources.pods, `${name}-${node.name}`, 'kube-system').catch(() => undefined);
+  const pod = await ignoreFailure(
+    client.get(resources.pods, `${name}-${node.name}`, 'kube-system'),
+    'the API server or its etcd member may be restarting',
+  );
   const isReady = pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
   return isReady && pod?.spec?.containers[0]?.image === image ? pod?.metadata.annotations?.['kubernetes.io/config.hash'] : undefined;
 }

@@ -138,7 +138,7 @@ describe("a definition's schema", () => {
       const spec = { group: 'example.com', scope: 'Cluster', names: { kind: 'Sock', plural: 'socks' }, versions };
       return defaulted('apiextensions.k8s.io/v1', kind.kind, { spec });
     };
-    const context = { release: releaseNamed(), regexps: createRegexps() } as StrategyContext;
+    const context = { release: releaseNamed(), regexps: createRegexps(), lazyValidation } as StrategyContext;
     const errorsWith = (b: object): string[] => beforeUpdate(kind, definition({ b }), definition({}), context).map(formatFieldError);
     expect(errorsWith({ type: 'string' })).toEqual([]);
     expect(errorsWith(costly)).toEqual(only('properties[b].x-kubernetes-validations[0].rule: Forbidden'));

@@ -27,7 +27,7 @@ it('a kubelet without credentials asks for a certificate, waits until it is sign
       if (request['status']?.certificate) continue;
       const { subject, publicKey } = crypto.certificateRequestFromPem(atob(request['spec'].request));
       const notBeforeMs = bench.machine.wallMs();
-      const template = { subject, serialNumber: 1, notBeforeMs, notAfterMs: notBeforeMs + LIFE_MS, usages: ['client auth'] };
+      const template = { subject, notBeforeMs, notAfterMs: notBeforeMs + LIFE_MS, usages: ['client auth'] };
       const certificate = crypto.issueCertificate(template as never, publicKey, ca.key, ca.certificate);
       api.put('certificatesigningrequests', { ...request, status: { certificate: btoa(crypto.certificatesToPem([certificate])) } });
     }

@@ -37,6 +37,7 @@ describe('discovery by token', () => {
       certSANs: ['lab.example'],
       certificateValidityMs: 3_600_000,
       caCertificateValidityMs: 7_200_000,
+      extras: { 'kube-apiserver': {}, 'kube-controller-manager': {}, 'kube-scheduler': {}, etcd: {} },
       extraArgs: { apiServer: {}, controllerManager: { v: '4' }, scheduler: {}, etcd: { 'election-timeout': '1000' } },
     };
     expect(parseClusterConfiguration(clusterConfigurationText(cluster))).toEqual(cluster);
