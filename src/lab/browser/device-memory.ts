@@ -2,5 +2,8 @@
 
 const LITTLE_GIB = 4;
 
-/** Firefox and Safari don't say how much memory the device has, so they count as having little. */
-export const hasSpareMemory = (): boolean => ((navigator as { readonly deviceMemory?: number }).deviceMemory ?? 0) > LITTLE_GIB;
+/** Firefox and Safari don't say how much memory the device has, so it counts as neither spare nor little. */
+const memoryGiB = (): number => (navigator as { readonly deviceMemory?: number }).deviceMemory ?? NaN;
+
+export const hasSpareMemory = (): boolean => memoryGiB() > LITTLE_GIB;
+export const hasLittleMemory = (): boolean => memoryGiB() <= LITTLE_GIB;

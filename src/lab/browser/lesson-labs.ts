@@ -1,7 +1,7 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
 import { collectAfterResume } from '#host/browser';
 import { catchUpClock, completeSpec, shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
-import { hasSpareMemory } from './device-memory.ts';
+import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
 
 /** The checks of a lesson look at the cluster no more often. */
@@ -25,7 +25,7 @@ export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: bool
   }
   async function makeRoom(mayStart: Promise<unknown> | undefined): Promise<void> {
     await mayStart;
-    if (!hasSpareMemory()) (await shared.workers()).releaseGrown();
+    if (hasLittleMemory()) (await shared.workers()).releaseGrown();
   }
   return {
     realWallMs,
