@@ -1,4 +1,4 @@
-/** Where pods come from: the API (those bound to this node), files and a URL; and what becomes of pods no source knows any more. */
+/** Collects this node's pods from the API, files and a URL, and handles the pods that no source lists anymore. */
 import type { Pod } from '#api';
 import { createInformer, podKnownTo, resources, type Lister } from '#client';
 import { errorMessage } from '#stdlib';

@@ -51,7 +51,7 @@ export class Messages {
   isWanted = (): boolean => false;
   /** Whether the cluster runs at real speed and without a fault. */
   isCalm = (): boolean => false;
-  /** While a crowd of pods changes, the links show only their rates, because moving marks would take the machines' CPU time. */
+  /** While a crowd of pods changes, traffic requests no pulse by itself, because drawing takes the machines' CPU time. */
   isCrowded = (): boolean => false;
   #ids = 0;
   #isSeen = false;
