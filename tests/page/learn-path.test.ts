@@ -42,6 +42,8 @@ describe('the path, played in the page', () => {
   const pace = (rate: number) => open.page.evaluate((wanted) => lab.time.setRate(wanted), rate);
 
   async function play({ guess, solutions: [plays = []], checks, why }: Step, at: number): Promise<void> {
+    // After the last step, this would slow down the setup of "Your turn", which may have minutes to skip.
+    if (at > 0) await pace(1);
     await shown.atStep(at + 1);
     if (guess) await shown.predict(plays.find((each) => each.do === 'guess')?.answer);
     for (const [index, each] of plays.entries()) {
@@ -61,7 +63,6 @@ describe('the path, played in the page', () => {
     else if (!guess || 'choices' in guess) await shown.button('continue').click();
     await standing().toContain(`"step":${at + 1},`);
     if (checks.length > 0 || guess || why.length > 0) await shown.button('continue').click();
-    await pace(1);
   }
 
   beforeAll(async () => {
