@@ -1,6 +1,6 @@
-/** The build of another commit, made once and kept in node_modules/.cache. It is built with the packages that are installed now. */
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+/** The build of another commit, made once and kept in node_modules/.cache. It's built with that commit's own packages. */
+import { execFileSync, execSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
@@ -15,7 +15,7 @@ export function buildOf(commit: string): string {
   try {
     execFileSync('git', ['archive', '--output', join(sources, 'all.tar'), hash]);
     execFileSync('tar', ['-xf', 'all.tar'], { cwd: sources });
-    symlinkSync(resolve('node_modules'), join(sources, 'node_modules'), 'junction');
+    execSync('npm ci --include=dev --prefer-offline --no-audit --no-fund', { cwd: sources });
     execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'], { cwd: sources, stdio: 'inherit' });
     // Half a copy is never taken for a build.
     cpSync(join(sources, 'dist'), `${kept}.part`, { recursive: true });
