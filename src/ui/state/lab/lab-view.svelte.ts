@@ -269,7 +269,7 @@ export class LabView {
     for (const list of this.#lists.all) list.nudge();
     if (!this.pace.passSecond()) return;
     this.clock.flush();
-    this.#everySecond.show();
+    if (!this.pace.isYielding) this.#everySecond.show();
     this.#report(this.traffic?.show(this.nowMs) ?? []);
   }
 
