@@ -9,8 +9,8 @@ test('only a crowd of pods that changes slows the page down', () => {
     pace.sample(pods, changes);
     return pace.every(125, false);
   };
-  expect([after(20, 100), after(300, 400)]).toEqual([125, 1_000]);
-  expect([402, 402, 500, 501, 502, 503].map((changes) => after(300, changes))).toEqual([1_000, 1_000, 1_000, 1_000, 1_000, 125]);
+  expect([after(20, 100), after(300, 300), after(100, 400)]).toEqual([125, 2_000, 1_000]);
+  expect([402, 402, 500, 501, 502, 503].map((changes) => after(100, changes))).toEqual([1_000, 1_000, 1_000, 1_000, 1_000, 125]);
 });
 
 test('out of sight one second in ten is shown', () => {

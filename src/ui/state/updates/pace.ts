@@ -5,6 +5,8 @@ import { UPDATE_INTERVAL_MS } from './update-scheduler.ts';
 export const CLOCK_PERIOD_MS = 4 * UPDATE_INTERVAL_MS;
 /** With this many pods, and this many changes between two samples, nobody can follow a single pod. */
 const CROWD = { pods: 60, changes: 10, everyMs: 2 * CLOCK_PERIOD_MS };
+/** Drawing this many pods takes long enough to slow their start, so it happens half as often. */
+const LARGE_CROWD_PODS = 200;
 /** Changes arrive in waves, so a burst ends only after this many quiet samples. */
 const QUIET_SAMPLES = 3;
 /** Scrolled out of sight, one in so many of the clock's seconds is shown: the page around may still ask what this one knows. */
@@ -14,8 +16,7 @@ const UNSEEN_SECONDS = 10;
 export class Pace {
   /** False while all of the page is scrolled out of the one around it. */
   isInView = true;
-  /** Whether too many pods are changing to follow a single one. */
-  isCrowded = false;
+  #pods = 0;
   #changes = 0;
   #quietSamples = QUIET_SAMPLES;
   #seconds = 0;
@@ -26,6 +27,11 @@ export class Pace {
   /** Whether a burst of changes is in progress, however many pods there are. */
   get isBusy(): boolean {
     return this.#quietSamples < QUIET_SAMPLES;
+  }
+
+  /** Whether too many pods are changing to follow a single one. */
+  get isCrowded(): boolean {
+    return this.isBusy && this.#pods >= CROWD.pods;
   }
 
   /** Drawing a burst would delay the echo of a key, so updates wait until the typing or the burst ends. */
@@ -41,7 +47,7 @@ export class Pace {
   /** Call it on each tick with the number of pods and the total number of their changes. */
   sample(pods: number, changes: number): void {
     this.#quietSamples = changes - this.#changes >= CROWD.changes ? 0 : this.#quietSamples + 1;
-    this.isCrowded = pods >= CROWD.pods && this.isBusy;
+    this.#pods = pods;
     this.#changes = changes;
     this.#wasTyping = this.#hasTyped;
     this.#hasTyped = false;
@@ -49,7 +55,7 @@ export class Pace {
 
   /** How often to show now what is usually shown every `usualMs`. */
   every(usualMs: number, isBooting: boolean): number {
-    if (this.isCrowded) return CROWD.everyMs;
+    if (this.isCrowded) return CROWD.everyMs * (this.#pods < LARGE_CROWD_PODS ? 1 : 2);
     return isBooting ? CLOCK_PERIOD_MS : usualMs;
   }
 
