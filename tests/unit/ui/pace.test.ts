@@ -29,15 +29,15 @@ test('what is steady stays the same object until it differs', () => {
   expect(read()).toEqual(['a']);
 });
 
-test('only a burst waits for a typist, until a pause or Enter', () => {
+test('only a crowd waits for a typist, until a pause or Enter', () => {
   const pace = new Pace();
   let changes = 0;
-  const yieldsAfter = (key: string, added = 100): boolean => {
+  const yieldsAfter = (key: string, pods = 300): boolean => {
     if (key) pace.noteKey(key);
-    pace.sample(300, (changes += added));
+    pace.sample(pods, (changes += 100));
     return pace.isYielding;
   };
-  expect(yieldsAfter('k', 2)).toBe(false);
+  expect(yieldsAfter('k', 20)).toBe(false);
   expect([...'kubectl get'].map((key) => Number(yieldsAfter(key))).join('')).toBe('11111111111');
   expect(['Enter', 'k', ''].map((key) => yieldsAfter(key))).toEqual([false, true, false]);
 });

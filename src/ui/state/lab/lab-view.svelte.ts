@@ -260,7 +260,7 @@ export class LabView {
   }
 
   #tick(): void {
-    this.pace.sample(this.pods.items.size, this.pods.changes);
+    this.pace.sample(this.pods.knownCount, this.pods.changes);
     this.#recoverBoot();
     this.#markBoot();
     // Without a story or a fault, only a machine's report can begin a failover.

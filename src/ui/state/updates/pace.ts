@@ -34,9 +34,9 @@ export class Pace {
     return this.isBusy && this.#pods >= CROWD.pods;
   }
 
-  /** Drawing a burst would delay the echo of a key, so updates wait until the typing or the burst ends. */
+  /** Drawing a crowd would delay the echo of a key, so updates wait until the typing or the burst ends. */
   get isYielding(): boolean {
-    return this.isBusy && (this.#hasTyped || this.#wasTyping);
+    return this.isCrowded && (this.#hasTyped || this.#wasTyping);
   }
 
   /** Any key that doesn't edit text ends the typing. After Enter, for example, the user wants to see the effect. */
