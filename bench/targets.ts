@@ -15,6 +15,8 @@ const REQUESTS = 3_000;
 const IDLE_SECONDS = 30;
 /** After a boot or a switch of tabs, the browser compiles code and collects garbage for a while. */
 const SETTLE_MS = 20_000;
+/** The downloads that a page begins once it's idle would otherwise count toward the reload. */
+const BEFORE_RELOAD = 'sleep 6';
 const FAST_SECONDS = 120;
 /** Three control plane nodes, load balancer and workstation. */
 const BESIDE_WORKERS = 5;
@@ -24,9 +26,9 @@ const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${wor
 
 async function largeBoot(tab: PlainTab): Promise<Figures> {
   const fresh = await firstVisit(tab, withWorkers(3));
-  await tab.sh('sleep 2');
+  await tab.sh(BEFORE_RELOAD);
   const again = await tab.boot();
-  await tab.sh('sleep 2');
+  await tab.sh(BEFORE_RELOAD);
   // From the third load on, the browser has the code compiled.
   const third = await tab.boot();
   return {

@@ -5,6 +5,7 @@ import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
 import type { Course, ValueStore } from '#lessons';
+import { loadLesson } from './app/shell/views.ts';
 import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
@@ -57,7 +58,7 @@ export interface MountedPage {
   /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
-  /** Whether many pods are changing. */
+  /** Whether pods have been changing in the last seconds. */
   isBusy(): boolean;
   /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
   readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
@@ -143,7 +144,7 @@ export function mountPage(
     started,
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
-    isBusy: () => views.lab.pace.isCrowded,
+    isBusy: () => lab.pace.isBusy,
     labOptions: { ...fileSourcesOf(views), dashboardUrl },
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
@@ -173,6 +174,7 @@ export function mountPage(
     },
     list: (stored) => storage.offerClusters(stored),
     async teach(course) {
+      if (panels.includes('lesson') && !parameters.task) void ignoreFailure(loadLesson(), 'the column reports it when a lesson opens');
       ends.push((await loadFollowCourse()).followCourse(course, views));
     },
     recover: (found, origin) => views.recovered.add(found, origin),

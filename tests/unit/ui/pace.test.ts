@@ -9,7 +9,8 @@ test('only a crowd of pods that changes slows the page down', () => {
     pace.sample(pods, changes);
     return pace.every(125, false);
   };
-  expect([after(20, 100), after(300, 400), after(300, 402)]).toEqual([125, 1_000, 125]);
+  expect([after(20, 100), after(300, 300), after(100, 400)]).toEqual([125, 2_000, 1_000]);
+  expect([402, 402, 500, 501, 502, 503].map((changes) => after(100, changes))).toEqual([1_000, 1_000, 1_000, 1_000, 1_000, 125]);
 });
 
 test('out of sight one second in ten is shown', () => {
@@ -28,7 +29,7 @@ test('what is steady stays the same object until it differs', () => {
   expect(read()).toEqual(['a']);
 });
 
-test('only a crowd waits for a typist, and not forever', () => {
+test('only a crowd waits for a typist, until a pause or Enter', () => {
   const pace = new Pace();
   let changes = 0;
   const yieldsAfter = (key: string, pods = 300): boolean => {
@@ -37,6 +38,6 @@ test('only a crowd waits for a typist, and not forever', () => {
     return pace.isYielding;
   };
   expect(yieldsAfter('k', 20)).toBe(false);
-  expect([...'kubectl get'].map((key) => Number(yieldsAfter(key))).join('')).toBe('11111111001');
+  expect([...'kubectl get'].map((key) => Number(yieldsAfter(key))).join('')).toBe('11111111111');
   expect(['Enter', 'k', ''].map((key) => yieldsAfter(key))).toEqual([false, true, false]);
 });

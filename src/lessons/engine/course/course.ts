@@ -10,7 +10,7 @@ import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
 import { readLesson } from '../file/read-lesson.ts';
-import { lessonHeads, lessonOf } from '../../content/library.ts';
+import { lessonHeads } from '../../content/library.ts';
 import { Practice } from '../practice/practice.ts';
 import { Review } from '../review/review.ts';
 import { cachedByLanguage } from './by-language.ts';
@@ -21,6 +21,7 @@ import { Attempts } from '../attempts/attempts.ts';
 import { ProgressStore } from '../progress/store.ts';
 import { LessonAttempts, subjectOf, type Opening } from './lesson-attempts.ts';
 import { LessonReporter, publicStateOf } from './lesson-reporter.ts';
+import { recentLessons } from './recent-lessons.ts';
 
 /** Whether two readings of a lesson set up the same cluster and pose the same tasks. A teacher's file may have changed in between. */
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
@@ -56,6 +57,7 @@ export class Course implements Lessons {
   readonly #openings: LessonAttempts;
   readonly #reporter: LessonReporter;
   readonly #heads = cachedByLanguage(lessonHeads);
+  readonly #builtIn = recentLessons();
   #language: string;
   #present: OpenLesson | undefined;
   /** Counts wishes to open and close: an earlier one gives way. */
@@ -274,7 +276,7 @@ export class Course implements Lessons {
   async lesson(id: string, seed = 0): Promise<Lesson> {
     const { ownText } = this.#options;
     if (ownText && isOwnLesson(id)) return { ...readLesson(await ownText(id), id, seed), id };
-    const lesson = await lessonOf(id, this.#language, seed);
+    const lesson = await this.#builtIn(id, this.#language, seed);
     if (!lesson) throw new Error(`there is no lesson "${String(id).slice(0, 80)}"`);
     return lesson;
   }

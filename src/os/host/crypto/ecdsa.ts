@@ -50,6 +50,9 @@ const signatures = createNewest<Uint8Array>();
 /** Secrets by hash and signature. A signature that was made in this thread needs no verification. */
 const signers = createNewest<Uint8Array>();
 
+/** Results by hash, signature and public key. A restored cluster checks the same certificates and tokens again. */
+const verdicts = createNewest<boolean>();
+
 function cached(cache: Newest<Uint8Array>, key: string, compute: () => Uint8Array): Uint8Array {
   const value = cache.get(key) ?? compute();
   cache.set(key, value);
@@ -61,6 +64,13 @@ const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textO
 function wasSignedHere(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
   const secret = signers.get(textOf(hash, signature));
   return secret !== undefined && textOf(publicKeyOf(secret)) === textOf(publicKey);
+}
+
+function isValid(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
+  const key = textOf(hash, signature, publicKey);
+  const verdict = verdicts.get(key) ?? p256.verify(signature, hash, publicKey, options);
+  verdicts.set(key, verdict);
+  return verdict;
 }
 
 /** Hashes have 32 bytes, signatures are r‖s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
@@ -75,5 +85,5 @@ export const ecdsa = {
   verify: (signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean =>
     signature.length === SIGNATURE_BYTES &&
     publicKey.length === PUBLIC_KEY_BYTES &&
-    (wasSignedHere(signature, hash, publicKey) || p256.verify(signature, hash, publicKey, options)),
+    (wasSignedHere(signature, hash, publicKey) || isValid(signature, hash, publicKey)),
 };

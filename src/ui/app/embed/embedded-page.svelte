@@ -4,7 +4,7 @@
   import ErrorBoundary from '../../components/error-boundary.svelte';
   import { getViews } from '../../state/context.ts';
   import ElsewherePane from '../shell/elsewhere.svelte';
-  import { LAZY_VIEWS, loadWorkspace } from '../shell/views.ts';
+  import { LAZY_VIEWS, loadLesson, loadWorkspace } from '../shell/views.ts';
   import Lazy from '../../components/lazy.svelte';
   import { BESIDE, isView } from '../../state/named-panels.ts';
   import Notices from '../shell/notices.svelte';
@@ -22,7 +22,6 @@
   import WorkStrip from '../shell/work-strip.svelte';
   import { untrack } from 'svelte';
 
-  const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
   const { lab, router, layout, learning, comparing, terminals, parameters, startup } = getViews();

@@ -3,6 +3,9 @@
 /** The editor alone, in the stage's place. */
 export const loadWorkspace = () => import('../../features/workbench/workspace/workspace.svelte');
 
+/** The open lesson's column. */
+export const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
+
 /** By the name of their stage. */
 export const LAZY_VIEWS = {
   learn: () => import('../../features/course/learn/path.svelte'),

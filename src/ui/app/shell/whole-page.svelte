@@ -6,7 +6,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Lazy from '../../components/lazy.svelte';
   import Notices from './notices.svelte';
-  import { LAZY_VIEWS, loadWorkspace } from './views.ts';
+  import { LAZY_VIEWS, loadLesson, loadWorkspace } from './views.ts';
   import { isView } from '../../state/named-panels.ts';
   import Panel from './panel.svelte';
   import Rail from './rail.svelte';
@@ -18,7 +18,6 @@
   import MapStage from './map-stage.svelte';
 
   const loadElsewhere = () => import('./elsewhere.svelte');
-  const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
   const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup } = getViews();

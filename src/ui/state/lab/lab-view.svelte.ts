@@ -260,7 +260,7 @@ export class LabView {
   }
 
   #tick(): void {
-    this.pace.sample(this.pods.items.size, this.pods.changes);
+    this.pace.sample(this.pods.knownCount, this.pods.changes);
     this.#recoverBoot();
     this.#markBoot();
     // Without a story or a fault, only a machine's report can begin a failover.
@@ -269,7 +269,7 @@ export class LabView {
     for (const list of this.#lists.all) list.nudge();
     if (!this.pace.passSecond()) return;
     this.clock.flush();
-    this.#everySecond.show();
+    if (!this.pace.isYielding) this.#everySecond.show();
     this.#report(this.traffic?.show(this.nowMs) ?? []);
   }
 

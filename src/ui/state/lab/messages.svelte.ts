@@ -51,7 +51,7 @@ export class Messages {
   isWanted = (): boolean => false;
   /** Whether the cluster runs at real speed and without a fault. */
   isCalm = (): boolean => false;
-  /** While a crowd of pods changes, traffic requests no pulse by itself, because drawing takes the machines' CPU time. */
+  /** While a crowd of pods changes, there is no pulse, because drawing takes the machines' CPU time. */
   isCrowded = (): boolean => false;
   #ids = 0;
   #isSeen = false;
@@ -133,7 +133,7 @@ export class Messages {
     }
     this.#startMeter(nowMs);
     if (legs.length === 0) return;
-    if (this.#isPulseDue(nowMs) && !this.isCrowded()) this.#batch.request();
+    if (this.#isPulseDue(nowMs)) this.#batch.request();
     else if (this.isCalm()) this.#slowBatch.request();
   }
 
@@ -155,6 +155,7 @@ export class Messages {
   }
 
   #isPulseDue(nowMs: number): boolean {
+    if (this.isCrowded()) return false;
     return this.#isUrgent || (nowMs - this.#pulseMs >= PULSE_MS && !this.isCalm());
   }
 

@@ -86,6 +86,11 @@ export class WatchedList<T extends KubeObject> {
     this.#batch = batched(() => this.#show());
   }
 
+  /** Counts the objects that are shown, and the new ones that are waiting to be. */
+  get knownCount(): number {
+    return this.items.size + [...this.#changed.keys()].filter((key) => !this.items.has(key)).length;
+  }
+
   /** Begins, or begins anew with another cluster. */
   start(fetch: Lab['fetch']): void {
     this.stop();

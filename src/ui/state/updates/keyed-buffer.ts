@@ -16,6 +16,10 @@ export class KeyedBuffer<Value> {
     return this.#values.has(key);
   }
 
+  keys(): Iterable<string> {
+    return this.#values.keys();
+  }
+
   delete(key: string): void {
     this.#values.delete(key);
   }

@@ -5,8 +5,10 @@ import { UPDATE_INTERVAL_MS } from './update-scheduler.ts';
 export const CLOCK_PERIOD_MS = 4 * UPDATE_INTERVAL_MS;
 /** With this many pods, and this many changes between two samples, nobody can follow a single pod. */
 const CROWD = { pods: 60, changes: 10, everyMs: 2 * CLOCK_PERIOD_MS };
-/** Drawing a crowd would delay the echo of a key. While the user types, it waits for the first 8 of every 10 samples. */
-const TYPING = { waits: 8, samples: 10 };
+/** Drawing this many pods takes long enough to slow their start, so it happens half as often. */
+const LARGE_CROWD_PODS = 200;
+/** Changes arrive in waves, so a burst ends only after this many quiet samples. */
+const QUIET_SAMPLES = 3;
 /** Scrolled out of sight, one in so many of the clock's seconds is shown: the page around may still ask what this one knows. */
 const UNSEEN_SECONDS = 10;
 
@@ -14,17 +16,27 @@ const UNSEEN_SECONDS = 10;
 export class Pace {
   /** False while all of the page is scrolled out of the one around it. */
   isInView = true;
-  /** Whether too many pods are changing to follow a single one. */
-  isCrowded = false;
+  #pods = 0;
   #changes = 0;
+  #quietSamples = QUIET_SAMPLES;
   #seconds = 0;
   #hasTyped = false;
-  /** How many samples in a row have found the user typing beside a crowd. */
-  #typingSamples = 0;
+  /** Whether the user typed between the last two samples. */
+  #wasTyping = false;
 
-  /** Whether an update that is due should wait for its next turn. */
+  /** Whether a burst of changes is in progress, however many pods there are. */
+  get isBusy(): boolean {
+    return this.#quietSamples < QUIET_SAMPLES;
+  }
+
+  /** Whether too many pods are changing to follow a single one. */
+  get isCrowded(): boolean {
+    return this.isBusy && this.#pods >= CROWD.pods;
+  }
+
+  /** Drawing a crowd would delay the echo of a key, so updates wait until the typing or the burst ends. */
   get isYielding(): boolean {
-    return this.#typingSamples > 0 && (this.#typingSamples - 1) % TYPING.samples < TYPING.waits;
+    return this.isCrowded && (this.#hasTyped || this.#wasTyping);
   }
 
   /** Any key that doesn't edit text ends the typing. After Enter, for example, the user wants to see the effect. */
@@ -34,15 +46,16 @@ export class Pace {
 
   /** Call it on each tick with the number of pods and the total number of their changes. */
   sample(pods: number, changes: number): void {
-    this.isCrowded = pods >= CROWD.pods && changes - this.#changes >= CROWD.changes;
+    this.#quietSamples = changes - this.#changes >= CROWD.changes ? 0 : this.#quietSamples + 1;
+    this.#pods = pods;
     this.#changes = changes;
-    this.#typingSamples = this.isCrowded && this.#hasTyped ? this.#typingSamples + 1 : 0;
+    this.#wasTyping = this.#hasTyped;
     this.#hasTyped = false;
   }
 
   /** How often to show now what is usually shown every `usualMs`. */
   every(usualMs: number, isBooting: boolean): number {
-    if (this.isCrowded) return CROWD.everyMs;
+    if (this.isCrowded) return CROWD.everyMs * (this.#pods < LARGE_CROWD_PODS ? 1 : 2);
     return isBooting ? CLOCK_PERIOD_MS : usualMs;
   }
 

@@ -50,6 +50,15 @@ test('dense traffic is a rate in place of marks, until it ends', () => {
   expect([messages.dense, vi.getTimerCount()]).toEqual([{}, 0]);
 });
 
+test('a crowd of pods has no animated marks, even when a rate is shown', () => {
+  const { messages, send } = twoMembers();
+  messages.isCrowded = () => true;
+  messages.setSeen(true);
+  send(400);
+  vi.advanceTimersByTime(1_000);
+  expect([messages.dense, messages.marks]).toEqual([{ 'peer/a/b': 400 }, []]);
+});
+
 test('steady traffic moves a stop each second in a calm cluster, and is animated in any other', () => {
   const { messages, send, passSecond } = twoMembers();
   messages.isCalm = () => true;

@@ -67,6 +67,8 @@
     padding: 0;
     border-radius: 3px;
     line-height: 10px;
+    /* Hundreds of clips would be slow to paint. */
+    overflow: visible;
   }
   .ready {
     border-color: var(--ok);

@@ -2,6 +2,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
+import './screen.css';
 import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import { APPEARANCE_CHANGED } from '../../../state/preferences/appearance.ts';
 import { meaningOf } from './keys.ts';

@@ -1,0 +1,19 @@
+/** Remembers the lessons that were read last, because parsing one would delay each restart and each move to the next lesson. */
+import { lessonOf } from '../../content/library.ts';
+import type { Lesson } from '../file/lesson.ts';
+
+/** These are usually the open lesson, the next one, and the one that Learn offers to continue. */
+const KEPT = 3;
+
+/** Returns a function that works like `lessonOf`. The seed matters only to a lesson with variants. */
+export function recentLessons(): (id: string, language: string, seed: number) => Promise<Lesson | undefined> {
+  let recent: readonly { lesson: Lesson; language: string; seed: number }[] = [];
+  return async (id, language, seed) => {
+    const known = recent.find(
+      (each) => each.lesson.id === id && each.language === language && (!each.lesson.variant || each.seed === seed),
+    );
+    const lesson = known?.lesson ?? (await lessonOf(id, language, seed));
+    if (lesson) recent = [{ lesson, language, seed }, ...recent.filter((each) => each !== known)].slice(0, KEPT);
+    return lesson;
+  };
+}
