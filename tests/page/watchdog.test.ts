@@ -27,10 +27,14 @@ describe('the watchdog', () => {
     await tab.ready();
   }
 
-  async function workerOf(name: string): Promise<Worker> {
-    // The newest first: a terminated worker may still be listed.
-    for (const worker of tab.page.workers().reverse()) if ((await worker.evaluate('self.name')) === name) return worker;
-    throw new Error(`no worker is named ${name}`);
+  /** Asks all workers at once, because a terminated one may still be listed, and it never answers. */
+  function workerOf(name: string): Promise<Worker> {
+    return Promise.any(
+      tab.page.workers().map(async (worker) => {
+        expect(await worker.evaluate('self.name')).toBe(name);
+        return worker;
+      }),
+    );
   }
 
   /** Puts a machine's thread into an endless loop. */

@@ -68,8 +68,9 @@ describe('the wire of one control plane and one worker', () => {
           (error: unknown) => (window.watchEnded = String(error)),
         );
     });
-    const renewals = () => tab.page.evaluate(() => window.renewals);
-    await until('two renewals', async () => (await renewals()).length > 2);
+    // The watch starts with the Lease as it is, which may still have the time at which the cluster was prepared.
+    const renewals = () => tab.page.evaluate(() => window.renewals.slice(1));
+    await until('two renewals', async () => (await renewals()).length >= 2);
     await tab.page.evaluate(() => lab.network.partition(['workstation'], ['control-plane']));
     const cutMs = await tab.page.evaluate(() => lab.time.now);
     // What the workstation had got before the cut is in the page once it has answered.
