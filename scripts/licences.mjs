@@ -7,6 +7,10 @@ const opening = `# Licences of what is bundled
 
 The descriptions of the API's fields and the help texts of kubectl are those of Kubernetes: Copyright The Kubernetes Authors, under the
 Apache License 2.0, whose text is that of Tabernetes' own licence.
+
+Under the same license, parts of the code, texts and manifests follow etcd (Copyright The etcd Authors), Kubernetes and metrics-server
+(The Kubernetes Authors), Helm (The Helm Authors), flannel and Prometheus. Others follow Go and go-cmp (Copyright The Go Authors,
+BSD-3-Clause), jq and Sprig (MIT), and Vim (Vim license). The built-in examples are adapted from kubernetes.io, under CC BY 4.0.
 `;
 
 function section(folder) {
