@@ -13,6 +13,8 @@ const VALUE_BYTES = 1_024;
 const IN_FLIGHT = 64;
 const SEQUENTIAL_PUTS = 1_000;
 const PIPELINED_PUTS = 10_000;
+const ELECTIONS = 10;
+const REJOIN_MS = 1_000;
 const BARE_MS = 3_000;
 const IDLE_LAB_MS = 600_000;
 /** A slow machine does not get through ten lab minutes in less; what it got through is told. */
@@ -154,6 +156,35 @@ export const putFigures = (folder?: string): Promise<Figures> =>
         ...figuresOf('1 KB, one at a time', one, await bare(tab, 1, 1), await bare(tab, MEMBERS, 1)),
         ...figuresOf(`1 KB, ${IN_FLIGHT} in flight`, many, await bare(tab, 1, many.packed), await bare(tab, MEMBERS, many.packed)),
       };
+    },
+    folder,
+  );
+
+/** Lab time from isolating the leader until another member leads. The timeouts are random, so it's the mean of several. */
+export const electionFigures = (folder?: string): Promise<Figures> =>
+  withLab(
+    `?controlPlanes=${MEMBERS}&workers=0&seed=elections`,
+    async (tab) => {
+      await tab.ready();
+      let totalMs = 0;
+      for (let election = 0; election < ELECTIONS; election++) {
+        await pass(tab, REJOIN_MS);
+        totalMs += await tab.page.evaluate(
+          async ({ machine, term }) => {
+            const others = (await lab.machines.list()).map(({ name }) => name).filter((name) => name !== machine);
+            await lab.network.partition([machine], others);
+            const startMs = lab.time.now;
+            await new Promise((resolve) => {
+              const stop = lab.on('raft', (event) => event.role === 'leader' && event.term > term && resolve(stop()));
+            });
+            const tookMs = lab.time.now - startMs;
+            await lab.network.heal();
+            return tookMs;
+          },
+          await leaderOf(tab),
+        );
+      }
+      return { 'until a new leader, ms': totalMs / ELECTIONS };
     },
     folder,
   );

@@ -1,7 +1,7 @@
 /** What a student waits for and what the laptop pays, of today's build or another; and how both grow with machines and pods. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../tests/page/lab-page.ts';
-import { putFigures } from './etcd.ts';
+import { electionFigures, putFigures } from './etcd.ts';
 import { corePercent, pageMiB, untilQuiet } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 import type { Benchmark, Figures } from './simulation.ts';
@@ -150,6 +150,7 @@ export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
   ofAnyBuild('puts, 3 members', async (folder) =>
     Object.fromEntries(Object.entries(await putFigures(folder)).filter(([name]) => /(puts\/s|%)$/.test(name))),
   ),
+  ofAnyBuild('elections, 3 members', electionFigures),
   ...[15, 30, 60].map((count) => growth(`machines ${count}`, (tab) => machines(tab, count))),
   ...[500, 1_000, 2_000].map((count) => growth(`pods ${count}, 3+20`, (tab) => pods(tab, count, 20))),
 ];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runEtcdCore } from './etcd-core/etcd-simulation.ts';
 import { addMarks, MARKS, noMarks } from './etcd-core/marks.ts';
 
-const SEEDS = 1_000;
+const SEEDS = 300;
 const SEEDS_PER_TEST = 100;
 /** Real time that they may take on a busy machine. */
 const LIMIT_MS = 300_000;

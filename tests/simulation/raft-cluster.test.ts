@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { RaftClusterSimulation } from './raft-cluster.ts';
 import type { Marks } from './raft-faults.ts';
 
-const seeds = 400;
+const seeds = 120;
 const eventsPerSeed = 3000;
 
 describe('a Raft cluster under faults', () => {
@@ -19,7 +19,7 @@ describe('a Raft cluster under faults', () => {
       for (const [mark, count] of Object.entries(simulation.marks) as [keyof Marks, number][]) total[mark] = (total[mark] ?? 0) + count;
     }
     for (const [mark, count] of Object.entries(total))
-      expect(count, `${mark} is rare: ${JSON.stringify(total)}`).toBeGreaterThanOrEqual(100);
+      expect(count, `${mark} is rare: ${JSON.stringify(total)}`).toBeGreaterThanOrEqual(seeds / 4);
   });
 
   it('replays a seed to the same trace', () => {

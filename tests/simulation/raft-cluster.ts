@@ -2,11 +2,12 @@
 // one-way partitions, crashes at any point of a write, paused members, compaction, membership changes, transfers.
 // No etcd above it: the state machine is a running digest. The same seed gives the same trace.
 
-import { create, decodeConfChange, isDropped, type Entry, type Message, type RaftNode, type Ready } from '#raft';
-import { MembershipError } from '../../src/control-plane/raft/membership.ts';
+import { Raft, type Configuration, type Entry, type Message, type Write } from '#raft';
+import { roleMachine } from '../unit/control-plane/raft/role-machine.ts';
 import { EventQueue } from './event-queue.ts';
+import { changedConfiguration } from './raft-disk.ts';
 import { drawFaults, drawOptions, noFaults, noMarks, type Faults, type Marks, type Options } from './raft-faults.ts';
-import { describeMember, digestEntry, foundMember, randomChanges, refreshed, slots, type Member } from './raft-member.ts';
+import { describeMember, digestEntry, foundMember, slots, snapshotOf, type Member } from './raft-member.ts';
 import { RaftInvariants } from './raft-invariants.ts';
 import { seededRandom } from './random.ts';
 
@@ -22,7 +23,7 @@ export interface SimulationResult {
 type Event =
   | { type: 'tick'; member: Member }
   | { type: 'deliver'; message: Message }
-  | { type: 'written'; member: Member; life: number; ready: Ready }
+  | { type: 'written'; member: Member; life: number; write: Write }
   | { type: 'restart'; member: Member }
   | { type: 'resume'; member: Member }
   | { type: 'heal' }
@@ -47,8 +48,6 @@ export class RaftClusterSimulation {
   #trace = 0x811c9dc5;
   #proposed = 0;
   #events = 0;
-  /** Whether the faults are over. */
-  #isHealed = false;
   readonly marks: Marks = noMarks();
 
   constructor(seed: number, faults?: Partial<Faults>) {
@@ -75,14 +74,18 @@ export class RaftClusterSimulation {
 
   #boot(member: Member): void {
     const { disk, id } = member;
-    const snapshot = disk.snapshot();
+    const { snapshot } = disk;
     member.digest = Number(snapshot.data);
     member.conf = snapshot.conf;
     member.reads = new Map();
     member.writing = undefined;
+    member.life++;
     const random = seededRandom(this.#seed * 31 + id * 1009 + member.life * 9176);
-    member.node = create({ id, electionTick: 10, heartbeatTick: 1, random, applied: snapshot.index, ...this.#options }, disk);
-    this.#invariants.restarted(member.node.view());
+    const roles = roleMachine({ hasPreVote: this.#options.hasPreVote, isLearner: snapshot.conf.learners.includes(id) });
+    const settings = { id, electionTicks: 10, heartbeatTicks: 1, random, roles, snapshot: () => snapshotOf(member), ...this.#options };
+    member.node = new Raft(settings, disk.read());
+    this.#invariants.restartedFrom(id, disk.state, disk);
+    this.#invariants.restarted(member.node);
   }
 
   /** Events so far. */
@@ -105,7 +108,6 @@ export class RaftClusterSimulation {
   /** Ends all faults and lets everybody run; whether within so many events all voters agree on a new entry. */
   healAndConverge(events: number): boolean {
     this.#faults = noFaults;
-    this.#isHealed = true;
     this.#cut.clear();
     for (const member of this.#members) {
       member.isPaused = false;
@@ -115,10 +117,10 @@ export class RaftClusterSimulation {
     for (let n = 0; n < events; n += 200) {
       this.run(200);
       this.#stopRemoved();
-      const leader = this.#members.find(({ node }) => node?.view().role === 'leader' && node.view().config.outgoing.length === 0);
+      const leader = this.#members.find(({ node }) => node?.role === 'leader');
       if (leader === undefined) continue;
-      const { voters } = leader.node!.view().config;
-      if (voters.every((id) => (this.#members[id - 1]!.node?.view().applied ?? 0) >= target)) return true;
+      const { voters } = leader.node!.configuration;
+      if (voters.every((id) => (this.#members[id - 1]!.node?.applied ?? 0) >= target)) return true;
     }
     return false;
   }
@@ -126,10 +128,10 @@ export class RaftClusterSimulation {
   /** As in etcd, a removed member stops, and starts if it is added again; a leader would else go on without taking proposals. */
   #stopRemoved(): void {
     const live = this.#members.filter(({ node }) => node !== undefined);
-    const [newest] = live.sort((a, b) => b.node!.view().applied - a.node!.view().applied);
-    const { voters, outgoing, learners } = newest!.node!.view().config;
+    const [newest] = live.sort((a, b) => b.node!.applied - a.node!.applied);
+    const { voters, learners } = newest!.node!.configuration;
     for (const member of this.#members) {
-      const isMember = [...voters, ...outgoing, ...learners].includes(member.id);
+      const isMember = [...voters, ...learners].includes(member.id);
       if (!isMember) member.node = undefined;
       else if (member.node === undefined) this.#boot(member);
     }
@@ -156,7 +158,7 @@ export class RaftClusterSimulation {
       case 'deliver':
         return this.#deliver(event.message);
       case 'written':
-        return this.#written(event.member, event.life, event.ready);
+        return this.#written(event.member, event.life, event.write);
       case 'restart':
         if (event.member.node === undefined) this.#boot(event.member);
         return;
@@ -177,93 +179,75 @@ export class RaftClusterSimulation {
 
   #deliver(message: Message): void {
     const member = this.#members[message.to - 1]!;
-    if (member.node === undefined) {
-      if (message.type === 'snapshot') this.#members[message.from - 1]!.node?.reportSnapshot(message.to, 'failed');
-      return;
-    }
+    if (member.node === undefined) return;
     if (member.isPaused) {
       // What a frozen member is sent waits for it.
       this.#queue.add(tickInterval, { type: 'deliver', message });
       return;
     }
     this.#note(message.from, message.to, message.term, message.type.length);
-    member.node.step(message);
+    member.node.receive(message);
     this.#after(member);
-    if (message.type === 'snapshot') this.#members[message.from - 1]!.node?.reportSnapshot(message.to, 'finished');
   }
 
-  /** After anything that a member took in: look at it, and start the next write if there is one. */
+  /** Checks a member after an input, and carries out what follows. Sometimes that's put off, so that inputs also come in batches. */
   #after(member: Member): void {
     const node = member.node!;
-    const view = node.view();
-    this.#invariants.step(view);
-    if (view.role === 'leader' && member.lastLeader !== view.term) {
-      member.lastLeader = view.term;
+    this.#invariants.step(node);
+    if (node.role === 'leader' && member.lastLeader !== node.term) {
+      member.lastLeader = node.term;
       this.marks.elections++;
     }
-    if (member.writing !== undefined || !node.hasReady()) return;
-    const ready = node.ready();
-    member.writing = ready;
-    const delay = ready.mustSync || ready.snapshot !== undefined ? 1 + this.#chance.disk() * this.#slowestWrite : 0;
-    this.#queue.add(delay, { type: 'written', member, life: member.life, ready });
+    const { disk } = this.#chance;
+    if (disk() < 0.2) return;
+    for (const message of node.takeMessages()) this.#send(member, message);
+    if (disk() < 0.8) node.applyCommitted((entry) => this.#apply(member, entry));
+    this.#invariants.step(node);
+    for (const { ctx, index } of node.takeReads()) this.#readDone(member, ctx, index);
+    const write = node.takeWrite();
+    if (!write) return;
+    member.writing = write;
+    this.#queue.add(1 + disk() * this.#slowestWrite, { type: 'written', member, life: member.life, write });
   }
 
-  #written(member: Member, life: number, ready: Ready): void {
+  #written(member: Member, life: number, write: Write): void {
     if (member.life !== life || member.node === undefined) return;
     if (member.isPaused) {
-      this.#queue.add(tickInterval, { type: 'written', member, life, ready });
+      this.#queue.add(tickInterval, { type: 'written', member, life, write });
       return;
     }
-    this.#persist(member, ready);
-    for (const message of ready.messages) this.#send(member, message);
-    if (ready.snapshot !== undefined) {
-      member.digest = Number(ready.snapshot.data);
-      member.conf = ready.snapshot.conf;
+    this.#persist(member, write);
+    if (write.snapshot !== undefined) {
+      member.digest = Number(write.snapshot.data);
+      member.conf = write.snapshot.conf;
       this.marks.snapshotsRestored++;
     }
-    for (const entry of ready.committedEntries) this.#apply(member, entry);
-    for (const { ctx, index } of ready.readStates) this.#readDone(member, ctx, index);
     member.writing = undefined;
-    member.node.advance();
+    member.node.finishWrite();
     this.#after(member);
   }
 
-  #persist(member: Member, { hardState, snapshot, entries }: Ready): void {
-    const { disk, id } = member;
-    if (snapshot !== undefined) disk.applySnapshot(snapshot);
-    if (entries.length > 0) {
-      if (entries[0]!.index <= disk.lastIndex()) this.marks.truncations++;
-      disk.append(entries);
-    }
-    if (hardState !== undefined) disk.setHardState(hardState);
-    this.#invariants.persisted(id, hardState, entries, disk);
-    this.#note(id, disk.lastIndex(), hardState?.term ?? 0);
+  #persist({ disk, id }: Member, write: Write): void {
+    if (write.firstIndex <= disk.lastIndex()) this.marks.truncations++;
+    disk.write(write);
+    this.#invariants.persisted(id, write.state, write.entries, disk);
+    this.#note(id, disk.lastIndex(), write.state.term);
   }
 
-  #apply(member: Member, entry: Entry): void {
-    if (entry.kind === 'conf') {
-      const change = decodeConfChange(entry.data);
-      try {
-        member.conf = member.node!.applyConfChange(change);
-      } catch (error) {
-        // A change that would leave no voter, say, is refused by every member alike; the entry then changes nothing.
-        if (!(error instanceof MembershipError)) throw error;
-      }
-      this.marks.confChanges++;
-      if (change.changes.length === 0) this.marks.jointLeft++;
-    }
+  #apply(member: Member, entry: Entry): Configuration | undefined {
+    const changed = entry.kind === 'conf' ? changedConfiguration(member.conf, entry.data) : undefined;
+    if (changed) this.marks.confChanges++;
+    member.conf = changed ?? member.conf;
     member.digest = digestEntry(member.digest, entry);
     this.#invariants.applied(member.id, entry.index, member.digest, member.conf);
+    return changed;
   }
 
-  #send(member: Member, made: Message): void {
-    const message = refreshed(member, made);
+  #send(member: Member, message: Message): void {
     this.#invariants.sent(message, member.disk);
     const { network } = this.#chance;
     if (this.#cut.has(message.from * 16 + message.to) || network() < this.#faults.drop) {
       this.marks.dropped++;
-      if (message.type === 'snapshot') member.node!.reportSnapshot(message.to, 'failed');
-      else if (network() < 0.1) member.node!.reportUnreachable(message.to);
       return;
     }
     const copies = network() < this.#faults.duplicate ? 2 : 1;
@@ -284,37 +268,22 @@ export class RaftClusterSimulation {
     const { node } = member;
     if (node === undefined || member.isPaused) return;
     const kind = client();
-    const { config } = node.view();
-    if (this.#isHealed && config.outgoing.length > 0 && !config.autoLeave) {
-      // A joint configuration entered explicitly stays until somebody asks to leave it.
-      node.proposeConfChange({ transition: 'auto', changes: [] });
-    } else if (kind < 0.7) {
-      if (!isDropped(node.propose(`p${++this.#proposed}`))) this.#note(this.#proposed);
+    if (kind < 0.7) {
+      if (node.propose('normal', `p${++this.#proposed}`) === 'accepted') this.#note(this.#proposed);
     } else if (kind < 0.7 + this.#faults.reconfigure * 0.2) {
       this.#reconfigure(node, client);
     } else {
       const ctx = `${member.id}.${member.life}.${++this.#proposed}`;
       member.reads.set(ctx, this.#invariants.highestCommit);
-      node.readIndex(ctx);
+      node.read(ctx);
     }
     this.#after(member);
   }
 
-  #reconfigure(node: RaftNode, chance: () => number): void {
-    const { config } = node.view();
-    if (config.outgoing.length > 0) {
-      node.proposeConfChange({ transition: 'auto', changes: [] });
-      return;
-    }
-    const changes = randomChanges(chance);
+  #reconfigure(node: Raft, chance: () => number): void {
+    const change = `${'vlrv'[Math.floor(chance() * 4)]}${1 + Math.floor(chance() * slots)}`;
     // Keep two voters at least, so that a quorum can be had at the end.
-    const left = new Set(config.voters);
-    for (const { type, id } of changes) {
-      if (type === 'voter') left.add(id);
-      else left.delete(id);
-    }
-    if (left.size < 2) return;
-    node.proposeConfChange({ transition: (['auto', 'implicit', 'explicit'] as const)[Math.floor(chance() * 3)]!, changes });
+    if (!change.startsWith('r') || node.configuration.voters.length > 2) node.propose('conf', change);
   }
 
   #readDone(member: Member, ctx: string, index: number): void {
@@ -339,7 +308,7 @@ export class RaftClusterSimulation {
     }
     if (fault() < this.#faults.compact) this.#compact(member);
     if (fault() < this.#faults.transfer) {
-      node.transferLeader(1 + Math.floor(fault() * slots));
+      node.transferLeadership(1 + Math.floor(fault() * slots));
       this.marks.transfers++;
       this.#after(member);
     }
@@ -354,7 +323,6 @@ export class RaftClusterSimulation {
       if (this.#chance.fault() < 0.5) this.#persist(member, member.writing);
       else this.marks.writesLost++;
     }
-    member.life++;
     member.node = undefined;
     member.isPaused = false;
     this.#queue.add(20 + this.#chance.fault() * 500, { type: 'restart', member });
@@ -374,12 +342,10 @@ export class RaftClusterSimulation {
   }
 
   #compact(member: Member): void {
-    const { disk, node, writing } = member;
-    const { applied } = node!.view();
-    // While a Ready is out, what it holds is not applied yet by this application.
-    if (writing !== undefined || applied <= disk.snapshot().index || applied > disk.lastIndex()) return;
-    disk.createSnapshot(applied, member.conf, String(member.digest));
-    const keep = Math.floor(this.#chance.fault() * 5);
-    if (applied - keep >= disk.firstIndex()) disk.compact(applied - keep);
+    const { applied, firstIndex } = member.node!;
+    // A leader's snapshot may be waiting for its write.
+    if (applied <= member.disk.snapshot.index || applied < firstIndex) return;
+    member.disk.compact(snapshotOf(member));
+    member.node!.compact(applied - Math.floor(this.#chance.fault() * 5));
   }
 }

@@ -1,6 +1,6 @@
 // What can go wrong in a simulated Raft cluster, how a seed chooses it, and how often the rare things happened.
 
-import type { Config } from '../../src/control-plane/raft/config.ts';
+import type { RaftSettings } from '../../src/control-plane/raft/types.ts';
 
 /** Rates of faults: probabilities per message, per write or per fault turn. 0 switches one off. */
 export interface Faults {
@@ -40,7 +40,6 @@ export interface Marks {
   /** Writes that replaced entries of an earlier leader. */
   truncations: number;
   confChanges: number;
-  jointLeft: number;
   transfers: number;
   reads: number;
   partitions: number;
@@ -60,7 +59,6 @@ export function noMarks(): Marks {
     snapshotsRestored: 0,
     truncations: 0,
     confChanges: 0,
-    jointLeft: 0,
     transfers: 0,
     reads: 0,
     partitions: 0,
@@ -88,15 +86,14 @@ export function drawFaults(draw: () => number): Faults {
 }
 
 /** Settings of the core that a seed chooses. */
-export type Options = Pick<Config, 'preVote' | 'checkQuorum' | 'stepDownOnRemoval' | 'maxInflight' | 'maxMessageBytes'>;
+export type Options = Pick<RaftSettings, 'checkQuorum' | 'maxAppendsInFlight' | 'maxAppendLength'> & { hasPreVote: boolean };
 
 /** Small windows and messages in half of the seeds, so that flow control has something to do. */
 export function drawOptions(draw: () => number): Options {
   return {
-    preVote: draw() < 0.5,
+    hasPreVote: draw() < 0.5,
     checkQuorum: draw() < 0.5,
-    stepDownOnRemoval: draw() < 0.5,
-    maxInflight: draw() < 0.5 ? 2 : 64,
-    maxMessageBytes: draw() < 0.5 ? 40 : 10_000,
+    maxAppendsInFlight: draw() < 0.5 ? 2 : 64,
+    maxAppendLength: draw() < 0.5 ? 12 : 10_000,
   };
 }

@@ -1,8 +1,15 @@
 // What must hold of a Raft cluster after every step, whatever the network and the disks do (paper, figure 3): checked
 // incrementally, against one list of what is committed.
 
-import type { ConfState, Entry, HardState, Message, Storage } from '#raft';
-import type { RaftView } from '../../src/control-plane/raft/node.ts';
+import type { Configuration, Entry, Message, PersistentState, Raft } from '#raft';
+
+/** What a member's disk really holds. */
+export interface ObservedDisk {
+  readonly state: PersistentState;
+  firstIndex(): number;
+  lastIndex(): number;
+  term(index: number): number;
+}
 
 /** Thrown when a cluster breaks a promise. */
 export class InvariantViolation extends Error {
@@ -46,7 +53,7 @@ export class RaftInvariants {
   }
 
   /** A member lives anew: its commit index may be older than before, its term and vote may not. */
-  restarted(view: RaftView): void {
+  restarted(view: Raft): void {
     const known = this.#of(view.id);
     must(view.term === known.term && view.vote === known.vote, () => `${view.id} came back with term ${view.term} vote ${view.vote}`);
     known.commit = Math.min(known.commit, view.commit);
@@ -54,14 +61,14 @@ export class RaftInvariants {
   }
 
   /** A member begins anew from what its disk held; what it held is checked as any durable write. */
-  restartedFrom(id: number, hardState: HardState, disk: Storage): void {
+  restartedFrom(id: number, hardState: PersistentState, disk: ObservedDisk): void {
     this.persisted(id, hardState, [], disk);
     const known = this.#of(id);
     known.commit = Math.min(known.commit, hardState.commit);
   }
 
   /** After each step of a member. */
-  step(view: RaftView): void {
+  step(view: Raft): void {
     const { id, role, term } = view;
     const known = this.#of(id);
     must(term >= known.term, () => `term of ${id} went back from ${known.term} to ${term}`);
@@ -76,7 +83,7 @@ export class RaftInvariants {
   }
 
   /** Election safety, and leader completeness where a leader is new. */
-  #leads(view: RaftView): void {
+  #leads(view: Raft): void {
     const before = this.#leaders.get(view.term);
     must(before === undefined || before === view.id, () => `${String(before)} and ${view.id} both lead term ${view.term}`);
     if (before !== undefined) return;
@@ -90,7 +97,7 @@ export class RaftInvariants {
     }
   }
 
-  #commits(view: RaftView, from: number, to: number): void {
+  #commits(view: Raft, from: number, to: number): void {
     for (let index = from; index <= to; index++) {
       const term = view.termAt(index);
       const chosen = this.committed[index];
@@ -101,7 +108,7 @@ export class RaftInvariants {
   }
 
   /** After a durable write: one vote per term, and log matching by induction over each entry and the one before it. */
-  persisted(id: number, hardState: HardState | undefined, entries: readonly Entry[], disk: Storage): void {
+  persisted(id: number, hardState: PersistentState | undefined, entries: readonly Entry[], disk: ObservedDisk): void {
     const known = this.#of(id);
     if (hardState !== undefined) {
       const { term, vote } = hardState;
@@ -126,7 +133,7 @@ export class RaftInvariants {
   }
 
   /** State machine safety: at the same index all members have the same state and configuration. */
-  applied(id: number, index: number, digest: number, conf: ConfState): void {
+  applied(id: number, index: number, digest: number, conf: Configuration): void {
     const state = `${digest} ${JSON.stringify(conf)}`;
     const before = this.#states.get(index);
     if (before === undefined) this.#states.set(index, state);
@@ -134,8 +141,8 @@ export class RaftInvariants {
   }
 
   /** A promise may leave only when it is durable. */
-  sent(message: Message, disk: Storage): void {
-    const { hardState } = disk.initialState();
+  sent(message: Message, disk: ObservedDisk): void {
+    const hardState = disk.state;
     if (message.type === 'appendReply' && message.success && message.term === hardState.term) {
       // One of an older term may speak of entries that the new leader has since replaced. That is safe: had the old
       // leader committed them with its help, the new one would have them.

@@ -2,10 +2,12 @@
 
 import type { Message } from '#raft';
 import { configFields, readConfig, readDisk, VectorMember } from './raft-adapter.ts';
-import { readConf, readMessage } from './raft-forms.ts';
-import { reconfigure, reportSnapshot, stateDifference } from './raft-scenario.ts';
-import { mostMessages, mostRounds } from './raft-script.ts';
+import { readConf } from './raft-forms.ts';
+import { reconfigure, stateDifference } from './raft-scenario.ts';
 import { asList, asNumber, asObject, asString, isObject, numbers, onlyFields, type Json, type JsonObject } from './strict.ts';
+
+const mostRounds = 5_000;
+const mostMessages = 100_000;
 
 const stepFields: Record<string, readonly string[]> = {
   tick: ['node', 'nodes', 'n'],
@@ -14,10 +16,6 @@ const stepFields: Record<string, readonly string[]> = {
   readIndex: ['node', 'ctx'],
   transfer: ['node', 'from', 'to'],
   reconfigure: ['node', 'changes', 'style', 'fails'],
-  forgetLeader: ['node'],
-  reportUnreachable: ['node', 'peer'],
-  reportSnapshot: ['node', 'peer', 'status', 'failed', 'ok'],
-  setElectionTimeout: ['node', 'ticks'],
   compact: ['node', 'firstIndex', 'index'],
   restart: ['node', 'nodes'],
   ready: ['node', 'nodes'],
@@ -115,21 +113,13 @@ class Cluster {
         return;
       }
       case 'readIndex':
-        return one().node.readIndex(asString(step['ctx'], where));
+        return one().read(asString(step['ctx'], where));
       case 'transfer':
-        return this.member(step['node'] ?? step['from'], where).node.transferLeader(asNumber(step['to'], where));
+        return this.member(step['node'] ?? step['from'], where).node.transferLeadership(asNumber(step['to'], where));
       case 'reconfigure':
         return reconfigure(one(), step, where);
-      case 'forgetLeader':
-        return one().node.forgetLeader();
-      case 'reportUnreachable':
-        return one().node.reportUnreachable(asNumber(step['peer'], where));
-      case 'reportSnapshot':
-        return reportSnapshot(one(), step, where);
-      case 'setElectionTimeout':
-        return one().node.setElectionTimeout(asNumber(step['ticks'], where));
       case 'compact':
-        return one().disk.compact(asNumber(step['firstIndex'] ?? step['index'], where));
+        return one().compact(asNumber(step['firstIndex'] ?? step['index'], where));
       case 'restart':
         return this.chosen(step, where).forEach((member) => member.restart());
       case 'clearApplied':
@@ -145,20 +135,16 @@ class Cluster {
   }
 
   ready(member: VectorMember): boolean {
-    let isBusy = false;
-    for (let rounds = 0; member.node.hasReady(); rounds++) {
-      if (rounds > mostRounds) throw new Error(`still ready after ${mostRounds} rounds`);
-      isBusy = true;
-      this.queue.push(...member.processReady());
-    }
-    return isBusy;
+    const messages = member.finishWork();
+    this.queue.push(...messages);
+    return messages.length > 0;
   }
 
   deliver(id: number): boolean {
     const taken = this.queue.filter(({ to }) => to === id);
     this.remove((m) => m.to === id);
     const member = this.members[id - 1];
-    for (const message of taken) member?.node.step(message);
+    for (const message of taken) member?.node.receive(message);
     return taken.length > 0;
   }
 
@@ -167,8 +153,8 @@ class Cluster {
   }
 
   inject(step: JsonObject, where: string): void {
-    const message = readMessage(step['msg'] ?? step['message'] ?? null, where);
-    this.member(message.to, where).node.step(message);
+    const message = asObject(step['msg'] ?? step['message'], where);
+    this.member(message['to'], where).receive(message, where);
   }
 
   settle(members: readonly VectorMember[]): void {

@@ -1,75 +1,32 @@
 // The vectors' forms of messages, entries, snapshots and configurations, and how they become the core's.
 
-import { decodeConfChange, encodeConfChange, type ConfState, type Entry, type MemberChange, type Message, type Snapshot } from '#raft';
-import type { ConfChange, ConfChangeTransition } from '../../src/control-plane/raft/conf-change.ts';
+import type { Configuration, Entry, Message, Snapshot } from '#raft';
 import { asList, asNumber, asObject, asString, numbers, onlyFields, type Json, type JsonObject } from './strict.ts';
 
-/** The lists of members, and the flag, that make a configuration. */
-export const confFields = ['voters', 'outgoing', 'learners', 'learnersNext', 'autoLeave'];
+export const confFields = ['voters', 'learners'];
 
-/** The configuration named by the member lists of a vector object. */
-export function readConf(from: JsonObject, where: string): ConfState {
-  const list = (name: string): number[] => numbers(from[name] ?? [], `${where}.${name}`);
-  return {
-    voters: list('voters'),
-    outgoing: list('outgoing'),
-    learners: list('learners'),
-    learnersNext: list('learnersNext'),
-    autoLeave: from['autoLeave'] === true,
-  };
+export function readConf(from: JsonObject, where: string): Configuration {
+  return { voters: numbers(from['voters'] ?? [], `${where}.voters`), learners: numbers(from['learners'] ?? [], `${where}.learners`) };
 }
 
-/** A configuration in the vectors' form, in which empty lists are left out. */
-export function writeConf(conf: ConfState): JsonObject {
-  const written: JsonObject = { voters: [...conf.voters] };
-  if (conf.outgoing.length > 0) written['outgoing'] = [...conf.outgoing];
-  if (conf.learners.length > 0) written['learners'] = [...conf.learners];
-  if (conf.learnersNext.length > 0) written['learnersNext'] = [...conf.learnersNext];
-  if (conf.autoLeave) written['autoLeave'] = true;
-  return written;
+export function writeConf({ voters, learners }: Configuration): JsonObject {
+  return { voters: [...voters], learners: [...learners] };
 }
 
-const letterOf = { voter: 'v', learner: 'l', remove: 'r', update: 'u' } as const;
-
-/** Reads changes such as v3 l4 r1. */
-export function readChanges(words: readonly string[], style: string): ConfChange {
-  const changes = words.map((word): MemberChange => {
-    const type = (Object.keys(letterOf) as MemberChange['type'][]).find((one) => letterOf[one] === word[0]);
-    const id = Number(word.slice(1));
-    if (type === undefined || !Number.isSafeInteger(id)) throw new Error(`unknown change "${word}"`);
-    return { type, id };
-  });
-  const styles: Record<string, ConfChangeTransition> = { single: 'auto', auto: 'auto', implicit: 'implicit', explicit: 'explicit' };
-  const transition = styles[style];
-  if (transition === undefined) throw new Error(`unknown style "${style}"`);
-  return { transition, changes };
+/** An entry of the log as a row: term, kind and data. */
+export function writeRow({ term, kind, data }: Entry): Json[] {
+  return [term, kind === 'conf' ? kind : data === '' ? 'noop' : 'data', data];
 }
 
-function writeChanges(data: string): string {
-  return decodeConfChange(data)
-    .changes.map(({ type, id }) => letterOf[type] + id)
-    .join(' ');
-}
-
-/** An entry of the log as a script row: term, kind and data. */
-export function writeRow(entry: Entry): Json[] {
-  if (entry.kind === 'conf') return [entry.term, 'conf', writeChanges(entry.data)];
-  return [entry.term, entry.data === '' ? 'noop' : 'data', entry.data];
-}
-
-export function writeEntry(entry: Entry): JsonObject {
-  const { index, term, kind } = entry;
-  return kind === 'conf' ? { index, term, kind, data: writeChanges(entry.data) } : { index, term, data: entry.data };
+export function writeEntry({ index, term, kind, data }: Entry): JsonObject {
+  return kind === 'conf' ? { index, term, kind, data } : { index, term, data };
 }
 
 export function readEntry(value: Json, where: string): Entry {
   const from = asObject(value, where);
-  onlyFields(from, ['index', 'term', 'data', 'kind', 'style'], where, ['index', 'term']);
+  onlyFields(from, ['index', 'term', 'data', 'kind'], where, ['index', 'term']);
   const kind = from['kind'] === 'conf' ? 'conf' : 'normal';
-  const text = asString(from['data'] ?? '', where);
-  const words = text.split(' ').filter((word) => word !== '');
-  const data = kind === 'conf' ? encodeConfChange(readChanges(words, asString(from['style'] ?? 'auto', where))) : text;
-  return { index: asNumber(from['index'], where), term: asNumber(from['term'], where), kind, data };
+  return { index: asNumber(from['index'], where), term: asNumber(from['term'], where), kind, data: asString(from['data'] ?? '', where) };
 }
 
 export function readSnapshot(value: Json | undefined, where: string): Snapshot {
@@ -95,7 +52,6 @@ const messageFields: Record<string, readonly string[]> = {
   propose: ['entries', 'data'],
   readIndex: ['ctx'],
   readIndexReply: ['index', 'ctx'],
-  transferLeader: ['transferee'],
 };
 
 /** Checks that a message pattern of a vector names nothing unknown. */
@@ -108,7 +64,7 @@ export function checkPattern(pattern: JsonObject, where: string): JsonObject {
 }
 
 /** A message of the core from a vector's; fields left out are 0, false or empty. */
-export function readMessage(value: Json, where: string): Message {
+export function readMessage(value: Json, where: string, roundOf: (ctx: string) => number): Message {
   const m = checkPattern(asObject(value, where), where);
   const n = (name: string): number => asNumber(m[name] ?? 0, `${where}.${name}`);
   const s = (name: string): string => asString(m[name] ?? '', `${where}.${name}`);
@@ -125,8 +81,9 @@ export function readMessage(value: Json, where: string): Message {
       return success ? reply : { ...reply, hintIndex: n('hintIndex'), hintTerm: n('hintTerm') };
     }
     case 'heartbeat':
-      return { type, ...head, commit: n('commit'), ctx: s('ctx') };
+      return { type, ...head, commit: n('commit'), round: roundOf(s('ctx')) };
     case 'heartbeatReply':
+      return { type, ...head, round: roundOf(s('ctx')) };
     case 'readIndex':
       return { type, ...head, ctx: s('ctx') };
     case 'vote':
@@ -145,8 +102,6 @@ export function readMessage(value: Json, where: string): Message {
     }
     case 'readIndexReply':
       return { type, ...head, index: n('index'), ctx: s('ctx') };
-    case 'transferLeader':
-      return { type, ...head, transferee: m['transferee'] === undefined ? head.from : n('transferee') };
     default:
       throw new Error(`${where}: unknown message type "${type}"`);
   }
@@ -157,7 +112,7 @@ function proposedData(value: Json): string {
 }
 
 /** A message in the vectors' form. */
-export function writeMessage(m: Message): JsonObject {
+export function writeMessage(m: Message, ctxOf: (round: number) => string): JsonObject {
   const { type, from, to, term } = m;
   switch (m.type) {
     case 'append': {
@@ -169,8 +124,9 @@ export function writeMessage(m: Message): JsonObject {
       return m.success ? reply : { ...reply, hintIndex: m.hintIndex ?? 0, hintTerm: m.hintTerm ?? 0 };
     }
     case 'heartbeat':
-      return { type, from, to, term, commit: m.commit, ctx: m.ctx };
+      return { type, from, to, term, commit: m.commit, ctx: ctxOf(m.round) };
     case 'heartbeatReply':
+      return { type, from, to, term, ctx: ctxOf(m.round) };
     case 'readIndex':
       return { type, from, to, term, ctx: m.ctx };
     case 'vote':
@@ -187,8 +143,6 @@ export function writeMessage(m: Message): JsonObject {
       return { type, from, to, term, data: m.entries[0]!.data, entries: m.entries.map(({ data }) => ({ data })) };
     case 'readIndexReply':
       return { type, from, to, term, index: m.index, ctx: m.ctx };
-    case 'transferLeader':
-      return { type, from: m.transferee, to, term, transferee: m.transferee };
     default:
       return { type, from, to, term };
   }

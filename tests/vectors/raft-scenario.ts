@@ -1,24 +1,27 @@
 // Runs raft-scenario/1: one member, fed with messages and ticks, judged by its state and by what it sends.
 
 import { readConfig, readDisk, VectorMember } from './raft-adapter.ts';
-import { checkPattern, readConf, readMessage, writeConf, writeEntry, writeMessage, writeRow } from './raft-forms.ts';
+import { checkPattern, readConf, writeConf, writeEntry, writeRow } from './raft-forms.ts';
 import { asList, asNumber, asObject, asString, difference, numbers, onlyFields, type Json, type JsonObject } from './strict.ts';
 
 /** Checks one field of a member's state; throws for a field that it does not know. */
-export function stateField(member: VectorMember, name: string): Json {
-  const view = member.node.view();
+function stateField(member: VectorMember, name: string): Json {
+  const view = member.node;
   switch (name) {
     case 'id':
-    case 'role':
     case 'term':
     case 'vote':
-    case 'lead':
     case 'commit':
     case 'applied':
     case 'firstIndex':
     case 'lastIndex':
-    case 'leadTransferee':
       return view[name];
+    case 'role':
+      return view.role === 'learner' ? 'follower' : view.role.replace('-c', 'C');
+    case 'lead':
+      return view.leader;
+    case 'leadTransferee':
+      return view.transferTarget;
     case 'lastTerm':
       return view.termAt(view.lastIndex) ?? 0;
     case 'first':
@@ -27,25 +30,19 @@ export function stateField(member: VectorMember, name: string): Json {
       return view.lastIndex;
     case 'conf':
     case 'config':
-      return { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false, ...writeConf(view.config) };
+      return writeConf(view.configuration);
     case 'voters':
-    case 'outgoing':
     case 'learners':
-    case 'learnersNext':
-      return [...view.config[name]];
-    case 'autoLeave':
-      return view.config.autoLeave;
-    case 'progress':
-      return member.describeProgress();
+      return [...view.configuration[name]];
     case 'logTerms':
-      return view.log.map(({ term }) => term);
+      return member.log.map(({ term }) => term);
     case 'isLearner':
     case 'learner':
-      return view.config.learners.includes(view.id);
+      return view.role === 'learner';
     case 'electionElapsed':
-      return view.electionElapsed;
+      return view.ticksWaited;
     case 'appliedState':
-      return member.appliedState;
+      return member.state.data;
     case 'reads':
       return member.reads;
     default:
@@ -57,7 +54,7 @@ export function stateField(member: VectorMember, name: string): Json {
 function listField(member: VectorMember, name: string, like: Json[]): Json {
   if (name !== 'log' && name !== 'applied' && name !== 'reads') return stateField(member, name);
   if (name === 'reads') return member.reads;
-  const entries = name === 'log' ? member.node.view().log : member.applied;
+  const entries = name === 'log' ? member.log : member.applied;
   const sample = like[0];
   if (typeof sample === 'string') return entries.map(({ data }) => data);
   if (typeof sample === 'number') return entries.map(({ term }) => term);
@@ -75,7 +72,7 @@ export function stateDifference(member: VectorMember, expected: JsonObject, wher
 }
 
 /** Whether two lists of messages are the same multiset; each pattern must find a message of its own. */
-export function multisetDifference(patterns: Json[], sent: readonly JsonObject[], where: string): string | undefined {
+function multisetDifference(patterns: Json[], sent: readonly JsonObject[], where: string): string | undefined {
   if (patterns.length !== sent.length) {
     return `${where}: ${patterns.length} messages expected, ${sent.length} sent: ${JSON.stringify(sent)}`;
   }
@@ -108,7 +105,10 @@ class Scenario {
     switch (asString(step['op'], where)) {
       case 'tick':
         allow('n');
-        for (let n = asNumber(step['n'], where); n > 0; n--) node.tick();
+        for (let n = asNumber(step['n'], where); n > 0; n--) {
+          node.tick();
+          this.member.collectMessages();
+        }
         return;
       case 'campaign':
         allow();
@@ -117,33 +117,22 @@ class Scenario {
         return this.propose(step, where);
       case 'recv':
         allow('msg');
-        node.step(readMessage(step['msg']!, where));
-        return;
+        return this.member.receive(step['msg']!, where);
       case 'readIndex':
         allow('ctx');
-        return node.readIndex(asString(step['ctx'], where));
+        return this.member.read(asString(step['ctx'], where));
       case 'transfer':
         allow('to');
-        return node.transferLeader(asNumber(step['to'], where));
-      case 'forgetLeader':
-        allow();
-        return node.forgetLeader();
-      case 'reportUnreachable':
-        allow('peer');
-        return node.reportUnreachable(asNumber(step['peer'], where));
-      case 'reportSnapshot':
-        return reportSnapshot(this.member, step, where);
+        return node.transferLeadership(asNumber(step['to'], where));
       case 'reconfigure':
         return reconfigure(this.member, step, where);
-      case 'setElectionTimeout':
-        allow('ticks');
-        return node.setElectionTimeout(asNumber(step['ticks'], where));
       case 'compact':
         allow('firstIndex');
-        return this.member.disk.compact(asNumber(step['firstIndex'], where));
+        return this.member.compact(asNumber(step['firstIndex'], where));
       case 'ready':
         allow();
-        return this.ready(where);
+        this.outbox.push(...this.member.finishWork().map((message) => this.member.describe(message)));
+        return;
       case 'restart':
         allow();
         return this.member.restart();
@@ -161,13 +150,6 @@ class Scenario {
         return;
       default:
         throw new Error(`${where}: unknown step "${String(step['op'])}"`);
-    }
-  }
-
-  ready(where: string): void {
-    for (let rounds = 0; this.member.node.hasReady(); rounds++) {
-      if (rounds > 5_000) throw new Error(`${where}: still ready after ${rounds} rounds`);
-      this.outbox.push(...this.member.processReady().map(writeMessage));
     }
   }
 
@@ -220,18 +202,17 @@ class Scenario {
 
 function logProblems(member: VectorMember, step: JsonObject, where: string): (string | undefined)[] {
   const problems: (string | undefined)[] = [];
-  const view = member.node.view();
   if ('logTerms' in step)
     problems.push(
       difference(
         step['logTerms']!,
-        view.log.map(({ term }) => term),
+        member.log.map(({ term }) => term),
         `${where}.logTerms`,
       ),
     );
   if ('logTail' in step) {
     const tail = asList(step['logTail'], where);
-    const held = view.log.slice(Math.max(0, view.log.length - tail.length)).map(writeEntry);
+    const held = member.log.slice(Math.max(0, member.log.length - tail.length)).map(writeEntry);
     problems.push(difference(tail, held, `${where}.logTail`));
   }
   if ('applied' in step) problems.push(difference(step['applied']!, member.applied.map(writeEntry), `${where}.applied`));
@@ -248,18 +229,12 @@ function logProblems(member: VectorMember, step: JsonObject, where: string): (st
   return problems;
 }
 
-/** The step that carries the host's word on a snapshot it sent. */
-export function reportSnapshot(member: VectorMember, step: JsonObject, where: string): void {
-  onlyFields(step, ['op', 'node', 'peer', 'status', 'failed', 'ok'], where, ['peer']);
-  const isFailed = step['failed'] === true || step['ok'] === false || ['failed', 'failure'].includes(String(step['status']));
-  member.node.reportSnapshot(asNumber(step['peer'], where), isFailed ? 'failed' : 'finished');
-}
-
 /** The step that proposes a membership change. */
 export function reconfigure(member: VectorMember, step: JsonObject, where: string): void {
   onlyFields(step, ['op', 'node', 'changes', 'style', 'fails'], where, ['changes']);
   const words = asList(step['changes'], where).map((word) => asString(word, where));
-  const isTaken = member.reconfigure(words, asString(step['style'] ?? 'auto', where));
+  if (words.length !== 1 || /plicit/.test(String(step['style']))) throw new Error(`${where}: the core has no joint consensus`);
+  const isTaken = member.propose(words[0]!, 'conf');
   if ('fails' in step && isTaken === (step['fails'] === true)) throw new Error(`${where}: change ${isTaken ? 'taken' : 'dropped'}`);
 }
 
@@ -269,7 +244,10 @@ export function runScenario(from: JsonObject): void {
   const scenario = new Scenario(from);
   const steps = asList(from['steps'], 'steps');
   if (!steps.some((step) => asObject(step, 'step')['op'] === 'expect')) throw new Error('a scenario without an expectation');
-  steps.forEach((step, i) => scenario.run(asObject(step, `step ${i}`), `step ${i}`));
+  steps.forEach((step, i) => {
+    scenario.run(asObject(step, `step ${i}`), `step ${i}`);
+    scenario.member.collectMessages();
+  });
 }
 
 /** A member with nothing but peers that never answer. */
@@ -280,10 +258,10 @@ function loner(id: number, electionTick: number): VectorMember {
 
 /** Ticks until the member stands; how many. */
 function ticksUntilElection(member: VectorMember): number {
-  const { term } = member.node.view();
+  const { term } = member.node;
   for (let ticks = 1; ticks < 1000; ticks++) {
     member.node.tick();
-    if (member.node.view().term > term) return ticks;
+    if (member.node.term > term) return ticks;
   }
   throw new Error('no election in 1000 ticks');
 }
@@ -307,9 +285,9 @@ function judgeSpread(rule: JsonObject, electionTick: number, rounds: number): vo
     const seen = new Set<number>();
     for (let round = 0; round < rounds; round++) {
       if (role === 'follower') {
-        member.node.step({ type: 'heartbeat', from: 2, to: 1, term: member.node.view().term + 1, commit: 0, ctx: '' });
+        member.node.receive({ type: 'heartbeat', from: 2, to: 1, term: member.node.term + 1, commit: 0, round: 0 });
       }
-      if (member.node.view().role !== role && round > 0) throw new Error(`not a ${role} in round ${round}`);
+      if (member.node.role !== role && round > 0) throw new Error(`not a ${role} in round ${round}`);
       seen.add(ticksUntilElection(member));
     }
     for (const ticks of seen) {
@@ -324,7 +302,7 @@ function judgeCollisions(rule: JsonObject, electionTick: number, rounds: number)
   const servers = Array.from({ length: asNumber(rule['servers'], 'servers') }, (_, i) => loner(i + 1, electionTick));
   let collisions = 0;
   for (let round = 1; round <= rounds; round++) {
-    for (const { node } of servers) node.step({ type: 'heartbeat', from: 9, to: node.view().id, term: round * 2, commit: 0, ctx: '' });
+    for (const { node } of servers) node.receive({ type: 'heartbeat', from: 9, to: node.id, term: round * 2, commit: 0, round: 0 });
     const waits = servers.map(ticksUntilElection);
     const first = Math.min(...waits);
     if (waits.filter((wait) => wait === first).length > 1) collisions++;

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readVectors, type VectorFile } from './judge.ts';
+import { readVectors, type VectorCase } from './judge.ts';
 import type { Json } from './strict.ts';
 
 const folder = process.env['RAFT_VECTORS'] ?? join(import.meta.dirname, 'raft');
@@ -16,6 +16,10 @@ it('finds vectors to be judged by', () => {
   expect(files.length).toBeGreaterThan(0);
 });
 
+it.each(['raft-quorum/1', 'raft-confchange/1', 'raft-tables/1', 'raft-script/1'])('refuses the format %s by name', (format) => {
+  expect(() => readVectors({ format })).toThrow(`The format "${format}" isn't supported`);
+});
+
 const report: string[] = [];
 afterAll(() => {
   for (const line of report) console.log(line);
@@ -24,9 +28,9 @@ afterAll(() => {
 for (const name of files) describe(name, () => judgeFile(name));
 
 function judgeFile(name: string): void {
-  let file: VectorFile;
+  let cases: VectorCase[];
   try {
-    file = readVectors(JSON.parse(readFileSync(join(folder, name), 'utf8')) as Json);
+    cases = readVectors(JSON.parse(readFileSync(join(folder, name), 'utf8')) as Json);
   } catch (error) {
     it('can be read', () => {
       throw error;
@@ -35,33 +39,13 @@ function judgeFile(name: string): void {
     return;
   }
   let passed = 0;
-  for (const { id, run } of file.cases) {
+  for (const { id, run } of cases) {
     it(id, () => {
       run();
       passed++;
     });
   }
   afterAll(() => {
-    report.push(`${name}: ${passed}/${file.cases.length} passed${scriptLine(file)}`);
+    report.push(`${name}: ${passed}/${cases.length} passed`);
   });
-  it('agrees on at least 95% of the states between, where the file has scripts', () => {
-    const [equal, total] = states(file);
-    const deviations = file.scripts.flatMap((script) => script.deviations);
-    expect(equal, deviations.join('\n')).toBeGreaterThanOrEqual(total * 0.95);
-  });
-}
-
-function states({ scripts }: VectorFile): [number, number] {
-  return [sum(scripts.map((script) => script.statesEqual)), sum(scripts.map((script) => script.statesTotal))];
-}
-
-function scriptLine(file: VectorFile): string {
-  if (file.scripts.length === 0) return '';
-  const [equal, total] = states(file);
-  const wires = sum(file.scripts.map((script) => script.wiresEqual));
-  return `; states ${equal}/${total}, wire ${wires}/${sum(file.scripts.map((script) => script.wiresTotal))}`;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((a, b) => a + b, 0);
 }

@@ -4,13 +4,13 @@
  */
 import type { etcd } from '#contracts';
 import { createRpcClient, type Clock, type Crypto, type DialOptions, type Network, type Telemetry } from '#host';
-import type { Entry, HardState, Snapshot } from '#raft';
+import type { Entry, PersistentState, Snapshot } from '#raft';
 import { errorMessage } from '#stdlib';
 import type { EtcdConfig } from './config.ts';
 import type { DataDirectory } from './data-directory.ts';
 import { clusterIdOf, memberIdOf, urlTarget } from './identity.ts';
 import { loadSnapshot } from './snapshot.ts';
-import { bootstrapChange } from './requests.ts';
+import { encodeChange } from './requests.ts';
 import { readWal, WalCorruptError, type WalIdentity } from './wal.ts';
 
 /** What `Raft/Members` answers on the peer port. */
@@ -23,7 +23,7 @@ export interface PeerMembers {
 export interface Bootstrap {
   readonly identity: WalIdentity;
   readonly snapshot: Snapshot | undefined;
-  readonly hardState: HardState;
+  readonly hardState: PersistentState;
   /** Index of the newest received snapshot that the log follows. */
   readonly base: number;
   /** Entries behind the snapshot that are in the log. */
@@ -107,7 +107,12 @@ async function bootstrapNew(config: EtcdConfig, parts: BootstrapParts): Promise<
     if (answer.clusterId === clusterId && known && known.clientUrls.length > 0)
       throw new Error(`member ${memberId} has already been bootstrapped`);
   }
-  const firstEntries = members.map((member, at): Entry => ({ index: at + 1, term: 1, kind: 'conf', data: bootstrapChange(member) }));
+  const firstEntries = members.map((member, at): Entry => ({
+    index: at + 1,
+    term: 1,
+    kind: 'conf',
+    data: encodeChange({ id: '', kind: 'add', member }),
+  }));
   const hardState = { term: 1, vote: 0, commit: members.length };
   return {
     identity: { memberId, clusterId },

@@ -1,5 +1,5 @@
 /** Who of the cluster is heard of, and what that says about a request that was not answered in time. */
-import type { RaftNode } from '#raft';
+import type { Raft } from '#raft';
 import { raftIdOf, type Membership } from './membership.ts';
 import type { Transport } from './peer-transport.ts';
 
@@ -8,7 +8,7 @@ export interface Connected {
   readonly state: { readonly membership: Membership };
   readonly settings: { readonly memberId: string; readonly electionMs: number };
   readonly transport: Pick<Transport, 'activeSinceMs'>;
-  readonly raft: Pick<RaftNode, 'view'>;
+  readonly raft: Pick<Raft, 'id' | 'leader'>;
 }
 
 /** Voters that decide: more than half. */
@@ -31,8 +31,8 @@ export function timeoutCause(
 ): 'timeout' | 'timeoutLeaderFail' | 'timeoutConnectionLost' {
   const previousLostMs = leaderElectedMs - 2 * member.settings.electionMs;
   if (sinceMs > previousLostMs && sinceMs < leaderElectedMs) return 'timeoutLeaderFail';
-  const { lead, id } = member.raft.view();
-  if (lead === 0) return 'timeout';
-  if (lead === id) return connectedVoters(member, sinceMs) < quorumOf(member) ? 'timeoutConnectionLost' : 'timeout';
-  return (member.transport.activeSinceMs(lead) ?? Infinity) <= sinceMs ? 'timeout' : 'timeoutConnectionLost';
+  const { leader, id } = member.raft;
+  if (leader === 0) return 'timeout';
+  if (leader === id) return connectedVoters(member, sinceMs) < quorumOf(member) ? 'timeoutConnectionLost' : 'timeout';
+  return (member.transport.activeSinceMs(leader) ?? Infinity) <= sinceMs ? 'timeout' : 'timeoutConnectionLost';
 }

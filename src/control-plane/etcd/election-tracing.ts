@@ -33,7 +33,7 @@ const OPEN_REQUESTS_MAX = 16;
 const REQUEST_TYPES: readonly string[] = ['preVote', 'vote', 'append', 'heartbeat'];
 
 function fieldsOf(message: Message): Attributes {
-  const fields = Object.entries(message).filter(([name, value]) => name !== 'ctx' && value !== undefined && typeof value !== 'object');
+  const fields = Object.entries(message).filter(([name, value]) => name !== 'round' && value !== undefined && typeof value !== 'object');
   return {
     ...Object.fromEntries(fields.map(([name, value]) => [`raft.${name}`, value as string | number | boolean])),
     ...('entries' in message ? { 'raft.entries': message.entries.length } : {}),
@@ -88,10 +88,11 @@ export class ElectionTracing {
 
   /** A leader that loses its role without learning of a newer term has lost its quorum. */
   roleChanged(): void {
-    const { role, term, progress } = this.#member.raft.view();
+    const { role, term, configuration } = this.#member.raft;
     if (role !== 'leader' && term === this.#led.term) this.#record('election.step_down', { 'raft.term': term });
     if (role !== 'leader') this.#led = { term: 0, awaitingHeartbeat: new Set() };
-    else if (term !== this.#led.term) this.#led = { term, awaitingHeartbeat: new Set(progress.keys()) };
+    else if (term !== this.#led.term)
+      this.#led = { term, awaitingHeartbeat: new Set([...configuration.voters, ...configuration.learners]) };
   }
 
   /** The applier is still at the previous entry, which for a term's first request is the term's empty entry. */
@@ -124,7 +125,7 @@ export class ElectionTracing {
     }
     if (message.type === 'propose') {
       const { forwarded } = this.#terms;
-      this.#terms.forwarded = this.#member.raft.view().term;
+      this.#terms.forwarded = this.#member.raft.term;
       return this.#terms.forwarded > Math.max(forwarded, this.#terms.applied);
     }
     return message.type === 'preVote' || message.type === 'vote' || message.type === 'timeoutNow';

@@ -2,13 +2,12 @@
  * Committed entries carried out in order on the replicated state: requests, and changes of the membership. Keeps the applied index,
  * the configuration in force and the state together, so that a snapshot taken at any moment fits. Synchronous.
  */
-import { decodeConfChange, emptyConf, type ConfState, type Entry, type RaftNode, type Snapshot } from '#raft';
+import type { Configuration, Entry, Snapshot } from '#raft';
 import { etcdError } from './errors.ts';
 import { raftIdOf } from './membership.ts';
 import type { HeaderAt } from './mvcc/apply-kv.ts';
 import type { StoreEvent } from './mvcc/version.ts';
-import type { SnapshotSource } from './raft-log-mirror.ts';
-import { decodeRequest, type ChangeContext, type LogRequest } from './requests.ts';
+import { decodeChange, decodeRequest, type ChangeContext, type LogRequest } from './requests.ts';
 import { decodeState, encodeState, encodeStateAtLeisure } from './state-image.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -26,11 +25,10 @@ export interface ApplyListener {
   stateReplaced(): void;
 }
 
-export class EntryApplier implements SnapshotSource {
+export class EntryApplier {
   state = new StateMachine();
   appliedIndex = 0;
   appliedTerm = 0;
-  confState: ConfState = emptyConf;
   readonly #headerAt: HeaderAt;
   readonly #listener: ApplyListener;
 
@@ -39,14 +37,15 @@ export class EntryApplier implements SnapshotSource {
     this.#listener = listener;
   }
 
-  encode(): string {
-    return encodeState(this.state);
+  snapshot(): Snapshot {
+    const { appliedIndex: index, appliedTerm: term, state } = this;
+    return { index, term, conf: state.membership.configuration(), data: encodeState(state) };
   }
 
   /** A snapshot of the state as it is now, made while others have their turns in between. */
   async snapshotAtLeisure(rest: () => Promise<void>): Promise<Snapshot> {
-    const { appliedIndex: index, appliedTerm: term, confState: conf, state } = this;
-    return { index, term, conf, data: await encodeStateAtLeisure(state, rest) };
+    const { appliedIndex: index, appliedTerm: term, state } = this;
+    return { index, term, conf: state.membership.configuration(), data: await encodeStateAtLeisure(state, rest) };
   }
 
   /** Takes over the state of a snapshot; throws SnapshotCorruptError. */
@@ -54,19 +53,16 @@ export class EntryApplier implements SnapshotSource {
     this.state = decodeState(snapshot.data);
     this.appliedIndex = snapshot.index;
     this.appliedTerm = snapshot.term;
-    this.confState = snapshot.conf;
     this.#listener.stateReplaced();
   }
 
-  /** Applies entries; those that a snapshot covered are passed over. */
-  apply(entries: readonly Entry[], raft: RaftNode): void {
-    for (const entry of entries) {
-      if (entry.index <= this.appliedIndex) continue;
-      if (entry.kind === 'conf') this.#applyConf(entry, raft);
-      else if (entry.data !== '') this.#applyRequest(entry);
-      this.appliedIndex = entry.index;
-      this.appliedTerm = entry.term;
-    }
+  /** Returns the new configuration if the entry changed the membership. */
+  apply(entry: Entry): Configuration | undefined {
+    const configuration = entry.kind === 'conf' ? this.#applyChange(decodeChange(entry.data)) : undefined;
+    if (entry.kind === 'normal' && entry.data !== '') this.#applyRequest(entry);
+    this.appliedIndex = entry.index;
+    this.appliedTerm = entry.term;
+    return configuration;
   }
 
   #applyRequest(entry: Entry): void {
@@ -75,18 +71,11 @@ export class EntryApplier implements SnapshotSource {
     this.#listener.requestApplied(request, outcome, outcome.events);
   }
 
-  #applyConf(entry: Entry, raft: RaftNode): void {
-    const change = decodeConfChange(entry.data);
-    const context = change.context === undefined ? undefined : (JSON.parse(change.context) as ChangeContext);
-    if (context) {
-      const error = this.#changeError(context);
-      if (error) return this.#listener.changeApplied(context, error);
-    }
-    // While the core takes note it may send snapshots, which must still be those of the entry before.
-    const confState = raft.applyConfChange(change);
-    if (context) this.state.applyChange(context);
-    this.confState = confState;
-    if (context) this.#listener.changeApplied(context, undefined);
+  #applyChange(change: ChangeContext): Configuration | undefined {
+    const error = this.#changeError(change);
+    if (!error) this.state.applyChange(change);
+    this.#listener.changeApplied(change, error);
+    return error ? undefined : this.state.membership.configuration();
   }
 
   #changeError(context: ChangeContext): Error | undefined {

@@ -3,11 +3,10 @@
  * member was removed, as etcd's createConfigChangeEnts writes it. All entries stay, since this log learns only with its next entry that
  * the last ones were committed, and nothing that was acknowledged may go.
  */
-import { decodeConfChange, encodeConfChange, type Entry } from '#raft';
+import type { Entry } from '#raft';
 import type { Bootstrap } from './bootstrap.ts';
 import type { DataDirectory } from './data-directory.ts';
-import { raftIdOf } from './membership.ts';
-import { memberChange, type ChangeContext } from './requests.ts';
+import { decodeChange, encodeChange } from './requests.ts';
 import { decodeState } from './state-image.ts';
 import { StateMachine } from './state-machine.ts';
 import { Wal } from './wal.ts';
@@ -15,11 +14,7 @@ import { Wal } from './wal.ts';
 /** The members at the end of a log. */
 function membersOf({ snapshot, entries }: Bootstrap): StateMachine['membership'] {
   const state = snapshot ? decodeState(snapshot.data) : new StateMachine();
-  for (const entry of entries) {
-    if (entry.kind !== 'conf') continue;
-    const { context } = decodeConfChange(entry.data);
-    if (context !== undefined) state.applyChange(JSON.parse(context) as ChangeContext);
-  }
+  for (const { kind, data } of entries) if (kind === 'conf') state.applyChange(decodeChange(data));
   return state.membership;
 }
 
@@ -31,11 +26,12 @@ export async function forceNewCluster(start: Bootstrap, { log }: Pick<DataDirect
   const others = membersOf(start)
     .list()
     .filter(({ id }) => id !== identity.memberId);
-  const removals = others.map((member, at): Entry => {
-    const context: ChangeContext = { id: '', kind: 'remove', member };
-    const change = { transition: 'auto', changes: [memberChange(context, raftIdOf(member.id))], context: JSON.stringify(context) } as const;
-    return { index: last + 1 + at, term, kind: 'conf', data: encodeConfChange(change) };
-  });
+  const removals = others.map((member, at): Entry => ({
+    index: last + 1 + at,
+    term,
+    kind: 'conf',
+    data: encodeChange({ id: '', kind: 'remove', member }),
+  }));
   const hardState = { term, vote: 0, commit: last + removals.length };
   await new Wal(log, identity, base).append(removals, hardState, last + 1);
   return { ...start, hardState, entries: [...entries, ...removals] };

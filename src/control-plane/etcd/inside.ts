@@ -1,7 +1,7 @@
 /** What a member tells the lab of its inside when it is asked: log, disk, watchers, leases, clients. It reads, and changes nothing. */
 import type { etcd, etcdInside } from '#contracts';
-import { decodeConfChange, type Entry } from '#raft';
-import { decodeRequest, type ChangeContext } from './requests.ts';
+import type { Entry } from '#raft';
+import { decodeChange, decodeRequest } from './requests.ts';
 import type { ClientRegister } from './server/client-register.ts';
 import type { WatchServer } from './server/watch.ts';
 import type { StartedMember } from './start-member.ts';
@@ -27,9 +27,8 @@ function stepText(step: etcd.RequestOp): string {
 function requestText({ kind, data }: Entry): string {
   if (data === '') return '';
   if (kind === 'conf') {
-    const { context } = decodeConfChange(data);
-    const change = context ? (JSON.parse(context) as ChangeContext) : undefined;
-    return change ? `member ${change.kind} ${change.member.id}` : 'member';
+    const change = decodeChange(data);
+    return `member ${change.kind} ${change.member.id}`;
   }
   const request = decodeRequest(data);
   if ('compaction' in request) return `compaction ${request.compaction.revision}`;
@@ -40,33 +39,31 @@ function requestText({ kind, data }: Entry): string {
   return 'auth' in request ? 'auth' : stepText(request);
 }
 
-function entriesAt({ member, mirror }: InsideParts, indexes: readonly number[]): etcdInside.Entry[] {
-  if (indexes.length === 0) return [];
-  const { log, firstIndex } = member.raft.view();
+function entriesAt({ member: { raft } }: InsideParts, indexes: readonly number[]): etcdInside.Entry[] {
   return indexes.slice(0, LISTED_MAX).flatMap((index) => {
-    const entry = log[index - firstIndex];
+    const entry = raft.entryAt(index);
     if (!entry) return [];
-    const isOnDisk = index <= mirror.lastIndex() && mirror.term(index) === entry.term;
+    const isOnDisk = index <= raft.durableIndex;
     return { index, term: entry.term, isOnDisk, request: requestText(entry).slice(0, REQUEST_LETTERS_MAX) };
   });
 }
 
 /** The member as it is now. */
 export function insideOf(parts: InsideParts, { indexes = [] }: etcdInside.Question = {}): etcdInside.Member {
-  const { member, mirror, loop, watch, register, snapshotCount } = parts;
-  const { role, term, commit, firstIndex, lastIndex } = member.raft.view();
+  const { member, loop, watch, register, snapshotCount } = parts;
+  const { role, term, commit, firstIndex, lastIndex } = member.raft;
   const { store, lessor } = member.state;
   const watched = watch.watchedKeys;
   const leases = lessor.list().slice(0, LISTED_MAX);
   return {
-    role: member.isLearner ? 'learner' : role === 'preCandidate' ? 'pre-candidate' : role,
+    role,
     term,
     commit,
     applied: member.applier.appliedIndex,
     firstIndex,
     lastIndex,
     entries: entriesAt(parts, indexes),
-    walIndex: mirror.lastIndex(),
+    walIndex: member.raft.durableIndex,
     snapshotIndex: loop.snapshotIndex,
     snapshotCount,
     sizeBytes: store.size,

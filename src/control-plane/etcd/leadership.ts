@@ -1,5 +1,5 @@
 /** What a change of leader means for a member, and how a leader hands over to another member. */
-import type { Ready } from '#raft';
+import type { Role } from '#raft';
 import { etcdError } from './errors.ts';
 import { LeaseExpiry } from './lease/expiry.ts';
 import type { MemberCore } from './member-core.ts';
@@ -8,27 +8,38 @@ import { raftIdOf } from './membership.ts';
 export class Leadership {
   /** Only the leader expires leases. */
   readonly expiry = new LeaseExpiry();
-  #lastLead = 0;
+  #lastLeader = 0;
+  #lastRole: Role = 'follower';
 
   constructor(
     private readonly member: MemberCore,
     private readonly onElected: () => void,
   ) {}
 
-  /** Handles a change of the member's role or of its leader. */
-  changed({ lead, role }: NonNullable<Ready['softState']>): void {
+  /** Handles a change of the member's role or of its leader, and returns whether there was one. */
+  update(): boolean {
+    const { leader } = this.member.raft;
+    // etcd's log calls a learner a follower.
+    const role = this.member.raft.role === 'learner' ? 'follower' : this.member.raft.role;
+    if (leader === this.#lastLeader && role === this.#lastRole) return false;
     const { metrics, telemetry, settings, leaderId } = this.member;
-    if (lead !== 0 && lead !== this.#lastLead) {
+    if (leader !== 0 && leader !== this.#lastLeader) {
       metrics.leaderChanges.add();
       this.onElected();
     }
-    this.#lastLead = lead;
-    metrics.hasLeader.set(lead === 0 ? 0 : 1);
+    this.#lastLeader = leader;
+    this.#lastRole = role;
+    metrics.hasLeader.set(leader === 0 ? 0 : 1);
     metrics.isLeader.set(role === 'leader' ? 1 : 0);
     if (role !== 'leader') this.expiry.demote();
     else if (!this.expiry.isPrimary) this.restartLeases();
-    const message = lead === 0 ? 'raft.node: lost leader' : 'raft.node: elected leader';
-    telemetry.log('info', message, { 'local-member-id': settings.memberId, leader: leaderId, role });
+    const message = leader === 0 ? 'raft.node: lost leader' : 'raft.node: elected leader';
+    telemetry.log('info', message, {
+      'local-member-id': settings.memberId,
+      leader: leaderId,
+      role: role === 'pre-candidate' ? 'preCandidate' : role,
+    });
+    return true;
   }
 
   /** Gives every lease its full TTL, because a new leader doesn't know when they were last renewed. */
@@ -42,9 +53,9 @@ export class Leadership {
     const { raft, loop, clock, settings } = this.member;
     const target = raftIdOf(targetId);
     const deadlineMs = clock.monotonicMs() + settings.requestTimeoutMs;
-    raft.transferLeader(target);
+    raft.transferLeadership(target);
     loop.wake();
-    while (raft.view().lead !== target) {
+    while (raft.leader !== target) {
       if (clock.monotonicMs() >= deadlineMs) throw etcdError('timeoutLeaderTransfer');
       await clock.sleep(settings.heartbeatMs / 2);
     }

@@ -2,7 +2,7 @@
  * Linearizable reads by read index: all reads that came while one confirmation was under way share the next one. A read may be made
  * once this member has applied the index that was confirmed. After etcd's linearizableReadLoop.
  */
-import type { ReadState } from '#raft';
+import type { ConfirmedRead } from '#raft';
 import { etcdError } from './errors.ts';
 
 interface Reader {
@@ -64,7 +64,7 @@ export class LinearizableReads {
   }
 
   /** Takes confirmations, then lets go what `appliedIndex` allows. */
-  confirm(states: readonly ReadState[], appliedIndex: number, nowMs: number): void {
+  confirm(states: readonly ConfirmedRead[], appliedIndex: number, nowMs: number): void {
     for (const state of states) {
       if (state.ctx !== this.#round?.ctx) continue;
       this.#confirmed.push({ index: state.index, readers: this.#round.readers });

@@ -1,11 +1,11 @@
 /** What the parts of a member share: its settings, the Raft core, the replicated state and the transport to its peers. */
 import type { Clock, Peer, Random, Telemetry } from '#host';
-import type { Message, RaftNode } from '#raft';
+import type { Message, Raft } from '#raft';
 import type { Release } from '#releases';
 import type { EntryApplier } from './entry-applier.ts';
 import type { MemberMetrics } from './metrics.ts';
 import type { Transport } from './peer-transport.ts';
-import type { ReadyLoop } from './ready-loop.ts';
+import type { RaftLoop } from './raft-loop.ts';
 import type { StateMachine } from './state-machine.ts';
 
 /** The settings of a running member. */
@@ -14,8 +14,6 @@ export interface MemberSettings {
   readonly clusterId: string;
   readonly memberId: string;
   readonly name: string;
-  /** The peers reported this when the member joined. It applies until the member finds itself in its own log. */
-  readonly isAnnouncedAsLearner: boolean;
   /** The map shows this, because a member without fsync can lose acknowledged writes. */
   readonly isFsyncOff: boolean;
   readonly clientUrls: readonly string[];
@@ -35,8 +33,8 @@ export interface MemberCore {
   readonly random: Random;
   readonly telemetry: Telemetry;
   readonly metrics: MemberMetrics;
-  readonly raft: RaftNode;
-  readonly loop: Pick<ReadyLoop, 'wake' | 'gather' | 'afterTurn'>;
+  readonly raft: Raft;
+  readonly loop: Pick<RaftLoop, 'wake' | 'gather' | 'afterTurn'>;
   readonly transport: Transport;
   readonly applier: EntryApplier;
   /** It records elections (election-tracing.ts). */

@@ -1,31 +1,43 @@
-/** Mirrors the member's Raft role into its lifecycle machine, and publishes the member's state and facts for the map. */
+/** Runs the member's state machine, which decides its Raft role, and publishes the member's state and facts for the map. */
+import type { management } from '#contracts';
 import type { Clock, ComponentFacts, Telemetry } from '#host';
 import { etcdMemberMachine, startProcessLifecycle, type LifecycleActor } from '#lifecycle';
+import type { Role, RoleEvent, RoleMachine } from '#raft';
 
 /** What the map shows of a member besides its state. */
 interface MemberFacts extends ComponentFacts {
   readonly raft: NonNullable<ComponentFacts['raft']>;
 }
 
-const ROLE_EVENTS = {
-  learner: 'LEARNER',
-  follower: 'FOLLOWER',
-  'pre-candidate': 'PRE_CANDIDATE',
-  candidate: 'CANDIDATE',
-  leader: 'LEADER',
-} as const;
-
 const END_STATES: readonly string[] = ['removed', 'corrupt', 'stopped'];
 
-export class MemberLifecycle {
+/** `lab.machines.lifecycles` names a change of role after the new role, and gives the term in which the member has it. */
+function namedAfterRole(transition: management.LifecycleTransition): management.LifecycleTransition {
+  const { to, event, detail } = transition;
+  const role = to.split('.')[1];
+  if (!role) return transition;
+  const startsTerm = role === 'candidate' && event !== 'ALARM_DISARMED';
+  const term = Number(detail?.['term']) + (startsTerm ? 1 : 0);
+  return { ...transition, event: role.toUpperCase().replace('-', '_'), cause: event, detail: { term } };
+}
+
+export class MemberLifecycle implements RoleMachine {
   readonly #actor: LifecycleActor<typeof etcdMemberMachine>;
   readonly #telemetry: Telemetry;
+  #joinsAs: Role = 'follower';
   #published = '';
 
-  constructor(clock: Clock, telemetry: Telemetry) {
+  constructor(clock: Clock, telemetry: Telemetry, hasPreVote: boolean) {
     this.#telemetry = telemetry;
-    const onState = (state: string): void => telemetry.report({ type: 'etcd-member', state });
-    this.#actor = startProcessLifecycle(etcdMemberMachine, { kind: 'etcd-member', name: 'etcd', clock, telemetry, onState });
+    this.#actor = startProcessLifecycle(etcdMemberMachine, {
+      kind: 'etcd-member',
+      name: 'etcd',
+      clock,
+      telemetry,
+      input: { hasPreVote },
+      onState: (state) => telemetry.report({ type: 'etcd-member', state }),
+      describeTransition: namedAfterRole,
+    });
   }
 
   /** A member that has ended answers no more requests. */
@@ -33,18 +45,42 @@ export class MemberLifecycle {
     return END_STATES.includes(this.#actor.state);
   }
 
-  send(type: 'RECOVERED' | 'REMOVED' | 'CORRUPT' | 'EXITED'): void {
+  get role(): Role {
+    const { value } = this.#actor.getSnapshot();
+    return typeof value === 'string' ? this.#joinsAs : (String(Object.values(value)[0]).replace('_', '') as Role);
+  }
+
+  recovered(isLearner: boolean): void {
+    if (isLearner) this.#joinsAs = 'learner';
+    this.#actor.send({ type: 'RECOVERED' });
+  }
+
+  send(type: 'REMOVED' | 'CORRUPT' | 'EXITED'): void {
     this.#actor.send({ type });
   }
 
+  decide(type: RoleEvent, term: number): Role | undefined {
+    this.#join(term);
+    if (!this.#actor.getSnapshot().can({ type })) return undefined;
+    this.#actor.send({ type, detail: { term } });
+    return this.role;
+  }
+
   /** This runs on every tick, so it sends an event and publishes facts only when they have changed. */
-  mirror(facts: MemberFacts, isOutOfSpace: boolean): void {
+  publish(facts: MemberFacts, isOutOfSpace: boolean): void {
     const { role, term, commit, applied } = facts.raft;
-    if (this.#actor.state !== (isOutOfSpace ? 'no-space' : `serving.${role}`))
-      this.#actor.send(isOutOfSpace ? { type: 'NO_SPACE' } : { type: ROLE_EVENTS[role], detail: { term } });
+    this.#join(term);
+    if (isOutOfSpace !== (this.#actor.state === 'no-space'))
+      this.#actor.send(isOutOfSpace ? { type: 'NO_SPACE' } : { type: 'ALARM_DISARMED', detail: { term } });
     const position = `${role} ${term} ${commit} ${applied}`;
     if (position === this.#published) return;
     this.#published = position;
     this.#telemetry.facts(facts);
+  }
+
+  /** A member has joined once it ticks or hears from its peers. */
+  #join(term: number): void {
+    if (this.#actor.state !== 'joining') return;
+    this.#actor.send({ type: this.#joinsAs === 'learner' ? 'ADDED_AS_LEARNER' : 'JOINED', detail: { term } });
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { etcd } from '#contracts';
 import type { Clock, Random, RpcCall, Telemetry } from '#host';
-import type { RaftNode, ReadState, Ready } from '#raft';
+import type { ConfirmedRead, Raft } from '#raft';
 import { errorMessage } from '#stdlib';
 import { SimpleTokens } from './auth/simple-tokens.ts';
 import { ElectionTracing } from './election-tracing.ts';
@@ -16,7 +16,7 @@ import type { MemberMetrics } from './metrics.ts';
 import type { Transport } from './peer-transport.ts';
 import { syncPeers } from './peers.ts';
 import { PendingRequests } from './pending-requests.ts';
-import type { ReadyLoop } from './ready-loop.ts';
+import type { RaftLoop } from './raft-loop.ts';
 import { CHANGE_LOGS, type ChangeContext, type NewRequest } from './requests.ts';
 import type { StateMachine } from './state-machine.ts';
 import { versionMonitor } from './version-monitor.ts';
@@ -44,8 +44,8 @@ export class EtcdMember implements MemberCore {
   readonly elections: ElectionTracing = new ElectionTracing(this);
   /** Resolves with the exit code: 0 if the member was stopped or removed, and 1 if it can't continue. */
   readonly ended: Promise<number>;
-  raft!: RaftNode;
-  loop!: ReadyLoop;
+  raft!: Raft;
+  loop!: RaftLoop;
   transport!: Transport;
   /** Whether the member has begun to serve clients. */
   hasStarted = false;
@@ -76,7 +76,7 @@ export class EtcdMember implements MemberCore {
   }
 
   /** These three are created after the member, because they call back into it. */
-  attach(raft: RaftNode, loop: ReadyLoop, transport: Transport): void {
+  attach(raft: Raft, loop: RaftLoop, transport: Transport): void {
     this.raft = raft;
     this.loop = loop;
     this.transport = transport;
@@ -86,21 +86,21 @@ export class EtcdMember implements MemberCore {
     return this.applier.state;
   }
   get leaderId(): string {
-    const { lead } = this.raft.view();
-    return lead === 0 ? '0' : (this.state.membership.idOf(lead) ?? '0');
+    const { leader } = this.raft;
+    return leader === 0 ? '0' : (this.state.membership.idOf(leader) ?? '0');
   }
   get isLeader(): boolean {
-    return this.raft.view().role === 'leader';
+    return this.raft.role === 'leader';
   }
   get isLearner(): boolean {
-    return this.state.membership.get(this.settings.memberId)?.isLearner ?? this.settings.isAnnouncedAsLearner;
+    return this.raft.role === 'learner';
   }
   get hasEnded(): boolean {
     return this.#lifecycle.hasEnded;
   }
 
   headerAt(revision: number): etcd.ResponseHeader {
-    return { clusterId: this.settings.clusterId, memberId: this.settings.memberId, revision, raftTerm: this.raft.view().term };
+    return { clusterId: this.settings.clusterId, memberId: this.settings.memberId, revision, raftTerm: this.raft.term };
   }
   /** Returns a response header at the current revision. */
   header(): etcd.ResponseHeader {
@@ -122,10 +122,9 @@ export class EtcdMember implements MemberCore {
   /** Starts ticking. Calls `onCaughtUp` once the entries that were committed before the start are applied. */
   start(onCaughtUp: () => void): void {
     this.#onCaughtUp = onCaughtUp;
-    this.#lifecycle.send('RECOVERED');
     this.loop.wake();
     this.clock.every(this.settings.heartbeatMs, () => this.#tick(), { slackMs: () => this.#tickSlackMs() });
-    this.#checkCaughtUp(this.raft.view().commit);
+    this.#checkCaughtUp(this.raft.commit);
   }
 
   stop(code: number): void {
@@ -151,17 +150,16 @@ export class EtcdMember implements MemberCore {
     this.stop(1);
   }
 
-  /** The ready loop calls this when the role or the leader has changed. */
-  leadershipChanged(ready: Ready): void {
-    this.leadership.changed(ready.softState!);
+  checkLeadership(): void {
+    if (!this.leadership.update()) return;
     this.elections.roleChanged();
-    this.#mirrorRaft();
+    this.#publishFacts();
   }
 
-  /** The ready loop calls this at the end of each round. */
-  roundApplied(readStates: readonly ReadState[]): void {
-    const { commit } = this.raft.view();
-    this.requests.roundApplied(readStates);
+  /** The Raft loop calls this at the end of each round. */
+  roundApplied(reads: readonly ConfirmedRead[]): void {
+    const { commit } = this.raft;
+    this.requests.roundApplied(reads);
     this.#checkCaughtUp(commit);
     this.metrics.proposalsCommitted.set(commit);
     this.metrics.proposalsApplied.set(this.applier.appliedIndex);
@@ -179,8 +177,8 @@ export class EtcdMember implements MemberCore {
    * before the election timeout. Otherwise one candidate's request would wake the other followers and make them campaign too.
    */
   #tickSlackMs(): number {
-    const { role, lead, electionElapsed } = this.raft.view();
-    return role === 'follower' && lead !== 0 && electionElapsed === 0 ? FOLLOWER_SLACK_TICKS * this.settings.heartbeatMs : 0;
+    const { role, leader, ticksWaited } = this.raft;
+    return role !== 'leader' && leader !== 0 && ticksWaited === 0 ? FOLLOWER_SLACK_TICKS * this.settings.heartbeatMs : 0;
   }
 
   #tick(): void {
@@ -189,16 +187,15 @@ export class EtcdMember implements MemberCore {
     this.transport.tick();
     this.requests.expire();
     this.loop.wake();
-    this.#mirrorRaft();
+    this.#publishFacts();
   }
 
-  #mirrorRaft(): void {
-    const { role, term, commit } = this.raft.view();
+  #publishFacts(): void {
+    const { role, term, commit } = this.raft;
     const { memberId, isFsyncOff, electionMs } = this.settings;
-    const shownRole = this.isLearner ? 'learner' : role === 'preCandidate' ? 'pre-candidate' : role;
-    const raft = { role: shownRole, term, commit, applied: this.applier.appliedIndex } as const;
+    const raft = { role, term, commit, applied: this.applier.appliedIndex } as const;
     const facts = { leader: role === 'leader', raft, revision: this.state.store.revision, memberId, electionMs };
-    this.#lifecycle.mirror(isFsyncOff ? { ...facts, isFsyncOff } : facts, this.state.hasAlarm('NOSPACE'));
+    this.#lifecycle.publish(isFsyncOff ? { ...facts, isFsyncOff } : facts, this.state.hasAlarm('NOSPACE'));
   }
 
   #requestApplied(...[request, outcome, events]: Parameters<ApplyListener['requestApplied']>): void {

@@ -3,7 +3,7 @@
  * core; the number is the low 52 bits of the id. Pure; changes come from applied entries only.
  */
 import type { etcd } from '#contracts';
-import type { RaftId } from '#raft';
+import type { Configuration, RaftId } from '#raft';
 import { etcdError } from './errors.ts';
 
 type Member = etcd.Member;
@@ -46,6 +46,12 @@ export class Membership {
 
   voters(): Member[] {
     return this.list().filter((member) => !member.isLearner);
+  }
+
+  /** Returns the members as Raft knows them. */
+  configuration(): Configuration {
+    const ids = (members: Member[]): RaftId[] => members.map(({ id }) => raftIdOf(id)).sort((one, other) => one - other);
+    return { voters: ids(this.voters()), learners: ids(this.list().filter(({ isLearner }) => isLearner)) };
   }
 
   /** Adds a member, or (for a learner that is there) gives it its vote. */

@@ -1,6 +1,6 @@
 /**
  * Messages between members: one stream per direction and peer on port 2380, redialled with growing pauses, silent streams given up.
- * Messages that cannot leave are dropped and reported; Raft sends again. After etcd's rafthttp, whose snapshot channel has no
+ * Messages that cannot leave are dropped; Raft sends again. After etcd's rafthttp, whose snapshot channel has no
  * counterpart: a snapshot is a message like others.
  */
 import type { raftPeer } from '#contracts';
@@ -23,8 +23,6 @@ const REDIAL_MS_MAX = 1_000;
 
 /** What the transport tells the member. */
 export interface TransportEvents {
-  unreachable(peer: RaftId): void;
-  snapshotSent(peer: RaftId, status: 'finished' | 'failed'): void;
   /** The peer says that this member was removed from the cluster. */
   removed(): void;
   /** The cluster of the peer is another one, or another fault that someone should see. */
@@ -60,7 +58,6 @@ class Peer {
 
   constructor(
     readonly id: string,
-    readonly raftId: RaftId,
     readonly url: string,
     private readonly settings: TransportSettings,
     private readonly events: TransportEvents,
@@ -107,7 +104,6 @@ class Peer {
   }
 
   #dropConnection(): void {
-    const hadSnapshot = this.#queue.some(({ messages }) => messages.some((message) => (message as Message).type === 'snapshot'));
     this.#queue = [];
     this.#isSending = false;
     this.#sendingSinceMs = undefined;
@@ -115,8 +111,6 @@ class Peer {
     this.#stream = undefined;
     this.#client?.close();
     this.#client = undefined;
-    this.events.unreachable(this.raftId);
-    if (hadSnapshot) this.events.snapshotSent(this.raftId, 'failed');
   }
 
   #envelope(messages: readonly Message[]): PeerEnvelope {
@@ -124,13 +118,7 @@ class Peer {
   }
 
   send(messages: readonly Message[]): void {
-    const hasSnapshot = messages.some((message) => message.type === 'snapshot');
-    if (!this.#stream || this.#queue.length >= QUEUE_ENVELOPES_MAX) {
-      this.events.unreachable(this.raftId);
-      if (hasSnapshot) this.events.snapshotSent(this.raftId, 'failed');
-      return;
-    }
-    this.#enqueue(this.#envelope(messages));
+    if (this.#stream && this.#queue.length < QUEUE_ENVELOPES_MAX) this.#enqueue(this.#envelope(messages));
   }
 
   #enqueue(envelope: PeerEnvelope): void {
@@ -148,8 +136,6 @@ class Peer {
         if (attempt !== this.#attempt) return;
         this.#sendingSinceMs = undefined;
         this.#sentMs = this.settings.clock.monotonicMs();
-        if (envelope.messages.some((message) => (message as Message).type === 'snapshot'))
-          this.events.snapshotSent(this.raftId, 'finished');
       }
       if (attempt === this.#attempt) this.#isSending = false;
     } catch (error) {
@@ -194,7 +180,7 @@ export class PeerTransport {
     const present = this.#peers.get(raftId);
     if (url === undefined || present?.url === url) return;
     present?.stop();
-    this.#peers.set(raftId, new Peer(id, raftId, url, this.#settings, this.#events));
+    this.#peers.set(raftId, new Peer(id, url, this.#settings, this.#events));
   }
 
   removePeer(raftId: RaftId): void {

@@ -16,7 +16,7 @@ export function receiveFromPeer({ state, settings, transport, raft, loop, electi
   const messages = envelope.messages as readonly Message[];
   for (const message of messages) {
     elections.received(message);
-    raft.step(message);
+    raft.receive(message);
   }
   if (messages.every((message) => 'entries' in message && message.entries.length > 0)) loop.gather();
   else loop.wake();

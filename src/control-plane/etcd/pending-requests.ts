@@ -1,15 +1,14 @@
 /** The requests that wait for Raft: writes and membership changes until they are applied, and reads until they are linearizable. */
 import type { etcd } from '#contracts';
 import type { RpcCall } from '#host';
-import type { ReadState } from '#raft';
+import type { ConfirmedRead } from '#raft';
 import { timeoutCause } from './connectivity.ts';
 import { etcdError } from './errors.ts';
 import { LinearizableReads } from './linearizable-reads.ts';
 import type { MemberCore } from './member-core.ts';
-import { raftIdOf } from './membership.ts';
 import { isLongerThan } from './mvcc/key-range.ts';
 import { Proposals } from './proposals.ts';
-import { encodeRequest, memberChange, type ChangeContext, type LogRequest, type NewRequest } from './requests.ts';
+import { encodeChange, encodeRequest, type ChangeContext, type LogRequest, type NewRequest } from './requests.ts';
 
 /** Requests are refused while more committed entries than this wait to be applied (etcd's maxGapBetweenApplyAndCommitIndex). */
 const APPLY_GAP_MAX = 5_000;
@@ -30,7 +29,7 @@ export class PendingRequests {
     this.#nonce = `${memberId}-${[...member.random.bytes(8)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}`;
     this.#proposals = new Proposals(requestTimeoutMs);
     this.#reads = new LinearizableReads(this.#nonce, requestTimeoutMs, (ctx) => {
-      member.raft.readIndex(ctx);
+      member.raft.read(ctx);
       member.loop.wake();
     });
   }
@@ -39,7 +38,7 @@ export class PendingRequests {
   async propose<Response>(request: NewRequest, { traceparent, signal, peer }: Partial<RpcCall> = {}): Promise<Response> {
     const { hasEnded, raft, loop, telemetry, metrics, settings, clock, elections } = this.#member;
     if (hasEnded) throw etcdError('stopped');
-    const { commit, applied } = raft.view();
+    const { commit, applied } = raft;
     if (commit > applied + APPLY_GAP_MAX) throw etcdError('tooManyRequests');
     const id = this.#nextId();
     const span = traceparent === undefined ? undefined : telemetry.span('etcdserver.propose', {}, traceparent);
@@ -47,7 +46,7 @@ export class PendingRequests {
     if (isLongerThan(data, settings.maxRequestBytes)) throw etcdError('requestTooLarge');
     metrics.proposalsPending.set(this.#proposals.pendingCount + 1);
     const startedMs = clock.monotonicMs();
-    const response = this.#proposals.propose(id, startedMs, () => raft.propose(data), signal);
+    const response = this.#proposals.propose(id, startedMs, () => raft.propose('normal', data), signal);
     loop.gather();
     try {
       const result = (await response) as Response;
@@ -65,8 +64,7 @@ export class PendingRequests {
   async proposeChange(kind: ChangeContext['kind'], member: etcd.Member): Promise<etcd.Member[]> {
     const { raft, loop, clock } = this.#member;
     const context: ChangeContext = { id: this.#nextId(), kind, member };
-    const change = { transition: 'auto', changes: [memberChange(context, raftIdOf(member.id))], context: JSON.stringify(context) } as const;
-    const response = this.#proposals.propose(context.id, clock.monotonicMs(), () => raft.proposeConfChange(change));
+    const response = this.#proposals.propose(context.id, clock.monotonicMs(), () => raft.propose('conf', encodeChange(context)));
     loop.wake();
     return (await response) as etcd.Member[];
   }
@@ -91,11 +89,11 @@ export class PendingRequests {
   }
 
   /** Releases the requests that were waiting for a leader, or for an index that is now applied. */
-  roundApplied(readStates: readonly ReadState[]): void {
-    const { raft, applier, clock, metrics } = this.#member;
-    const { term, lead } = raft.view();
-    if (lead !== 0) this.#proposals.leaderKnown();
-    this.#reads.confirm(readStates, applier.appliedIndex, clock.monotonicMs());
+  roundApplied(reads: readonly ConfirmedRead[]): void {
+    const { raft, loop, applier, clock, metrics } = this.#member;
+    const { term, leader } = raft;
+    if (leader !== 0 && this.#proposals.submitWaiting()) loop.wake();
+    this.#reads.confirm(reads, applier.appliedIndex, clock.monotonicMs());
     if (this.#committedInTerm !== term && applier.appliedTerm === term) {
       this.#committedInTerm = term;
       this.#reads.retry();

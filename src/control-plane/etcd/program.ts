@@ -175,12 +175,11 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
 /** Hands leadership over, as etcd does before it stops, so that the cluster need not wait for an election. */
 async function shutDown(process: Process, member: EtcdMember, signal: string): Promise<void> {
   process.telemetry.log('info', 'received signal; shutting down', { signal: signal === 'INT' ? 'interrupt' : 'terminated' });
-  const { progress } = member.raft.view();
   const own = member.settings.memberId;
   const [target] = member.state.membership
     .voters()
     .filter(({ id }) => id !== own)
-    .map(({ id }) => ({ id, match: progress.get(raftIdOf(id))?.match ?? 0 }))
+    .map(({ id }) => ({ id, match: member.raft.matchIndex(raftIdOf(id)) }))
     .sort((one, other) => other.match - one.match);
   if (member.isLeader && target) {
     try {

@@ -3,7 +3,7 @@
  * known waits for one; an answer that does not come in time ends in etcd's timeout errors, and may still take effect later.
  */
 import { RpcError } from '#host';
-import { isDropped, type ProposalOutcome } from '#raft';
+import type { ProposalOutcome } from '#raft';
 import { etcdError } from './errors.ts';
 
 /** What is done to bring one request into the log. */
@@ -52,15 +52,16 @@ export class Proposals {
     const outcome = submit();
     if (outcome === 'no-leader') this.#withoutLeader.set(id, submit);
     else if (outcome === 'removed') this.settle(id, undefined, etcdError('stopped'));
-    else if (isDropped(outcome)) this.settle(id, undefined, new RpcError('Unknown', 'raft proposal dropped'));
+    else if (outcome === 'transferring') this.settle(id, undefined, new RpcError('Unknown', 'raft proposal dropped'));
   }
 
-  /** A leader is known: what waited for one is submitted now. */
-  leaderKnown(): void {
-    if (this.#withoutLeader.size === 0) return;
+  /** Submits the requests that waited for a leader, and returns whether there were any. */
+  submitWaiting(): boolean {
+    if (this.#withoutLeader.size === 0) return false;
     const waiting = this.#withoutLeader;
     this.#withoutLeader = new Map();
     for (const [id, submit] of waiting) this.#submit(id, submit);
+    return true;
   }
 
   /** Tells the caller of a request, if there is one here, what became of it. */

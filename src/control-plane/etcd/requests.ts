@@ -1,6 +1,5 @@
 /** What goes through the log: the requests of clients and of members themselves, as text. After etcd's InternalRaftRequest. */
 import type { etcd } from '#contracts';
-import { encodeConfChange, type MemberChange } from '#raft';
 import type { AuthChange, AuthInfo } from './auth/auth-requests.ts';
 import { raftIdOf } from './membership.ts';
 
@@ -32,7 +31,7 @@ export type LogRequest = { readonly trace?: string | undefined; readonly id: str
 /** A request without its id, as it is handed to the member. */
 export type NewRequest = LogRequest extends infer Request ? (Request extends unknown ? Omit<Request, 'id'> : never) : never;
 
-/** What a membership entry says beyond the change of the configuration itself. */
+/** A change of the membership, as the log holds it. */
 export interface ChangeContext {
   readonly id: string;
   readonly kind: 'add' | 'promote' | 'remove' | 'update';
@@ -72,22 +71,13 @@ export function decodeRequest(data: string): LogRequest {
   return request;
 }
 
-/** What the consensus core is told for a change of the membership. */
-export function memberChange(context: ChangeContext, raftId: number): MemberChange {
-  switch (context.kind) {
-    case 'add':
-      return { type: context.member.isLearner ? 'learner' : 'voter', id: raftId };
-    case 'promote':
-      return { type: 'voter', id: raftId };
-    case 'remove':
-      return { type: 'remove', id: raftId };
-    case 'update':
-      return { type: 'update', id: raftId };
-  }
+/** Returns the data of a membership entry. Only `context` is read here, but earlier releases open the same log and need the rest. */
+export function encodeChange(context: ChangeContext): string {
+  const { kind, member } = context;
+  const type = kind === 'remove' || kind === 'update' ? kind : member.isLearner ? 'learner' : 'voter';
+  return JSON.stringify({ transition: 'auto', changes: [{ type, id: raftIdOf(member.id) }], context: JSON.stringify(context) });
 }
 
-/** Text of the entry that makes one of the first members a voter, the same on all of them. */
-export function bootstrapChange(member: etcd.Member): string {
-  const context: ChangeContext = { id: '', kind: 'add', member };
-  return encodeConfChange({ transition: 'auto', changes: [memberChange(context, raftIdOf(member.id))], context: JSON.stringify(context) });
+export function decodeChange(data: string): ChangeContext {
+  return JSON.parse((JSON.parse(data) as { context: string }).context) as ChangeContext;
 }

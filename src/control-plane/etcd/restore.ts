@@ -7,7 +7,7 @@ import { hashText, type Crypto, type Disk, type Files, type Random } from '#host
 import type { Release } from '#releases';
 import { openDataDirectory } from './data-directory.ts';
 import { clusterIdOf, memberIdOf, parseInitialCluster } from './identity.ts';
-import { Membership, raftIdOf } from './membership.ts';
+import { Membership } from './membership.ts';
 import { utf8Length } from './mvcc/key-range.ts';
 import { saveSnapshot } from './snapshot.ts';
 import { decodeState, encodeState } from './state-image.ts';
@@ -91,7 +91,7 @@ export async function restoreSnapshot(text: string, options: RestoreOptions, par
   const auth = old.auth.image();
   if (auth) state.auth.restore(auth);
   const index = members.length;
-  const conf = { voters: members.map(({ id }) => raftIdOf(id)), outgoing: [], learners: [], learnersNext: [], autoLeave: false };
+  const conf = membership.configuration();
   files.makeDirectory(dataDir, { recursive: true, mode: 0o700 });
   const directory = await openDataDirectory(files, disk, random, dataDir);
   await saveSnapshot(directory.snapshots, { index, term: 1, conf, data: encodeState(state) }, false, () => parts.yield());

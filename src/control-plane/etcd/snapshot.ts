@@ -4,7 +4,7 @@
  * package; there is no separate database file, the text holds everything.
  */
 import { hashText, type Records } from '#host';
-import type { ConfState, Snapshot } from '#raft';
+import type { Configuration, Snapshot } from '#raft';
 import { SnapshotCorruptError } from './state-image.ts';
 
 /** Characters per record: large enough to be quick, small enough for any database. */
@@ -13,7 +13,7 @@ const CHUNK_CHARACTERS = 256 * 1024;
 interface Description {
   readonly index: number;
   readonly term: number;
-  readonly conf: ConfState;
+  readonly conf: Configuration;
   readonly chunks: number;
   readonly hash: number;
   /** Whether a leader sent it; then the log before it does not count, unless it was begun anew after it. */
@@ -37,7 +37,9 @@ export function chunksOf(text: string, size: number = CHUNK_CHARACTERS): string[
 
 /** Makes a snapshot durable in place of the one before; `rest` gives others their turn while its text is gone through. */
 export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, rest: () => Promise<void>): Promise<void> {
-  const { index, term, conf, data } = snapshot;
+  const { index, term, data } = snapshot;
+  // Earlier releases open the same snapshot, and expect the fields of a joint configuration.
+  const conf = { ...snapshot.conf, outgoing: [], learnersNext: [], autoLeave: false };
   const chunks = chunksOf(data);
   let hash = hashText('');
   for (const [at, chunk] of chunks.entries()) {

@@ -1,6 +1,6 @@
 /** Puts a member together from its configuration, its disk and its network, and keeps its clock ticking. */
 import type { DialOptions, Process } from '#host';
-import { create, type RaftView } from '#raft';
+import { Raft } from '#raft';
 import { etcdVersionOf } from '#releases';
 import { errorMessage } from '#stdlib';
 import { bootstrap, type Bootstrap } from './bootstrap.ts';
@@ -13,8 +13,7 @@ import { MemberLifecycle } from './member-lifecycle.ts';
 import { raftIdOf } from './membership.ts';
 import { createMemberMetrics } from './metrics.ts';
 import { PEER_SILENCE_MS, PeerTransport, type Transport } from './peer-transport.ts';
-import { RaftLogMirror } from './raft-log-mirror.ts';
-import { ReadyLoop } from './ready-loop.ts';
+import { RaftLoop } from './raft-loop.ts';
 import { slowWorkWarning } from './slow-work.ts';
 import { SnapshotCorruptError } from './state-image.ts';
 import { traceAppend, traceApply } from './tracing.ts';
@@ -32,9 +31,7 @@ const SYNC_EXPECTED_MS = 200;
 /** A member that runs, and what is still to be done to make it known. */
 export interface StartedMember {
   readonly member: EtcdMember;
-  /** What is on its disk: the log, and the snapshot. */
-  readonly mirror: Pick<RaftLogMirror, 'lastIndex' | 'term'>;
-  readonly loop: Pick<ReadyLoop, 'snapshotIndex'>;
+  readonly loop: Pick<RaftLoop, 'snapshotIndex'>;
   /** Resolves when the member has told its name and addresses to the cluster; from then on it serves clients. */
   readonly published: Promise<void>;
 }
@@ -42,12 +39,7 @@ export interface StartedMember {
 /** What a member stands on once its disk is read. */
 export type MemberGround = Pick<Process, 'clock' | 'random' | 'telemetry' | 'yield'> & Partial<Pick<Process, 'checkpoint'>>;
 
-function createMember(
-  process: MemberGround,
-  config: EtcdConfig,
-  { identity, isLearner }: Bootstrap,
-  lifecycle: MemberLifecycle,
-): EtcdMember {
+function createMember(process: MemberGround, config: EtcdConfig, { identity }: Bootstrap, lifecycle: MemberLifecycle): EtcdMember {
   const metrics = createMemberMetrics(process.telemetry.metrics);
   metrics.quotaBytes.set(config.quotaBytes);
   const { clock, telemetry } = process;
@@ -55,7 +47,6 @@ function createMember(
   const settings = {
     ...identity,
     name,
-    isAnnouncedAsLearner: isLearner,
     isFsyncOff: config.isFsyncOff,
     clientUrls: advertiseClientUrls,
     heartbeatMs,
@@ -69,20 +60,25 @@ function createMember(
   return new EtcdMember({ settings, clock, random: process.random.fork('etcd'), telemetry, metrics, lifecycle });
 }
 
-async function restoreLog(
-  start: Bootstrap,
-  directory: Pick<DataDirectory, 'log'>,
-  member: EtcdMember,
-): Promise<{ wal: Wal; mirror: RaftLogMirror }> {
-  const { snapshot, hardState, entries, firstEntries } = start;
-  const wal = new Wal(directory.log, start.identity, start.base);
-  const mirror = new RaftLogMirror(snapshot, member.applier);
-  mirror.append(entries);
-  // Also where there are none: from now on this disk knows who it belongs to.
-  if (start.isFirst) await wal.append(firstEntries, hardState, 1);
-  mirror.append(firstEntries);
-  mirror.setHardState(hardState);
-  return { wal, mirror };
+function createRaft({ random }: MemberGround, config: EtcdConfig, start: Bootstrap, member: EtcdMember, roles: MemberLifecycle): Raft {
+  const chance = random.fork('raft');
+  const id = raftIdOf(start.identity.memberId);
+  const { index = 0, term = 0, conf = { voters: [], learners: [] } } = start.snapshot ?? {};
+  roles.recovered(start.isLearner || conf.learners.includes(id));
+  return new Raft(
+    {
+      id,
+      electionTicks: Math.floor(config.electionMs / config.heartbeatMs),
+      heartbeatTicks: 1,
+      checkQuorum: true,
+      random: () => chance.next(),
+      maxAppendLength: MESSAGE_BYTES_MAX,
+      maxAppendsInFlight: INFLIGHT_MAX,
+      roles,
+      snapshot: () => member.applier.snapshot(),
+    },
+    { ...start.hardState, snapshot: { index, term, conf }, entries: [...start.entries, ...start.firstEntries] },
+  );
 }
 
 function createTransport(
@@ -102,8 +98,6 @@ function createTransport(
     ...start.identity,
   };
   return new PeerTransport(settings, {
-    unreachable: (peer) => member.raft.reportUnreachable(peer),
-    snapshotSent: (peer, status) => member.raft.reportSnapshot(peer, status),
     removed: () => member.removed(),
     warning: (message, peerId, error) => process.telemetry.log('warning', message, { 'remote-peer-id': peerId, error }),
   });
@@ -134,8 +128,8 @@ function adjustTicks(process: MemberGround, config: EtcdConfig, member: EtcdMemb
 function campaignAgain({ clock }: MemberGround, config: EtcdConfig, member: EtcdMember): void {
   const deadlineMs = clock.monotonicMs() + config.electionMs;
   const attempt = (): void => {
-    const { role, lead } = member.raft.view();
-    if (lead !== 0 || role === 'candidate' || clock.monotonicMs() > deadlineMs) return;
+    const { role, leader } = member.raft;
+    if (leader !== 0 || role === 'candidate' || clock.monotonicMs() > deadlineMs) return;
     member.raft.campaign();
     member.loop.wake();
     clock.after(CAMPAIGN_AGAIN_MS, attempt);
@@ -166,7 +160,7 @@ async function publish(process: MemberGround, member: EtcdMember): Promise<void>
 
 /** Starts a member. Rejects where etcd refuses to start: corruption, a configuration that does not fit, no peer to join. */
 export async function startMember(process: Process, config: EtcdConfig, dialOptions: DialOptions): Promise<StartedMember> {
-  const lifecycle = new MemberLifecycle(process.clock, process.telemetry);
+  const lifecycle = new MemberLifecycle(process.clock, process.telemetry, config.preVote);
   const { clock, network, crypto, telemetry } = process;
   const durability = config.isFsyncOff ? 'relaxed' : 'strict';
   if (config.isFsyncOff) telemetry.log('warning', 'running with --unsafe-no-fsync: a power cut loses acknowledged writes');
@@ -198,10 +192,10 @@ export interface MemberOrigin {
  * The commit index reaches the disk only with the next entries. Without a quorum, a resumed member would never apply the last ones again,
  * so it keeps that index. It counts only if the entry on the disk is the one that was committed.
  */
-function withKeptCommit({ checkpoint }: MemberGround, start: Bootstrap, view: () => RaftView | undefined): Bootstrap {
+function withKeptCommit({ checkpoint }: MemberGround, start: Bootstrap, view: () => Raft | undefined): Bootstrap {
   const saved = checkpoint?.keep('commit', (): { index: number; term: number } | undefined => {
     const now = view();
-    return now ? { index: now.commit, term: now.log[now.commit - now.firstIndex]?.term ?? 0 } : saved;
+    return now ? { index: now.commit, term: now.termAt(now.commit) ?? 0 } : saved;
   });
   const isOnDisk = start.entries.some(({ index, term }) => index === saved?.index && term === saved.term);
   return isOnDisk ? { ...start, hardState: { ...start.hardState, commit: Math.max(start.hardState.commit, saved!.index) } } : start;
@@ -216,50 +210,39 @@ export async function runMember(
 ): Promise<StartedMember> {
   const { clock, telemetry } = process;
   let isAttached = false;
-  const start = withKeptCommit(process, found, (): RaftView | undefined => (isAttached ? raft.view() : undefined));
+  const start = withKeptCommit(process, found, (): Raft | undefined => (isAttached ? raft : undefined));
   const member = createMember(process, config, start, lifecycle);
-  const { wal, mirror } = await restoreLog(start, directory, member);
+  const wal = new Wal(directory.log, start.identity, start.base);
+  // Even without entries, the first record says which member this disk belongs to.
+  if (start.isFirst) await wal.append(start.firstEntries, start.hardState, 1);
   const transport = makeTransport(member);
-  const chance = process.random.fork('raft');
-  const raft = create(
-    {
-      id: raftIdOf(start.identity.memberId),
-      electionTick: Math.floor(config.electionMs / config.heartbeatMs),
-      heartbeatTick: 1,
-      random: () => chance.next(),
-      applied: start.snapshot?.index ?? 0,
-      maxMessageBytes: MESSAGE_BYTES_MAX,
-      maxInflight: INFLIGHT_MAX,
-      preVote: config.preVote,
-      checkQuorum: true,
-      asyncStorageWrites: true,
-    },
-    mirror,
-  );
+  const raft = createRaft(process, config, start, member, lifecycle);
   const warnOfSync = slowWorkWarning(process, 'slow fdatasync', SYNC_EXPECTED_MS);
-  const loop = new ReadyLoop(
+  const loop = new RaftLoop(
     {
       raft,
       wal,
-      mirror,
       applier: member.applier,
       snapshots: directory.snapshots,
       snapshotCount: config.snapshotCount,
       catchUpEntries: config.snapshotCatchUpEntries,
       send: (messages) => transport.send(member.elections.sending(messages)),
-      leadershipChanged: (ready) => member.leadershipChanged(ready),
-      applied: (readStates) => member.roundApplied(readStates),
-      appending: (entries) => traceAppend(member, entries),
-      synced: (durationMs) => {
-        member.metrics.walFsync.observe(durationMs / 1000);
-        warnOfSync(durationMs);
+      checkLeadership: () => member.checkLeadership(),
+      applied: (reads) => member.roundApplied(reads),
+      writing: (entries) => {
+        const startedMs = clock.monotonicMs();
+        const endSpans = traceAppend(member, entries);
+        return () => {
+          const durationMs = clock.monotonicMs() - startedMs;
+          member.metrics.walFsync.observe(durationMs / 1000);
+          warnOfSync(durationMs);
+          endSpans();
+        };
       },
       snapshotSaved: (index) => telemetry.log('info', 'saved snapshot', { 'snapshot-index': index }),
-      nowMs: () => clock.monotonicMs(),
       yield: () => process.yield(),
       fatal: (message, error) => member.fatal(message, error),
     },
-    start.hardState,
     start.snapshot?.index ?? 0,
   );
   member.attach(raft, loop, transport);
@@ -267,7 +250,7 @@ export async function runMember(
   member.listen(traceApply(member));
   if (start.snapshot) member.applier.restore(start.snapshot);
   for (const peer of start.peers) transport.setPeer(peer.id, raftIdOf(peer.id), peer.peerUrls);
-  return { member, mirror, loop, published: begin(process, config, member, onReplayed) };
+  return { member, loop, published: begin(process, config, member, onReplayed) };
 }
 
 /** Starts the member's clock. Resolves when it may serve clients, which a resumed member does even without a quorum. */

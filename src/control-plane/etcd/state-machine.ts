@@ -114,6 +114,7 @@ export class StateMachine {
     const { membership } = this;
     if (change.kind === 'add') return membership.checkAdd(change.member);
     const member = membership.checkExists(change.member.id);
+    if (change.kind === 'remove' && !member.isLearner && membership.voters().length === 1) throw etcdError('notEnoughStarted');
     if (change.kind === 'promote' && !member.isLearner) throw etcdError('notLearner');
     if (change.kind === 'update' && membership.hasPeerUrl(change.member.peerUrls, member.id)) throw etcdError('peerUrlExists');
   }

@@ -3,7 +3,7 @@
  * After etcd's wal package; segments and their preallocation have no counterpart, the disk keeps batches.
  */
 import { DiskError, hashText, hashTexts, type Log } from '#host';
-import type { Entry, HardState } from '#raft';
+import type { Entry, PersistentState } from '#raft';
 
 /** Who this log belongs to. */
 export interface WalIdentity {
@@ -13,7 +13,7 @@ export interface WalIdentity {
 
 /** What is said beside the entries of a batch. */
 interface WalMeta extends WalIdentity {
-  readonly hardState: HardState;
+  readonly hardState: PersistentState;
   /** Hash over the entries of the batch, chained from their first index. */
   readonly crc: number;
   /** Index of the newest snapshot received from a leader, which replaced everything before. */
@@ -31,7 +31,7 @@ export class WalCorruptError extends Error {
 /** What a log held when it was opened; undefined identity: it is new. */
 export interface WalContent {
   readonly identity: WalIdentity | undefined;
-  readonly hardState: HardState;
+  readonly hardState: PersistentState;
   /** Index of the received snapshot that the log begins after; 0 if it never received one. */
   readonly base: number;
   /** Consecutive entries; may begin before the snapshot's end. */
@@ -59,7 +59,7 @@ export async function readWal(log: Log): Promise<WalContent> {
     throw error;
   }
   let identity: WalIdentity | undefined;
-  let hardState: HardState = { term: 0, vote: 0, commit: 0 };
+  let hardState: PersistentState = { term: 0, vote: 0, commit: 0 };
   let entries: Entry[] = [];
   let snapshotBase = 0;
   for (const batch of batches) {
@@ -103,7 +103,7 @@ export class Wal {
   }
 
   /** Makes entries and hard state durable; entries at or beyond the first one are superseded. `nextIndex`: where entries would go if there are none. */
-  async append(entries: readonly Entry[], hardState: HardState, nextIndex: number): Promise<void> {
+  async append(entries: readonly Entry[], hardState: PersistentState, nextIndex: number): Promise<void> {
     const texts = entries.map(encodeEntry);
     const firstIndex = entries[0]?.index ?? nextIndex;
     this.#newestFirstIndex = firstIndex;

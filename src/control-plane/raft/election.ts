@@ -1,78 +1,106 @@
-// Elections: when to stand, whom to ask, whom to vote for.
-// Sections 5.2 and 5.4.1 of the Raft paper, 3.10 (transfer) and 9.6 (pre-vote) of the dissertation.
+/**
+ * Leader election (§5.2). A member that stops hearing from its leader asks the others for their votes. Each member votes once per
+ * term, and the winner needs a majority, so a term can't have two leaders. A pre-vote is a trial run that changes nothing (D9.6).
+ */
+import { isTermAndVoteDurable } from './durability.ts';
+import { hasMajority, isVoter } from './majority.ts';
+import { send, type Member } from './member.ts';
+import { hasChangeToApply } from './membership.ts';
+import type { MessageOf } from './messages.ts';
+import { reportEvent } from './roles.ts';
+import { NONE } from './types.ts';
 
-import type { VoteMessage } from './messages.ts';
-import { voteOutcome, type VoteOutcome } from './quorum.ts';
-import type { RaftState } from './state.ts';
-import { becomeCandidate, becomePreCandidate } from './transitions.ts';
-import { NONE, type RaftId } from './types.ts';
+type VoteRequest = MessageOf<'vote' | 'preVote'>;
 
-/** Why a member stands: it asks first, it stands at once, or the leader told it to. */
-type CampaignKind = 'preElection' | 'election' | 'transfer';
-
-/** The end of an election timeout, or a wish to stand: starts an election unless this member may not. */
-export function maybeCampaign(r: RaftState, kind: CampaignKind): void {
-  if (r.role === 'leader' || !r.isPromotable() || hasUnappliedConfChange(r)) return;
-  campaign(r, kind);
+/** Counts a tick on a member that isn't leading. */
+export function waitForLeader(member: Member): void {
+  member.ticksSinceLeader++;
+  if (++member.ticksWaited >= member.timeoutTicks) expireTimeout(member);
 }
 
-/** A committed change not applied yet: this member may be counting with the wrong voters. */
-function hasUnappliedConfChange(r: RaftState): boolean {
-  const { applied, committed } = r.log;
-  for (let lo = applied + 1; lo <= committed;) {
-    const page = r.log.slice(lo, committed + 1, 1 << 20);
-    if (page.some((entry) => entry.kind === 'conf')) return true;
-    lo += page.length;
+/** Restarts the wait for a leader, and campaigns if the member may. */
+export function expireTimeout(member: Member): void {
+  member.ticksWaited = 0;
+  startCampaign(member, 'ELECTION_TIMEOUT');
+}
+
+/** Only a voter campaigns, and only if it has no reason to think that the list of voters has changed. */
+export function startCampaign(member: Member, event: 'ELECTION_TIMEOUT' | 'TIMEOUT_NOW'): void {
+  if (!isVoter(member.configuration, member.id) || hasChangeToApply(member)) return;
+  if (reportEvent(member, event)) countVotes(member);
+}
+
+/** Asks the other voters, once per campaign. */
+export function sendVoteRequests(member: Member): void {
+  const { campaign, log } = member;
+  if (!campaign || campaign.hasAsked) return;
+  // A candidate that crashes now may campaign in the same term again, and receive the votes that it's asking for here.
+  // It must then still have the log that earned them.
+  if (campaign.type === 'vote' && member.durable.index < log.lastIndex) return;
+  campaign.hasAsked = true;
+  const request = { type: campaign.type, index: log.lastIndex, logTerm: log.lastTerm, transfer: campaign.isTransfer };
+  for (const id of member.configuration.voters) {
+    if (id !== member.id) send(member, id, request, campaign.term);
   }
-  return false;
 }
 
-export function campaign(r: RaftState, kind: CampaignKind): void {
-  const isPre = kind === 'preElection';
-  if (isPre) becomePreCandidate(r);
-  else becomeCandidate(r);
-  const term = isPre ? r.term + 1 : r.term;
-  const index = r.log.lastIndex();
-  const logTerm = r.log.lastTerm();
-  for (const id of voterIds(r)) {
-    if (id === r.id) {
-      // The vote for oneself counts only when it is durable, so it goes the way of all votes.
-      r.sendAfterAppend({ type: isPre ? 'preVoteReply' : 'voteReply', from: id, to: id, term, granted: true });
-    } else {
-      const type = isPre ? 'preVote' : 'vote';
-      r.send({ type, from: r.id, to: id, term, index, logTerm, transfer: kind === 'transfer' });
-    }
+/** Whether the request would depose a working leader. A member that was cut off or removed sends such requests (D4.2.3). */
+export function isDisruptive(member: Member, request: VoteRequest): boolean {
+  const { checkQuorum, electionTicks } = member.settings;
+  const hasWorkingLeader = member.leadership !== undefined || member.ticksSinceLeader < electionTicks;
+  return checkQuorum && hasWorkingLeader && request.term > member.term && !request.transfer;
+}
+
+/** Decides on a vote or a pre-vote. The member doesn't consult its configuration, which may be behind the candidate's (D4.1). */
+export function receiveVoteRequest(member: Member, request: VoteRequest): void {
+  const granted = isFreeToVote(member, request) && isCandidateUpToDate(member, request);
+  if (request.type === 'preVote') {
+    send(member, request.from, { type: 'preVoteReply', granted }, granted ? request.term : member.term);
+  } else if (granted) {
+    member.vote = request.from;
+    member.owesVoteReply = true;
+    member.ticksWaited = 0;
+  } else {
+    send(member, request.from, { type: 'voteReply', granted });
   }
 }
 
-function voterIds(r: RaftState): RaftId[] {
-  const { ids, voters, outgoing } = r.membership;
-  return ids.filter((id) => voters.includes(id) || outgoing.includes(id));
+function isFreeToVote(member: Member, { term, from }: VoteRequest): boolean {
+  return term > member.term || [member.vote, member.leader].every((id) => id === NONE || id === from);
 }
 
-/** Counts an answer; the first one of each voter stands. */
-export function poll(r: RaftState, from: RaftId, granted: boolean): VoteOutcome {
-  if (!r.votes.has(from)) r.votes.set(from, granted);
-  return voteOutcome(r.membership, (id) => r.votes.get(id));
+/**
+ * A committed entry is on a majority, so every winner needs the vote of a member that has it. That member refuses a log that's
+ * behind its own, and so every leader has every committed entry (§5.4.1).
+ */
+function isCandidateUpToDate({ log }: Member, { index, logTerm }: VoteRequest): boolean {
+  return logTerm === log.lastTerm ? index >= log.lastIndex : logTerm > log.lastTerm;
 }
 
-/** Whether a leader was heard of so lately that this member takes part in no election (dissertation, 4.2.3). */
-export function isInLease(r: RaftState): boolean {
-  return r.config.checkQuorum && r.lead !== NONE && r.electionElapsed < r.config.electionTick;
+/** A vote leaves only when it's on the disk. Otherwise the member could restart, and vote again in the same term. */
+export function sendGrantedVote(member: Member): void {
+  if (!member.owesVoteReply || !isTermAndVoteDurable(member)) return;
+  member.owesVoteReply = false;
+  send(member, member.vote, { type: 'voteReply', granted: true });
 }
 
-/** Answers a request for a vote whose term is not older than ours. */
-export function answerVote(r: RaftState, m: VoteMessage): void {
-  const isPre = m.type === 'preVote';
-  const type = isPre ? 'preVoteReply' : 'voteReply';
-  const isFree = r.vote === m.from || (r.vote === NONE && r.lead === NONE) || (isPre && m.term > r.term);
-  // A learner votes when asked: the candidate may know of a promotion that this member has not applied yet.
-  const granted = isFree && r.log.isUpToDate(m.index, m.logTerm);
-  // A granted rehearsal is answered with the term that was asked for; ours would look like an old answer.
-  const term = granted ? m.term : r.term;
-  r.sendAfterAppend({ type, from: r.id, to: m.from, term, granted });
-  if (granted && !isPre) {
-    r.electionElapsed = 0;
-    r.vote = m.from;
+/** Counts an answer, unless it belongs to another kind of campaign or grants another term. */
+export function receiveVoteReply(member: Member, reply: MessageOf<'voteReply' | 'preVoteReply'>): void {
+  const { campaign } = member;
+  if (!campaign || reply.type !== `${campaign.type}Reply`) return;
+  if (reply.granted && reply.term !== campaign.term) return;
+  campaign.answers.set(reply.from, reply.granted);
+  countVotes(member);
+}
+
+/** Ends the campaign if a majority has granted it, or can no longer do so. */
+export function countVotes(member: Member): void {
+  const { campaign, configuration } = member;
+  if (!campaign) return;
+  if (hasMajority(configuration, (id) => campaign.answers.get(id) === true)) {
+    // A leader that forgot its term in a crash could win it again, and give different entries the same index and term.
+    if (campaign.type === 'preVote' || isTermAndVoteDurable(member)) reportEvent(member, 'MAJORITY_GRANTED');
+  } else if (!hasMajority(configuration, (id) => campaign.answers.get(id) !== false)) {
+    reportEvent(member, 'MAJORITY_REFUSED');
   }
 }

@@ -1,105 +1,88 @@
-// A follower: takes the leader's entries, snapshots and heartbeats, passes requests on to it, and waits.
-// Section 5.3 (AppendEntries) and 7 (InstallSnapshot) of the Raft paper.
+/**
+ * The follower's half of log replication (§5.3, §7), which learners run too. A follower accepts entries only if it has the entry
+ * before them. By induction, two logs that share an entry are then identical up to it: the paper's Log Matching Property.
+ */
+import { invalidateDiskAfter } from './durability.ts';
+import { Log } from './log.ts';
+import { isMember } from './majority.ts';
+import { send, type Member } from './member.ts';
+import type { MessageOf } from './messages.ts';
+import { reportEvent } from './roles.ts';
+import type { Entry } from './types.ts';
 
-import { maybeCampaign } from './election.ts';
-import { restoreMembership } from './membership.ts';
-import type { AppendMessage, HeartbeatMessage, Message, SnapshotMessage } from './messages.ts';
-import type { RaftState } from './state.ts';
-import { becomeFollower } from './transitions.ts';
-import { NONE, type ProposalOutcome, type Snapshot } from './types.ts';
-
-/** What came of a stepped message; only proposals have an outcome. */
-export type StepOutcome = ProposalOutcome | undefined;
-
-function recordLeaderContact(r: RaftState, lead: number): void {
-  r.electionElapsed = 0;
-  r.lead = lead;
+/** Handles a message that only this term's leader can have sent. It ends a campaign, and postpones the next one. */
+export function followLeader(member: Member, message: MessageOf<'append' | 'heartbeat' | 'snapshot'>): void {
+  if (member.leadership) throw new Error(`Members ${member.id} and ${message.from} both lead term ${member.term}.`);
+  if (member.campaign) reportEvent(member, 'LEADER_FOUND');
+  member.leader = message.from;
+  member.ticksWaited = 0;
+  member.ticksSinceLeader = 0;
+  if (message.type === 'append') receiveAppend(member, message);
+  else if (message.type === 'snapshot') receiveSnapshot(member, message);
+  else receiveHeartbeat(member, message);
 }
 
-export function stepFollower(r: RaftState, m: Message): StepOutcome {
-  switch (m.type) {
-    case 'append':
-      recordLeaderContact(r, m.from);
-      handleAppend(r, m);
-      return undefined;
-    case 'heartbeat':
-      recordLeaderContact(r, m.from);
-      handleHeartbeat(r, m);
-      return undefined;
-    case 'snapshot':
-      recordLeaderContact(r, m.from);
-      handleSnapshot(r, m);
-      return undefined;
-    case 'propose':
-      if (r.lead === NONE) return 'no-leader';
-      if (r.config.disableProposalForwarding) return 'not-forwarded';
-      r.send({ type: 'propose', from: m.from, to: r.lead, term: 0, entries: m.entries });
-      return 'forwarded';
-    case 'readIndex':
-      if (r.lead !== NONE) r.send({ type: 'readIndex', from: m.from, to: r.lead, term: 0, ctx: m.ctx });
-      return undefined;
-    case 'transferLeader':
-      if (r.lead !== NONE) {
-        r.send({ type: 'transferLeader', from: r.id, to: r.lead, term: r.term, transferee: m.transferee });
-      }
-      return undefined;
-    case 'readIndexReply':
-      r.readStates.push({ index: m.index, ctx: m.ctx });
-      return undefined;
-    case 'timeoutNow':
-      // No rehearsal: the leader itself wants this election.
-      maybeCampaign(r, 'transfer');
-      return undefined;
-    default:
-      return undefined;
+function receiveAppend(member: Member, { from, index, logTerm, entries, commit }: MessageOf<'append'>): void {
+  const { log } = member;
+  // The leader has every committed entry, so the logs match below the commit index, even where this one is compacted.
+  if (index >= member.commit && log.termAt(index) !== logTerm) {
+    const hintIndex = log.lastPossibleMatch(index, logTerm);
+    return send(member, from, { type: 'appendReply', success: false, index, hintIndex, hintTerm: log.termAt(hintIndex) ?? 0 });
   }
+  for (const entry of entries) acceptEntry(member, entry);
+  // Anything after this append may be left over from another leader, so it's neither committed nor acknowledged.
+  const matchIndex = index + entries.length;
+  member.commit = Math.max(member.commit, Math.min(commit, matchIndex));
+  oweAcknowledgment(member, Math.max(matchIndex, member.commit));
 }
 
-export function handleAppend(r: RaftState, m: AppendMessage): void {
-  const { log } = r;
-  const reply = { type: 'appendReply', from: r.id, to: m.from, term: r.term } as const;
-  if (m.index < log.committed) {
-    // An old message. What is committed matches every leader's log, so tell how far that is.
-    r.sendAfterAppend({ ...reply, index: log.committed, success: true });
-    return;
-  }
-  const last = log.maybeAppend(m.index, m.logTerm, m.entries, m.commit);
-  if (last !== undefined) {
-    r.sendAfterAppend({ ...reply, index: last, success: true });
-    return;
-  }
-  // Everything the leader has up to m.index is of term ≤ m.logTerm, so our entries above that term cannot match.
-  const hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex()), m.logTerm);
-  r.sendAfterAppend({ ...reply, index: m.index, success: false, hintIndex: hint.index, hintTerm: hint.term });
+/** Only a conflict shortens the log. A delayed append mustn't remove the entries that were acknowledged after it. */
+function acceptEntry(member: Member, entry: Entry): void {
+  const { log } = member;
+  if (entry.index < log.firstIndex || log.termAt(entry.index) === entry.term) return;
+  if (entry.index <= member.commit) throw new Error(`Entry ${entry.index} of term ${entry.term} would overwrite a committed entry.`);
+  invalidateDiskAfter(member, entry.index - 1);
+  log.put(entry);
 }
 
-export function handleHeartbeat(r: RaftState, m: HeartbeatMessage): void {
-  r.log.commitTo(m.commit);
-  r.send({ type: 'heartbeatReply', from: r.id, to: m.from, term: r.term, ctx: m.ctx });
+function receiveSnapshot(member: Member, { snapshot }: MessageOf<'snapshot'>): void {
+  if (snapshot.index > member.commit && isMember(snapshot.conf, member.id)) {
+    // A log that has the snapshot's last entry leads to the same state. It stays, because later entries may be acknowledged.
+    if (member.log.termAt(snapshot.index) !== snapshot.term) {
+      invalidateDiskAfter(member, member.commit);
+      member.log = new Log(snapshot, []);
+      member.receivedSnapshot = snapshot;
+    }
+    member.commit = snapshot.index;
+  }
+  oweAcknowledgment(member, member.commit);
 }
 
-export function handleSnapshot(r: RaftState, m: SnapshotMessage): void {
-  const isRestored = restore(r, m.snapshot);
-  const index = isRestored ? r.log.lastIndex() : r.log.committed;
-  r.sendAfterAppend({ type: 'appendReply', from: r.id, to: m.from, term: r.term, index, success: true });
+/** The reply promises nothing about the log, so it doesn't wait for the disk. */
+function receiveHeartbeat(member: Member, { from, commit, round }: MessageOf<'heartbeat'>): void {
+  const { lastIndex } = member.log;
+  // A heartbeat commits only what this member has acknowledged. If that's gone, the disk has lost it. The message is etcd's.
+  if (commit > lastIndex) {
+    throw new Error(`tocommit(${commit}) is out of range [lastIndex(${lastIndex})]. Was the raft log corrupted, truncated, or lost?`);
+  }
+  member.commit = Math.max(member.commit, commit);
+  send(member, from, { type: 'heartbeatReply', round });
 }
 
-/** Replaces the log by the snapshot, unless the log has all that is in it. */
-function restore(r: RaftState, snapshot: Snapshot): boolean {
-  if (snapshot.index <= r.log.committed) return false;
-  if (r.role !== 'follower') {
-    // Cannot happen, since all who handle snapshots became followers before; be safe all the same.
-    becomeFollower(r, r.term + 1, NONE);
-    return false;
-  }
-  const { voters, outgoing, learners } = snapshot.conf;
-  // learnersNext needs no look: its members are among the outgoing voters.
-  if (!voters.includes(r.id) && !learners.includes(r.id) && !outgoing.includes(r.id)) return false;
-  if (r.log.matchTerm(snapshot.index, snapshot.term)) {
-    r.log.commitTo(snapshot.index);
-    return false;
-  }
-  r.log.restore(snapshot);
-  r.membership = restoreMembership(snapshot.conf, r.log.lastIndex(), r.config);
-  return true;
+function oweAcknowledgment(member: Member, index: number): void {
+  const owed = (member.acknowledgment ??= { to: member.leader, matchIndex: index, dueIndex: index });
+  owed.matchIndex = Math.max(owed.matchIndex, index);
+  owed.dueIndex = Math.min(owed.dueIndex, index);
+}
+
+/**
+ * Acknowledges the leader's entries as far as they're on the disk, because the leader counts on them to survive a crash.
+ * The term must be there too. Otherwise the member could restart in an older term, and let that term's leader overwrite them.
+ */
+export function sendAcknowledgment(member: Member): void {
+  const { acknowledgment: owed, durable } = member;
+  if (!owed || durable.index < owed.dueIndex || durable.term !== member.term) return;
+  const index = Math.min(owed.matchIndex, durable.index);
+  owed.dueIndex = index < owed.matchIndex ? index + 1 : Infinity;
+  send(member, owed.to, { type: 'appendReply', success: true, index });
 }

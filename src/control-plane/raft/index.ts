@@ -1,18 +1,40 @@
-// The consensus core of etcd: a pure state machine after etcd-io/raft and the Raft paper. It leaves out nothing but
-// the log's persistence and the transport, which its host provides.
+/**
+ * Raft, the consensus algorithm that keeps etcd's members in agreement about one log. The core has no clock, disk or network.
+ * docs/contribute/RAFT.md describes its behavior. In the comments, § cites the paper "In Search of an Understandable Consensus
+ * Algorithm" by Ongaro and Ousterhout, and D cites Ongaro's dissertation.
+ */
 
-export { create, RaftNode, type RaftView } from './node.ts';
-export {
-  NONE,
-  isDropped,
-  type ConfState,
-  type Entry,
-  type HardState,
-  type ProposalOutcome,
-  type RaftId,
-  type ReadState,
-  type Snapshot,
+// Read the files in this order:
+//
+//   types.ts, messages.ts   What members store, and what they send to each other.
+//   log.ts, member.ts       What one member knows (Figure 2 of the paper).
+//   majority.ts             Who counts in a decision.
+//   roles.ts                How terms and roles change (§5.1).
+//   election.ts             How a member becomes the leader (§5.2, §5.4.1).
+//   proposals.ts            How a request becomes an entry.
+//   replication.ts          How the leader sends its log (§5.3, §7).
+//   follower.ts             How the others receive it.
+//   commit.ts               When an entry is committed and applied (§5.4.2).
+//   durability.ts           What goes to the disk, and when.
+//   heartbeats.ts           How the leader keeps its role, or gives it up (D6.2).
+//   reads.ts                How a read avoids stale data without writing an entry (D6.4).
+//   membership.ts           How members join and leave (D4).
+//   transfer.ts             How the leader hands over to another member (D3.10).
+//   receive.ts, raft.ts     How messages and the host reach these rules.
+
+export type { Message } from './messages.ts';
+export { Raft } from './raft.ts';
+export { NONE } from './types.ts';
+export type {
+  Configuration,
+  ConfirmedRead,
+  Entry,
+  PersistentState,
+  ProposalOutcome,
+  RaftId,
+  Role,
+  RoleEvent,
+  RoleMachine,
+  Snapshot,
+  Write,
 } from './types.ts';
-export { isLocalThread, type Message, type Ready } from './messages.ts';
-export { MemoryStorage, emptyConf, type Storage } from './storage.ts';
-export { decodeConfChange, encodeConfChange, type MemberChange } from './conf-change.ts';

@@ -1,114 +1,89 @@
-// How a leader gets its log to its peers and finds out what is committed.
-// Sections 5.3 and 5.4.2 of the Raft paper; flow control as in etcd-io/raft.
+/**
+ * The leader's half of log replication (§5.3), including snapshots (§7). Silence can mean a lost message or just a slow disk, so the
+ * leader never repeats entries on a timer. It assumes that they arrived, and checks that with an empty append after them.
+ * A follower that's missing something refuses the check at once, and only a refusal makes the leader go back.
+ */
+import { advanceCommit } from './commit.ts';
+import { send, type Follower, type Member } from './member.ts';
+import type { MessageOf } from './messages.ts';
+import type { Entry } from './types.ts';
 
-import { payloadSize } from './entry-size.ts';
-import { assert, StorageError } from './errors.ts';
-import type { ProposedEntry } from './messages.ts';
-import type { Progress } from './progress.ts';
-import { committedIndex } from './quorum.ts';
-import type { RaftState } from './state.ts';
-import { NONE, type Entry, type RaftId, type Snapshot } from './types.ts';
-
-const noEntries: readonly Entry[] = Object.freeze([]);
-
-/** Appends to the leader's own log, unless too much is uncommitted already. */
-export function appendEntries(r: RaftState, proposed: readonly ProposedEntry[]): boolean {
-  const size = payloadSize(proposed);
-  // An empty entry always goes: a new leader's no-op and the way out of a joint configuration must not be refused.
-  if (r.uncommittedSize > 0 && size > 0 && r.uncommittedSize + size > r.config.maxUncommittedSize) return false;
-  r.uncommittedSize += size;
-  const { term } = r;
-  let index = r.log.lastIndex();
-  const entries: Entry[] = [];
-  for (const { kind, data } of proposed) entries.push({ index: ++index, term, kind, data });
-  r.log.append(entries);
-  // The leader's own acknowledgement counts only when its disk has the entries.
-  r.sendAfterAppend({ type: 'appendReply', from: r.id, to: r.id, term, index, success: true });
-  return true;
-}
-
-/** Counts applied entries out of the uncommitted tail; those of earlier leaders were never counted in. */
-export function reduceUncommittedSize(r: RaftState, size: number): void {
-  r.uncommittedSize = Math.max(0, r.uncommittedSize - size);
-}
-
-function entriesFor(r: RaftState, progress: Progress): readonly Entry[] {
-  // With a full window only an empty append goes, which an answer or a heartbeat's answer may have asked for.
-  if (progress.mode === 'replicate' && progress.inflights.isFull()) return noEntries;
-  return r.log.entries(progress.next, r.config.maxMessageBytes);
-}
-
-/** Sends the next entries to a peer, a snapshot if they are compacted, nothing if the peer must wait. */
-export function maybeSendAppend(r: RaftState, to: RaftId, sendIfEmpty: boolean): boolean {
-  const progress = r.membership.progress.get(to);
-  if (progress === undefined || progress.isPaused()) return false;
-  const index = progress.next - 1;
-  const logTerm = r.log.maybeTerm(index);
-  if (logTerm === undefined) return maybeSendSnapshot(r, to, progress);
-  if (!sendIfEmpty && progress.next > r.log.lastIndex()) return false;
-  const entries = entriesFor(r, progress);
-  if (entries.length === 0 && !sendIfEmpty) return false;
-  const commit = r.log.committed;
-  r.send({ type: 'append', from: r.id, to, term: r.term, index, logTerm, commit, entries });
-  progress.sentEntries(entries.length, payloadSize(entries));
-  progress.sentCommit = commit;
-  return true;
-}
-
-function snapshotOrUndefined(r: RaftState): Snapshot | undefined {
-  if (r.log.unstable.snapshot !== undefined) return r.log.unstable.snapshot;
-  try {
-    return r.log.storage.snapshot();
-  } catch (error) {
-    if (error instanceof StorageError && error.reason === 'snapshot-temporarily-unavailable') return undefined;
-    throw error;
+/** Sends a follower what it's missing and has room for. The entries don't have to be on the leader's disk yet (D10.2.1). */
+export function replicate(member: Member, follower: Follower): void {
+  const { log, settings } = member;
+  if (follower.nextIndex >= log.firstIndex) {
+    while (follower.nextIndex <= log.lastIndex && hasRoom(follower, settings.maxAppendsInFlight)) {
+      sendAppend(member, follower, log.entriesFrom(follower.nextIndex, settings.maxAppendLength));
+    }
+  } else if (follower.outstanding.size === 0) {
+    // A snapshot is expensive, so the leader doesn't create one for a member that may be down.
+    if (follower.hasAnswered) sendSnapshot(member, follower);
+    return;
   }
+  const canCommitMore = follower.canPipeline && follower.sentCommit < Math.min(member.commit, follower.nextIndex - 1);
+  if (follower.isCheckDue || canCommitMore) sendAppend(member, follower, []);
 }
 
-function maybeSendSnapshot(r: RaftState, to: RaftId, progress: Progress): boolean {
-  // No snapshot to a peer that may be down: it is dear, and nothing would come of it.
-  if (!progress.recentActive) return false;
-  const snapshot = snapshotOrUndefined(r);
-  if (snapshot === undefined) return false;
-  assert(snapshot.index > 0, 'entries are compacted, but there is no snapshot that stands for them');
-  progress.becomeSnapshot(snapshot.index);
-  r.send({ type: 'snapshot', from: r.id, to, term: r.term, snapshot });
-  return true;
+/** While `nextIndex` may be wrong, a second append would only be refused with the first. After that, several may travel (D10.2.2). */
+function hasRoom({ canPipeline, outstanding, nextIndex }: Follower, limit: number): boolean {
+  if (!canPipeline) return outstanding.size === 0;
+  // An empty append takes no room. Only the last one in the map can be empty, because the next one starts at the same index.
+  return outstanding.size - (outstanding.has(nextIndex - 1) ? 1 : 0) < limit;
 }
 
-export function sendAppend(r: RaftState, to: RaftId): void {
-  maybeSendAppend(r, to, true);
+function sendAppend(member: Member, follower: Follower, entries: readonly Entry[]): void {
+  const index = follower.nextIndex - 1;
+  const logTerm = member.log.termAt(index) ?? follower.sentTerm;
+  send(member, follower.id, { type: 'append', index, logTerm, commit: member.commit, entries });
+  recordSent(member, follower, index, entries.at(-1) ?? { index, term: logTerm });
 }
 
-export function broadcastAppend(r: RaftState): void {
-  for (const id of r.membership.ids) {
-    if (id !== r.id) maybeSendAppend(r, id, true);
+/** A snapshot counts as one large append of everything that the follower hasn't acknowledged. */
+function sendSnapshot(member: Member, follower: Follower): void {
+  const snapshot = member.settings.snapshot();
+  send(member, follower.id, { type: 'snapshot', snapshot });
+  recordSent(member, follower, follower.matchIndex, snapshot);
+  follower.canPipeline = false;
+}
+
+function recordSent(member: Member, follower: Follower, afterIndex: number, last: Pick<Entry, 'index' | 'term'>): void {
+  if (last.index > follower.matchIndex) follower.outstanding.set(afterIndex, last.index);
+  follower.nextIndex = last.index + 1;
+  follower.sentTerm = last.term;
+  follower.sentCommit = Math.min(member.commit, last.index);
+  follower.isCheckDue = false;
+}
+
+/** Learns from the answer to an append or a snapshot how much of the log a follower has. */
+export function receiveAppendReply(member: Member, reply: MessageOf<'appendReply'>): void {
+  const follower = member.leadership?.followers.get(reply.from);
+  if (!follower) return;
+  follower.hasAnswered = true;
+  // A reply about entries that are already acknowledged was delayed or repeated. One beyond the log isn't about this log.
+  if (reply.index <= follower.matchIndex || reply.index > member.log.lastIndex) return;
+  if (reply.success) receiveAcknowledgment(member, follower, reply.index);
+  else receiveRefusal(member, follower, reply);
+}
+
+/** An acknowledgment covers all earlier entries too, so it doesn't matter which append it answers. */
+function receiveAcknowledgment(member: Member, follower: Follower, index: number): void {
+  follower.matchIndex = index;
+  follower.nextIndex = Math.max(follower.nextIndex, index + 1);
+  for (const [afterIndex, lastIndex] of follower.outstanding) {
+    if (lastIndex > index) break;
+    follower.outstanding.delete(afterIndex);
   }
+  if (follower.outstanding.size === 0) follower.canPipeline = true;
+  advanceCommit(member);
 }
 
-/** Heartbeats to all, with the context of a read to be confirmed, '' for none. */
-export function broadcastHeartbeat(r: RaftState, ctx: string): void {
-  for (const id of r.membership.ids) {
-    if (id === r.id) continue;
-    const progress = r.membership.progress.get(id)!;
-    // A follower may hold another log beyond what it is known to match, so it must not commit further.
-    const commit = Math.min(progress.match, r.log.committed);
-    r.send({ type: 'heartbeat', from: r.id, to: id, term: r.term, commit, ctx });
-    progress.sentCommit = commit;
-  }
-}
-
-export function sendTimeoutNow(r: RaftState, to: RaftId): void {
-  r.send({ type: 'timeoutNow', from: r.id, to, term: r.term });
-}
-
-/** Commits what a quorum has, if it is of this leader's own term. */
-export function maybeCommit(r: RaftState): boolean {
-  const { progress } = r.membership;
-  const index = committedIndex(r.membership, (id) => progress.get(id)?.match);
-  return r.log.maybeCommit(index, r.term);
-}
-
-export function abortLeaderTransfer(r: RaftState): void {
-  r.leadTransferee = NONE;
+function receiveRefusal(member: Member, follower: Follower, { index, hintIndex, hintTerm }: MessageOf<'appendReply'>): void {
+  // A refusal without a hint answers a message from an earlier term, and says nothing about the log.
+  if (hintIndex === undefined || hintTerm === undefined) return;
+  // When one append is lost, all those behind it are refused. The first refusal cancels them, so the leader goes back only once.
+  if (!follower.outstanding.has(index)) return;
+  follower.outstanding.clear();
+  follower.canPipeline = false;
+  // The follower has skipped its entries that can't match, and the leader does the same. Each round trip rules out a whole term.
+  follower.nextIndex = Math.max(follower.matchIndex, member.log.lastPossibleMatch(hintIndex, hintTerm)) + 1;
 }

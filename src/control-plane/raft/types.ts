@@ -1,78 +1,104 @@
-// The values that cross the border of the consensus core: entries, states, and snapshots. All of them are plain objects that survive structuredClone and JSON.
+/** The data that the Raft core exchanges with its host, the program that gives it a clock, a disk and a network. */
 
-/** A member's id: a positive safe integer. {@link NONE} (0) means "nobody". */
 export type RaftId = number;
 
-/** Nobody: no vote cast, no leader known, no transfer under way. */
-export const NONE: RaftId = 0;
+/** The ID that no member has. It stands for "no vote" or "no known leader". */
+export const NONE = 0;
 
-/** What a member is doing. A pre-candidate asks whether an election could be won before it disturbs the term. */
-export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
-
-/** 'normal' carries the application's data (empty: the no-op of a new leader), 'conf' an encoded ConfChange. */
-export type EntryKind = 'normal' | 'conf';
-
-/** One entry of the replicated log. Never mutated once made: logs, messages and Readies share it. */
-export interface Entry {
-  /** Position in the log, from 1; entries of one log are numbered without gaps. */
-  readonly index: number;
-  /** Term of the leader that made it; never decreases along a log. */
-  readonly term: number;
-  readonly kind: EntryKind;
-  /** Opaque to the core. For 'conf' what encodeConfChange made, '' meaning "leave the joint configuration". */
+/** A command for the application, or a membership change (`conf`). The core never interprets the data. */
+export interface Proposal {
+  readonly kind: 'normal' | 'conf';
   readonly data: string;
 }
 
-/** What must be on disk before any message of the same Ready leaves. */
-export interface HardState {
-  /** Highest term this member has seen; never decreases, over restarts too. */
+/** A proposal with its position in the log, and the term of the leader that put it there. */
+export interface Entry extends Proposal {
+  readonly index: number;
   readonly term: number;
-  /** Candidate that got this member's vote in `term`, or NONE; changes at most once within a term. */
+}
+
+/** What a member stores besides its log. The stored commit index may be behind the real one. */
+export interface PersistentState {
+  readonly term: number;
   readonly vote: RaftId;
-  /** Highest index known to be committed; may lag on disk, since a leader tells it again. */
   readonly commit: number;
 }
 
-/** What is lost at a restart without harm. */
-export interface SoftState {
-  readonly lead: RaftId;
-  readonly role: Role;
-}
-
-/** A cluster configuration as stored in snapshots; all lists ascending, without repeats. */
-export interface ConfState {
-  /** Voters of the (incoming) configuration. */
+/** The cluster's members, in ascending order. Learners get the log, but count toward no majority. */
+export interface Configuration {
   readonly voters: readonly RaftId[];
-  /** Voters of the outgoing half; empty unless joint. */
-  readonly outgoing: readonly RaftId[];
-  /** Members that get the log and have no vote; disjoint from both voter lists. */
   readonly learners: readonly RaftId[];
-  /** Voters of the outgoing half that become learners when the joint configuration is left. */
-  readonly learnersNext: readonly RaftId[];
-  /** Whether the leader leaves the joint configuration by itself; false unless joint. */
-  readonly autoLeave: boolean;
 }
 
-/** The application's state up to `index`, which stands for all entries up to there. */
+/** The application's state after it applied the entry with this index and term. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
-  /** The configuration in force at `index`. */
-  readonly conf: ConfState;
-  /** Opaque to the core. */
+  readonly conf: Configuration;
   readonly data: string;
 }
 
-/** Answer to readIndex: once the application has applied `index`, a read made for `ctx` is linearizable. */
-export interface ReadState {
-  readonly index: number;
-  readonly ctx: string;
+/** What a starting member found on its disk. */
+export interface StoredState extends PersistentState {
+  /** The host has applied it already. Without a snapshot, the index and the term are 0. */
+  readonly snapshot: Omit<Snapshot, 'data'>;
+  readonly entries: readonly Entry[];
 }
 
-/** What became of a proposal; all but 'appended' and 'forwarded' mean that it was dropped (etcd's ErrProposalDropped). */
-export type ProposalOutcome = 'appended' | 'forwarded' | 'no-leader' | 'removed' | 'transferring' | 'uncommitted-limit' | 'not-forwarded';
+/** Everything that the disk is missing. The host stores the state and the entries as one atomic record. */
+export interface Write {
+  readonly state: PersistentState;
+  /** A leader's snapshot is stored first, and replaces the whole log. */
+  readonly snapshot: Snapshot | undefined;
+  /** The disk drops its entries from this index on, even if there are no new ones. */
+  readonly firstIndex: number;
+  readonly entries: readonly Entry[];
+}
 
-/** Whether the proposal went nowhere and may be tried again later. */
-export function isDropped(outcome: ProposalOutcome): boolean {
-  return outcome !== 'appended' && outcome !== 'forwarded';
+export type Role = 'learner' | 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+
+/** Something that happened to a member and may change its role. */
+export type RoleEvent =
+  | 'ELECTION_TIMEOUT'
+  | 'TIMEOUT_NOW'
+  | 'MAJORITY_GRANTED'
+  | 'MAJORITY_REFUSED'
+  | 'LEADER_FOUND'
+  | 'NEWER_TERM'
+  | 'QUORUM_LOST'
+  | 'ADDED_AS_LEARNER'
+  | 'PROMOTED';
+
+/** The state machine that chooses a member's role (Figure 4 of the paper). */
+export interface RoleMachine {
+  readonly role: Role;
+  /** Returns the role entered, which may be the same one again, or undefined if the event causes no transition. */
+  decide(event: RoleEvent, term: number): Role | undefined;
+}
+
+export interface RaftSettings {
+  readonly id: RaftId;
+  /** The election period, which is also the shortest election timeout. */
+  readonly electionTicks: number;
+  readonly heartbeatTicks: number;
+  /** Whether a leader without a majority steps down, and members with a leader ignore campaigns. */
+  readonly checkQuorum: boolean;
+  /** The characters of data in one append. A single entry may exceed it. */
+  readonly maxAppendLength: number;
+  /** How many appends with entries may wait for one follower's acknowledgment. */
+  readonly maxAppendsInFlight: number;
+  readonly roles: RoleMachine;
+  /** Returns a number that is at least 0 and less than 1. */
+  random(): number;
+  /** Returns a snapshot of everything applied so far. Only `takeMessages` calls it. */
+  snapshot(): Snapshot;
+}
+
+/** An accepted proposal was appended or forwarded. It can still be lost. */
+export type ProposalOutcome = 'accepted' | 'no-leader' | 'removed' | 'transferring';
+
+/** The host may serve the read with the ID `ctx` once it has applied the entry at `index`. */
+export interface ConfirmedRead {
+  readonly ctx: string;
+  readonly index: number;
 }

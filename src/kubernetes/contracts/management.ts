@@ -227,6 +227,8 @@ export interface LifecycleTransition {
   readonly to: string;
   /** The machine's event, or `DELAY_ELAPSED` for a delayed transition. */
   readonly event: string;
+  /** When an etcd member changes its role, `event` names the new role, such as `LEADER`, and this is the machine's event. */
+  readonly cause?: string;
   /** The time on the machine's own clock, in milliseconds since the epoch. */
   readonly wallMs: number;
   readonly detail?: TransitionDetail;

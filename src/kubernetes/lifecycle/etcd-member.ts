@@ -1,39 +1,78 @@
-/** The lifecycle of an etcd member: recovery from its disk, its Raft role, and the ways it exits. Raft decides, and the machine mirrors it. */
-import { setup } from 'xstate';
+/**
+ * The lifecycle of an etcd member: recovery from its disk, its Raft role, and the ways it exits. The roles are figure 4 of the Raft paper,
+ * with the dissertation's pre-candidate and learner. The Raft core reports what happened, and takes the role that this machine chooses.
+ */
+import { setup, stateIn } from 'xstate';
 
-/** What happens to a member. */
-export type EtcdMemberEvent =
-  | { type: 'RECOVERED' } // The member has read its snapshot and its log.
-  | { type: 'LEARNER' | 'FOLLOWER' | 'PRE_CANDIDATE' | 'CANDIDATE' | 'LEADER'; detail: { term: number } }
-  | { type: 'NO_SPACE' } // The NOSPACE alarm is raised.
-  | { type: 'REMOVED' } // A configuration change took the member out of the cluster.
-  | { type: 'CORRUPT' } // A checksum in the snapshot or the log is wrong.
-  | { type: 'EXITED' }
-  | { type: 'RESTARTED' };
+type EventType =
+  | 'RECOVERED' // The member has read its snapshot and its log.
+  | 'JOINED'
+  | 'ADDED_AS_LEARNER'
+  | 'PROMOTED'
+  | 'ELECTION_TIMEOUT'
+  | 'TIMEOUT_NOW' // The leader is transferring its leadership to this member.
+  | 'MAJORITY_GRANTED'
+  | 'MAJORITY_REFUSED'
+  | 'LEADER_FOUND' // Another member leads the current term.
+  | 'NEWER_TERM'
+  | 'QUORUM_LOST' // No majority has answered the leader for an election timeout.
+  | 'NO_SPACE' // The NOSPACE alarm is raised.
+  | 'ALARM_DISARMED'
+  | 'REMOVED' // A configuration change took the member out of the cluster.
+  | 'CORRUPT' // A checksum in the snapshot or the log is wrong.
+  | 'EXITED'
+  | 'RESTARTED';
 
-const roles = (parent: string) => ({
-  LEARNER: `${parent}.learner`,
-  FOLLOWER: `${parent}.follower`,
-  PRE_CANDIDATE: `${parent}.pre-candidate`,
-  CANDIDATE: `${parent}.candidate`,
-  LEADER: `${parent}.leader`,
+interface Settings {
+  readonly hasPreVote: boolean;
+}
+
+const member = setup({
+  types: { events: {} as { type: EventType; detail?: { term: number } }, context: {} as Settings, input: {} as Settings },
+  guards: { hasPreVote: ({ context }) => context.hasPreVote },
 });
+
+const ROLES = ['learner', 'follower', 'pre-candidate', 'candidate', 'leader'] as const;
+
+/** Returns a state for each role, named with `prefix`. */
+function roleStates(prefix: string) {
+  const [learner, follower, preCandidate, candidate, leader] = ROLES.map((role) => prefix + role) as [
+    string,
+    string,
+    string,
+    string,
+    string,
+  ];
+  // A pre-vote asks whether the member could win, so one that is cut off doesn't raise its term and depose a healthy leader later.
+  const campaign = [{ guard: 'hasPreVote', target: preCandidate }, { target: candidate }] as const;
+  const defeats = { MAJORITY_REFUSED: follower, LEADER_FOUND: follower, NEWER_TERM: follower };
+  return {
+    initial: follower,
+    states: {
+      [learner]: { on: { PROMOTED: follower } },
+      // A transfer skips the pre-vote, which the others would ignore while their leader is alive.
+      [follower]: { on: { ELECTION_TIMEOUT: campaign, TIMEOUT_NOW: candidate, ADDED_AS_LEARNER: learner } },
+      [preCandidate]: { on: { MAJORITY_GRANTED: candidate, ELECTION_TIMEOUT: preCandidate, ...defeats } },
+      [candidate]: { on: { MAJORITY_GRANTED: leader, ELECTION_TIMEOUT: campaign, ...defeats } },
+      [leader]: { on: { QUORUM_LOST: follower, NEWER_TERM: follower } },
+    },
+  };
+}
+
+const keepRole = (from: string, to: string) => ROLES.map((role) => ({ guard: stateIn(from + role), target: to + role }));
 const exits = { REMOVED: 'removed', EXITED: 'stopped' } as const;
 
 /** The member has no process in `removed`, `corrupt` and `stopped`. */
-export const etcdMemberMachine = setup({ types: { events: {} as EtcdMemberEvent } }).createMachine({
+export const etcdMemberMachine = member.createMachine({
   id: 'etcd-member',
+  context: ({ input }) => input,
   initial: 'recovering',
   states: {
     recovering: { on: { RECOVERED: 'joining', CORRUPT: 'corrupt', EXITED: 'stopped' } },
-    joining: { on: { ...roles('serving'), NO_SPACE: 'no-space', ...exits } },
-    serving: {
-      initial: 'follower',
-      states: { learner: {}, follower: {}, 'pre-candidate': {}, candidate: {}, leader: {} },
-      on: { ...roles(''), NO_SPACE: 'no-space', ...exits },
-    },
-    // The member refuses writes until the alarm is disarmed. Reads and deletes still work.
-    'no-space': { on: { ...roles('serving'), ...exits } },
+    joining: { on: { JOINED: 'serving.follower', ADDED_AS_LEARNER: 'serving.learner', ...exits } },
+    serving: { ...roleStates(''), on: { NO_SPACE: keepRole('serving.', 'no-space._'), ...exits } },
+    // The member refuses writes until the alarm is disarmed. Reads, deletes and elections still work, so it has its roles as internal states.
+    'no-space': { ...roleStates('_'), on: { ALARM_DISARMED: keepRole('no-space._', 'serving.'), ...exits } },
     removed: { on: { RESTARTED: 'recovering' } },
     corrupt: { on: { RESTARTED: 'recovering' } },
     stopped: { on: { RESTARTED: 'recovering' } },

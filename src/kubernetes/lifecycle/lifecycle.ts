@@ -28,6 +28,8 @@ export interface LifecycleOptions<Machine extends AnyStateMachine> {
   readonly input?: InputFrom<Machine>;
   /** Receives each state in which the actor comes to rest, including the first, as dotted text such as `running.ready`. */
   readonly onState?: (state: string) => void;
+  /** Returns a transition as the history should list it. */
+  readonly describeTransition?: (transition: management.LifecycleTransition) => management.LifecycleTransition;
   /** A process's telemetry. It lists the lifecycle in `lab.machines.lifecycles` until the lifecycle stops or the process exits. */
   readonly telemetry?: { trackLifecycle(describe: () => management.Lifecycle): () => void };
   /** The actor starts in this lifecycle's state, without its entry actions, and continues its history and its delay. */
@@ -62,9 +64,12 @@ export interface LifecycleActor<Machine extends AnyStateMachine> {
 
 const TRANSITIONS_KEPT = 8;
 
+/** A state whose name starts with an underscore is internal. Lifecycles and charts show its parent instead. */
+export const isInternalState = (name: string): boolean => name.startsWith('_');
+
 /** Writes a state value as dotted text, such as `serving.follower`. Commas join parallel regions. */
 function stateText(value: unknown): string {
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') return isInternalState(value) ? '' : value;
   return Object.entries(value as Record<string, unknown>)
     .map(([name, inner]) => {
       const rest = stateText(inner);
@@ -177,7 +182,8 @@ class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActo
   #record(to: string, { type, detail }: RecordedEvent): void {
     if (to === this.#state) return;
     const wallMs = this.#options.clock.wallMs();
-    this.#transitions.push({ from: this.#state, to, event: type, wallMs, ...(detail && { detail }) });
+    const transition = { from: this.#state, to, event: type, wallMs, ...(detail && { detail }) };
+    this.#transitions.push(this.#options.describeTransition?.(transition) ?? transition);
     if (this.#transitions.length > TRANSITIONS_KEPT) this.#transitions.shift();
     this.#state = to;
   }

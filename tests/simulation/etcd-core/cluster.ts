@@ -76,7 +76,6 @@ export class Cluster {
   readonly invariants = new RaftInvariants();
   readonly sites: Site[] = [];
   readonly #crypto: Crypto;
-  readonly #chance;
   readonly #touched = new Set<Life>();
   readonly #awaited = new Set<{ holds: () => boolean; act: () => void; untilMs: number; late: () => void }>();
   readonly #endings = new Map<Life, (() => void)[]>();
@@ -90,13 +89,7 @@ export class Cluster {
   constructor(seed: string) {
     this.world = new World(seed);
     this.#crypto = createCrypto(this.world.random.fork('crypto'));
-    const chance = this.world.random.fork('transport');
-    this.#chance = (): number => chance.next();
     this.world.onEvent(() => this.#look());
-  }
-
-  chance(): number {
-    return this.#chance();
   }
 
   addSite(name: string, founders: readonly string[], flags: readonly string[]): Site {
@@ -145,7 +138,7 @@ export class Cluster {
   }
   leader(): Life | undefined {
     const leaders = this.sites.flatMap(({ life }) => (life?.member?.isLeader ? [life] : []));
-    return leaders.sort((one, other) => other.member!.raft.view().term - one.member!.raft.view().term)[0];
+    return leaders.sort((one, other) => other.member!.raft.term - one.member!.raft.term)[0];
   }
 
   /** Begins a life; one that cannot start is tried again. */
@@ -229,7 +222,7 @@ export class Cluster {
       () => this.world.marks['entries overwritten']++,
       (error) => this.world.fail(error),
     );
-    const origin = { start, directory: { ...directory, log }, lifecycle: new MemberLifecycle(clock, telemetry) };
+    const origin = { start, directory: { ...directory, log }, lifecycle: new MemberLifecycle(clock, telemetry, site.config.preVote) };
     const { member, published } = await runMember(
       { clock, random, telemetry, yield: () => Promise.resolve() },
       site.config,
@@ -344,7 +337,7 @@ export class Cluster {
     for (const life of this.#touched) {
       const { member, seen } = life;
       if (!member || life.isOver) continue;
-      const view = member.raft.view();
+      const view = member.raft;
       this.invariants.step(view);
       const { role, term } = view;
       if (role === seen.role && term === seen.term) continue;

@@ -2,13 +2,13 @@
 // of durability are checked against it.
 
 import type { Bootstrap } from '../../../src/control-plane/etcd/bootstrap.ts';
-import { emptyConf, type ConfState, type Entry, type HardState, type Snapshot, type Storage } from '#raft';
+import type { Entry, PersistentState } from '#raft';
 import type { Log } from '#host';
-import type { RaftInvariants } from '../raft-invariants.ts';
+import type { ObservedDisk, RaftInvariants } from '../raft-invariants.ts';
 
 /** The durable log of one life of a member. */
-export class DurableLog implements Storage {
-  #hardState: HardState;
+export class DurableLog implements ObservedDisk {
+  state: PersistentState;
   /** Terms by index; a gap where nothing is known. */
   readonly #terms: number[] = [];
   #first: number;
@@ -19,7 +19,7 @@ export class DurableLog implements Storage {
   constructor({ hardState, entries, snapshot, isFirst, base }: Bootstrap) {
     this.#base = base;
     // What a new member begins with is being written; nothing of it is durable yet.
-    this.#hardState = isFirst ? { term: 0, vote: 0, commit: 0 } : hardState;
+    this.state = isFirst ? { term: 0, vote: 0, commit: 0 } : hardState;
     this.#last = snapshot?.index ?? 0;
     this.#first = this.#last + 1;
     if (snapshot) this.#terms[snapshot.index] = snapshot.term;
@@ -38,10 +38,10 @@ export class DurableLog implements Storage {
       compactTo: (index) => log.compactTo(index),
       append: async (firstIndex, texts, meta) => {
         await log.append(firstIndex, texts, meta);
-        const { hardState, base } = JSON.parse(meta) as { hardState: HardState; base: number };
+        const { hardState, base } = JSON.parse(meta) as { hardState: PersistentState; base: number };
         const entries = texts.map((data, at): Entry => ({ index: firstIndex + at, term: Number.parseInt(data, 10), kind: 'normal', data }));
         this.#take(firstIndex, entries, base, overwritten);
-        this.#hardState = hardState;
+        this.state = hardState;
         try {
           invariants.persisted(raftId, hardState, entries, this);
         } catch (error) {
@@ -66,9 +66,6 @@ export class DurableLog implements Storage {
     for (const entry of entries) this.#put(entry);
   }
 
-  initialState(): { readonly hardState: HardState; readonly conf: ConfState } {
-    return { hardState: this.#hardState, conf: emptyConf };
-  }
   firstIndex(): number {
     return this.#first;
   }
@@ -77,11 +74,5 @@ export class DurableLog implements Storage {
   }
   term(index: number): number {
     return this.#terms[index] ?? 0;
-  }
-  entries(): readonly Entry[] {
-    throw new Error('the observer of a log keeps no entries');
-  }
-  snapshot(): Snapshot {
-    throw new Error('the observer of a log keeps no snapshot');
   }
 }

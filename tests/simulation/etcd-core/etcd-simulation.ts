@@ -1,5 +1,5 @@
 /**
- * etcd from a seed, as fast as it can be told: the real members (log, Raft, ready loop, snapshots, key-value store, leases, watches,
+ * etcd from a seed, as fast as it can be told: the real members (log, Raft, Raft loop, snapshots, key-value store, leases, watches,
  * services) on one virtual time, without machines and wires. A swarm of faults befalls them; every event is followed by the checks of
  * Raft's invariants; when all is healed the cluster must work, agree, and its clients' histories must be possible.
  */
@@ -182,7 +182,7 @@ async function isSettled(cluster: Cluster, watchers: readonly Watcher[]): Promis
 function describe(cluster: Cluster): string {
   return cluster.sites
     .map(({ name, isMember, isDamaged, life }) => {
-      const view = life?.member?.raft.view();
+      const view = life?.member?.raft;
       const core = view
         ? `revision ${life!.member!.state.store.revision} ${view.role} term ${view.term} commit ${view.commit} applied ${view.applied} last ${view.lastIndex}`
         : 'no core';

@@ -12,8 +12,6 @@ import type { Mark } from './marks.ts';
 
 /** An idle stream carries a sign of life that often. */
 const LINK_HEARTBEAT_MS = PEER_SILENCE_MS / 3;
-/** Share of the losses that the transport hears of. */
-const NOTICED = 0.3;
 
 interface Peer {
   readonly id: string;
@@ -83,27 +81,18 @@ export class SimulatedTransport implements Transport {
   #sendOne(peer: Peer, message: Message | undefined): void {
     const { world } = this.#cluster;
     peer.sentMs = world.nowMs;
-    let hasArrived = false;
     const lost = (): void => {
-      if (hasArrived) return;
-      if (message?.type === 'snapshot') {
-        world.marks['snapshot lost on the way']++;
-        this.#member.raft.reportSnapshot(message.to, 'failed');
-      }
-      this.#member.raft.reportUnreachable(message?.to ?? 0);
+      if (message?.type === 'snapshot') world.marks['snapshot lost on the way']++;
     };
-    const later = (act: () => void): void => void world.after(1, () => this.#life.run(act));
     const arrive = (): void => {
       const target = this.#cluster.lifeAt(peer.siteName);
-      if (!target?.member) return later(lost);
-      hasArrived = true;
+      if (!target?.member) return lost();
       world.trace.addText(message ? `${message.type} ${message.from} ${message.to} ${message.term}` : 'sign of life');
       target.run(() => this.#deliver(target, peer, message));
-      if (message?.type === 'snapshot') later(() => this.#member.raft.reportSnapshot(message.to, 'finished'));
     };
     // A stream never repeats what it carries; Raft bears it but for proposals, which nobody tells apart.
     const isUnderWay = world.send(this.#life.siteName, peer.siteName, arrive, message !== undefined && message.type !== 'propose');
-    if (!isUnderWay && message && (message.type === 'snapshot' || this.#cluster.chance() < NOTICED)) later(lost);
+    if (!isUnderWay) lost();
   }
 
   #deliver(target: Life, peer: Peer, message: Message | undefined): void {

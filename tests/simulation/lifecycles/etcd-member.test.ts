@@ -34,16 +34,22 @@ describe('the etcd member machine', () => {
   }, BOOT_LIMIT_MS);
 
   it('shows a new leader on the map', async () => {
-    expect(await watcher.shown(await moveLeader(), 'etcd')).toBe('serving.leader');
+    const leader = await moveLeader();
+    expect(await watcher.shown(leader, 'etcd')).toBe('serving.leader');
+    const [campaign, victory] = (await watcher.list(leader)).find(({ kind }) => kind === 'etcd-member')!.transitions.slice(-2);
+    expect(campaign).toMatchObject({ event: 'CANDIDATE', cause: 'TIMEOUT_NOW' });
+    expect(victory).toMatchObject({ event: 'LEADER', cause: 'MAJORITY_GRANTED', detail: campaign!.detail });
   });
 
-  it('shows no leader on the map without the transition to leader', async () => {
-    removeTransition(etcdMemberMachine, 'serving', 'LEADER');
-    await moveLeader();
+  it('elects no leader without the transition to leader', async () => {
+    removeTransition(etcdMemberMachine, 'serving.candidate', 'MAJORITY_GRANTED');
+    await expect(moveLeader()).rejects.toThrow();
     expect(await shownStates()).not.toContain('serving.leader');
+    await expect(student.sh(etcdctlOn(FIRST, 'put key value'))).rejects.toThrow(/deadline exceeded/);
   });
 
   it('shows a learner, and stays visible after the member is removed', async () => {
+    await student.simulation.run(30_000);
     await student.settle(student.lab.machines.add({ role: 'control-plane', name: ADDED }), 120_000, 'a machine is added');
     await watcher.until(ADDED, 'etcd', 'serving.follower');
     expect(await watcher.history(ADDED, 'etcd')).toContain('serving.learner FOLLOWER serving.follower');

@@ -1,9 +1,10 @@
 /** Compares the states that a cluster has been in with the states that a machine defines. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import type { management } from '#contracts';
+import { isInternalState } from '#lifecycle';
 
 const leavesOf = (node: AnyStateNode): string[] =>
-  Object.keys(node.states).length === 0 ? [node.path.join('.')] : Object.values(node.states).flatMap(leavesOf);
+  Object.keys(node.states).every(isInternalState) ? [node.path.join('.')] : Object.values(node.states).flatMap(leavesOf);
 
 /** Every state that an actor of the machine can be in, as dotted text. History states are only signposts. */
 export const definedStates = (machine: AnyStateMachine): string[] =>

@@ -56,14 +56,12 @@ function checkMayRemove(member: EtcdMember, id: string): void {
 
 /** Promotes on the leader, which alone knows how far the learner is. Throws `notLeader` elsewhere. */
 export async function promoteHere(member: EtcdMember, settings: ClusterSettings, id: string): Promise<readonly etcd.Member[]> {
-  const { progress } = member.raft.view();
+  const { raft } = member;
   const { membership } = member.state;
   const target = membership.checkExists(id);
   if (!member.isLeader) throw etcdError('notLeader');
   if (!target.isLearner) throw etcdError('notLearner');
-  const learner = progress.get(raftIdOf(id))?.match ?? 0;
-  const own = progress.get(raftIdOf(member.settings.memberId))?.match ?? 0;
-  if (learner < own * LEARNER_READY_SHARE) throw etcdError('learnerNotReady');
+  if (raft.matchIndex(raftIdOf(id)) < raft.matchIndex(raft.id) * LEARNER_READY_SHARE) throw etcdError('learnerNotReady');
   if (settings.strictReconfigCheck && !isReadyToPromote(membership, id)) throw etcdError('notEnoughStarted');
   return member.requests.proposeChange('promote', { ...target, isLearner: false });
 }

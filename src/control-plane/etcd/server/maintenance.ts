@@ -35,7 +35,7 @@ function storageStatusOf({ settings, state }: EtcdMember): Pick<etcd.StatusRespo
 
 function statusOf(member: EtcdMember): etcd.StatusResponse {
   const { store } = member.state;
-  const { term, commit } = member.raft.view();
+  const { term, commit } = member.raft;
   const errors = [
     ...(member.leaderId === '0' ? [etcdError('noLeader').message] : []),
     ...member.state.alarms().map(({ memberId, alarm }) => `memberID:${BigInt(`0x${memberId}`)} alarm:${alarm} `),
@@ -117,7 +117,7 @@ export function maintenanceMethods(member: EtcdMember) {
 
 /** `Maintenance/Snapshot`: the state as it is now, piece by piece. */
 export async function serveSnapshot(member: EtcdMember, stream: RpcStream<never, etcd.SnapshotChunk>): Promise<void> {
-  const text = member.applier.encode();
+  const text = member.applier.snapshot().data;
   const version = member.state.clusterVersion.stored;
   let remainingBytes = utf8Length(text);
   for (const blob of chunksOf(text, SNAPSHOT_CHUNK_CHARACTERS)) {

@@ -28,6 +28,13 @@ describe('a cluster of one member', () => {
     expect(read.header.revision).toBe(21);
   });
 
+  it('refuses to remove its only voter, even without the strict check', async () => {
+    const cluster = await createEtcdCluster(1, 'last', ['--strict-reconfig-check=false']);
+    const { header } = await cluster.settle(cluster.client(1).put({ key: 'a', value: '1' }));
+    await expect(cluster.settle(cluster.client(1).memberRemove({ id: header.memberId }))).rejects.toThrow('not enough started members');
+    expect((await cluster.settle(cluster.client(1).range({ key: 'a' }))).count).toBe(1);
+  });
+
   it('shows what it is, and that its space is used up', async () => {
     const cluster = await createEtcdCluster(1, 'shown');
     const state = (): string | undefined =>

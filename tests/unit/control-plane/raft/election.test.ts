@@ -1,198 +1,131 @@
-import { describe, expect, it } from 'vitest';
-import { TestCluster } from './cluster.ts';
+import { expect, test } from 'vitest';
+import { append, heartbeat, heartbeatReply, Host, leader, preVote, preVoteReply, sent, vote, voteReply } from './cluster.ts';
 
-describe('pre-vote', () => {
-  it('lets a member that was cut off come back without a new term', () => {
-    const cluster = new TestCluster(3, { preVote: true }).elect(1);
-    const { term } = cluster.at(1).view();
-    for (let n = 0; n < 5; n++) {
-      cluster.tick(3, 20);
-      cluster.settle(3);
+test.each([false, true])('a campaign asks each other voter once, without waiting for its own vote (pre-vote %s)', (hasPreVote) => {
+  const host = new Host({ hasPreVote, log: [1, 1, 2], term: 4, learners: [4] }).campaign();
+  expect(host.take()).toEqual([2, 3].map((id) => sent(id, 5, (hasPreVote ? preVote : vote)(3, 2))));
+  expect(host.write().tick(9).take()).toEqual([]);
+  expect(host.tick().take()).toHaveLength(2);
+});
+
+test("a candidate waits for its log to be written, but a pre-candidate doesn't", () => {
+  const start = (hasPreVote: boolean) =>
+    new Host({ hasPreVote })
+      .receive(2, append(0, 0, [2]), 2)
+      .startWrite()
+      .campaign();
+  const host = start(false);
+  expect(host.take()).toEqual([]);
+  expect(host.write().take(2)).toEqual([sent(2, 3, vote(1, 2))]);
+  expect(start(true).take(2)).toEqual([sent(2, 3, preVote(1, 2))]);
+  expect(start(true).receive(2, preVoteReply(true), 3).raft.role).toBe('candidate');
+});
+
+test("a candidate leads only after writing this term's vote, even if all others grant theirs", () => {
+  const host = new Host().campaign().startWrite().campaign().receive(2, voteReply(true)).receive(3, voteReply(true));
+  expect([host.raft.role, host.write().raft.role, host.write().raft.role]).toEqual(['candidate', 'candidate', 'leader']);
+});
+
+test.each([false, true])('a single voter needs only its disk (pre-vote %s)', (hasPreVote) => {
+  const host = new Host({ hasPreVote, voters: [1] }).campaign();
+  expect([host.raft.role, host.write().raft.role, host.raft.term]).toEqual(['candidate', 'leader', 2]);
+});
+
+test("repeated votes, learners' votes and an earlier campaign's votes don't count", () => {
+  const host = new Host({ voters: [1, 2, 3, 4], learners: [5] }).campaign().receive(4, voteReply(true)).campaign().write();
+  for (const id of [2, 2, 5]) host.receive(id, voteReply(true));
+  expect(host.receive(3, voteReply(true), 2).raft.role).toBe('candidate');
+  expect(host.receive(3, voteReply(true)).raft.role).toBe('leader');
+});
+
+test.each([2, 3, 4, 5])('a campaign among %i voters ends when it can no longer win', (size) => {
+  for (const hasPreVote of [false, true]) {
+    const host = new Host({ hasPreVote, voters: [1, 2, 3, 4, 5].slice(0, size) }).campaign();
+    for (let count = 0; count < size / 2; count++) {
+      expect(host.raft.role).not.toBe('follower');
+      host.receive(2 + count, (hasPreVote ? preVoteReply : voteReply)(false));
     }
-    expect([cluster.role(3), cluster.at(3).view().term]).toEqual(['preCandidate', term]);
-    cluster.tick(1, 1);
-    cluster.settle();
-    expect([cluster.role(1), cluster.role(3), cluster.at(1).view().term]).toEqual(['leader', 'follower', term]);
-  });
-
-  it('is not granted to a member whose log is behind', () => {
-    const cluster = new TestCluster(3, { preVote: true }).elect(1);
-    cluster.at(1).propose('x');
-    cluster.settle(1, 2);
-    cluster.at(3).campaign();
-    cluster.settle(2, 3);
-    expect(cluster.role(3)).not.toBe('leader');
-    expect(cluster.at(2).view().term).toBe(cluster.at(1).view().term);
-  });
-
-  it('answers a granted request with the term asked for and a refused one with its own', () => {
-    const cluster = new TestCluster(3, { preVote: true }).elect(1);
-    cluster.at(3).step({ type: 'preVote', from: 2, to: 3, term: 9, index: 99, logTerm: 9, transfer: false });
-    cluster.at(3).step({ type: 'preVote', from: 2, to: 3, term: 9, index: 0, logTerm: 0, transfer: false });
-    const replies = cluster
-      .at(3)
-      .ready()
-      .messages.filter(({ type }) => type === 'preVoteReply');
-    expect(replies).toMatchObject([
-      { granted: true, term: 9 },
-      { granted: false, term: 1 },
-    ]);
-  });
+    expect([host.raft.role, host.raft.vote, host.take()]).toEqual(['follower', hasPreVote ? 0 : 1, []]);
+    expect(host.events.at(-1)).toBe(`MAJORITY_REFUSED ${hasPreVote ? 1 : 2}`);
+  }
 });
 
-describe('check-quorum', () => {
-  it('makes a leader step down that hears of no majority for an election timeout', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true }).elect(1);
-    cluster.tick(1, 10);
-    expect(cluster.role(1)).toBe('leader');
-    cluster.tick(1, 10);
-    expect(cluster.role(1)).toBe('follower');
-  });
-
-  it('keeps followers from voting while they hear their leader', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true }).elect(1);
-    cluster.at(3).campaign();
-    cluster.settle(2, 3);
-    expect([cluster.role(3), cluster.at(2).view().term]).toEqual(['candidate', 1]);
-    cluster.tick(2, 10);
-    cluster.at(3).campaign();
-    cluster.settle(2, 3);
-    expect(cluster.role(3)).toBe('leader');
-  });
-
-  it('lets a follower vote at once that was told to forget its leader', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true, preVote: true }).elect(1);
-    cluster.at(2).forgetLeader();
-    cluster.at(3).campaign();
-    cluster.settle(2, 3);
-    expect(cluster.role(3)).toBe('leader');
-  });
-
-  it('frees a member that is stuck with a higher term', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true }).elect(1);
-    cluster.at(3).campaign();
-    cluster.settle(3);
-    expect(cluster.at(3).view().term).toBe(2);
-    cluster.tick(1, 1);
-    cluster.settle();
-    expect([cluster.role(1), cluster.at(1).view().term]).toEqual(['follower', 2]);
-  });
+test('votes and pre-votes count only for their own campaign', () => {
+  const host = new Host({ hasPreVote: true, voters: [1, 2] }).campaign();
+  host.receive(2, voteReply(true)).receive(2, voteReply(false)).receive(2, preVoteReply(true), 1).receive(2, preVoteReply(true), 3);
+  expect(host.raft).toMatchObject({ role: 'pre-candidate', term: 1 });
+  host.receive(2, preVoteReply(true), 2).write().receive(2, preVoteReply(true)).receive(2, preVoteReply(false));
+  expect(host.raft).toMatchObject({ role: 'candidate', term: 2 });
 });
 
-describe('a transfer of leadership', () => {
-  it('hands over at once to a member that has everything, in spite of leases', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true, preVote: true }).elect(1);
-    cluster.at(1).transferLeader(2);
-    cluster.settle();
-    expect([cluster.role(1), cluster.role(2)]).toEqual(['follower', 'leader']);
-  });
-
-  it('can be asked for at a follower', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(3).transferLeader(2);
-    cluster.settle();
-    expect(cluster.role(2)).toBe('leader');
-  });
-
-  it('brings the next leader up to date first, and takes no proposals meanwhile', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).propose('x');
-    cluster.settle(1, 2);
-    cluster.at(1).transferLeader(3);
-    expect(cluster.at(1).propose('y')).toBe('transferring');
-    cluster.settle();
-    cluster.tick(1, 1);
-    cluster.settle();
-    expect(cluster.role(3)).toBe('leader');
-    expect(cluster.dataOf(3)).toEqual(['x']);
-  });
-
-  it('waits for the last entry to be there before it tells the next leader to stand', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).propose('x');
-    cluster.at(1).propose('y');
-    cluster.ready(1);
-    cluster.at(1).transferLeader(3);
-    const told = (index: number): boolean => {
-      cluster.at(1).step({ type: 'appendReply', from: 3, to: 1, term: 1, index, success: true });
-      cluster.ready(1);
-      return cluster.sent.some(({ type }) => type === 'timeoutNow');
-    };
-    expect([told(3), told(4)]).toEqual([false, true]);
-  });
-
-  it('is given up after an election timeout', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).transferLeader(3);
-    cluster.settle(1, 2);
-    cluster.tick(1, 10);
-    expect(cluster.at(1).propose('y')).toBe('appended');
-    expect(cluster.at(1).view().leadTransferee).toBe(0);
-  });
-
-  it('to a learner or to itself is ignored', () => {
-    const cluster = new TestCluster(2, {}, { voters: [1], learners: [2] }).elect(1);
-    cluster.at(1).transferLeader(2);
-    cluster.at(1).transferLeader(1);
-    expect(cluster.at(1).view().leadTransferee).toBe(0);
-  });
+test.each([
+  [3, 2, true],
+  [4, 2, true],
+  [2, 2, false],
+  [1, 3, true],
+  [9, 1, false],
+])('a log that ends at %i in term %i is as up to date as entry 3 of term 2: %s', (index, term, granted) => {
+  const unwritten = new Host({ term: 4 }).receive(3, append(0, 0, [1, 2, 2]));
+  for (const host of [new Host({ log: [1, 2, 2], term: 4 }), new Host({ base: [3, 2], term: 4 }), unwritten]) {
+    expect(host.receive(2, preVote(index, term), 5).take()).toEqual([sent(2, granted ? 5 : 4, preVoteReply(granted))]);
+    expect(host.receive(2, vote(index, term), 5).write().take()).toEqual([sent(2, 5, voteReply(granted))]);
+    expect(host.raft.vote).toBe(granted ? 2 : 0);
+  }
 });
 
-describe('an election', () => {
-  it('gets no vote from a member that knows the leader of that term', () => {
-    const cluster = new TestCluster(3);
-    cluster.at(3).step({ type: 'heartbeat', from: 1, to: 3, term: 1, commit: 1, ctx: '' });
-    cluster.at(3).step({ type: 'vote', from: 2, to: 3, term: 1, index: 9, logTerm: 1, transfer: false });
-    const replies = cluster
-      .at(3)
-      .ready()
-      .messages.filter(({ type }) => type === 'voteReply');
-    expect(replies).toMatchObject([{ granted: false, to: 2 }]);
-    expect(cluster.at(3).view().vote).toBe(0);
-  });
+test('a vote leaves once it is written, and binds the member after a restart', () => {
+  const host = new Host().receive(3, heartbeatReply(), 2).startWrite().receive(2, vote());
+  expect(host.receive(3, vote()).take()).toEqual([sent(3, 2, voteReply(false))]);
+  expect([host.write().take(), host.write().take(), host.take()]).toEqual([[], [sent(2, 2, voteReply(true))], []]);
+  host.restart();
+  expect(
+    host
+      .receive(3, vote(0, 0, true))
+      .receive(2, vote())
+      .take(),
+  ).toEqual([sent(3, 2, voteReply(false)), sent(2, 2, voteReply(true))]);
+  expect(host.receive(2, vote(), 3).take()).toEqual([]);
+});
 
-  it('is not started by a member with a committed change that it has not applied', () => {
-    const cluster = new TestCluster(2).elect(1);
-    cluster.at(1).proposeConfChange({ transition: 'auto', changes: [{ type: 'learner', id: 3 }] });
-    cluster.settle(1, 2);
-    const { index } = cluster.disk(2).entries(2, 4, Infinity).at(-1)!;
-    const behind = cluster.hosts[1]!;
-    const ready = behind.node.view();
-    expect(ready.applied).toBe(index);
-    const restarted = cluster.add(2, {}, ready.config);
-    restarted.node.step({
-      type: 'append',
-      from: 1,
-      to: 2,
-      term: 1,
-      index: 1,
-      logTerm: 1,
-      commit: 3,
-      entries: [
-        { index: 2, term: 1, kind: 'normal', data: '' },
-        { index: 3, term: 1, kind: 'conf', data: '' },
-      ],
-    });
-    restarted.node.campaign();
-    expect(restarted.node.view().role).toBe('follower');
-  });
+test('only a granted vote restarts the wait, and a pre-vote changes nothing', () => {
+  const host = new Host({ log: [1] }).tick(4).receive(2, vote()).receive(2, preVote(1, 1), 2);
+  expect([host.raft.ticksWaited, host.raft.takeWrite(), host.events]).toEqual([4, undefined, []]);
+  expect([host.receive(2, vote(1, 1)).raft.ticksWaited, host.draws]).toEqual([0, 1]);
+});
 
-  it('draws every wait from the chance that it is given, within one and two timeouts', () => {
-    for (const chance of [0, 0.5, 0.999]) {
-      const cluster = new TestCluster(3, { random: () => chance });
-      const waits = 10 + Math.floor(chance * 10);
-      expect(cluster.at(1).view().electionTimeout).toBe(waits);
-      cluster.tick(1, waits - 1);
-      expect(cluster.role(1)).toBe('follower');
-      cluster.tick(1, 1);
-      expect(cluster.role(1)).toBe('candidate');
-    }
-  });
+test.each([0, 3])("a known leader's rival is refused in that term only (vote %i)", (earlier) => {
+  const host = new Host({ vote: earlier }).receive(2, heartbeat()).flush();
+  host.receive(3, vote()).receive(3, preVote()).receive(3, preVote(), 2);
+  expect(host.take()).toEqual([sent(3, 1, voteReply(false)), sent(3, 1, preVoteReply(false)), sent(3, 2, preVoteReply(true))]);
+});
 
-  it('can be timed by hand', () => {
-    const cluster = new TestCluster(3);
-    cluster.at(1).setElectionTimeout(3);
-    cluster.tick(1, 3);
-    expect(cluster.role(1)).toBe('candidate');
-  });
+test("the leader's own delayed request is granted", () => {
+  expect(new Host().receive(2, heartbeat()).flush().receive(2, vote()).write().take()).toEqual([sent(2, 1, voteReply(true))]);
+});
+
+test.each([{ voters: [2], learners: [1] }, { voters: [] }, { voters: [2] }])(
+  'a member of %j never campaigns, but votes for a stranger',
+  (options) => {
+    const host = new Host({ ...options, checkQuorum: true }).campaign().receive(2, { type: 'timeoutNow' });
+    expect([host.receive(2, heartbeat()).flush().tick(12).raft.ticksWaited, host.events]).toEqual([2, []]);
+    expect(host.receive(9, vote(), 2).write().take()).toEqual([sent(9, 2, voteReply(true))]);
+  },
+);
+
+test.each([vote(9, 2), preVote(9, 2)])('with check-quorum, a working leader makes members ignore a $type', (request) => {
+  const following = () => new Host({ checkQuorum: true, hasPreVote: true, random: () => 0.9 }).tick(5).receive(2, heartbeat());
+  const answers = (host: Host, term = 5) => host.flush().receive(3, request, term).write().take().length;
+  for (const host of [following().tick(9), leader({ checkQuorum: true }).tick(15)]) {
+    const { term } = host.raft;
+    expect([answers(host, term + 1), host.raft.term, answers(host, term)]).toEqual([0, term, 1]);
+    expect(host.receive(3, vote(9, 2, true), 5).raft).toMatchObject({ term: 5, vote: 3 });
+  }
+  const unprotected = [
+    following().tick(10),
+    following().campaign(),
+    following().receive(2, heartbeatReply(), 2),
+    new Host({ checkQuorum: true }),
+    leader(),
+  ];
+  expect(unprotected.map((host) => answers(host))).toEqual([1, 1, 1, 1, 1]);
 });

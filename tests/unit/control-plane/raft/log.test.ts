@@ -1,125 +1,48 @@
-import { emptyConf, MemoryStorage, type Entry } from '#raft';
-import { entrySize } from '../../../../src/control-plane/raft/entry-size.ts';
-import { RaftInvariantError, StorageError } from '../../../../src/control-plane/raft/errors.ts';
-import { RaftLog } from '../../../../src/control-plane/raft/log.ts';
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { expect, test } from 'vitest';
+import { Log } from '../../../../src/control-plane/raft/log.ts';
+import { entries } from './cluster.ts';
 
-const SEEDED = { seed: 20250401, numRuns: 300 };
+const compacted = () => new Log({ index: 3, term: 2 }, entries(3, [2, 4, 4, 6]));
 
-function entries(first: number, ...terms: readonly number[]): Entry[] {
-  return terms.map((term, i) => ({ index: first + i, term, kind: 'normal', data: `e${first + i}` }));
-}
-
-function reasonOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof StorageError) return error.reason;
-    throw error;
-  }
-  return 'nothing thrown';
-}
-
-describe('the log in memory', () => {
-  it('names what is compacted and what is not there yet', () => {
-    const storage = new MemoryStorage();
-    storage.append(entries(1, 1, 1, 2, 2));
-    storage.compact(2);
-    expect(reasonOf(() => storage.term(1))).toBe('compacted');
-    expect(storage.term(2)).toBe(1);
-    expect(reasonOf(() => storage.term(5))).toBe('unavailable');
-    expect(reasonOf(() => storage.entries(2, 4, Infinity))).toBe('compacted');
-    expect(reasonOf(() => storage.compact(1))).toBe('compacted');
-    expect([storage.firstIndex(), storage.lastIndex()]).toEqual([3, 4]);
-  });
-
-  it('gives as many entries as fit, and always one', () => {
-    const storage = new MemoryStorage();
-    storage.append(entries(1, 1, 1, 1, 1));
-    const size = entrySize(storage.entries(1, 2, Infinity)[0]!);
-    const counts = [0, size, 2 * size - 1, 2 * size, Infinity].map((limit) => storage.entries(1, 5, limit).length);
-    expect(counts).toEqual([1, 1, 1, 2, 4]);
-  });
-
-  it('replaces the tail where new entries begin, and refuses a gap', () => {
-    const storage = new MemoryStorage();
-    storage.append(entries(1, 1, 1, 1));
-    storage.append(entries(2, 2));
-    expect(storage.entries(1, 3, Infinity).map(({ term }) => term)).toEqual([1, 2]);
-    expect(() => storage.append(entries(5, 2))).toThrow(RaftInvariantError);
-  });
-
-  it('refuses a snapshot that is not newer', () => {
-    const storage = new MemoryStorage({ index: 5, term: 2, conf: emptyConf, data: '' });
-    expect(reasonOf(() => storage.applySnapshot({ index: 5, term: 2, conf: emptyConf, data: '' }))).toBe('snapshot-out-of-date');
-  });
+test('a log has the entries after its base, and the term of the base', () => {
+  const log = compacted();
+  expect([log.firstIndex, log.lastIndex, log.lastTerm]).toEqual([4, 7, 6]);
+  expect([2, 3, 4, 7, 8].map((index) => log.termAt(index))).toEqual([undefined, 2, 2, 6, undefined]);
+  expect([2, 3, 4, 7, 8].map((index) => log.entryAt(index)?.index)).toEqual([undefined, undefined, 4, 7, undefined]);
 });
 
-describe('the log of a member', () => {
-  it('is the stored log with the unstable tail over it, whatever was written and truncated when', () => {
-    const moves = fc.array(
-      fc.record({ back: fc.integer({ min: 0, max: 3 }), count: fc.integer({ min: 1, max: 4 }), store: fc.boolean() }),
-      { maxLength: 25 },
-    );
-    fc.assert(
-      fc.property(moves, (list) => {
-        const storage = new MemoryStorage();
-        const log = new RaftLog(storage);
-        let model: Entry[] = [];
-        let term = 0;
-        for (const { back, count, store } of list) {
-          const first = Math.max(1, model.length + 1 - back);
-          const added = entries(first, ...Array.from({ length: count }, () => term + 1));
-          term++;
-          log.append(added);
-          model = [...model.slice(0, first - 1), ...added];
-          if (store) {
-            storage.append(log.unstable.nextEntries());
-            log.unstable.acceptInProgress();
-            log.unstable.stableTo(log.lastIndex(), log.lastTerm());
-            expect(log.unstable.entries).toEqual([]);
-          }
-          expect(log.entries(1, Infinity)).toEqual(model);
-          expect(log.unstable.offset).toBe(log.unstable.offsetInProgress);
-        }
-      }),
-      SEEDED,
-    );
-  });
+test.each([
+  [2, 4, 2],
+  [3, 4, 2],
+  [4, 5, 2],
+  [5, 6, 4],
+  [7, 8, 6],
+])('after compacting up to %i, the log starts at %i after term %i', (index, first, term) => {
+  const log = compacted();
+  log.compact(index);
+  expect([log.firstIndex, log.termAt(first - 1), log.lastIndex, log.lastTerm]).toEqual([first, term, 7, 6]);
+});
 
-  it('does not take a write for done whose entries were replaced meanwhile', () => {
-    const log = new RaftLog(new MemoryStorage());
-    log.append(entries(1, 1, 1, 1));
-    log.unstable.acceptInProgress();
-    log.append(entries(2, 2));
-    log.unstable.stableTo(3, 1);
-    log.unstable.stableTo(2, 1);
-    expect(log.unstable.offset).toBe(1);
-    expect(log.unstable.nextEntries().map(({ index }) => index)).toEqual([2]);
-    log.unstable.stableTo(2, 2);
-    expect(log.unstable.offset).toBe(3);
-  });
+test("an entry replaces the rest of the log, but not of the caller's arrays", () => {
+  const stored = entries(0, [1, 1, 1]);
+  const log = new Log({ index: 0, term: 0 }, stored);
+  const taken = log.entriesFrom(1);
+  log.put(entries(1, [2])[0]!);
+  expect(log.entriesFrom(1)).toEqual(entries(0, [1, 2]));
+  expect([stored, taken]).toEqual([entries(0, [1, 1, 1]), entries(0, [1, 1, 1])]);
+});
 
-  it('hands out committed entries up to the bound, and then waits until they are applied', () => {
-    // Room for two entries and a half: the third waits, though the bound is not reached.
-    const log = new RaftLog(new MemoryStorage(), 2.5 * entrySize(entries(1, 1)[0]!));
-    log.append(entries(1, 1, 1, 1, 1, 1));
-    log.commitTo(5);
-    const first = log.nextCommitted(true);
-    expect(first.map(({ index }) => index)).toEqual([1, 2]);
-    log.acceptApplying(2, first.length * entrySize(first[0]!), true);
-    expect(log.hasNextCommitted(true)).toBe(false);
-    log.appliedTo(2, first.length * entrySize(first[0]!));
-    expect(log.nextCommitted(true).map(({ index }) => index)).toEqual([3, 4]);
-  });
+test('a batch fits the limit, unless it has only one entry', () => {
+  const log = new Log(
+    { index: 0, term: 0 },
+    entries(0, [1, 1, 1]).map((entry) => ({ ...entry, data: entry.index === 3 ? 'a' : 'abc' })),
+  );
+  expect([0, 3, 5, 6, 7].map((limit) => log.entriesFrom(1, limit).length)).toEqual([1, 1, 1, 2, 3]);
+  expect(log.entriesFrom(4)).toEqual([]);
+});
 
-  it('stops at the first sign that a committed entry would be lost', () => {
-    const log = new RaftLog(new MemoryStorage());
-    log.append(entries(1, 1, 1));
-    log.commitTo(2);
-    expect(() => log.append(entries(2, 2))).toThrow(RaftInvariantError);
-    expect(() => log.commitTo(3)).toThrow(RaftInvariantError);
-    expect(() => log.appliedTo(3, 0)).toThrow(RaftInvariantError);
-  });
+test('the last possible match skips newer terms, and stops at compacted entries', () => {
+  expect([1, 2, 3, 4, 5, 6, 7].map((term) => compacted().lastPossibleMatch(9, term))).toEqual([2, 4, 4, 6, 6, 7, 7]);
+  expect([0, 1, 3, 5, 6, 7].map((index) => compacted().lastPossibleMatch(index, 4))).toEqual([0, 1, 3, 5, 6, 6]);
+  expect(new Log({ index: 0, term: 0 }, entries(0, [2, 2])).lastPossibleMatch(2, 1)).toBe(0);
 });

@@ -1,298 +1,174 @@
-import { create, emptyConf, MemoryStorage, type Message } from '#raft';
-import { LOCAL_APPEND, LOCAL_APPLY } from '../../../../src/control-plane/raft/messages.ts';
-import { describe, expect, it } from 'vitest';
-import { TestCluster } from './cluster.ts';
+import { expect, test } from 'vitest';
+import { ack, append, heartbeatReply, Host, leader, refusal, sent, snapshot } from './cluster.ts';
 
-type StorageWork = Extract<Message, { type: 'storageAppend' | 'storageApply' }>;
+/** What member 2 is sent. An append is written as the index before it, plus the number of its entries. */
+const traffic = (host: Host) =>
+  host.take(2).map((message) => (message.type === 'append' ? `${message.index}+${message.entries.length}` : message.type));
+/** The leader has compacted its entries up to 3, and member 2 hasn't answered its first append. */
+const compacted = () => new Host({ log: [1, 1] }).elect().replicateTo(3).compact(3);
 
-describe('replication', () => {
-  it('sends plain data: every message survives a structured clone and JSON', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).propose('x');
-    cluster.at(2).readIndex('r');
-    cluster.at(2).propose('forwarded');
-    cluster.settle();
-    expect(cluster.sent.length).toBeGreaterThan(10);
-    for (const message of cluster.sent) {
-      expect(structuredClone(message)).toEqual(message);
-      expect(JSON.parse(JSON.stringify(message))).toEqual(message);
-    }
-    expect(cluster.dataOf(3)).toEqual(['x', 'forwarded']);
-  });
-
-  it('passes proposals on, or refuses them where forwarding is off or no leader is known', () => {
-    expect(new TestCluster(3).at(1).propose('x')).toBe('no-leader');
-    expect(new TestCluster(3).elect(1).at(2).propose('x')).toBe('forwarded');
-    expect(new TestCluster(3, { disableProposalForwarding: true }).elect(1).at(2).propose('x')).toBe('not-forwarded');
-  });
-
-  it('drops proposals when too much is uncommitted, and takes them again when it is applied', () => {
-    const cluster = new TestCluster(3, { maxUncommittedSize: 10 }).elect(1);
-    expect(cluster.at(1).propose('a'.repeat(50))).toBe('appended');
-    expect(cluster.at(1).propose('b')).toBe('uncommitted-limit');
-    expect(cluster.at(1).propose('')).toBe('appended');
-    cluster.settle();
-    expect(cluster.at(1).propose('b')).toBe('appended');
-  });
-
-  it('keeps no more appends under way than the window, and splits entries by message size', () => {
-    const cluster = new TestCluster(3, { maxInflight: 2, maxMessageBytes: 1 }).elect(1);
-    for (let n = 0; n < 6; n++) cluster.at(1).propose(`p${n}`);
-    const appends = cluster
-      .at(1)
-      .ready()
-      .messages.filter((m) => m.type === 'append' && m.to === 2 && m.entries.length > 0);
-    expect(appends).toHaveLength(2);
-    expect(appends.every((m) => m.type === 'append' && m.entries.length === 1)).toBe(true);
-  });
-
-  it('hands out committed entries by size, and the rest after advance', () => {
-    const cluster = new TestCluster(1, { maxCommittedSizePerReady: 30 }).elect(1);
-    for (let n = 0; n < 5; n++) cluster.at(1).propose('x'.repeat(20));
-    cluster.ready(1);
-    const sizes: number[] = [];
-    while (cluster.at(1).hasReady()) {
-      const ready = cluster.at(1).ready();
-      sizes.push(ready.committedEntries.length);
-      cluster.at(1).advance();
-    }
-    expect(sizes.reduce((a, b) => a + b)).toBe(5);
-    expect(Math.max(...sizes)).toBe(1);
-  });
-
-  it('probes a peer that was reported unreachable, and goes on when it answers', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).reportUnreachable(2);
-    expect(cluster.at(1).view().progress.get(2)!.mode).toBe('probe');
-    cluster.tick(1, 1);
-    cluster.settle();
-    expect(cluster.at(1).view().progress.get(2)!.mode).toBe('replicate');
-  });
-
-  it('sends a snapshot to a peer behind the log, waits for the word on it, and tries again after a failure', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).propose('x');
-    cluster.settle(1, 2);
-    const { applied, config } = cluster.at(1).view();
-    cluster.disk(1).createSnapshot(applied, config, 'state');
-    cluster.disk(1).compact(applied);
-    cluster.tick(1, 1);
-    // The answer to the heartbeat calls for a snapshot, which is lost.
-    cluster.settle(1, 3);
-    expect(cluster.sent.some(({ type }) => type === 'snapshot')).toBe(true);
-    expect(cluster.at(3).view()).toMatchObject({ commit: applied, firstIndex: applied + 1 });
-
-    const lost = new TestCluster(3).elect(1);
-    lost.at(1).propose('x');
-    lost.settle(1, 2);
-    lost.disk(1).createSnapshot(applied, config, 'state');
-    lost.disk(1).compact(applied);
-    lost.tick(1, 1);
-    lost.at(1).step({ type: 'heartbeatReply', from: 3, to: 1, term: 1, ctx: '' });
-    // The window of appends to 3 is open, but what it lacks is compacted once the leader has to probe.
-    lost.at(1).reportUnreachable(3);
-    lost.at(1).step({ type: 'heartbeatReply', from: 3, to: 1, term: 1, ctx: '' });
-    lost.settle(1, 2);
-    expect(lost.at(1).view().progress.get(3)!.mode).toBe('snapshot');
-    lost.at(1).reportSnapshot(3, 'failed');
-    expect(lost.at(1).view().progress.get(3)!).toMatchObject({ mode: 'probe', appendsPaused: true, next: 3 });
-  });
-
-  it('sends no snapshot to a peer that has been silent', () => {
-    const cluster = new TestCluster(3, { checkQuorum: true }).elect(1);
-    cluster.at(1).propose('x');
-    cluster.settle(1, 2);
-    cluster.at(1).reportUnreachable(3);
-    const { applied, config } = cluster.at(1).view();
-    cluster.disk(1).createSnapshot(applied, config, '');
-    cluster.disk(1).compact(applied);
-    for (let round = 0; round < 2; round++) {
-      cluster.tick(1, 10);
-      cluster.settle(1, 2);
-    }
-    cluster.at(1).propose('y');
-    cluster.settle(1, 2);
-    expect(cluster.at(1).view().progress.get(3)!).toMatchObject({ mode: 'probe', recentActive: false });
-    cluster.at(1).step({ type: 'heartbeatReply', from: 3, to: 1, term: 1, ctx: '' });
-    expect(cluster.at(1).view().progress.get(3)!.mode).toBe('snapshot');
-  });
-
-  it('takes a snapshot only where it brings something new', () => {
-    const cluster = new TestCluster(3).elect(1);
-    for (const data of ['x', 'y', 'z']) cluster.at(1).propose(data);
-    cluster.settle();
-    const conf = cluster.at(3).view().config;
-    cluster.disk(3).createSnapshot(4, conf, '');
-    cluster.disk(3).compact(4);
-    const before = cluster.at(3).view().log;
-    // Older than what is committed: the answer says how far this member is.
-    cluster.at(3).step({ type: 'snapshot', from: 1, to: 3, term: 1, snapshot: { index: 3, term: 1, conf, data: '' } });
-    expect(cluster.at(3).ready()).toMatchObject({ snapshot: undefined, messages: [{ type: 'appendReply', index: 5, success: true }] });
-    cluster.at(3).advance();
-    // Newer, but the log has all of it: it is only committed.
-    const more = [6, 7].map((index) => ({ index, term: 1, kind: 'normal' as const, data: `e${index}` }));
-    cluster.at(3).step({ type: 'append', from: 1, to: 3, term: 1, index: 5, logTerm: 1, commit: 5, entries: more });
-    cluster.ready(3);
-    cluster.at(3).step({ type: 'snapshot', from: 1, to: 3, term: 1, snapshot: { index: 6, term: 1, conf, data: '' } });
-    expect(cluster.at(3).ready().snapshot).toBeUndefined();
-    expect(cluster.at(3).view()).toMatchObject({ commit: 6, firstIndex: 5, lastIndex: 7, log: [...before, ...more] });
-  });
-
-  it('refuses a snapshot of a cluster that it does not belong to', () => {
-    const cluster = new TestCluster(3).elect(1);
-    const conf = { ...emptyConf, voters: [1, 2] };
-    cluster.at(3).step({ type: 'snapshot', from: 1, to: 3, term: 1, snapshot: { index: 9, term: 1, conf, data: '' } });
-    expect(cluster.at(3).view().commit).toBe(2);
-  });
-
-  it('refuses answers of strangers', () => {
-    const cluster = new TestCluster(3).elect(1);
-    expect(cluster.at(1).step({ type: 'appendReply', from: 9, to: 1, term: 1, index: 5, success: true })).toBe('not-a-peer');
-    expect(cluster.at(1).step({ type: 'storageAppendReply', from: 2, to: 1, term: 1, index: 5, logTerm: 1, snapshot: undefined })).toBe(
-      'not-a-peer',
-    );
-  });
+test('one append is outstanding until the follower accepts it, and waiting entries then leave together', () => {
+  const host = new Host({ log: [1] }).elect().flush();
+  expect(traffic(host.propose().propose().receive(2, ack(1)))).toEqual([]);
+  expect(host.receive(2, ack(2)).take()).toEqual([sent(2, 2, append(2, 2, [2, 2]))]);
+  expect(traffic(host.propose())).toEqual(['4+1']);
 });
 
-describe('a read', () => {
-  it('waits for a round of heartbeats that confirms the leader', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).readIndex('a');
-    cluster.settle(1);
-    expect(cluster.hosts[0]!.reads).toEqual([]);
-    cluster.tick(1, 1);
-    cluster.settle(1, 2);
-    expect(cluster.hosts[0]!.reads).toEqual([{ index: 2, ctx: 'a' }]);
-  });
-
-  it('is proven by an answer to a later one, but not the other way round', () => {
-    const cluster = new TestCluster(3).elect(1);
-    const confirm = (ctx: string): string[] => {
-      cluster.at(1).step({ type: 'heartbeatReply', from: 2, to: 1, term: 1, ctx });
-      if (cluster.at(1).hasReady()) cluster.ready(1);
-      return cluster.hosts[0]!.reads.map((read) => read.ctx);
-    };
-    for (const ctx of ['a', 'b', 'c', 'd']) cluster.at(1).readIndex(ctx);
-    expect(confirm('a')).toEqual(['a']);
-    expect(confirm('c')).toEqual(['a', 'b', 'c']);
-    expect(confirm('c')).toEqual(['a', 'b', 'c']);
-    expect(confirm('d')).toEqual(['a', 'b', 'c', 'd']);
-  });
-
-  it("asked for at a follower is answered there, with the leader's commit index", () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(1).propose('x');
-    cluster.settle();
-    cluster.at(3).readIndex('b');
-    cluster.settle();
-    expect(cluster.hosts[2]!.reads).toEqual([{ index: 3, ctx: 'b' }]);
-  });
-
-  it('at a new leader waits until an entry of its own term is committed', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(2).campaign();
-    cluster.ready(2);
-    cluster.queue = [];
-    cluster.at(2).step({ type: 'voteReply', from: 3, to: 2, term: 2, granted: true });
-    cluster.at(2).readIndex('c');
-    cluster.settle(2);
-    expect(cluster.sent.some((m) => m.type === 'heartbeat' && m.ctx === 'c')).toBe(false);
-    cluster.tick(2, 1);
-    cluster.settle();
-    expect(cluster.hosts[1]!.reads).toEqual([{ index: 3, ctx: 'c' }]);
-  });
-
-  it('by lease is answered at once, which is why it is off', () => {
-    const cluster = new TestCluster(3, { readOnly: 'lease', checkQuorum: true }).elect(1);
-    cluster.at(1).readIndex('d');
-    cluster.settle(1);
-    expect(cluster.hosts[0]!.reads).toEqual([{ index: 2, ctx: 'd' }]);
-  });
-
-  it('in a cluster of one needs nobody', () => {
-    const cluster = new TestCluster(1).elect(1);
-    cluster.at(1).readIndex('e');
-    cluster.settle();
-    expect(cluster.hosts[0]!.reads).toEqual([{ index: 2, ctx: 'e' }]);
-  });
+test('appends keep to the size limit and the window, and an acknowledgment frees those that it covers', () => {
+  const host = leader({ maxAppendLength: 2, maxAppendsInFlight: 2 });
+  for (const data of ['a', 'b', 'long', 'cd', 'ef', 'gh', 'ij']) host.propose(data);
+  expect(traffic(host)).toEqual(['1+2', '3+1']);
+  expect([2, 3, 3, 5].map((index) => traffic(host.receive(2, ack(index))))).toEqual([[], ['4+1'], [], ['5+1', '6+1']]);
 });
 
-describe('a Ready', () => {
-  it('asks for a durable write for terms, votes and entries, not for a mere commit', () => {
-    const cluster = new TestCluster(3).elect(1);
-    cluster.at(2).step({ type: 'heartbeat', from: 1, to: 2, term: 1, commit: 2, ctx: '' });
-    cluster.settle();
-    cluster.at(1).propose('x');
-    cluster.ready(1);
-    const [toTwo] = cluster.queue.filter(({ to }) => to === 2);
-    cluster.at(2).step(toTwo!);
-    const written = cluster.at(2).ready();
-    expect(written).toMatchObject({ mustSync: true });
-    cluster.disk(2).append(written.entries);
-    cluster.at(2).advance();
-    cluster.at(2).step({ type: 'append', from: 1, to: 2, term: 1, index: 3, logTerm: 1, commit: 3, entries: [] });
-    expect(cluster.at(2).ready()).toMatchObject({ mustSync: false, hardState: { commit: 3 } });
-  });
-
-  it('holds votes and acknowledgements back until the write that they promise is out', () => {
-    const cluster = new TestCluster(3);
-    cluster.at(2).step({ type: 'vote', from: 1, to: 2, term: 1, index: 1, logTerm: 1, transfer: false });
-    const first = cluster.at(2).ready();
-    expect(first).toMatchObject({ hardState: { term: 1, vote: 1 }, messages: [{ type: 'voteReply', granted: true }] });
-    cluster.at(2).step({
-      type: 'append',
-      from: 1,
-      to: 2,
-      term: 1,
-      index: 1,
-      logTerm: 1,
-      commit: 1,
-      entries: [{ index: 2, term: 1, kind: 'normal', data: '' }],
-    });
-    expect(first.messages).toHaveLength(1);
-    cluster.at(2).advance();
-    expect(cluster.at(2).ready()).toMatchObject({ entries: [{ index: 2 }], messages: [{ type: 'appendReply', index: 2 }] });
-  });
-
-  it('comes in pairs with advance', () => {
-    const cluster = new TestCluster(1);
-    cluster.at(1).campaign();
-    expect(() => cluster.at(1).advance()).toThrow('advance() without a ready()');
-    cluster.at(1).ready();
-    expect(() => cluster.at(1).ready()).toThrow('before advance()');
-  });
-
-  it('with asynchronous storage writes carries its work as messages, and commits once they are answered', () => {
-    const disk = new MemoryStorage({ index: 1, term: 1, conf: { ...emptyConf, voters: [1] }, data: '' });
-    const node = create({ id: 1, electionTick: 10, heartbeatTick: 1, random: () => 0, asyncStorageWrites: true }, disk);
-    const seen: string[] = [];
-    node.campaign();
-    while (node.hasReady()) {
-      const work: StorageWork[] = [];
-      for (const message of node.ready().messages) {
-        expect([LOCAL_APPEND, LOCAL_APPLY]).toContain(message.to);
-        work.push(message as StorageWork);
-      }
-      for (const item of work) {
-        seen.push(item.type);
-        if (item.type === 'storageAppend') disk.append(item.entries);
-        item.replies.forEach((reply: Message) => node.step(reply));
-      }
-    }
-    expect(node.view()).toMatchObject({ role: 'leader', commit: 2, applied: 2 });
-    expect(seen).toEqual(['storageAppend', 'storageAppend', 'storageAppend', 'storageApply']);
-    expect(() => node.advance()).toThrow('no advance()');
-  });
+test('empty appends neither take nor make room in the window', () => {
+  const host = leader({ maxAppendsInFlight: 2 }).propose().flush();
+  expect(traffic(host.receive(2, heartbeatReply()))).toEqual(['2+0']);
+  expect([traffic(host.propose()), traffic(host.propose())]).toEqual([['2+1'], []]);
+  expect([traffic(host.receive(2, heartbeatReply())), traffic(host), traffic(host.tick())]).toEqual([['3+0'], [], ['heartbeat']]);
 });
 
-describe('a configuration', () => {
-  it('that cannot work is refused', () => {
-    const start = (config: object): unknown =>
-      create({ id: 1, electionTick: 10, heartbeatTick: 1, random: () => 0, ...config }, new MemoryStorage());
-    expect(() => start({ id: 0 })).toThrow('member id');
-    expect(() => start({ electionTick: 1 })).toThrow('election tick');
-    expect(() => start({ heartbeatTick: 0 })).toThrow('heartbeat tick');
-    expect(() => start({ readOnly: 'lease' })).toThrow('checkQuorum');
-    expect(() => start({ maxInflight: 0 })).toThrow('under way');
-  });
+test('a new commit index costs one append, or none if entries carry it', () => {
+  const host = leader().propose().flush().write().receive(3, ack(2));
+  expect(host.take()).toEqual([2, 3].map((id) => sent(id, 2, append(2, 2, [], 2))));
+  expect(host.receive(2, ack(2)).receive(3, ack(2)).take()).toEqual([]);
+  expect(host.propose().flush().write().receive(3, ack(3)).propose().take(2)).toEqual([sent(2, 2, append(3, 2, [2], 3))]);
+});
+
+test('a follower with a full window hears of commits only for the entries that it was sent', () => {
+  const host = leader({ maxAppendsInFlight: 1 }).propose().flush().write();
+  expect(traffic(host.receive(3, ack(2)))).toEqual(['2+0']);
+  expect(traffic(host.propose().write().receive(3, ack(3)))).toEqual([]);
+});
+
+test('a follower that accepts its first append after the commit hears of the commit then', () => {
+  const host = new Host().elect().flush().write();
+  expect(traffic(host.receive(3, ack(1)))).toEqual([]);
+  expect(host.receive(2, ack(1)).take(2)).toEqual([sent(2, 2, append(1, 2, [], 1))]);
+});
+
+test('an acknowledgment counts whichever append it answers, but never moves back or beyond the log', () => {
+  const host = leader().propose().propose().propose();
+  expect([3, 2, 5].map((index) => host.receive(2, ack(index)).raft.matchIndex(2))).toEqual([3, 3, 3]);
+  expect(traffic(host)).toEqual(['3+1']);
+});
+
+test.each([
+  [4, 3, '4+3'],
+  [5, 4, '4+3'],
+  [5, 2, '2+5'],
+  [1, 1, '1+6'],
+  [0, 0, '0+7'],
+])('a hint at %i in term %i leads to the append %s', (index, term, expected) => {
+  expect(
+    traffic(
+      new Host({ log: [1, 1, 3, 3, 5, 5] })
+        .elect()
+        .flush()
+        .receive(2, refusal(6, index, term)),
+    ),
+  ).toEqual([expected]);
+});
+
+test('several refusals cause one retransmission, which starts after the acknowledged entries and travels alone', () => {
+  const host = leader().propose().flush().propose().flush().propose().flush();
+  expect([2, 3, 2, 4].map((index) => traffic(host.receive(2, refusal(index, 0, 0))))).toEqual([['1+3'], [], [], []]);
+  expect(traffic(host.receive(2, ack(1)).propose())).toEqual([]);
+  expect(traffic(host.receive(2, ack(4)))).toEqual(['4+1']);
+});
+
+test('a refusal of acknowledged entries, or one without a whole hint, changes nothing', () => {
+  const host = leader()
+    .propose()
+    .flush()
+    .propose()
+    .flush()
+    .receive(2, refusal(1, 0, 0));
+  for (const hint of [{}, { hintIndex: 1 }, { hintTerm: 2 }]) host.receive(2, { type: 'appendReply', success: false, index: 2, ...hint });
+  expect([traffic(host.propose()), host.raft.matchIndex(2)]).toEqual([['3+1'], 1]);
+});
+
+test('a lost append is found by the check after a heartbeat', () => {
+  for (const host of [leader().propose().flush(), new Host({ log: [1] }).elect().flush()]) {
+    expect(host.receive(2, heartbeatReply()).take()).toEqual([sent(2, 2, append(2, 2, [], host.raft.commit))]);
+    expect(traffic(host.receive(2, refusal(2, 1, host.terms[0]!)))).toEqual(['1+1']);
+  }
+});
+
+test.each([
+  [2, 1, '2+2'],
+  [1, 1, 'snapshot'],
+])('with entries up to 2 compacted, a follower that has %i of term %i gets %s', (index, term, expected) => {
+  const host = new Host({ base: [2, 1], log: [1] })
+    .elect()
+    .flush()
+    .receive(2, refusal(3, index, term));
+  expect([host.snapshotsTaken, traffic(host)]).toEqual([0, [expected]]);
+});
+
+test('a snapshot is repeated only if the check after it is refused', () => {
+  const host = compacted();
+  expect(host.receive(2, refusal(2, 0, 0)).take()).toEqual([sent(2, 2, snapshot(3, 2))]);
+  expect(
+    traffic(
+      host
+        .receive(2, refusal(2, 0, 0))
+        .receive(2, refusal(3, 0, 0))
+        .propose(),
+    ),
+  ).toEqual([]);
+  expect(traffic(host.receive(2, heartbeatReply()))).toEqual(['3+0']);
+  expect(traffic(host.receive(2, refusal(3, 0, 0)))).toEqual(['snapshot']);
+  expect([traffic(host.receive(2, ack(3))), host.snapshotsTaken]).toEqual([['3+1'], 2]);
+});
+
+test("a repeated refusal of the last append doesn't repeat the snapshot", () => {
+  const host = new Host({ log: [1, 1, 1] })
+    .elect()
+    .replicateTo(3)
+    .receive(2, refusal(3, 2, 1))
+    .flush()
+    .compact(4);
+  host.receive(2, heartbeatReply()).flush();
+  expect([traffic(host.receive(2, refusal(4, 2, 1))), traffic(host.receive(2, refusal(2, 1, 1)))]).toEqual([['snapshot'], []]);
+});
+
+test("more compaction doesn't cause a second snapshot while the first is being written", () => {
+  const host = compacted()
+    .receive(2, refusal(2, 0, 0))
+    .propose()
+    .replicateTo(3)
+    .compact(4);
+  expect(host.receive(2, heartbeatReply()).take()).toEqual([sent(2, 2, append(3, 2, [], 4))]);
+  expect(host.receive(2, ack(3)).take()).toEqual([sent(2, 2, snapshot(4, 2))]);
+  expect(traffic(host.propose())).toEqual([]);
+});
+
+test('a follower that acknowledges more than it was last sent still hears of the commit', () => {
+  const host = compacted()
+    .propose()
+    .write()
+    .receive(3, ack(4))
+    .receive(2, refusal(2, 0, 0))
+    .flush();
+  expect(traffic(host.receive(2, ack(4)))).toEqual(['4+0']);
+});
+
+test('a silent member gets its snapshot only when it answers again', () => {
+  const host = leader({ voters: [1], learners: [2] })
+    .propose()
+    .replicateTo(2)
+    .tick(10)
+    .flush()
+    .propose()
+    .write()
+    .apply()
+    .compact(3);
+  expect([traffic(host), host.snapshotsTaken]).toEqual([[], 0]);
+  expect([traffic(host.receive(2, heartbeatReply())), traffic(host)]).toEqual([['snapshot'], []]);
+});
+
+test('a silent member gets no empty append at a compacted position', () => {
+  const host = leader().propose().flush().receive(2, ack(2)).tick(10).flush();
+  expect(traffic(host.propose().write().receive(3, ack(3)).apply().compact(3))).toEqual([]);
 });

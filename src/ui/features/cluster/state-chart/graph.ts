@@ -1,5 +1,6 @@
 /** Reads the states and transitions of an XState machine, so that a chart always shows the definition that the cluster runs. */
 import type { Lifecycle } from '#lab';
+import { isInternalState } from '#lifecycle';
 
 interface StateNode {
   readonly path: readonly string[];
@@ -44,13 +45,14 @@ export const parentOf = (state: string): string => (state.includes('.') ? state.
 export const isWithin = (state: string, outer: string): boolean => state === outer || state.startsWith(`${outer}.`);
 
 const nameOf = (node: StateNode): string => node.path.join('.');
-const childrenOf = (node: StateNode): StateNode[] => Object.values(node.states).filter(({ type }) => type !== 'history');
+const isHidden = ({ type, path }: StateNode): boolean => type === 'history' || path.some(isInternalState);
+const childrenOf = (node: StateNode): StateNode[] => Object.values(node.states).filter((child) => !isHidden(child));
 const withDescendants = (node: StateNode): StateNode[] => [node, ...childrenOf(node).flatMap(withDescendants)];
 const isLeaf = (node: StateNode): boolean => childrenOf(node).length === 0;
 
 /** Only leaves and top-level states have a box, so any other state stands for the boxes directly inside it. */
 function boxesOf(node: StateNode): string[] {
-  if (node.type === 'history') return node.path.length > 1 ? [node.path[0]!] : [];
+  if (isHidden(node)) return node.path.length > 1 ? [node.path[0]!] : [];
   return isLeaf(node) || node.path.length === 1 ? [nameOf(node)] : childrenOf(node).flatMap(boxesOf);
 }
 

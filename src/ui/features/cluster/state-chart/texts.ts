@@ -34,10 +34,10 @@ export function delayText(ms: number): string {
 }
 
 /** Returns the event of a transition, followed by its details. */
-export function causeText({ event, detail = {} }: LifecycleTransition): string {
+export function causeText({ event, cause = event, detail = {} }: LifecycleTransition): string {
   const formats = chartTexts().details as Readonly<Record<string, ((value: string) => string) | undefined>>;
   const details = Object.entries(detail)
     .filter(([key, value]) => key !== 'restartCount' || value !== 0)
     .map(([key, value]) => formats[key]?.(key === 'delayMs' ? delayText(Number(value)) : String(value)) ?? String(value));
-  return [eventText(event), ...details].join(', ');
+  return [eventText(cause), ...details].join(', ');
 }

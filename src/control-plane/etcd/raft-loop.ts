@@ -1,0 +1,146 @@
+/**
+ * Connects the Raft core to the network, the disk and the replicated state. The core decides what may be sent, written and applied, and
+ * this loop asks it after each input. Sending and applying continue while a write is in progress.
+ */
+import type { Records } from '#host';
+import type { ConfirmedRead, Entry, Message, Raft, Snapshot, Write } from '#raft';
+import type { EntryApplier } from './entry-applier.ts';
+import { saveSnapshot } from './snapshot.ts';
+import type { Wal } from './wal.ts';
+
+interface RaftLoopParts {
+  readonly raft: Raft;
+  readonly wal: Wal;
+  readonly applier: EntryApplier;
+  readonly snapshots: Records;
+  readonly snapshotCount: number;
+  readonly catchUpEntries: number;
+  send(messages: readonly Message[]): void;
+  /** Lets the member notice a new role or leader before it acts on it. */
+  checkLeadership(): void;
+  /** All entries that can be applied now have been. */
+  applied(reads: readonly ConfirmedRead[]): void;
+  /** A write begins. The returned function is called once it's durable. */
+  writing(entries: readonly Entry[]): () => void;
+  snapshotSaved(index: number): void;
+  /** Resolves when everything else that is ready to run has had its turn. */
+  yield(): Promise<void>;
+  fatal(message: string, error: unknown): void;
+}
+
+export class RaftLoop {
+  readonly #parts: RaftLoopParts;
+  #isScheduled = false;
+  #isStopped = false;
+  /** The last index of the write in progress, or 0 between writes. */
+  #writingIndex = 0;
+  #snapshotIndex: number;
+  #savingSnapshot: Promise<void> | undefined;
+
+  /** `snapshotIndex` belongs to the snapshot on disk, and is 0 without one. */
+  constructor(parts: RaftLoopParts, snapshotIndex: number) {
+    this.#parts = parts;
+    this.#snapshotIndex = snapshotIndex;
+  }
+
+  get snapshotIndex(): number {
+    return this.#snapshotIndex;
+  }
+
+  /** Call this after each input to the core. */
+  wake(): void {
+    if (!this.#isScheduled) this.#runAfter(Promise.resolve());
+  }
+
+  /** Call this instead of `wake` after new entries. They wait for others that arrive with them, and then share a write. */
+  gather(): void {
+    const { role, commit } = this.#parts.raft;
+    // The disks are still busy with the last batch. The end of the write, a reply or the next tick will run the loop.
+    if (role === 'leader' && commit < this.#writingIndex) return;
+    if (!this.#isScheduled) this.#runAfter(this.#parts.yield());
+  }
+
+  /** Calls `act` when everything that is ready to run now has had its turn. */
+  afterTurn(act: () => void): void {
+    this.#parts.yield().then(act).catch(this.#fail);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  readonly #fail = (error: unknown): void => this.#parts.fatal('failed to save Raft hard state and entries', error);
+
+  #runAfter(pause: Promise<void>): void {
+    this.#isScheduled = true;
+    pause
+      .then(() => {
+        this.#isScheduled = false;
+        this.#run();
+      })
+      .catch(this.#fail);
+  }
+
+  #run(): void {
+    if (this.#isStopped) return;
+    const { raft, applier } = this.#parts;
+    // The peers and the disk get their work first, so that they don't wait while this member applies entries.
+    this.#sendAndWrite();
+    raft.applyCommitted((entry) => applier.apply(entry));
+    this.#sendAndWrite();
+    this.#parts.applied(raft.takeReads());
+    this.#snapshotIfDue();
+  }
+
+  #sendAndWrite(): void {
+    const { raft } = this.#parts;
+    this.#parts.checkLeadership();
+    const messages = raft.takeMessages();
+    if (messages.length > 0) this.#parts.send(messages);
+    const write = raft.takeWrite();
+    if (write) this.#write(write).catch(this.#fail);
+  }
+
+  async #write({ state, snapshot, firstIndex, entries }: Write): Promise<void> {
+    const { raft, wal, applier } = this.#parts;
+    this.#writingIndex = firstIndex + entries.length - 1;
+    const written = this.#parts.writing(entries);
+    // The snapshot goes first, because the entries after it are useless without it.
+    if (snapshot) await this.#saveReceived(snapshot);
+    await wal.append(entries, state, firstIndex);
+    written();
+    if (snapshot) await wal.compactTo(snapshot.index + 1);
+    if (this.#isStopped) return;
+    if (snapshot) applier.restore(snapshot);
+    this.#writingIndex = 0;
+    raft.finishWrite();
+    this.#run();
+  }
+
+  async #saveReceived(snapshot: Snapshot): Promise<void> {
+    const { wal, snapshots } = this.#parts;
+    // An older snapshot of this member's own must neither begin nor finish after this one.
+    this.#snapshotIndex = snapshot.index;
+    await this.#savingSnapshot;
+    await saveSnapshot(snapshots, snapshot, true, () => this.#parts.yield());
+    wal.restartAfter(snapshot.index);
+  }
+
+  #snapshotIfDue(): void {
+    const { applier, snapshotCount } = this.#parts;
+    if (this.#savingSnapshot || applier.appliedIndex - this.#snapshotIndex <= snapshotCount) return;
+    this.#snapshotIndex = applier.appliedIndex;
+    this.#savingSnapshot = this.#saveOwn().catch((error: unknown) => this.#parts.fatal('failed to save Raft snapshot', error));
+  }
+
+  async #saveOwn(): Promise<void> {
+    const { raft, applier, snapshots, wal, catchUpEntries } = this.#parts;
+    const rest = (): Promise<void> => this.#parts.yield();
+    const snapshot = await applier.snapshotAtLeisure(rest);
+    await saveSnapshot(snapshots, snapshot, false, rest);
+    this.#parts.snapshotSaved(snapshot.index);
+    await wal.compactTo(snapshot.index + 1);
+    raft.compact(snapshot.index - catchUpEntries);
+    this.#savingSnapshot = undefined;
+  }
+}

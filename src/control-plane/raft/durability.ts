@@ -1,0 +1,43 @@
+/**
+ * Keeping the term, the vote and the log on the disk (D3.8). In the paper, a member waits for each write. Here it keeps working, so
+ * its memory runs ahead of its disk. A write is the difference between the two, and every promise checks `member.durable` first.
+ */
+import type { Member } from './member.ts';
+import { adoptConfiguration, reportMembership } from './membership.ts';
+import type { Write } from './types.ts';
+
+export function isTermAndVoteDurable({ durable, term, vote }: Member): boolean {
+  return durable.term === term && durable.vote === vote;
+}
+
+/**
+ * Starts a write if the disk is idle and behind. A new commit index isn't worth a write, because the member can learn it again.
+ * But it's always stored with new entries, which membership.ts relies on.
+ */
+export function startWrite(member: Member): Write | undefined {
+  const { log, durable, term, vote, commit, receivedSnapshot: snapshot } = member;
+  if (member.writing || (isTermAndVoteDurable(member) && durable.index === log.lastIndex)) return undefined;
+  const firstIndex = (snapshot ?? durable).index + 1;
+  const write = { state: { term, vote, commit }, snapshot, firstIndex, entries: log.entriesFrom(firstIndex) };
+  member.writing = { write, index: log.lastIndex };
+  return write;
+}
+
+/** Notes that the log is changing after `index`. What the disk has there, or is about to get, no longer counts. */
+export function invalidateDiskAfter({ durable, writing }: Member, index: number): void {
+  durable.index = Math.min(durable.index, index);
+  if (writing) writing.index = Math.min(writing.index, index);
+}
+
+/** Records what the finished write held. The member may have another term, vote, log or snapshot by now. */
+export function finishWrite(member: Member): void {
+  if (!member.writing) throw new Error('No write is in progress.');
+  const { state, snapshot } = member.writing.write;
+  member.durable = { term: state.term, vote: state.vote, index: member.writing.index };
+  member.writing = undefined;
+  if (!snapshot) return;
+  if (member.receivedSnapshot === snapshot) member.receivedSnapshot = undefined;
+  member.applied = snapshot.index;
+  adoptConfiguration(member, snapshot.conf);
+  reportMembership(member);
+}

@@ -1,0 +1,40 @@
+/**
+ * The leader's heartbeats, which keep the others from campaigning (§5.2). The paper uses empty appends. Here they're separate
+ * messages whose replies don't wait for a disk, so a slow disk doesn't look like a failed member.
+ */
+import { hasMajority } from './majority.ts';
+import { send, type Leadership, type Member } from './member.ts';
+import type { MessageOf } from './messages.ts';
+import { reportEvent } from './roles.ts';
+
+/** Counts a tick on a leader. One that's cut off from the majority steps down, so that its clients try another member (D6.2). */
+export function tickLeader(member: Member, leadership: Leadership): void {
+  leadership.ticksSinceHeartbeat++;
+  if (++member.ticksWaited < member.settings.electionTicks) return;
+  member.ticksWaited = 0;
+  const { followers } = leadership;
+  const hasQuorum = hasMajority(member.configuration, (id) => id === member.id || followers.get(id)?.hasAnswered === true);
+  for (const follower of followers.values()) follower.hasAnswered = false;
+  if (member.settings.checkQuorum && !hasQuorum) reportEvent(member, 'QUORUM_LOST');
+}
+
+/** Sends heartbeats when it's time, or when a read needs a new round. They repeat that round while reads are waiting for it. */
+export function sendHeartbeats(member: Member, leadership: Leadership): void {
+  const round = leadership.reads.at(-1)?.round ?? 0;
+  if (leadership.ticksSinceHeartbeat >= member.settings.heartbeatTicks) leadership.ticksSinceHeartbeat = 0;
+  else if (round <= leadership.round) return;
+  leadership.round = Math.max(leadership.round, round);
+  for (const { id, matchIndex } of leadership.followers.values()) {
+    // Beyond its match index, the follower may have another leader's entries, which it mustn't commit.
+    send(member, id, { type: 'heartbeat', commit: Math.min(member.commit, matchIndex), round });
+  }
+}
+
+/** Notes that a follower is reachable. If it's also behind, a message may have been lost, so replication.ts checks. */
+export function receiveHeartbeatReply(member: Member, { from, round }: MessageOf<'heartbeatReply'>): void {
+  const follower = member.leadership?.followers.get(from);
+  if (!follower) return;
+  follower.hasAnswered = true;
+  follower.answeredRound = Math.max(follower.answeredRound, round);
+  follower.isCheckDue = follower.matchIndex < member.log.lastIndex;
+}

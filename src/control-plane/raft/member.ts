@@ -1,0 +1,137 @@
+/**
+ * Everything that one member knows, like the "State" box in Figure 2 of the paper. The other files are rules that change this state.
+ * Most messages aren't queued, but derived from the state when the host asks for them. What belongs to one term or role is an
+ * object that's dropped when the term or role ends, so that no unfinished work outlives it.
+ */
+import { Log } from './log.ts';
+import type { Message, MessageBody } from './messages.ts';
+import { NONE } from './types.ts';
+import type { Configuration, ConfirmedRead, RaftId, RaftSettings, Role, Snapshot, StoredState, Write } from './types.ts';
+
+/** The limit for waiting messages and reads. Dropping the excess is safe, because the network could have lost it too. */
+const MAX_QUEUE_LENGTH = 16_384;
+
+/** The state of one member, which the paper calls a server. */
+export interface Member {
+  readonly id: RaftId;
+  readonly settings: RaftSettings;
+
+  term: number;
+  vote: RaftId;
+  log: Log;
+  commit: number;
+  applied: number;
+  configuration: Configuration;
+  /** A leader's snapshot that has replaced the log in memory, but isn't stored and applied yet. */
+  receivedSnapshot?: Snapshot | undefined;
+
+  /** What would survive a crash. The disk equals the log in memory up to `index`. */
+  durable: { readonly term: number; readonly vote: RaftId; index: number };
+  /** The write in progress, and how far the disk will equal the log after it. */
+  writing?: { readonly write: Write; index: number } | undefined;
+
+  role: Role;
+  leader: RaftId;
+  timeoutTicks: number;
+  ticksWaited: number;
+  ticksSinceLeader: number;
+  campaign?: Campaign | undefined;
+  leadership?: Leadership | undefined;
+
+  /** The candidate in `vote` is waiting to hear that it got the vote. */
+  owesVoteReply: boolean;
+  /** The log matches this term's leader up to `matchIndex`. The leader is owed a reply when the disk reaches `dueIndex`. */
+  acknowledgment?: { readonly to: RaftId; matchIndex: number; dueIndex: number } | undefined;
+
+  readonly outbox: Message[];
+  readonly confirmedReads: ConfirmedRead[];
+}
+
+/** One attempt to collect votes or pre-votes for a term. */
+interface Campaign {
+  readonly type: 'preVote' | 'vote';
+  readonly term: number;
+  readonly isTransfer: boolean;
+  readonly answers: Map<RaftId, boolean>;
+  hasAsked: boolean;
+}
+
+/** What only a leader knows. */
+export interface Leadership {
+  /** The index of the empty entry that opened this term. */
+  readonly termStartIndex: number;
+  /** No entry after this index is a membership change. */
+  changeIndex: number;
+  /** Every other member, including the learners. */
+  followers: Map<RaftId, Follower>;
+  ticksSinceHeartbeat: number;
+  /** The last round of heartbeats that has left. */
+  round: number;
+  /** The unconfirmed reads, oldest first, each with the first round that can confirm it. */
+  readonly reads: { readonly from: RaftId; readonly ctx: string; readonly round: number }[];
+  transfer?: { readonly to: RaftId; ticks: number; hasSentTimeout: boolean } | undefined;
+}
+
+/** What a leader knows about another member. */
+export interface Follower {
+  readonly id: RaftId;
+  /** The next entry to send. It's a guess, which a refusal corrects. */
+  nextIndex: number;
+  /** The follower's disk is known to match the leader's log up to here. */
+  matchIndex: number;
+  /** The unanswered appends, as a map from the index that each starts after to the index that it ends at. */
+  readonly outstanding: Map<number, number>;
+  /** The follower has accepted the guess, so an append doesn't have to wait for the one before it. */
+  canPipeline: boolean;
+  /** The follower should get an append even if no entries can be sent, to show whether it's missing any. */
+  isCheckDue: boolean;
+  /** The term of the last entry sent, which the log may have compacted since. */
+  sentTerm: number;
+  /** The commit index that the follower will have if the last append arrives. */
+  sentCommit: number;
+  /** Whether it has answered during this election period. */
+  hasAnswered: boolean;
+  answeredRound: number;
+}
+
+/** Builds the state of a starting member from its disk. */
+export function createMember(settings: RaftSettings, stored: StoredState): Member {
+  const { snapshot } = stored;
+  const log = new Log(snapshot, stored.entries);
+  // A snapshot is stored before the rest of its write, so a crash can leave it ahead of the stored term and commit index.
+  const term = Math.max(stored.term, snapshot.term);
+  return {
+    id: settings.id,
+    settings,
+    term,
+    vote: term === stored.term ? stored.vote : NONE,
+    log,
+    commit: Math.max(stored.commit, snapshot.index),
+    applied: snapshot.index,
+    configuration: snapshot.conf,
+    durable: { term: stored.term, vote: stored.vote, index: log.lastIndex },
+    role: settings.roles.role,
+    leader: NONE,
+    timeoutTicks: drawTimeout(settings),
+    ticksWaited: 0,
+    ticksSinceLeader: Infinity,
+    owesVoteReply: false,
+    outbox: [],
+    confirmedReads: [],
+  };
+}
+
+/** Election timeouts are random, so that one member usually wins before a second one starts to campaign (§5.2). */
+export function drawTimeout(settings: RaftSettings): number {
+  return settings.electionTicks + Math.floor(settings.random() * settings.electionTicks);
+}
+
+/** Adds an item to a queue, unless the queue is full. */
+export function enqueue<Item>(queue: Item[], item: Item): void {
+  if (queue.length < MAX_QUEUE_LENGTH) queue.push(item);
+}
+
+/** Leaves a message for the host to take. It must be safe to deliver right away. */
+export function send(member: Member, to: RaftId, body: MessageBody, term = member.term): void {
+  enqueue(member.outbox, { from: member.id, to, term, ...body });
+}

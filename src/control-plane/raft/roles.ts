@@ -1,0 +1,89 @@
+/**
+ * Terms and roles (§5.1). Terms are Raft's logical clock: each has at most one leader, and a newer one overrules all older ones.
+ * The core never picks a role. It reports an event to the role machine, and does what entering the chosen role requires.
+ */
+import { drawTimeout, type Follower, type Member } from './member.ts';
+import { NONE, type RaftId, type Role, type RoleEvent } from './types.ts';
+
+/** Reports an event to the role machine, and returns whether the member entered a role. */
+export function reportEvent(member: Member, event: RoleEvent): boolean {
+  const role = member.settings.roles.decide(event, member.term);
+  if (role) enterRole(member, role, event);
+  return role !== undefined;
+}
+
+/** Moves to a newer term that another member has started. */
+export function adoptTerm(member: Member, term: number): void {
+  startTerm(member, term, NONE);
+  if (!reportEvent(member, 'NEWER_TERM')) restartTimeout(member);
+}
+
+function startTerm(member: Member, term: number, vote: RaftId): void {
+  member.term = term;
+  member.vote = vote;
+  forgetLeader(member);
+  // Replies that were waiting for the disk are about the old term. In the new one, they would be false promises.
+  member.owesVoteReply = false;
+  member.acknowledgment = undefined;
+}
+
+function enterRole(member: Member, role: Role, event: RoleEvent): void {
+  if (member.leadership) forgetLeader(member);
+  member.role = role;
+  member.campaign = undefined;
+  member.leadership = undefined;
+  if (role !== 'pre-candidate') restartTimeout(member);
+
+  if (role === 'leader') startLeading(member);
+  else if (role === 'candidate' || role === 'pre-candidate') {
+    // A pre-candidate only asks whether it could win the next term. If it can't, it has disturbed no other member (D9.6).
+    const type = role === 'candidate' ? 'vote' : 'preVote';
+    const term = member.term + 1;
+    if (type === 'vote') startTerm(member, term, member.id);
+    else forgetLeader(member);
+    member.campaign = { type, term, isTransfer: event === 'TIMEOUT_NOW', answers: new Map([[member.id, true]]), hasAsked: false };
+  }
+}
+
+function forgetLeader(member: Member): void {
+  member.leader = NONE;
+  member.ticksSinceLeader = Infinity;
+}
+
+function restartTimeout(member: Member): void {
+  member.timeoutTicks = drawTimeout(member.settings);
+  member.ticksWaited = 0;
+}
+
+/** A new leader doesn't know which of its entries are committed. Committing an empty entry after them settles that (§8). */
+function startLeading(member: Member): void {
+  const index = member.log.lastIndex + 1;
+  const followers = listFollowers(member);
+  member.leader = member.id;
+  member.leadership = { termStartIndex: index, changeIndex: index, followers, ticksSinceHeartbeat: 0, round: 0, reads: [] };
+  member.log.put({ index, term: member.term, kind: 'normal', data: '' });
+}
+
+/** Returns a leader's record of every other member in the configuration, and keeps the records that it already has. */
+export function listFollowers(member: Member): Map<RaftId, Follower> {
+  const { voters, learners } = member.configuration;
+  const others = [...voters, ...learners].filter((id) => id !== member.id);
+  return new Map(others.map((id) => [id, member.leadership?.followers.get(id) ?? createFollower(member, id)]));
+}
+
+/** The leader starts by guessing that the follower has its whole log (§5.3). */
+function createFollower(member: Member, id: RaftId): Follower {
+  return {
+    id,
+    nextIndex: member.log.lastIndex + 1,
+    matchIndex: 0,
+    outstanding: new Map(),
+    canPipeline: false,
+    isCheckDue: true,
+    sentTerm: 0,
+    sentCommit: 0,
+    // A member that joins during an election period may have no time to answer in it. That mustn't make the leader step down.
+    hasAnswered: member.leadership !== undefined,
+    answeredRound: 0,
+  };
+}
