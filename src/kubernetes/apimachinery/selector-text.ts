@@ -1,181 +1,81 @@
-// The lexer and parser of label selector texts, with Kubernetes' error texts.
-import { quoteGo } from '#stdlib';
-import { formatFieldErrors, goValue, invalid, path, type FieldError } from './field-errors.ts';
+// Parses label selectors such as `app=web,tier in (a,b)`, with Kubernetes' error messages.
+// The language has no nesting, so its whole syntax is one table of states.
+import { formatFieldErrors, invalid, path, type FieldError, type FieldPath } from './field-errors.ts';
 import type { Requirement, SelectorOperator } from './selector-requirement.ts';
 import { isQualifiedName, isValidLabelValue } from './validation.ts';
 
-type TokenType = 'identifier' | 'in' | 'notin' | '=' | '==' | '!=' | '!' | '>' | '<' | '(' | ')' | ',' | 'end' | 'error';
-interface Token {
-  type: TokenType;
-  literal: string;
-}
-const symbols = '=!(),><';
-const binaryOperators = 'in, notin, =, ==, !=, gt, lt';
+/** The last token is empty and stands for the end of the text. */
+const TOKENS = /(?<comparison>[=!]?=|[<>])|[!(),]|(?<word>[^ \t\r\n=!(),<>]+)|$/g;
+const BAD_REQUIREMENT = 'unable to parse requirement: ';
 
-function tokenize(text: string): Token[] {
-  const tokens: Token[] = [];
-  let at = 0;
-  while (at < text.length) {
-    const char = text.charAt(at);
-    if (' \t\r\n'.includes(char)) {
-      at++;
-    } else if (symbols.includes(char)) {
-      const two = text.slice(at, at + 2);
-      const literal = two === '==' || two === '!=' ? two : char;
-      tokens.push({ type: literal as TokenType, literal });
-      at += literal.length;
-    } else {
-      let end = at;
-      while (end < text.length && !(symbols + ' \t\r\n').includes(text.charAt(end))) end++;
-      const literal = text.slice(at, end);
-      tokens.push({ type: literal === 'in' || literal === 'notin' ? literal : 'identifier', literal });
-      at = end;
-    }
-  }
-  tokens.push({ type: 'end', literal: '' });
-  return tokens;
+/** Each state is named after what was read last. */
+type State =
+  'nothing' | 'separator' | 'not' | 'key' | 'comparison' | 'setOperator' | 'open' | 'item' | 'oddComma' | 'evenComma' | 'requirement';
+
+interface Rule {
+  /** Maps a kind of token to the next state. */
+  readonly next: Readonly<Record<string, State>>;
+  /** Any other token is refused with this text. */
+  readonly expected: string;
 }
 
-/** Where "in" and "notin" are names rather than operators. */
-type Context = 'values' | 'keyAndOperator';
+const BOUNDARY = { ',': 'separator', end: 'nothing' } as const;
+const RULES: Readonly<Record<State, Rule>> = {
+  nothing: { next: { word: 'key', '!': 'not', end: 'nothing' }, expected: ", expected: !, identifier, or 'end of string'" },
+  separator: { next: { word: 'key', '!': 'not' }, expected: ", expected: identifier after ','" },
+  not: { next: { word: 'requirement' }, expected: ', expected: identifier' },
+  key: { next: { comparison: 'comparison', set: 'setOperator', ...BOUNDARY }, expected: ', expected: in, notin, =, ==, !=, gt, lt' },
+  comparison: { next: { word: 'requirement', ...BOUNDARY }, expected: ', expected: identifier' },
+  setOperator: { next: { '(': 'open' }, expected: " expected: '('" },
+  open: { next: { word: 'item', ',': 'oddComma', ')': 'requirement' }, expected: ", expected: ',', ')' or identifier" },
+  item: { next: { ',': 'oddComma', ')': 'requirement' }, expected: ", expected: ',' or ')'" },
+  oddComma: { next: { word: 'item', ',': 'evenComma', ')': 'requirement' }, expected: ", expected: ',', or identifier" },
+  // Kubernetes accepts `(x,)` and `(x,,,)`, but not `(x,,)`.
+  evenComma: { next: { word: 'item', ',': 'oddComma' }, expected: ", expected: ',', or identifier" },
+  requirement: { next: BOUNDARY, expected: ", expected: ',' or 'end of string'" },
+};
 
-class SelectorParser {
-  private readonly tokens: Token[];
-  private at = 0;
-  constructor(text: string) {
-    this.tokens = tokenize(text);
-  }
+const isBetweenRequirements = (state: State): boolean => state === 'nothing' || state === 'separator' || state === 'requirement';
+const isInt64 = (text: string): boolean => /^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 
-  private lookahead(context: Context): Token {
-    const token = this.tokens[Math.min(this.at, this.tokens.length - 1)] ?? { type: 'end' as const, literal: '' };
-    if (context === 'values' && (token.type === 'in' || token.type === 'notin')) return { type: 'identifier', literal: token.literal };
-    return token;
-  }
-
-  private consume(context: Context): Token {
-    const token = this.lookahead(context);
-    this.at++;
-    return token;
-  }
-
-  parse(): Requirement[] {
-    const requirements: Requirement[] = [];
-    for (;;) {
-      const { type, literal } = this.lookahead('values');
-      if (type === 'end') return requirements;
-      if (type !== 'identifier' && type !== '!') throw new Error(`found '${literal}', expected: !, identifier, or 'end of string'`);
-      requirements.push(this.requirement());
-      const next = this.consume('values');
-      if (next.type === 'end') return requirements;
-      if (next.type !== ',') throw new Error(`found '${next.literal}', expected: ',' or 'end of string'`);
-      const after = this.lookahead('values');
-      if (after.type !== 'identifier' && after.type !== '!') throw new Error(`found '${after.literal}', expected: identifier after ','`);
-    }
-  }
-
-  private requirement(): Requirement {
-    try {
-      const { key, operator } = this.keyAndOperator();
-      if (operator) return checked(key, operator, []);
-      const found = this.operator();
-      const values = found === 'in' || found === 'notin' ? this.values() : this.exactValue();
-      return checked(key, found, [...new Set(values)].sort());
-    } catch (error) {
-      throw new Error(`unable to parse requirement: ${(error as Error).message}`, { cause: error });
-    }
-  }
-
-  private keyAndOperator(): { key: string; operator: SelectorOperator | undefined } {
-    let operator: SelectorOperator | undefined;
-    let token = this.consume('values');
-    if (token.type === '!') {
-      operator = '!';
-      token = this.consume('values');
-    }
-    if (token.type !== 'identifier') throw new Error(`found '${token.literal}', expected: identifier`);
-    const problems = isQualifiedName(token.literal);
-    if (problems.length) throw new Error(formatFieldErrors([invalid('key', token.literal, problems.join('; '))]));
-    const next = this.lookahead('values');
-    if ((next.type === 'end' || next.type === ',') && !operator) operator = 'exists';
-    return { key: token.literal, operator };
-  }
-
-  private operator(): SelectorOperator {
-    const { type, literal } = this.consume('keyAndOperator');
-    if (type === '>') return 'gt';
-    if (type === '<') return 'lt';
-    if (type === 'in' || type === 'notin' || type === '=' || type === '==' || type === '!=') return type;
-    throw new Error(`found '${literal}', expected: ${binaryOperators}`);
-  }
-
-  private values(): string[] {
-    const open = this.consume('values');
-    if (open.type !== '(') throw new Error(`found '${open.literal}' expected: '('`);
-    const { type, literal } = this.lookahead('values');
-    if (type === ')') {
-      this.consume('values');
-      return [];
-    }
-    if (type !== 'identifier' && type !== ',') throw new Error(`found '${literal}', expected: ',', ')' or identifier`);
-    const values = this.identifiers();
-    const close = this.consume('values');
-    if (close.type !== ')') throw new Error(`found '${close.literal}', expected: ')'`);
-    return values;
-  }
-
-  private identifiers(): string[] {
-    const values: string[] = [];
-    for (;;) {
-      const { type, literal } = this.consume('values');
-      if (type === 'identifier') {
-        values.push(literal);
-        const next = this.lookahead('values');
-        if (next.type === ')') return values;
-        if (next.type !== ',') throw new Error(`found '${next.literal}', expected: ',' or ')'`);
-      } else if (type === ',') {
-        if (!values.length) values.push('');
-        const next = this.lookahead('values');
-        if (next.type === ')') return [...values, ''];
-        if (next.type === ',') {
-          this.consume('values');
-          values.push('');
-        }
-      } else {
-        throw new Error(`found '${literal}', expected: ',', or identifier`);
-      }
-    }
-  }
-
-  private exactValue(): string[] {
-    const next = this.lookahead('values');
-    if (next.type === 'end' || next.type === ',') return [''];
-    const { type, literal } = this.consume('values');
-    if (type !== 'identifier') throw new Error(`found '${literal}', expected: identifier`);
-    return [literal];
-  }
+function kindOf({ 0: token, groups }: RegExpExecArray, state: State): string {
+  if (state === 'key' && (token === 'in' || token === 'notin')) return 'set';
+  if (groups!['word']) return 'word';
+  return groups!['comparison'] ? 'comparison' : token || 'end';
 }
 
-function checked(key: string, operator: SelectorOperator, values: string[]): Requirement {
-  const errors: FieldError[] = [];
-  const shown = goValue(`[]string{${values.map(quoteGo).join(', ')}}`);
-  if ((operator === 'in' || operator === 'notin') && !values.length) {
-    errors.push(invalid('values', shown, "for 'in', 'notin' operators, values set can't be empty"));
-  }
-  if (operator === 'gt' || operator === 'lt') {
-    values.forEach((value, index) => {
-      if (!/^[+-]?\d+$/.test(value))
-        errors.push(invalid(path('values').index(index), value, "for 'Gt', 'Lt' operators, the value must be an integer"));
-    });
-  }
-  values.forEach((value, index) => {
-    const problems = isValidLabelValue(value);
-    if (problems.length) errors.push(invalid(path('values').index(index).key(key), value, problems.join('; ')));
-  });
-  if (errors.length) throw new Error(formatFieldErrors(errors));
+const errorsOf = (field: FieldPath, text: string, problems: readonly string[]): FieldError[] =>
+  problems.length > 0 ? [invalid(field, text, problems.join('; '))] : [];
+
+function throwIfAny(errors: readonly FieldError[]): void {
+  if (errors.length > 0) throw new Error(BAD_REQUIREMENT + formatFieldErrors(errors));
+}
+
+/** Builds a requirement from tokens whose syntax is correct, and validates its values. */
+function requirementOf([key = '', symbol = 'exists', ...rest]: readonly string[]): Requirement {
+  if (key === '!') return { key: symbol, operator: '!', values: [] };
+  const operator = (symbol === '>' ? 'gt' : symbol === '<' ? 'lt' : symbol) as SelectorOperator;
+  const values = operator === 'exists' ? [] : [...new Set(rest.join('').replace(/[()]/g, '').split(','))].sort();
+  const errors = values.flatMap((value, index) => errorsOf(path('values').index(index).key(key), value, isValidLabelValue(value)));
+  if ((operator === 'gt' || operator === 'lt') && !isInt64(values[0]!))
+    errors.unshift(invalid('values[0]', values[0], "for 'Gt', 'Lt' operators, the value must be an integer"));
+  throwIfAny(errors);
   return { key, operator, values };
 }
 
-/** Reads a selector's text into requirements, unsorted. Throws an Error with Kubernetes' text. */
+/** Returns the requirements in the order written, or throws an Error for the leftmost problem. */
 export function parseSelectorText(text: string): Requirement[] {
-  return new SelectorParser(text).parse();
+  const requirements: Requirement[] = [];
+  const pending: string[] = [];
+  let state: State = 'nothing';
+  for (const match of text.matchAll(TOKENS)) {
+    const [token] = match;
+    const next: State | undefined = RULES[state].next[kindOf(match, state)];
+    if (!next) throw new Error(`${isBetweenRequirements(state) ? '' : BAD_REQUIREMENT}found '${token}'${RULES[state].expected}`);
+    if (next === 'key' || state === 'not') throwIfAny(errorsOf(path(), token, isQualifiedName(token)));
+    if (token && next !== 'separator') pending.push(token);
+    if (pending.length > 0 && isBetweenRequirements(next)) requirements.push(requirementOf(pending.splice(0)));
+    state = next;
+  }
+  return requirements;
 }

@@ -14,12 +14,11 @@ describe('label selectors', () => {
     ['n<3', 'n<3', { n: '10' }, false],
     ['in=notin', 'in=notin', { in: 'notin' }, true],
     ['', '', { any: 'thing' }, true],
-    ['a in ()', undefined, {}, false],
+    ['a in ()', 'a in ()', { a: '' }, true],
+    ['a notin (x,,,)', 'a notin (,x)', { a: '' }, false],
+    ['in in (in,in)', 'in in (in)', { in: 'in' }, true],
+    ['a=,b', 'a=,b', { a: '', b: 'x' }, true],
   ])('"%s" is understood', (text, canonical, labels, expected) => {
-    if (canonical === undefined) {
-      expect(() => parseSelector(text)).toThrow("for 'in', 'notin' operators, values set can't be empty");
-      return;
-    }
     const selector = parseSelector(text);
     expect(selector.toString()).toBe(canonical);
     expect(selector.matches(labels as Record<string, string>)).toBe(expected);
@@ -28,6 +27,14 @@ describe('label selectors', () => {
   test.each([
     ['a in b', "unable to parse requirement: found 'b' expected: '('"],
     ['a b', "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt"],
+    ['!a=b', "found '=', expected: ',' or 'end of string'"],
+    ['a===b', "requirement: found '=', expected: identifier"],
+    ['a in (', "found '', expected: ',', ')' or identifier"],
+    ['a in (-x y)', "found 'y', expected: ',' or ')'"],
+    ['a in (x,,)', "found ')', expected: ',', or identifier"],
+    ['-a b', 'requirement: <nil>: Invalid value: "-a": name part must'],
+    ['a in (y-,x) b', 'requirement: values[1][a]: Invalid value: "y-"'],
+    ['a>9223372036854775808', 'the value must be an integer'],
     ['a,', "found '', expected: identifier after ','"],
     ['=a', "found '=', expected: !, identifier, or 'end of string'"],
   ])('"%s" is refused in Kubernetes words', (text, message) => {
