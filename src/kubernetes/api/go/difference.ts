@@ -1,163 +1,95 @@
-// A difference of two values as go-cmp's Diff prints it: changed fields with their neighbours, the number of those left out, and of what is
-// not shown in full as much as its place allows.
-import { parseQuantity, quantityValue } from '#apimachinery';
-import { quoteGo } from '#stdlib';
-import { compare, fieldValue, isZero, type Comparison } from './comparison.ts';
-import { ellipsis, line, textOf, type Sign, type TextNode, type TextRecord } from './text.ts';
-import { goFields, goTypeName } from './types.ts';
+// Prints what changed between two Go values, as Kubernetes 1.33 does when it refuses an update to a pod's or claim's spec.
+// It approximates the real output: slices are matched only by their common beginning and ending.
+import { compareQuantity, deepEqual, parseQuantity } from '#apimachinery';
+import { MARGINS, OMITTED, stackedBraces, type Item } from './difference-layout.ts';
+import { spell } from './difference-values.ts';
+import { goTypeName, isStruct } from './types.ts';
+import { entryOf, isCollection, isMap, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
 
-/** Unchanged neighbours that are shown on each side of a change. */
-const CONTEXT = 2;
-/** How much is shown: of what did not change, and of what was removed or inserted. */
-const IDENTICAL_VERBOSITY = 1;
-const CHANGED_VERBOSITY = 3;
+/** This many unchanged members are shown on each side of a changed one. */
+const NEIGHBORS = 2;
 
-/** What a text is about: both values being the same, one of them, or the difference. */
-type Mode = 'same' | 'removed' | 'inserted' | 'difference';
+type Pair = readonly [before: Member | undefined, after: Member | undefined];
 
-const wrap = (list: readonly TextRecord[]): TextNode => ({ prefix: '{', inner: { list }, suffix: '}' });
-const record = (key: string, value: TextNode, sign: Sign = ' '): TextRecord => ({ sign, key, value });
-const leftOut: TextRecord = { sign: ' ', key: '', value: ellipsis, hasNoComma: true };
-/** Entries of a list or struct that are shown at a verbosity. */
-const entriesMax = (verbosity: number): number => ((1 << Math.max(0, verbosity)) >> 1) << 2;
+/**
+ * A change is shown in one of two ways. Either both sides are spelled out, and the change itself is `depth` levels inside them,
+ * or one `text` lists the members and marks those that differ.
+ */
+type Change = { readonly depth: number } | { readonly text: string };
 
-function quoted(text: string, verbosity: number): TextNode {
-  const most = (1 << Math.max(0, verbosity)) << 5;
-  const shown = text.length > most + 3 ? text.slice(0, most) : text;
-  const plain = quoteGo(shown);
-  const isRaw = plain.length > shown.length + 2 && !/[`\n\r\t]/.test(shown);
-  return line(`${isRaw ? `\`${shown}\`` : plain}${shown === text ? '' : '...'}`);
-}
+const REPLACED: Change = { depth: 0 };
 
-/** Go's names of types stand before structs, slices and maps, unless the place says them or nothing changed. */
-function typed(type: string, node: TextNode, mode: Mode, isElided: boolean): TextNode {
-  const isComposite = !['s', 'b', 'i', 'i32'].includes(type) && !type.startsWith('*') && !type.startsWith('s!');
-  if (isElided || mode === 'same' || !isComposite || ('line' in node && node.line === 'nil')) return node;
-  return { prefix: goTypeName(type), inner: node, suffix: '' };
-}
+const zip = (before: readonly Member[], after: readonly Member[]): Pair[] =>
+  Array.from({ length: Math.max(before.length, after.length) }, (_, at) => [before[at], after[at]]);
 
-function quantityText(value: unknown, verbosity: number): TextNode {
-  const text = String(value ?? '0');
-  const format = /[KMGTPE]i$/.test(text) ? 'BinarySI' : /e/i.test(text) ? 'DecimalExponent' : 'DecimalSI';
-  const inner = entriesMax(verbosity - 1) === 0 ? [leftOut] : [record('value', line(String(quantityValue(parseQuantity(text)))))];
-  return wrap([record('i', wrap(inner)), record('s', quoted(text, verbosity)), record('Format', quoted(format, verbosity))]);
-}
-
-/** One value, with as many entries as its verbosity allows; zero fields are left out. */
-function valueText(type: string, value: unknown, mode: Mode, verbosity: number, isElided: boolean): TextNode {
-  if (type.startsWith('*')) {
-    if (value === undefined || value === null) return line('nil');
-    return { prefix: '&', inner: valueText(type.slice(1), value, mode, verbosity, isElided), suffix: '' };
+/** Matches entries by key, and other members by position. The common ending of two slices is matched from the back. */
+function pairMembers(before: Member, after: Member): Pair[] {
+  if (isMap(before.type)) {
+    const keys = Object.keys({ ...(before.value as object), ...(after.value as object) });
+    return keys.sort().map((key) => [entryOf(before, key), entryOf(after, key)]);
   }
-  if (type === 's' || type.startsWith('s!')) return quoted(typeof value === 'string' ? value : '', verbosity);
-  if (type === 'b') return line(String(value === true));
-  if (type === 'i' || type === 'i32') return line(String(value ?? 0));
-  if (type === 'q') return typed(type, quantityText(value, verbosity), mode, isElided);
-  if (type === 'I') {
-    const isText = typeof value === 'string';
-    const fields = isText
-      ? [record('Type', line('1')), record('StrVal', quoted(value, verbosity))]
-      : [record('IntVal', line(String(value ?? 0)))];
-    return typed(type, wrap(fields), mode, isElided);
-  }
-  if (value === undefined || value === null) {
-    const isReference = type.startsWith('[]') || type === 'm' || type === 'R';
-    if (isReference) return line('nil');
-  }
-  const most = entriesMax(verbosity);
-  const all = partsOf(type, value);
-  const list = all
-    .slice(0, most)
-    .map(({ key, of, item, isElided: inside }) => record(key, valueText(of, item, mode, verbosity - 1, inside)));
-  return typed(type, wrap(all.length > most ? [...list, leftOut] : list), mode, isElided);
+  const [old, now] = [membersOf(before), membersOf(after)];
+  if (old.length === now.length) return zip(old, now);
+  const shorter = Math.min(old.length, now.length);
+  const isSameAt = (at: number): boolean => deepEqual(old.at(at)!.value, now.at(at)!.value);
+  let [head, tail] = [0, 0];
+  while (head < shorter && isSameAt(head)) head++;
+  while (head + tail < shorter && isSameAt(-1 - tail)) tail++;
+  const ending = zip(old.splice(old.length - tail), now.splice(now.length - tail));
+  return zip(old, now).concat(ending);
 }
 
-function partsOf(type: string, value: unknown): { key: string; of: string; item: unknown; isElided: boolean }[] {
-  if (type.startsWith('[]')) return (value as unknown[]).map((item) => ({ key: '', of: type.slice(2), item, isElided: true }));
-  if (type === 'm' || type === 'R')
-    return Object.entries(value as object)
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([key, item]) => ({ key: `${type === 'R' ? 's' : ''}${quoteGo(key)}`, of: type === 'R' ? 'q' : 's', item, isElided: true }));
-  return goFields(type)
-    .map(({ name, type: of, json }) => ({ key: name, of, item: fieldValue(value, json), isElided: false }))
-    .filter(({ of, item }) => !isZero(of, item));
-}
-
-const entryName = (type: string): string => (type.startsWith('[]') ? 'element' : type === 'm' || type === 'R' ? 'entry' : 'field');
-
-function counted(type: string, count: number): TextRecord {
-  const name = entryName(type);
-  const many = name === 'entry' ? 'entries' : `${name}s`;
-  return { ...leftOut, comment: `${count} identical ${count === 1 ? name : many}` };
-}
-
-/** A run of unchanged entries: some at each end that borders on a change, the rest counted. */
-function unchanged(
-  type: string,
-  run: Comparison['parts'],
-  isFirst: boolean,
-  isLast: boolean,
-  show: (part: Comparison) => TextNode,
-): TextRecord[] {
-  let [front, back] = [0, 0];
-  while (front < CONTEXT && front + back < run.length && !isFirst) front++;
-  while (back < CONTEXT && front + back < run.length && !isLast) back++;
-  if (run.length - front - back === 1) back++;
-  const shown = (parts: Comparison['parts']): TextRecord[] => parts.map(({ key, part }) => record(key, show(part)));
-  const hidden = run.length - front - back;
-  return [...shown(run.slice(0, front)), ...(hidden > 0 ? [counted(type, hidden)] : []), ...shown(run.slice(run.length - back))];
-}
-
-/** A changed entry: its own difference, or both values where nothing smaller would say more. */
-function changed(key: string, part: Comparison, isElided: boolean): TextRecord[] {
-  if (part.children !== part.depth) return [record(key, differenceText(part, 'difference', isElided))];
-  return [
-    ...(part.side === 'after' ? [] : [record(key, differenceText(part, 'removed', isElided), '-')]),
-    ...(part.side === 'before' ? [] : [record(key, differenceText(part, 'inserted', isElided), '+')]),
-  ];
-}
-
-/** The runs of entries that are alike, and of those that differ. */
-function runsOf(parts: Comparison['parts']): { isSame: boolean; run: Comparison['parts'] }[] {
-  const runs: { isSame: boolean; run: { key: string; part: Comparison }[] }[] = [];
-  for (const entry of parts) {
-    const isSame = entry.part.differences === 0;
-    const last = runs.at(-1);
-    if (last?.isSame === isSame) last.run.push(entry);
-    else runs.push({ isSame, run: [entry] });
-  }
-  return runs;
-}
-
-function listText(found: Comparison, mode: Mode): TextNode {
-  const isElided = entryName(found.type) !== 'field';
-  if (mode !== 'difference') {
-    const most = mode === 'same' ? entriesMax(IDENTICAL_VERBOSITY) : 1 << (CHANGED_VERBOSITY + 1);
-    const value = (part: Comparison): unknown => (mode === 'inserted' ? part.after : part.before);
-    const shown = found.parts.filter(({ part }) => isElided || !isZero(part.type, value(part)));
-    const list = shown.slice(0, most).map(({ key, part }) => record(key, differenceText(part, mode, isElided)));
-    return wrap(shown.length > most ? [...list, leftOut] : list);
-  }
-  const runs = runsOf(found.parts);
-  return wrap(
-    runs.flatMap(({ isSame, run }, at) =>
-      isSame
-        ? unchanged(found.type, run, at === 0, at === runs.length - 1, (part) => differenceText(part, 'same', isElided))
-        : run.flatMap(({ key, part }) => changed(key, part, isElided)),
-    ),
+function isSameScalar(type: string, before: unknown, after: unknown): boolean {
+  if (isZero(type, before) && isZero(type, after)) return true;
+  const [old, now] = [before, after].map((value) =>
+    type === 'q' && value !== undefined && value !== null ? parseQuantity(String(value)) : undefined,
   );
+  return old && now ? compareQuantity(old, now) === 0 : before === after;
 }
 
-function differenceText(found: Comparison, mode: Mode, isElided: boolean): TextNode {
-  if (found.depth === 0) {
-    const verbosity = mode === 'same' ? IDENTICAL_VERBOSITY : CHANGED_VERBOSITY;
-    return valueText(found.type, mode === 'inserted' ? found.after : found.before, mode, verbosity, isElided);
+/** Returns undefined if nothing has changed. */
+function changeOf([before, after]: Pair, showsType: boolean): Change | undefined {
+  if (!before || !after || isNil(before) !== isNil(after)) return REPLACED;
+  if (isNil(before) || before.value === after.value) return undefined;
+  const { type } = before;
+  if (type.startsWith('*')) {
+    const change = changeOf([targetOf(before), targetOf(after)], showsType);
+    return change && 'text' in change ? { text: `&${change.text}` } : change;
   }
-  if (found.type.startsWith('*')) return { prefix: '&', inner: differenceText(found.parts[0]!.part, mode, isElided), suffix: '' };
-  return typed(found.type, listText(found, mode), mode, isElided);
+  if (!isStruct(type) && !isCollection(type)) return isSameScalar(type, before.value, after.value) ? undefined : REPLACED;
+  const pairs = pairMembers(before, after);
+  const changes = pairs.map((pair) => changeOf(pair, isStruct(type)));
+  const first = changes.find((change) => change !== undefined);
+  if (!first) return undefined;
+  // A value that only wraps a replaced member is replaced with it.
+  if (pairs.length === 1 && 'depth' in first) return { depth: first.depth + 1 };
+  return { text: (showsType ? goTypeName(type) : '') + listMembers(type, pairs, changes) };
 }
 
-/** The difference of two values of a type of the table, each line behind a sign; ends with a line break. */
+function itemsOf([before, after]: Pair, change: Change | undefined, showsType: boolean): Item[] {
+  if (!change) return [spell(before!, MARGINS.both, 0, false)];
+  if ('text' in change) return [{ margin: MARGINS.both, label: before!.label, text: change.text }];
+  const side = (member: Member | undefined, margin: string): Item[] => (member ? [spell(member, margin, -change.depth, showsType)] : []);
+  return [...side(before, MARGINS.before), ...side(after, MARGINS.after)];
+}
+
+/** Lists the changed members and their neighbors in braces, and counts the others. */
+function listMembers(type: string, pairs: readonly Pair[], changes: readonly (Change | undefined)[]): string {
+  const noun = isStruct(type) ? 'fields' : isMap(type) ? 'entries' : 'elements';
+  const isDistant = changes.map((_, at) => !changes.slice(Math.max(0, at - NEIGHBORS), at + NEIGHBORS + 1).some(Boolean));
+  let distantCount = 0;
+  const items = pairs.flatMap((pair, at) => {
+    distantCount = isDistant[at] ? distantCount + 1 : 0;
+    if (isDistant[at] && isDistant[at + 1]) return [];
+    if (distantCount > 1) return [{ margin: MARGINS.both, label: '', text: `${OMITTED} // ${distantCount} identical ${noun}` }];
+    return itemsOf(pair, changes[at], isStruct(type));
+  });
+  return stackedBraces(items, MARGINS.both);
+}
+
+/** Compares two JSON values as the Go struct `type`. */
 export function goDifference(type: string, before: unknown, after: unknown): string {
-  return textOf(differenceText(compare(type, before, after), 'difference', false));
+  const pairs = pairMembers({ label: '', type, value: before }, { label: '', type, value: after });
+  const changes = pairs.map((pair) => changeOf(pair, true));
+  return `${MARGINS.both}${goTypeName(type)}${listMembers(type, pairs, changes)}\n`;
 }

@@ -2,7 +2,7 @@
 // field appears, under its name in Go.
 import { marshalJson } from '#apimachinery';
 import { unifiedDiff } from '#stdlib';
-import { fieldValue } from './comparison.ts';
+import { fieldValue } from './values.ts';
 import { goFields, hasLayout } from './types.ts';
 
 const ZEROS: Readonly<Record<string, unknown>> = { s: '', b: false, i: 0, i32: 0, I: 0, q: '0' };

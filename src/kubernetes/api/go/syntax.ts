@@ -1,7 +1,7 @@
 // Bad values as Go prints them with %#v: what an error says of a value that is neither text nor number.
 import { formatGoStringMap, goValue, maybeParseQuantity, maybeParseTime, type GoValue } from '#apimachinery';
 import { quoteGo } from '#stdlib';
-import { fieldValue } from './comparison.ts';
+import { fieldValue } from './values.ts';
 import { goFields, goTypeName } from './types.ts';
 import { goJson } from './json.ts';
 
