@@ -86,9 +86,9 @@ export class Scanner {
   }
 
   /** Moves like `e`. With `mayStay`, the current word counts even if the scanner is already at its end. */
-  nextWordEnd(mayStay = false, stopsAtEmptyLine = false): boolean {
+  nextWordEnd(mayStay = false): boolean {
     if ((!mayStay || this.isOnBlank) && !this.step(1)) return false;
-    if (!this.skip(1, () => (stopsAtEmptyLine ? this.#isInGap() : this.isOnBlank))) return false;
+    if (!this.skip(1, () => this.isOnBlank)) return false;
     this.toRunEdge(1);
     return true;
   }

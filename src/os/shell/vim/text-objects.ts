@@ -4,48 +4,11 @@ import { fail, unsupportedPrefix } from './errors.ts';
 import type { Target } from './motions.ts';
 import { Scanner, unmatchedBracket } from './scanner.ts';
 import { blanksBefore, compare, indentOf, isBlank, ordered, withoutIndent, type Position } from './text.ts';
+import { wordObject } from './word-objects.ts';
 
 /** An object extends a selection of more than one character. This returns that selection's anchor. */
 const anchorOf = ({ visual, cursor }: Editor): Position | undefined =>
   visual && compare(visual.anchor, cursor) !== 0 ? visual.anchor : undefined;
-
-function wordsBackward(scanner: Scanner, anchor: Position, count: number, isAround: boolean): Target {
-  for (let done = 0; done < count * (isAround ? 2 : 1); done++) {
-    if (!scanner.stepToCharacter(-1)) fail();
-    scanner.toRunEdge(-1);
-  }
-  return { from: anchor, to: scanner.position, reach: 'inclusive' };
-}
-
-function words(editor: Editor, count: number, isAround: boolean, isBig: boolean): Target {
-  const anchor = anchorOf(editor);
-  const scanner = new Scanner(editor.buffer, editor.cursor, isBig);
-  if (anchor && compare(editor.cursor, anchor) < 0) return wordsBackward(scanner, anchor, count, isAround);
-  if (!anchor) scanner.toRunEdge(-1);
-  let from = anchor ?? scanner.position;
-  const needsBlanks = isAround && !anchor && !scanner.isOnBlank;
-  let reach: Target['reach'] = 'inclusive';
-  const giveUp = (): never => {
-    editor.buffer.cursor = scanner.position;
-    return fail();
-  };
-  for (let done = 0; done < count; done++) {
-    const isFirst = done === 0 && !anchor;
-    reach = 'inclusive';
-    if (!isFirst && !scanner.stepToCharacter(1)) giveUp();
-    if (scanner.isOnBlank === isAround) {
-      if (!scanner.nextWordEnd(true, true)) giveUp();
-      continue;
-    }
-    scanner.nextWord(true);
-    if (scanner.column > 0 || isFirst) scanner.stepToCharacter(-1);
-    else reach = 'exclusive';
-  }
-  // Without blanks after it, a word takes those before it, unless they are the indentation.
-  if (needsBlanks && (!scanner.isOnBlank || reach === 'exclusive'))
-    from = { row: from.row, column: blanksBefore(editor.line, from.column) || from.column };
-  return { from, to: scanner.position, reach };
-}
 
 function paragraphs({ buffer, cursor, visual }: Editor, count: number, isAround: boolean): Target {
   const isGap = (row: number): boolean => withoutIndent(buffer.line(row)) === '';
@@ -123,7 +86,7 @@ export async function readTextObject(editor: Editor, key: string, count: number)
     editor.visual &&= { ...editor.visual, shape: 'characters' };
     return target;
   }
-  if (kind === 'w' || kind === 'W') return words(editor, count, isAround, kind === 'W');
+  if (kind === 'w' || kind === 'W') return wordObject(editor, anchorOf(editor), count, isAround, kind === 'W');
   if (kind === 'p') return paragraphs(editor, count, isAround);
   if ('"\'`'.includes(kind)) return quoted(editor, count, isAround, kind);
   return kind === 's' || kind === 't' ? unsupportedPrefix(key + kind) : fail();
