@@ -1,4 +1,4 @@
-// Spells one side of a difference as a Go literal. The deeper a value is, the less of it is shown.
+// Formats one side of a difference as a Go literal. The deeper a value is, the less of it is shown.
 import { quantityValue } from '#apimachinery';
 import { quoteGo } from '#stdlib';
 import { fittedBraces, MARGINS, OMITTED, type Item } from './difference-layout.ts';
@@ -16,7 +16,7 @@ const UNCHANGED_LEVEL = 2;
 
 type Limits = (typeof LEVELS)[number];
 
-function spellString(text: string, { characters }: Limits): string {
+function formatString(text: string, { characters }: Limits): string {
   const shown = text.length > characters + OMITTED.length ? text.slice(0, characters) : text;
   const quoted = quoteGo(shown);
   return (quoted.includes('\\') && !/[`\n\r\t]/.test(shown) ? `\`${shown}\`` : quoted) + (shown === text ? '' : OMITTED);
@@ -25,16 +25,16 @@ function spellString(text: string, { characters }: Limits): string {
 /** JSON has a scalar for a Quantity or an IntOrString, where Go has a struct with these fields. */
 function hiddenFields({ type, value }: Member, limits: Limits): Record<string, string> {
   const text = String(value ?? 0);
-  if (type === 'I') return typeof value === 'string' ? { Type: '1', StrVal: spellString(text, limits) } : { IntVal: text };
+  if (type === 'I') return typeof value === 'string' ? { Type: '1', StrVal: formatString(text, limits) } : { IntVal: text };
   return {
     i: limits.showsAmount ? `{value: ${quantityValue(text)}}` : `{${OMITTED}}`,
-    s: spellString(text, limits),
+    s: formatString(text, limits),
     Format: text.endsWith('i') ? '"BinarySI"' : /e/i.test(text) ? '"DecimalExponent"' : '"DecimalSI"',
   };
 }
 
-/** Spells a member for the side that `margin` stands for. `level` is 0 at the change itself, and negative in the values that wrap it. */
-export function spell(member: Member, margin: string, level: number, showsType: boolean): Item {
+/** Formats a member for the side that `margin` stands for. `level` is 0 at the change itself, and negative in the values that wrap it. */
+export function formatMember(member: Member, margin: string, level: number, showsType: boolean): Item {
   const { label, type, value } = member;
   const isUnchanged = margin === MARGINS.both;
   const limits = LEVELS[isUnchanged ? UNCHANGED_LEVEL : Math.max(0, level)]!;
@@ -42,16 +42,16 @@ export function spell(member: Member, margin: string, level: number, showsType: 
   const literal = (items: Item[]): Item => item((showsType && !isUnchanged ? goTypeName(type) : '') + fittedBraces(items, margin));
 
   if (isNil(member)) return item('nil');
-  if (type.startsWith('*')) return item(`&${spell(targetOf(member), margin, level, showsType).text}`);
+  if (type.startsWith('*')) return item(`&${formatMember(targetOf(member), margin, level, showsType).text}`);
   if (type === 'b') return item(String(value ?? false));
   if (type === 'i' || type === 'i32') return item(String(value ?? 0));
   if (type === 'q' || type === 'I')
     return literal(Object.entries(hiddenFields(member, limits)).map(([name, text]) => ({ margin, label: `${name}: `, text })));
   const hasFields = isStruct(type);
-  if (!hasFields && !isCollection(type)) return item(spellString(String(value ?? ''), limits));
+  if (!hasFields && !isCollection(type)) return item(formatString(String(value ?? ''), limits));
 
   const members = membersOf(member).filter((inner) => !hasFields || !isZero(inner.type, inner.value));
-  const items = members.slice(0, limits.members).map((inner) => spell(inner, margin, level + 1, hasFields));
+  const items = members.slice(0, limits.members).map((inner) => formatMember(inner, margin, level + 1, hasFields));
   if (items.length < members.length) items.push({ margin, label: '', text: OMITTED });
   return literal(items);
 }

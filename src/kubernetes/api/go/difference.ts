@@ -2,7 +2,7 @@
 // It approximates the real output: slices are matched only by their common beginning and ending.
 import { compareQuantity, deepEqual, parseQuantity } from '#apimachinery';
 import { MARGINS, OMITTED, stackedBraces, type Item } from './difference-layout.ts';
-import { spell } from './difference-values.ts';
+import { formatMember } from './difference-values.ts';
 import { goTypeName, isStruct } from './types.ts';
 import { entryOf, isCollection, isMap, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
 
@@ -12,7 +12,7 @@ const NEIGHBORS = 2;
 type Pair = readonly [before: Member | undefined, after: Member | undefined];
 
 /**
- * A change is shown in one of two ways. Either both sides are spelled out, and the change itself is `depth` levels inside them,
+ * A change is shown in one of two ways. Either both sides are printed whole, and the change itself is `depth` levels inside them,
  * or one `text` lists the members and marks those that differ.
  */
 type Change = { readonly depth: number } | { readonly text: string };
@@ -67,9 +67,10 @@ function changeOf([before, after]: Pair, showsType: boolean): Change | undefined
 }
 
 function itemsOf([before, after]: Pair, change: Change | undefined, showsType: boolean): Item[] {
-  if (!change) return [spell(before!, MARGINS.both, 0, false)];
+  if (!change) return [formatMember(before!, MARGINS.both, 0, false)];
   if ('text' in change) return [{ margin: MARGINS.both, label: before!.label, text: change.text }];
-  const side = (member: Member | undefined, margin: string): Item[] => (member ? [spell(member, margin, -change.depth, showsType)] : []);
+  const side = (member: Member | undefined, margin: string): Item[] =>
+    member ? [formatMember(member, margin, -change.depth, showsType)] : [];
   return [...side(before, MARGINS.before), ...side(after, MARGINS.after)];
 }
 
