@@ -1,51 +1,47 @@
-{{/*
-This file defines named templates, which the other files use with "include".
-Helm creates no objects from a file whose name starts with an underscore.
-*/}}
+{{- /*
+Helm makes no object from a file whose name starts with "_". This one holds the
+names and labels that the other files share. To use one, write:
 
-{{/* The application's name. A label value can have at most 63 characters. */}}
+  {{ include "<CHARTNAME>.fullname" . }}
+
+A label value or a Service name has at most 63 characters and can't end in "-".
+*/ -}}
+
+{{- /* The application's name, which is the same in every release. */ -}}
 {{- define "<CHARTNAME>.name" -}}
-{{- .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" }}
-{{- end }}
+  {{- or .Values.nameOverride .Chart.Name | trunc 63 | trimSuffix "-" -}}
+{{- end -}}
 
-{{/* The name of the objects: RELEASE-CHART, or just RELEASE if that already contains the chart's name. */}}
+{{- /* The objects' name. With the release in it, you can install the chart twice in one namespace. */ -}}
 {{- define "<CHARTNAME>.fullname" -}}
-{{- $application := .Values.nameOverride | default .Chart.Name }}
-{{- $name := .Release.Name }}
-{{- if not (contains $application $name) }}
-{{- $name = printf "%s-%s" $name $application }}
-{{- end }}
-{{- .Values.fullnameOverride | default $name | trunc 63 | trimSuffix "-" }}
-{{- end }}
+  {{- $application := or .Values.nameOverride .Chart.Name -}}
+  {{- $suffix := contains $application .Release.Name | ternary "" (print "-" $application) -}}
+  {{- or .Values.fullnameOverride (print .Release.Name $suffix) | trunc 63 | trimSuffix "-" -}}
+{{- end -}}
 
-{{/* The chart's name and version as a label value, which can't contain a plus sign. */}}
+{{- /* The pods' ServiceAccount: the one you name, the chart's own, or the namespace's default. */ -}}
+{{- define "<CHARTNAME>.serviceAccountName" -}}
+  {{- $own := and .Values.serviceAccount.create (include "<CHARTNAME>.fullname" .) -}}
+  {{- coalesce .Values.serviceAccount.name $own "default" -}}
+{{- end -}}
+
+{{- /* The chart and its version as a label value, which can't contain "+". */ -}}
 {{- define "<CHARTNAME>.chart" -}}
-{{- printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
-{{- end }}
+  {{- print .Chart.Name "-" (replace "+" "_" .Chart.Version) | trunc 63 | trimSuffix "-" -}}
+{{- end -}}
 
-{{/* The labels that select the pods. A Deployment's selector is immutable, so they leave out the versions. */}}
+{{- /* The labels that select this release's pods. A Deployment's selector can't change, so add no version here. */ -}}
 {{- define "<CHARTNAME>.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "<CHARTNAME>.name" . }}
-app.kubernetes.io/instance: {{ .Release.Name }}
-{{- end }}
+app.kubernetes.io/instance: {{ toYaml .Release.Name }}
+app.kubernetes.io/name: {{ include "<CHARTNAME>.name" . | toYaml }}
+{{- end -}}
 
-{{/* The labels of every object. */}}
+{{- /* The labels of every object. Add your own here, one per line. */ -}}
 {{- define "<CHARTNAME>.labels" -}}
-helm.sh/chart: {{ include "<CHARTNAME>.chart" . }}
 {{ include "<CHARTNAME>.selectorLabels" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ include "<CHARTNAME>.chart" . }}
 {{- with .Chart.AppVersion }}
 app.kubernetes.io/version: {{ quote . }}
 {{- end }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-{{- end }}
-
-{{/* The ServiceAccount that the pods run as. */}}
-{{- define "<CHARTNAME>.serviceAccountName" -}}
-{{- if .Values.serviceAccount.name }}
-{{- .Values.serviceAccount.name }}
-{{- else if .Values.serviceAccount.create }}
-{{- include "<CHARTNAME>.fullname" . }}
-{{- else -}}
-default
-{{- end }}
-{{- end }}
+{{- end -}}

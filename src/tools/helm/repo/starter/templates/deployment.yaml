@@ -1,80 +1,49 @@
+{{- /*
+The Deployment runs the application's pods.
+
+Many values go into it unchanged. $podFields and $containerFields collect them,
+and the two loops at the end write those that aren't empty. To pass on another
+one, such as "env", add its name here and set it in values.yaml.
+*/ -}}
+{{- $containerFields := pick .Values "livenessProbe" "readinessProbe" "resources" "securityContext" "volumeMounts" -}}
+{{- $podFields := pick .Values "affinity" "imagePullSecrets" "nodeSelector" "tolerations" "volumes" -}}
+{{- $podFields = set $podFields "securityContext" .Values.podSecurityContext -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
-  {{- /* With autoscaling, an upgrade must not reset the count that the autoscaler chose. */}}
-  {{- if not .Values.autoscaling.enabled }}
+  selector:
+    matchLabels: {{- include "<CHARTNAME>.selectorLabels" . | nindent 6 }}
+  {{- if .Values.autoscaling.enabled }}
+  # The autoscaler sets the number of pods. A number here would reset it with each upgrade.
+  {{- else }}
   replicas: {{ .Values.replicaCount }}
   {{- end }}
-  selector:
-    matchLabels:
-      {{- include "<CHARTNAME>.selectorLabels" . | nindent 6 }}
   template:
     metadata:
-      {{- /* "with" skips its block if the value is empty. Inside the block, the dot is that value. */}}
-      {{- with .Values.podAnnotations }}
-      annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      labels:
-        {{- include "<CHARTNAME>.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
+      labels: {{- include "<CHARTNAME>.labels" . | nindent 8 }}
+        {{- range $key, $value := .Values.podLabels }}
+        {{ toYaml $key }}: {{ toYaml $value }}
         {{- end }}
+      {{- if .Values.podAnnotations }}
+      annotations: {{- toYaml .Values.podAnnotations | nindent 8 }}
+      {{- end }}
     spec:
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       serviceAccountName: {{ include "<CHARTNAME>.serviceAccountName" . }}
-      {{- with .Values.podSecurityContext }}
-      securityContext:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
       containers:
         - name: {{ .Chart.Name }}
-          {{- with .Values.securityContext }}
-          securityContext:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ or .Values.image.tag .Chart.AppVersion }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           ports:
+            {{- /* The Service and the probes refer to this port by its name. */}}
             - name: http
               containerPort: {{ .Values.service.port }}
               protocol: TCP
-          {{- with .Values.livenessProbe }}
-          livenessProbe:
-            {{- toYaml . | nindent 12 }}
+          {{- range $field, $value := $containerFields }}
+            {{- if $value }}{{ dict $field $value | toYaml | nindent 10 }}{{ end }}
           {{- end }}
-          {{- with .Values.readinessProbe }}
-          readinessProbe:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.resources }}
-          resources:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.volumeMounts }}
-          volumeMounts:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-      {{- with .Values.volumes }}
-      volumes:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.affinity }}
-      affinity:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
+      {{- range $field, $value := $podFields }}
+        {{- if $value }}{{ dict $field $value | toYaml | nindent 6 }}{{ end }}
       {{- end }}

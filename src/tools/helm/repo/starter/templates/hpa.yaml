@@ -1,32 +1,28 @@
-{{- if .Values.autoscaling.enabled }}
+{{- /* The autoscaler resizes the Deployment to keep the pods' usage near each target, in percent of their requests. */ -}}
+{{- $scaling := .Values.autoscaling -}}
+{{- if $scaling.enabled -}}
+{{- $name := include "<CHARTNAME>.fullname" . -}}
+{{- $targets := dict "cpu" $scaling.targetCPUUtilizationPercentage "memory" $scaling.targetMemoryUtilizationPercentage -}}
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
-  name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
+  minReplicas: {{ $scaling.minReplicas }}
+  maxReplicas: {{ $scaling.maxReplicas }}
   scaleTargetRef:
     apiVersion: apps/v1
     kind: Deployment
-    name: {{ include "<CHARTNAME>.fullname" . }}
-  minReplicas: {{ .Values.autoscaling.minReplicas }}
-  maxReplicas: {{ .Values.autoscaling.maxReplicas }}
+    name: {{ $name }}
   metrics:
-    {{- with .Values.autoscaling.targetCPUUtilizationPercentage }}
+    {{- range $resource, $percent := $targets }}
+    {{- if not $percent }}{{ continue }}{{ end }}
     - type: Resource
       resource:
-        name: cpu
+        name: {{ $resource }}
         target:
           type: Utilization
-          averageUtilization: {{ . }}
-    {{- end }}
-    {{- with .Values.autoscaling.targetMemoryUtilizationPercentage }}
-    - type: Resource
-      resource:
-        name: memory
-        target:
-          type: Utilization
-          averageUtilization: {{ . }}
+          averageUtilization: {{ $percent }}
     {{- end }}
 {{- end }}

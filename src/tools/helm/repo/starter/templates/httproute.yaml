@@ -1,36 +1,22 @@
-{{- if .Values.httpRoute.enabled }}
+{{- /* The HTTPRoute takes its rules from the values, and adds the Service to each rule as its backend. */ -}}
+{{- $route := .Values.httpRoute -}}
+{{- if $route.enabled -}}
+{{- $name := include "<CHARTNAME>.fullname" . -}}
+{{- $backend := dict "name" $name "port" (int .Values.service.port) "weight" 1 -}}
+{{- $rules := list -}}
+{{- range $rule := $route.rules -}}
+  {{- $rules = append $rules (set (pick $rule "matches" "filters") "backendRefs" (list $backend)) -}}
+{{- end -}}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
-  name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
-  {{- with .Values.httpRoute.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  {{- if $route.annotations }}
+  annotations: {{- toYaml $route.annotations | nindent 4 }}
   {{- end }}
 spec:
-  {{- with .Values.httpRoute.parentRefs }}
-  parentRefs:
-    {{- toYaml . | nindent 4 }}
+  {{- range $field, $value := dict "hostnames" $route.hostnames "parentRefs" $route.parentRefs "rules" $rules }}
+    {{- if $value }}{{ dict $field $value | toYaml | nindent 2 }}{{ end }}
   {{- end }}
-  {{- with .Values.httpRoute.hostnames }}
-  hostnames:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  rules:
-    {{- range $rule := .Values.httpRoute.rules }}
-    - backendRefs:
-        - name: {{ include "<CHARTNAME>.fullname" $ }}
-          port: {{ $.Values.service.port }}
-          weight: 1
-      {{- with $rule.matches }}
-      matches:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with $rule.filters }}
-      filters:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-    {{- end }}
 {{- end }}

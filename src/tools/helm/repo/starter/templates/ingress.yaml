@@ -1,44 +1,30 @@
-{{- if .Values.ingress.enabled }}
+{{- /* The Ingress takes its hosts and paths from the values, and adds the Service to each path as its backend. */ -}}
+{{- $ingress := .Values.ingress -}}
+{{- if $ingress.enabled -}}
+{{- $name := include "<CHARTNAME>.fullname" . -}}
+{{- $backend := dict "service" (dict "name" $name "port" (dict "number" (int .Values.service.port))) -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
-  {{- with .Values.ingress.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  {{- if $ingress.annotations }}
+  annotations: {{- toYaml $ingress.annotations | nindent 4 }}
   {{- end }}
 spec:
-  {{- with .Values.ingress.className }}
-  ingressClassName: {{ . }}
-  {{- end }}
-  {{- with .Values.ingress.tls }}
-  tls:
-    {{- range $certificate := . }}
-    - hosts:
-        {{- range $host := $certificate.hosts }}
-        - {{ quote $host }}
-        {{- end }}
-      secretName: {{ $certificate.secretName }}
-    {{- end }}
-  {{- end }}
   rules:
-    {{- /* Inside "range", the dot is the current item. $ still refers to the top level. */}}
-    {{- range $rule := .Values.ingress.hosts }}
-    - host: {{ quote $rule.host }}
+    {{- range $site := $ingress.hosts }}
+    - host: {{ quote $site.host }}
       http:
         paths:
-          {{- range $route := $rule.paths }}
-          - path: {{ $route.path }}
-            {{- with $route.pathType }}
-            pathType: {{ . }}
+          {{- range $path := $site.paths }}
+          - backend: {{- toYaml $backend | nindent 14 }}
+            {{- range $field, $value := pick $path "path" "pathType" }}
+            {{ $field }}: {{ $value }}
             {{- end }}
-            backend:
-              service:
-                name: {{ include "<CHARTNAME>.fullname" $ }}
-                port:
-                  number: {{ $.Values.service.port }}
           {{- end }}
     {{- end }}
+  {{- range $field, $value := dict "ingressClassName" $ingress.className "tls" $ingress.tls }}
+    {{- if $value }}{{ dict $field $value | toYaml | nindent 2 }}{{ end }}
+  {{- end }}
 {{- end }}

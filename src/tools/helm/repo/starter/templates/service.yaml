@@ -1,16 +1,14 @@
+{{- /* The Service gives the ready pods one DNS name and IP address. */ -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "<CHARTNAME>.fullname" . }}
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
+  selector: {{- include "<CHARTNAME>.selectorLabels" . | nindent 4 }}
   type: {{ .Values.service.type }}
   ports:
-    - port: {{ .Values.service.port }}
-      {{- /* This is the name of the container's port in deployment.yaml. */}}
-      targetPort: http
+    - name: http
       protocol: TCP
-      name: http
-  selector:
-    {{- include "<CHARTNAME>.selectorLabels" . | nindent 4 }}
+      port: {{ .Values.service.port }}
+      targetPort: http

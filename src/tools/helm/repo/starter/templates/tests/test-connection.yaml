@@ -1,16 +1,18 @@
-{{- /* "helm test" creates this pod. The test passes if the pod exits with code 0. */}}
+{{- /* Because of its hook annotation, only "helm test" creates this pod. The test passes if the Service returns a page. */ -}}
+{{- $service := include "<CHARTNAME>.fullname" . -}}
 apiVersion: v1
 kind: Pod
 metadata:
-  name: "{{ include "<CHARTNAME>.fullname" . }}-test-connection"
-  labels:
-    {{- include "<CHARTNAME>.labels" . | nindent 4 }}
+  name: {{ $service }}-test-connection
   annotations:
-    "helm.sh/hook": test
+    helm.sh/hook: test
+  labels: {{- include "<CHARTNAME>.labels" . | nindent 4 }}
 spec:
+  restartPolicy: Never
   containers:
     - name: wget
       image: busybox
-      command: ['wget']
-      args: ['{{ include "<CHARTNAME>.fullname" . }}:{{ .Values.service.port }}']
-  restartPolicy: Never
+      command:
+        - wget
+      args:
+        - {{ $service }}:{{ .Values.service.port }}
