@@ -1,78 +1,49 @@
 # metrics-server collects the pods' resource usage from every kubelet, and keeps only the latest metrics.
 # kubectl top and HorizontalPodAutoscalers read them.
+
+# 1. Collect the metrics. The server lists the nodes and pods, and each kubelet checks its permission for nodes/metrics.
 apiVersion: v1
 kind: ServiceAccount
-metadata:
-  name: metrics-server
-  namespace: kube-system
-  labels: {k8s-app: metrics-server}
+metadata: {name: metrics-server, namespace: kube-system, labels: {k8s-app: metrics-server}}
 ---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: "system:metrics-server", labels: {k8s-app: metrics-server}}
+rules:
+- {verbs: [get, list, watch], apiGroups: [""], resources: [nodes, pods]}
+- {verbs: [get], apiGroups: [""], resources: [nodes/metrics]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: "system:metrics-server", labels: {k8s-app: metrics-server}}
+subjects: [{kind: ServiceAccount, name: metrics-server, namespace: kube-system}]
+roleRef: {kind: ClusterRole, name: "system:metrics-server", apiGroup: rbac.authorization.k8s.io}
+---
+# 2. Check who can read them. The API server forwards each request with the user's name.
+# To recognize the API server, metrics-server reads a CA certificate from a ConfigMap.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: metrics-server-auth-reader, namespace: kube-system, labels: {k8s-app: metrics-server}}
+subjects: [{kind: ServiceAccount, name: metrics-server, namespace: kube-system}]
+roleRef: {kind: Role, name: extension-apiserver-authentication-reader, apiGroup: rbac.authorization.k8s.io}
+---
+# It then asks the API server whether that user has permission.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: "metrics-server:system:auth-delegator", labels: {k8s-app: metrics-server}}
+subjects: [{kind: ServiceAccount, name: metrics-server, namespace: kube-system}]
+roleRef: {kind: ClusterRole, name: "system:auth-delegator", apiGroup: rbac.authorization.k8s.io}
+---
+# The label adds that permission to the built-in role "view". The roles "edit" and "admin" inherit it from there.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: system:aggregated-metrics-reader
-  labels:
-    k8s-app: metrics-server
-    rbac.authorization.k8s.io/aggregate-to-admin: "true"
-    rbac.authorization.k8s.io/aggregate-to-edit: "true"
-    rbac.authorization.k8s.io/aggregate-to-view: "true"
+  labels: {k8s-app: metrics-server, rbac.authorization.k8s.io/aggregate-to-view: "true"}
 rules:
-- apiGroups: [metrics.k8s.io]
-  resources: [pods, nodes]
-  verbs: [get, list, watch]
+- {verbs: [get, list, watch], apiGroups: [metrics.k8s.io], resources: [nodes, pods]}
 ---
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: system:metrics-server
-  labels: {k8s-app: metrics-server}
-rules:
-- apiGroups: [""]
-  resources: [nodes/metrics]
-  verbs: [get]
-- apiGroups: [""]
-  resources: [pods, nodes]
-  verbs: [get, list, watch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: metrics-server-auth-reader
-  namespace: kube-system
-  labels: {k8s-app: metrics-server}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-apiserver-authentication-reader}
-subjects:
-- {kind: ServiceAccount, name: metrics-server, namespace: kube-system}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: metrics-server:system:auth-delegator
-  labels: {k8s-app: metrics-server}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: system:auth-delegator}
-subjects:
-- {kind: ServiceAccount, name: metrics-server, namespace: kube-system}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: system:metrics-server
-  labels: {k8s-app: metrics-server}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: system:metrics-server}
-subjects:
-- {kind: ServiceAccount, name: metrics-server, namespace: kube-system}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: metrics-server
-  namespace: kube-system
-  labels: {k8s-app: metrics-server}
-spec:
-  ports:
-  - {name: https, port: 443, protocol: TCP, targetPort: https}
-  selector: {k8s-app: metrics-server}
----
+# 3. Run the server.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -82,22 +53,21 @@ metadata:
 spec:
   selector:
     matchLabels: {k8s-app: metrics-server}
-  strategy:
-    rollingUpdate: {maxUnavailable: 0}
   template:
     metadata:
       labels: {k8s-app: metrics-server}
     spec:
       serviceAccountName: metrics-server
+      # Autoscalers need metrics most when the nodes are full, so this pod can preempt others.
       priorityClassName: system-cluster-critical
       nodeSelector: {kubernetes.io/os: linux}
       # Added for the lab: it can run on a control plane node, so that it also starts without worker nodes.
-      tolerations:
-      - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+      tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]
+      # It gets all its data over the network, so it needs no privileges on the node.
+      securityContext: {runAsUser: 1000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: metrics-server
         image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
-        imagePullPolicy: IfNotPresent
         args:
         - --cert-dir=/tmp
         - --secure-port=10250
@@ -107,41 +77,43 @@ spec:
         # Added for the lab: kubeadm's kubelets use self-signed serving certificates, which can't be verified.
         # Without this flag the pod stays unready. In production, give them signed certificates instead.
         - --kubelet-insecure-tls
+        # If you change the port above, change it here too. The probes and the Service use its name.
         ports:
-        - {name: https, containerPort: 10250, protocol: TCP}
-        livenessProbe:
-          httpGet: {path: /livez, port: https, scheme: HTTPS}
-          periodSeconds: 10
-          failureThreshold: 3
-        readinessProbe:
-          httpGet: {path: /readyz, port: https, scheme: HTTPS}
-          initialDelaySeconds: 20
-          periodSeconds: 10
-          failureThreshold: 3
+        - name: https
+          containerPort: 10250
         resources:
           requests: {cpu: 100m, memory: 200Mi}
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities: {drop: [ALL]}
-          readOnlyRootFilesystem: true
-          runAsNonRoot: true
-          runAsUser: 1000
-          seccompProfile: {type: RuntimeDefault}
+        # CPU usage is the difference between two samples, so the first probe waits for the second sample.
+        readinessProbe:
+          initialDelaySeconds: 20
+          httpGet: {scheme: HTTPS, port: https, path: /readyz}
+        livenessProbe:
+          httpGet: {scheme: HTTPS, port: https, path: /livez}
+        # Only the directory for its certificate is writable.
+        securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
         volumeMounts:
         - {name: tmp-dir, mountPath: /tmp}
       volumes:
       - {name: tmp-dir, emptyDir: {}}
 ---
-# The API server forwards every request for metrics.k8s.io to the Service above.
+# 4. Add it to the Kubernetes API. The API server forwards every request for metrics.k8s.io to this Service.
+apiVersion: v1
+kind: Service
+metadata: {name: metrics-server, namespace: kube-system, labels: {k8s-app: metrics-server}}
+spec:
+  selector: {k8s-app: metrics-server}
+  ports:
+  - {name: https, port: 443, targetPort: https}
+---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
-metadata:
-  name: v1beta1.metrics.k8s.io
-  labels: {k8s-app: metrics-server}
+metadata: {name: v1beta1.metrics.k8s.io, labels: {k8s-app: metrics-server}}
 spec:
+  service: {name: metrics-server, namespace: kube-system}
+  # The server signs its own certificate, so the API server has no CA to verify it with.
+  insecureSkipTLSVerify: true
   group: metrics.k8s.io
   version: v1beta1
+  # This API has "nodes" and "pods" too. A low priority lists it after the built-in groups.
   groupPriorityMinimum: 100
   versionPriority: 100
-  insecureSkipTLSVerify: true
-  service: {name: metrics-server, namespace: kube-system}

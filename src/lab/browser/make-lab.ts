@@ -56,7 +56,7 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
       explain: new URL('../../kubernetes/api/schema/descriptions.json', import.meta.url).href,
       'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
       'ingress-nginx': new URL('../../addons/ingress/manifest.yaml', import.meta.url).href,
-      examples: new URL('../../tools/kubectl/documentation/examples.txt', import.meta.url).href,
+      'metrics-server': new URL('../../addons/metrics-server/manifest.yaml', import.meta.url).href,
     },
     headStartMs: HEAD_START_MS,
     fetchThrough: labFetch,

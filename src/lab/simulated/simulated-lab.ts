@@ -26,7 +26,11 @@ function asset(name: string): Promise<string> {
     explain: import.meta.glob<string>('../../kubernetes/api/schema/descriptions.json', { eager: true, query: '?raw', import: 'default' }),
     'gateway-crds': import.meta.glob<string>('../../addons/gateway/crds.yaml', { eager: true, query: '?raw', import: 'default' }),
     'ingress-nginx': import.meta.glob<string>('../../addons/ingress/manifest.yaml', { eager: true, query: '?raw', import: 'default' }),
-    examples: import.meta.glob<string>('../../tools/kubectl/documentation/examples.txt', { eager: true, query: '?raw', import: 'default' }),
+    'metrics-server': import.meta.glob<string>('../../addons/metrics-server/manifest.yaml', {
+      eager: true,
+      query: '?raw',
+      import: 'default',
+    }),
   };
   const [text] = Object.values(assets[name] ?? {});
   return text === undefined ? Promise.reject(new Error(`no asset ${name}`)) : Promise.resolve(text);

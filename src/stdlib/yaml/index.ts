@@ -5,3 +5,4 @@ export { outlineYaml, type YamlField, type YamlNode, type YamlOutline, type Yaml
 export { parseFirstDocument, type ParsedYaml } from './parse.ts';
 export { readYaml, readYamlDocuments, readYamlStrict } from './read.ts';
 export { doubleQuoted, numberScalar, plainAllowed, UNPRINTABLE, writePrettyYaml, writeYaml } from './write.ts';
+export { writeOrderedYaml } from './write-ordered.ts';

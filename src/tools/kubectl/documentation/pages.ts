@@ -1,7 +1,4 @@
-/**
- * The built-in manifests, by their URLs. Most of examples.txt is adapted from the examples of the Kubernetes documentation
- * (© The Kubernetes Authors, CC BY 4.0), and docs/reference/DIFFERENCES.md lists the changes. A machine loads it on first use.
- */
+/** The built-in manifests, by their URLs. A machine loads them on first use. */
 import type { Process } from '#host';
 
 /** The lab also holds a Helm chart repository. Its URL is here so that curl can recognize it without loading Helm. */
@@ -16,13 +13,11 @@ const ADDRESSES: readonly RegExp[] = [
   /^https?:\/\/github\.com\/kubernetes\/website\/raw\/[^/]+\/content\/[a-z-]+\/examples\/(.+)$/,
 ];
 
-/** Manifests of add-ons, which their projects publish with each release. */
-const ADDONS: readonly (readonly [address: RegExp, path: string])[] = [
-  [
-    /^https:\/\/github\.com\/kubernetes-sigs\/metrics-server\/releases\/(?:latest\/download|download\/v0\.[678]\.\d+)\/components\.yaml$/,
-    'addons/metrics-server.yaml',
-  ],
-];
+const METRICS_SERVER =
+  /^https:\/\/github\.com\/kubernetes-sigs\/metrics-server\/releases\/(?:latest\/download|download\/v0\.[678]\.\d+)\/components\.yaml$/;
+const METRICS_SERVER_PATH = 'addons/metrics-server.yaml';
+/** The URL serves the add-on without the lines that follow these comments, because adding `--kubelet-insecure-tls` is a step in tutorials. */
+const ADDED_FOR_LAB = /^ *# Added for the lab:.*\n(?: *#.*\n)*.*\n/gm;
 
 /** ingress-nginx publishes one for each provider. All lead to the add-on. */
 const INGRESS_NGINX =
@@ -38,11 +33,13 @@ const GATEWAY_KUSTOMIZATION =
 /** Matches the hosts of all these addresses. Every curl asks, and nearly all of them are for the cluster. */
 const PUBLISHERS = /\.(?:io|com)$/;
 
+const loadExamples = () => import('./examples.ts');
+
 /** The path of an example (`pods/simple-pod.yaml`) that an address means; undefined for other addresses. */
 export function examplePath(url: URL): string | undefined {
   const address = `${url.origin}${url.pathname}`;
-  const addon = ADDONS.find(([pattern]) => pattern.test(address));
-  return addon ? addon[1] : ADDRESSES.map((pattern) => pattern.exec(address)?.[1]).find((path) => path !== undefined);
+  if (METRICS_SERVER.test(address)) return METRICS_SERVER_PATH;
+  return ADDRESSES.map((pattern) => pattern.exec(address)?.[1]).find((path) => path !== undefined);
 }
 
 /** The example at an address; undefined where the lab holds none. */
@@ -53,11 +50,6 @@ export async function examplePage(process: Process, url: URL): Promise<string | 
   if (GATEWAY_BASES.test(url.href)) return GATEWAY_KUSTOMIZATION;
   const path = examplePath(url);
   if (path === undefined) return undefined;
-  const text = `\n${await process.asset('examples')}`;
-  const head = `\n=== ${path}\n`;
-  const start = text.indexOf(head);
-  if (start < 0) return undefined;
-  const from = start + head.length;
-  const end = text.indexOf('\n=== ', from);
-  return text.slice(from, end < 0 ? undefined : end + 1);
+  if (path === METRICS_SERVER_PATH) return (await process.asset('metrics-server')).replace(ADDED_FOR_LAB, '');
+  return (await process.load(loadExamples)).exampleManifest(path);
 }

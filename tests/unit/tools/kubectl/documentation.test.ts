@@ -1,16 +1,24 @@
 /** The examples of the documentation, which the lab holds. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { kindOf } from '#api';
+import { decodeObject, kindOf, type StrategyContext } from '#api';
+import type { KubeObject } from '#apimachinery';
 import type { Process } from '#host';
+import { releaseNamed } from '#releases';
 import { parseManifest } from '../../../../src/tools/kubectl/documents.ts';
 import { withCause } from '../../../../src/os/shell/outside.ts';
 import { readUrl } from '../../../../src/tools/kubectl/documentation/read-url.ts';
 import { examplePage, examplePath } from '../../../../src/tools/kubectl/documentation/pages.ts';
+import { readFacts } from '../../../../src/tools/kubectl/documentation/facts.ts';
+import { defaulted, errorsOf } from '../../kubernetes/api/errors-of.ts';
 
-const text = readFileSync('src/tools/kubectl/documentation/examples.txt', 'utf8');
-const process = { asset: () => Promise.resolve(text) } as unknown as Process;
-const paths = [...text.matchAll(/^=== (.+)$/gm)].map(([, path]) => path!);
+const process = {
+  asset: (name: string) => Promise.resolve(readFileSync(`src/addons/${name}/manifest.yaml`, 'utf8')),
+  load: (importer: () => Promise<unknown>) => importer(),
+} as unknown as Process;
+/** Every path that a release has served. Add new ones, and remove none. */
+const paths = readFileSync('tests/fixtures/example-paths.txt', 'utf8').trim().split('\n');
+const pageAt = async (path: string): Promise<string> => (await examplePage(process, new URL(`https://k8s.io/examples/${path}`)))!;
 
 describe('the examples', () => {
   it.each([
@@ -21,15 +29,33 @@ describe('the examples', () => {
     ['https://example.com/examples/pods/simple-pod.yaml', undefined],
   ])('%s means %s', (address, path) => expect(examplePath(new URL(address))).toBe(path));
 
-  it.each(paths)('%s holds objects of kinds there are', async (path) => {
-    const page = await examplePage(process, new URL(`https://k8s.io/examples/${path}`));
-    const objects = parseManifest(page!, path) as { apiVersion: string; kind: string; metadata: { name: string } }[];
+  it.each(paths)('%s holds valid objects', async (path) => {
+    const objects = parseManifest(await pageAt(path), path) as unknown as Required<KubeObject>[];
     expect(objects.length).toBeGreaterThan(0);
-    for (const { apiVersion, kind, metadata } of objects) {
-      expect(kindOf(apiVersion, kind)).toBeDefined();
-      expect(metadata.name).not.toBe('');
+    for (const object of objects) {
+      const { apiVersion, kind, metadata } = object;
+      expect(metadata.name).toMatch(/^[a-z][a-z\d.:-]+$/);
+      expect(decodeObject(kindOf(apiVersion, kind)!, object).unknownFields).toEqual([]);
+      const created = defaulted(apiVersion, kind, { ...object, metadata: { ...metadata, uid: 'uid' } });
+      kindOf(apiVersion, kind)!.strategy.prepareForCreate?.(created, { release: releaseNamed(), nowMs: 0 } as StrategyContext);
+      expect(errorsOf(apiVersion, kind, created)).toEqual([]);
     }
   });
+
+  it('are laid out for editing', async () =>
+    expect(await pageAt('pods/simple-pod.yaml')).toContain(
+      '\nspec:\n  containers:\n  - name: nginx\n    image: nginx:1.14.2\n    ports:\n',
+    ));
+
+  it('leave it to the learner to make metrics-server trust the kubelets', async () => {
+    const page = await pageAt('addons/metrics-server.yaml');
+    expect(page).toContain('\n        - --metric-resolution=15s\n');
+    expect(page).not.toMatch(/kubelet-insecure-tls|tolerations|Added for/);
+  });
+
+  it.each(['file: a; imgae: nginx', '| file | imgae\n| a | nginx', '| file\n| a | nginx'])('refuse the unknown fact in %j', (text) =>
+    expect(() => readFacts(text)).toThrow('unknown fact'),
+  );
 
   it('are not made up', async () => expect(await examplePage(process, new URL('https://k8s.io/examples/nope.yaml'))).toBeUndefined());
 });
