@@ -18,10 +18,8 @@ spec:
       http:
         paths:
           {{- range $path := $site.paths }}
-          - backend: {{- toYaml $backend | nindent 14 }}
-            {{- range $field, $value := pick $path "path" "pathType" }}
-            {{ $field }}: {{ $value }}
-            {{- end }}
+          - {{ pick $path "path" "pathType" | toYaml | indent 12 | trim }}
+            backend: {{- toYaml $backend | nindent 14 }}
           {{- end }}
     {{- end }}
   {{- range $field, $value := dict "ingressClassName" $ingress.className "tls" $ingress.tls }}
