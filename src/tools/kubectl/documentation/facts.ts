@@ -8,7 +8,7 @@ const FACTS = [
   // `pods` holds the labels of the pods that an object creates or selects, if they aren't its own. `claims` lists VOLUME=SIZE.
   ['pods', 'replicas', 'service', 'claims', 'schedule'],
   // A container has its object's name by default. A port is [NAME=]PORT, and in a Service it can end in :TARGET.
-  ['container', 'image', 'pull', 'command', 'args', 'ports', 'requests', 'limits', 'security', 'capabilities'],
+  ['container', 'image', 'pull', 'command', 'args', 'ports', 'protocol', 'requests', 'limits', 'security', 'capabilities'],
   // These name an entry in scripts.ts.
   ['script', 'postStart', 'preStop'],
   // pod-spec.ts gives the forms of variables, mounts and probes. The probes' delay and period are in seconds.

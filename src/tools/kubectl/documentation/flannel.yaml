@@ -1,4 +1,4 @@
-# A pod network with flannel, written for this lab. Each node gets a route to the pods of every other node.
+# A pod network with flannel, adapted to this lab. Each node gets a route to the pods of every other node.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -6,16 +6,48 @@ metadata:
   # The pods change the node's network and files, which the stricter Pod Security levels forbid.
   labels: {k8s-app: flannel, pod-security.kubernetes.io/enforce: privileged}
 ---
-# 1. The settings.
+# The daemon's permissions. In this lab, it only reads.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: flannel
+  namespace: kube-flannel
+  labels: {k8s-app: flannel}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: flannel
+  labels: {k8s-app: flannel}
+rules:
+# A route needs a node's pod range and IP address, and the Node object has both.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: flannel
+  labels: {k8s-app: flannel}
+subjects:
+- {kind: ServiceAccount, name: flannel, namespace: kube-flannel}
+roleRef: {kind: ClusterRole, name: flannel, apiGroup: rbac.authorization.k8s.io}
+---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: kube-flannel-cfg, namespace: kube-flannel, labels: {app: flannel, k8s-app: flannel}}
+metadata:
+  name: kube-flannel-cfg
+  namespace: kube-flannel
+  labels: {app: flannel, k8s-app: flannel}
 data:
   # For the daemon. The range has to contain the one that you gave to kubeadm init with --pod-network-cidr.
   net-conf.json: |
     {
       "Network": "10.244.0.0/16",
-      "Backend": { "Type": "host-gw" }
+      "Backend": {
+        "Type": "host-gw"
+      }
     }
   # For the container runtime. The first plugin connects a new pod, and the second opens its host ports.
   cni-conf.json: |
@@ -28,25 +60,7 @@ data:
       ]
     }
 ---
-# 2. The daemon's permissions. In this lab, it only reads.
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: flannel, namespace: kube-flannel, labels: {k8s-app: flannel}}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata: {name: flannel, labels: {k8s-app: flannel}}
-rules:
-# A route needs a node's pod range and IP address, and the Node object has both.
-- {verbs: [get, list, watch], apiGroups: [""], resources: [nodes]}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: {name: flannel, labels: {k8s-app: flannel}}
-subjects: [{kind: ServiceAccount, name: flannel, namespace: kube-flannel}]
-roleRef: {kind: ClusterRole, name: flannel, apiGroup: rbac.authorization.k8s.io}
----
-# 3. One pod on each node.
+# One pod on each node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -77,15 +91,15 @@ spec:
       - name: install-cni-plugin
         image: ghcr.io/flannel-io/flannel-cni-plugin:v1.8.0-flannel1
         volumeMounts:
-        - {name: cni-plugin, mountPath: /node}
-        command: [cp, -f, /flannel, /node/]
+        - {name: cni-plugin, mountPath: /opt/cni/bin}
+        command: [cp, -f, /flannel, /opt/cni/bin/flannel]
       # The configuration that tells the runtime to use it. Once this file exists, the node becomes ready.
       - name: install-cni
         image: ghcr.io/flannel-io/flannel:v0.27.4
         volumeMounts:
-        - {name: flannel-cfg, mountPath: /settings}
-        - {name: cni, mountPath: /node}
-        command: [cp, -f, /settings/cni-conf.json, /node/10-flannel.conflist]
+        - {name: cni, mountPath: /etc/cni/net.d}
+        - {name: flannel-cfg, mountPath: /etc/kube-flannel/}
+        command: [cp, -f, /etc/kube-flannel/cni-conf.json, /etc/cni/net.d/10-flannel.conflist]
       containers:
       # The daemon writes subnet.env, where the plugin finds this node's pod range. Then it keeps the routes up to date.
       - name: kube-flannel

@@ -21,7 +21,7 @@ const job: SpecBuilder = (row, others) => ({ template: { spec: podSpec(row, othe
 const service: SpecBuilder = (row) => ({
   ...(row.type === 'headless' ? { clusterIP: 'None' } : { type: row.type }),
   selector: podLabels(row),
-  ports: portsOf(row),
+  ports: portsOf(row)?.map((port) => ({ ...port, protocol: row.protocol })),
 });
 
 /** A route is [HOST]/PATH=SERVICE:PORT. */

@@ -65,7 +65,7 @@ const containerOf = (row: Row): Fields => ({
   imagePullPolicy: row.pull,
   command: row.script ? scriptCommand(row.script) : listOf(row.command),
   args: listOf(row.args),
-  ports: portsOf(row)?.map(({ name, port }) => ({ name, containerPort: port })),
+  ports: portsOf(row)?.map(({ name, port }) => ({ name, containerPort: port, protocol: row.protocol })),
   env: variablesOf(row),
   envFrom: listOf(row.envFrom)?.map((name) => ({ configMapRef: { name } })),
   resources: unlessEmpty({ requests: mapOf(row.requests), limits: mapOf(row.limits) }),

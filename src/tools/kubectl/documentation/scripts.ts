@@ -4,7 +4,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
   'become-unhealthy': `
 # The probe finds its file only during the first 30 seconds.
 file=/tmp/healthy
-: > $file
+touch $file
 (sleep 30 && rm $file) &
 sleep 630`,
 
@@ -26,7 +26,7 @@ sleep 10
 echo 'Sleep expired'`,
 
   greet: `
-date '+%a %b %e %T %Z %Y%nHello from the Kubernetes cluster'`,
+printf '%s\\n' "$(date)" 'Hello from the Kubernetes cluster'`,
 
   'leave-message': `
 # A hook's output isn't in the container's log, so write to a file.
