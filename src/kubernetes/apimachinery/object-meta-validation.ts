@@ -1,9 +1,9 @@
-// Validation of ObjectMeta and of label selectors (k8s.io/apimachinery api/validation, meta/v1/validation).
-import { quoteGo } from '#stdlib';
+/** The rules for an object's metadata and for label selectors. Each table lists fields in the order of the API server's errors. */
 import { deepEqual } from './equality.ts';
 import {
   type FieldPath,
   forbiddenField,
+  formatBadValue,
   goValue,
   immutableFieldMessage,
   invalid,
@@ -15,140 +15,143 @@ import type { LabelSelector } from './labels.ts';
 import type { ObjectMeta } from './meta.ts';
 import { isDns1123Label, isQualifiedName, isValidLabelValue, utf8Length } from './validation.ts';
 
-/** The most that all annotations of an object may weigh together, keys and values. */
-const maxAnnotationsBytes = 256 * 1024;
+/** The limit for all of an object's annotations together, with their keys. */
+const ANNOTATIONS_BYTES_MAX = 256 * 1024;
+const DELETION_FINALIZERS = ['orphan', 'foregroundDeletion'];
+const OPERATOR_TAKES_VALUES = new Map(Object.entries({ In: true, NotIn: true, Exists: false, DoesNotExist: false }));
 
-/** metadata.labels. */
-export function validateLabels(labels: Readonly<Record<string, string>> | undefined, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  for (const [key, value] of Object.entries(labels ?? {})) {
-    for (const message of isQualifiedName(key)) errors.push(invalid(field, key, message));
-    for (const message of isValidLabelValue(value)) errors.push(invalid(field, value, message));
-  }
+/** Errors in nested lists, where a rule that holds leaves `false` or `undefined`. */
+type Findings = FieldError | false | undefined | Findings[];
+/** One rule for each field. `Context` is what the rules need to know besides the field's value. */
+type Rules<T, Context = void> = { readonly [Key in keyof T]?: (value: T[Key], at: FieldPath, context: Context, key: Key) => Findings };
+type Pairs = Readonly<Record<string, string>>;
+type Expression = NonNullable<LabelSelector['matchExpressions']>[number];
+type Owner = NonNullable<ObjectMeta['ownerReferences']>[number];
+type NameFormat = (name: string, isPrefix: boolean) => string[];
+
+function flatten(findings: Findings, errors: FieldError[] = []): FieldError[] {
+  if (Array.isArray(findings)) for (const inner of findings) flatten(inner, errors);
+  else if (findings) errors.push(findings);
   return errors;
 }
 
-/** metadata.annotations (keys, total size 256 KiB). */
-export function validateAnnotations(annotations: Readonly<Record<string, string>> | undefined, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  let total = 0;
-  for (const [key, value] of Object.entries(annotations ?? {})) {
-    for (const message of isQualifiedName(key.toLowerCase())) errors.push(invalid(field, key, message));
-    total += utf8Length(key) + utf8Length(value);
-  }
-  if (total > maxAnnotationsBytes) errors.push(tooLong(field, maxAnnotationsBytes));
-  return errors;
-}
+const check = <T, Context>(rules: Rules<T, Context>, object: T, at: FieldPath, context: Context): Findings =>
+  (Object.keys(rules) as (keyof T & string)[]).map((key) => rules[key]!(object[key], at.child(key), context, key));
 
-/** A LabelSelector in a spec. */
-export function validateLabelSelector(selector: LabelSelector | undefined | null, field: FieldPath): FieldError[] {
-  if (!selector) return [];
-  const errors = validateLabels(selector.matchLabels, field.child('matchLabels'));
-  (selector.matchExpressions ?? []).forEach((expression, index) => {
-    const at = field.child('matchExpressions').index(index);
-    const values = expression.values ?? [];
-    if (expression.operator === 'In' || expression.operator === 'NotIn') {
-      if (!values.length) errors.push(required(at.child('values'), "must be specified when `operator` is 'In' or 'NotIn'"));
-    } else if (expression.operator === 'Exists' || expression.operator === 'DoesNotExist') {
-      if (values.length)
-        errors.push(forbiddenField(at.child('values'), "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
-    } else errors.push(invalid(at.child('operator'), expression.operator, 'not a valid selector operator'));
-    for (const message of isQualifiedName(expression.key)) errors.push(invalid(at.child('key'), expression.key, message));
-    values.forEach((value, position) => {
-      for (const message of isValidLabelValue(value)) errors.push(invalid(at.child('values').index(position), value, message));
-    });
-  });
-  return errors;
-}
+const malformed = (text: string, at: FieldPath, format: (text: string) => string[]): Findings =>
+  format(text).map((message) => invalid(at, text, message));
 
-const standardFinalizers: readonly string[] = ['kubernetes', 'orphan', 'foregroundDeletion'];
-
-function validateFinalizers(finalizers: readonly string[] | undefined, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  for (const name of finalizers ?? []) for (const message of isQualifiedName(name)) errors.push(invalid(field, name, message));
-  if (finalizers?.includes('orphan') && finalizers.includes('foregroundDeletion'))
-    errors.push(invalid(field, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'));
-  return errors;
-}
-
-/** What Kubernetes' own kinds ask of metadata.finalizers beside a qualified name. */
-export function validateKubernetesFinalizers(finalizers: readonly string[] | undefined, field: FieldPath): FieldError[] {
-  return (finalizers ?? []).flatMap((name, index) =>
-    name.includes('/') || standardFinalizers.includes(name)
-      ? []
-      : [invalid(field.index(index), name, 'name is neither a standard finalizer name nor is it fully qualified')],
+export const validateLabels = (labels: Pairs | undefined, at: FieldPath): FieldError[] =>
+  flatten(
+    Object.entries(labels ?? {}).map(([key, value]) => [malformed(key, at, isQualifiedName), malformed(value, at, isValidLabelValue)]),
   );
+
+export function validateAnnotations(annotations: Pairs | undefined, at: FieldPath): FieldError[] {
+  const pairs = Object.entries(annotations ?? {});
+  const bytes = pairs.reduce((sum, [key, value]) => sum + utf8Length(key) + utf8Length(value), 0);
+  return flatten([
+    pairs.map(([key]) => malformed(key, at, (text) => isQualifiedName(text.toLowerCase()))),
+    bytes > ANNOTATIONS_BYTES_MAX && tooLong(at, ANNOTATIONS_BYTES_MAX),
+  ]);
 }
 
-function validateOwnerReferences(meta: ObjectMeta, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  let controller: string | undefined;
-  for (const reference of meta.ownerReferences ?? []) {
-    if (!/^([^/]*\/)?[^/]+$/.test(reference.apiVersion ?? ''))
-      errors.push(invalid(field.child('apiVersion'), reference.apiVersion ?? '', 'version must not be empty'));
-    if (!reference.kind) errors.push(invalid(field.child('kind'), reference.kind ?? '', 'kind must not be empty'));
-    if (!reference.name) errors.push(invalid(field.child('name'), reference.name ?? '', 'name must not be empty'));
-    if (!reference.uid) errors.push(invalid(field.child('uid'), reference.uid ?? '', 'uid must not be empty'));
-    if (reference.apiVersion === 'v1' && reference.kind === 'Event')
-      errors.push(invalid(field, reference, '/v1, Kind=Event is disallowed from being an owner'));
-    if (!reference.controller) continue;
-    if (controller !== undefined) {
-      const detail = `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${reference.name}`;
-      errors.push(invalid(field, goValue(JSON.stringify(meta.ownerReferences)), detail));
-    } else controller = reference.name;
-  }
-  return errors;
-}
+const EXPRESSION: Rules<Expression> = {
+  operator: (operator, at) => !OPERATOR_TAKES_VALUES.has(operator) && invalid(at, operator, 'not a valid selector operator'),
+  key: (key, at) => malformed(key, at, isQualifiedName),
+  values: (values, at) => values?.map((value, index) => malformed(value, at.index(index), isValidLabelValue)),
+};
 
-function validateCommon(meta: ObjectMeta, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  if ((meta.generation ?? 0) < 0) errors.push(invalid(field.child('generation'), meta.generation, 'must be greater than or equal to 0'));
-  errors.push(...validateLabels(meta.labels, field.child('labels')));
-  errors.push(...validateAnnotations(meta.annotations, field.child('annotations')));
-  errors.push(...validateOwnerReferences(meta, field.child('ownerReferences')));
-  errors.push(...validateFinalizers(meta.finalizers, field.child('finalizers')));
-  return errors;
-}
+const OPERANDS: Rules<Expression, boolean | undefined> = {
+  values: (values, at, takesValues) =>
+    values?.length
+      ? takesValues === false && forbiddenField(at, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
+      : takesValues && required(at, "must be specified when `operator` is 'In' or 'NotIn'"),
+};
 
-/** ObjectMeta of an object to be created. `validateName` answers messages for a name (or a prefix of one). */
-export function validateObjectMeta(
-  meta: ObjectMeta,
-  namespaced: boolean,
-  validateName: (name: string, prefix: boolean) => string[],
-  field: FieldPath,
-): FieldError[] {
-  const errors: FieldError[] = [];
-  const { generateName, name, namespace } = meta;
-  if (generateName)
-    for (const message of validateName(generateName, true)) errors.push(invalid(field.child('generateName'), generateName, message));
-  if (!name) errors.push(required(field.child('name'), 'name or generateName is required'));
-  else for (const message of validateName(name, false)) errors.push(invalid(field.child('name'), name, message));
-  if (namespaced) {
-    if (!namespace) errors.push(required(field.child('namespace')));
-    else for (const message of isDns1123Label(namespace)) errors.push(invalid(field.child('namespace'), namespace, message));
-  } else if (namespace) errors.push(forbiddenField(field.child('namespace'), 'not allowed on this type'));
-  return [...errors, ...validateCommon(meta, field)];
-}
+const SELECTOR: Rules<LabelSelector> = {
+  matchLabels: validateLabels,
+  matchExpressions: (expressions, at) =>
+    expressions?.map((expression, index) => [
+      check(OPERANDS, expression, at.index(index), OPERATOR_TAKES_VALUES.get(expression.operator)),
+      check(EXPRESSION, expression, at.index(index), undefined),
+    ]),
+};
 
-/** ObjectMeta of an update. */
-export function validateObjectMetaUpdate(meta: ObjectMeta, old: ObjectMeta, field: FieldPath): FieldError[] {
-  const errors: FieldError[] = [];
-  if (old.deletionTimestamp) {
-    const added = (meta.finalizers ?? []).filter((name) => !(old.finalizers ?? []).includes(name));
-    if (added.length) {
-      const shown = `[]string{${added.map(quoteGo).join(', ')}}`;
-      errors.push(
-        forbiddenField(
-          field.child('finalizers'),
-          `no new finalizers can be added if the object is being deleted, found new finalizers ${shown}`,
+const filled = (text: string, at: FieldPath, _: void, key: string): Findings => !text && invalid(at, '', `${key} must not be empty`);
+
+const OWNER: Rules<Owner> = {
+  apiVersion: (text, at) => !/^([^/]*\/)?[^/]+$/.test(text ?? '') && invalid(at, text ?? '', 'version must not be empty'),
+  kind: filled,
+  name: filled,
+  uid: filled,
+};
+
+const ON_EVERY_WRITE: Rules<ObjectMeta> = {
+  generation: (generation, at) => (generation ?? 0) < 0 && invalid(at, generation, 'must be greater than or equal to 0'),
+  labels: validateLabels,
+  annotations: validateAnnotations,
+  ownerReferences(owners, at) {
+    const first = owners?.findIndex(({ controller }) => controller) ?? 0;
+    return owners?.map((owner, index) => [
+      check(OWNER, owner, at, undefined),
+      owner.apiVersion === 'v1' && owner.kind === 'Event' && invalid(at, owner, '/v1, Kind=Event is disallowed from being an owner'),
+      owner.controller &&
+        index > first &&
+        invalid(
+          at,
+          goValue(JSON.stringify(owners)),
+          `Only one reference can have Controller set to true. Found "true" in references for ${owners[first]!.name ?? ''} and ${owner.name ?? ''}`,
         ),
-      );
-    }
-  }
-  if ((meta.generation ?? 0) < (old.generation ?? 0))
-    errors.push(invalid(field.child('generation'), meta.generation ?? 0, 'must not be decremented'));
-  for (const key of ['name', 'namespace', 'uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const) {
-    if (!deepEqual(meta[key] ?? '', old[key] ?? '')) errors.push(invalid(field.child(key), meta[key] ?? '', immutableFieldMessage));
-  }
-  return [...errors, ...validateCommon(meta, field)];
+    ]);
+  },
+  finalizers: (names, at) => [
+    names?.map((name) => malformed(name, at, isQualifiedName)),
+    DELETION_FINALIZERS.every((name) => names?.includes(name)) &&
+      invalid(at, names, 'finalizer orphan and foregroundDeletion cannot be both set'),
+  ],
+};
+
+const ON_CREATE: Rules<ObjectMeta, { readonly isNamespaced: boolean; readonly nameFormat: NameFormat }> = {
+  generateName: (prefix, at, { nameFormat }) => !!prefix && malformed(prefix, at, (text) => nameFormat(text, true)),
+  name: (name, at, { nameFormat }) =>
+    name ? malformed(name, at, (text) => nameFormat(text, false)) : required(at, 'name or generateName is required'),
+  namespace(name, at, { isNamespaced }) {
+    if (!name) return isNamespaced && required(at);
+    return isNamespaced ? malformed(name, at, isDns1123Label) : forbiddenField(at, 'not allowed on this type');
+  },
+};
+
+const unchanged = (value: unknown, at: FieldPath, old: ObjectMeta, key: keyof ObjectMeta): Findings =>
+  !deepEqual(value ?? '', old[key] ?? '') && invalid(at, value ?? '', immutableFieldMessage);
+
+const ON_UPDATE: Rules<ObjectMeta, ObjectMeta> = {
+  finalizers(names, at, old) {
+    const refused = names?.filter((name) => old.deletionTimestamp && !old.finalizers?.includes(name));
+    const detail = 'no new finalizers can be added if the object is being deleted, found new finalizers';
+    return !!refused?.length && forbiddenField(at, `${detail} ${formatBadValue(refused)}`);
+  },
+  generation: (generation, at, old) => (generation ?? 0) < (old.generation ?? 0) && invalid(at, generation ?? 0, 'must not be decremented'),
+  name: unchanged,
+  namespace: unchanged,
+  uid: unchanged,
+  creationTimestamp: unchanged,
+  deletionTimestamp: unchanged,
+  deletionGracePeriodSeconds: unchanged,
+};
+
+export const validateLabelSelector = (selector: LabelSelector | undefined | null, at: FieldPath): FieldError[] =>
+  selector ? flatten(check(SELECTOR, selector, at, undefined)) : [];
+
+/** Validates the metadata of a new object. */
+export const validateObjectMeta = (meta: ObjectMeta, isNamespaced: boolean, nameFormat: NameFormat, at: FieldPath): FieldError[] =>
+  flatten([check(ON_CREATE, meta, at, { isNamespaced, nameFormat }), check(ON_EVERY_WRITE, meta, at, undefined)]);
+
+export const validateObjectMetaUpdate = (meta: ObjectMeta, old: ObjectMeta, at: FieldPath): FieldError[] =>
+  flatten([check(ON_UPDATE, meta, at, old), check(ON_EVERY_WRITE, meta, at, undefined)]);
+
+/** On a built-in kind, only Kubernetes' own finalizers may lack a domain. */
+export function validateKubernetesFinalizers(names: readonly string[] | undefined, at: FieldPath): FieldError[] {
+  const isAllowed = (name: string): boolean => /\/|^kubernetes$/.test(name) || DELETION_FINALIZERS.includes(name);
+  const detail = 'name is neither a standard finalizer name nor is it fully qualified';
+  return flatten(names?.map((name, index) => !isAllowed(name) && invalid(at.index(index), name, detail)));
 }
