@@ -1,4 +1,7 @@
-/** What is to be done for a pod, from its spec and what the runtime has of it (kuberuntime's computePodActions). Pure. */
+/**
+ * Plans one sync of a pod from its spec and the runtime's state. It finds the containers whose turn has come, and decides on each of
+ * them separately. The sandbox stays for as long as a container that the pod is waiting for has work left.
+ */
 import type { Container, Pod } from '#api';
 import { hashText } from '#host';
 import type { cri } from '#contracts';
@@ -13,19 +16,19 @@ export interface ContainerKill {
   readonly reason: string;
 }
 
-/** The actions of one sync. */
-export interface PodActions {
-  /** Everything of the pod is stopped (its sandbox is gone or was changed). */
-  readonly killPod: boolean;
-  readonly createSandbox: boolean;
-  readonly sandboxId: string | undefined;
-  readonly attempt: number;
-  /** At most one ordinary init container, and every restartable one whose turn has come. */
-  readonly initContainersToStart: readonly Container[];
-  readonly containersToStart: readonly Container[];
-  readonly containersToKill: readonly ContainerKill[];
-  /** Those that have never run: an ephemeral container is started once and never again. */
-  readonly ephemeralContainersToStart: readonly Container[];
+/** What one container needs. With both `kill` and `starts`, it restarts in the same sync. */
+interface ContainerStep {
+  readonly container: Container;
+  readonly role: 'init' | 'sidecar' | 'app' | 'ephemeral';
+  readonly kill?: ContainerKill;
+  readonly starts: boolean;
+}
+
+export interface PodPlan {
+  /** `replace` and `stop` first stop whatever the runtime has of the pod. A new pod has nothing to stop. */
+  readonly sandbox: 'keep' | 'replace' | 'stop';
+  /** The steps are in the order in which containers start. */
+  readonly steps: readonly ContainerStep[];
 }
 
 /** Results of probes by container id; undefined: not known yet. */
@@ -47,137 +50,98 @@ export function newest(runtime: RuntimePod | undefined, name: string): cri.Conta
 /** Whether an init container is a sidecar. */
 export const isRestartable = (container: Container): boolean => container.restartPolicy === 'Always';
 
-/** Whether a container that is not running is to be started (again). */
-export function shouldStart(pod: Pod, container: Container, status: cri.ContainerStatus | undefined): boolean {
-  if (!status || status.state === 'CONTAINER_UNKNOWN') return true;
-  if (status.state === 'CONTAINER_RUNNING' || status.state === 'CONTAINER_CREATED') return status.state === 'CONTAINER_CREATED';
-  return restartsAfter(pod, container, status.exitCode);
+/** Whether a container has exited and won't restart. */
+export const isFinished = (pod: Pod, container: Container, status: cri.ContainerStatus | undefined): boolean =>
+  status?.state === 'CONTAINER_EXITED' && !restartsAfter(pod, container, status.exitCode);
+
+/** A pod's sandboxes are numbered from 0. */
+export const nextSandboxAttempt = (runtime: RuntimePod | undefined): number => (runtime?.sandboxes[0]?.metadata.attempt ?? -1) + 1;
+
+/** A container, with its newest instance in the sandbox that the pod will use. */
+interface Slot extends Pick<ContainerStep, 'container' | 'role'> {
+  readonly status: cri.ContainerStatus | undefined;
 }
 
-interface InitProgress {
-  readonly done: boolean;
-  readonly failed: boolean;
-  readonly toStart: Container[];
-  readonly kills: ContainerKill[];
+interface Signals {
+  readonly probes: ProbeResults;
+  /** The names of the containers whose resize policy asks for a restart. */
+  readonly resized: readonly string[];
 }
 
-function initProgress(pod: Pod, runtime: RuntimePod | undefined, probes: ProbeResults): InitProgress {
-  const toStart: Container[] = [];
-  const kills: ContainerKill[] = [];
-  for (const container of pod.spec?.initContainers ?? []) {
-    const status = newest(runtime, container.name);
-    if (isRestartable(container)) {
-      if (status?.state !== 'CONTAINER_RUNNING') {
-        toStart.push(container);
-        return { done: false, failed: false, toStart, kills };
-      }
-      if (probes.startup(status.id) === false)
-        kills.push({ status, message: `Init container ${container.name} failed startup probe`, reason: 'StartupProbe' });
-      if (container.startupProbe && probes.startup(status.id) !== true) return { done: false, failed: false, toStart, kills };
-      if (probes.liveness(status.id) === false)
-        kills.push({ status, message: `Init container ${container.name} failed liveness probe`, reason: 'LivenessProbe' });
-      continue;
-    }
-    if (status?.state === 'CONTAINER_EXITED' && status.exitCode === 0) continue;
-    if (status?.state === 'CONTAINER_RUNNING') return { done: false, failed: false, toStart, kills };
-    if (status?.state === 'CONTAINER_EXITED' && !restartsAfter(pod, container, status.exitCode))
-      return { done: false, failed: true, toStart, kills };
-    toStart.push(container);
-    return { done: false, failed: false, toStart, kills };
+/** What can be wrong with a running container. A fault with a reason is a failure, and the others are changes to the spec. */
+const FAULTS = {
+  resize: { reason: '', applies: ({ container }, { resized }) => resized.includes(container.name) },
+  image: { reason: '', applies: ({ container, status }) => status!.annotations[ANNOTATION_HASH] !== containerHash(container) },
+  liveness: { reason: 'LivenessProbe', applies: ({ status }, { probes }) => probes.liveness(status!.id) === false },
+  startup: { reason: 'StartupProbe', applies: ({ status }, { probes }) => probes.startup(status!.id) === false },
+} satisfies Record<string, { reason: string; applies(slot: Slot, signals: Signals): boolean }>;
+
+/** The faults that the kubelet looks for, each with the end of its Killing event. The first one that applies counts. */
+const WATCHED = {
+  app: [
+    [FAULTS.resize, 'resize requires restart'],
+    [FAULTS.image, 'definition changed, will be restarted'],
+    [FAULTS.liveness, 'failed liveness probe, will be restarted'],
+    [FAULTS.startup, 'failed startup probe, will be restarted'],
+  ],
+  sidecar: [
+    [FAULTS.image, 'definition changed'],
+    [FAULTS.liveness, 'failed liveness probe'],
+  ],
+  startingSidecar: [[FAULTS.startup, 'failed startup probe']],
+  init: [],
+  ephemeral: [],
+} as const;
+
+/** Whether the containers after an init container or a sidecar still have to wait for it. */
+function isBlocking({ container, role, status }: Slot, { probes }: Signals): boolean {
+  if (role === 'init') return status?.state !== 'CONTAINER_EXITED' || status.exitCode !== 0;
+  return status?.state !== 'CONTAINER_RUNNING' || (!!container.startupProbe && !probes.startup(status.id));
+}
+
+/** Decides on a container that should be running. */
+function stepFor(pod: Pod, slot: Slot, signals: Signals): ContainerStep {
+  const { container, role, status } = slot;
+  if (status?.state !== 'CONTAINER_RUNNING') return { container, role, starts: true };
+  for (const [{ reason, applies }, text] of WATCHED[role === 'sidecar' && isBlocking(slot, signals) ? 'startingSidecar' : role]) {
+    if (!applies(slot, signals)) continue;
+    const message = `${role === 'app' ? 'Container' : 'Init container'} ${container.name} ${text}`;
+    // A sidecar that failed a probe restarts in the sync that its exit triggers.
+    const starts = !reason || (role === 'app' && restartPolicyOf(pod, container) !== 'Never');
+    return { container, role, kill: { status, message, reason }, starts };
   }
-  return { done: true, failed: false, toStart, kills };
+  return { container, role, starts: false };
 }
 
-/** Once an ordinary container has been started, the init containers are history (but sidecars go on). */
-function initDone(pod: Pod, runtime: RuntimePod | undefined): boolean {
-  return pod.spec!.containers.some((container) => newest(runtime, container.name) !== undefined);
+/** Returns the runtime's view of the pod's newest sandbox, provided that it alone is ready and has the network that the pod asks for. */
+function usablePart(pod: Pod, runtime: RuntimePod | undefined): RuntimePod | undefined {
+  const sandbox = runtime?.sandboxes[0];
+  if (!sandbox || runtime.sandboxes.findLast(({ state }) => state === 'SANDBOX_READY') !== sandbox) return undefined;
+  const isConnected = pod.spec!.hostNetwork ? sandbox.hostNetwork : !sandbox.hostNetwork && sandbox.ip;
+  return isConnected ? { ...runtime, containers: runtime.containers.filter(({ podSandboxId }) => podSandboxId === sandbox.id) } : undefined;
 }
 
-/** Why a running container may not stay. */
-function killOf(
-  container: Container,
-  status: cri.ContainerStatus,
-  probes: ProbeResults,
-  restarting: readonly string[],
-): ContainerKill | undefined {
-  if (restarting.includes(container.name)) return { status, message: `Container ${container.name} resize requires restart`, reason: '' };
-  if (status.annotations[ANNOTATION_HASH] !== containerHash(container)) {
-    return { status, message: `Container ${container.name} definition changed, will be restarted`, reason: '' };
-  }
-  if (probes.liveness(status.id) === false)
-    return { status, message: `Container ${container.name} failed liveness probe, will be restarted`, reason: 'LivenessProbe' };
-  if (probes.startup(status.id) === false)
-    return { status, message: `Container ${container.name} failed startup probe, will be restarted`, reason: 'StartupProbe' };
-  return undefined;
-}
+export function planPod(pod: Pod, runtime: RuntimePod | undefined, signals: Signals): PodPlan {
+  const { containers, initContainers, ephemeralContainers } = pod.spec!;
+  const usable = usablePart(pod, runtime);
+  const slotOf = (container: Container, role: Slot['role']): Slot => ({ container, role, status: newest(usable, container.name) });
+  // Init containers run again in each sandbox, but an app container's result outlasts its sandbox.
+  const hasWorkLeft = ({ container, role, status }: Slot): boolean =>
+    !isFinished(pod, container, status ?? (role === 'app' ? newest(runtime, container.name) : undefined));
 
-/** Computes the actions; `restarting` are containers that a resize begins anew. */
-export function computePodActions(
-  pod: Pod,
-  runtime: RuntimePod | undefined,
-  probes: ProbeResults,
-  restarting: readonly string[] = [],
-): PodActions {
-  const spec = pod.spec!;
-  const latest = runtime?.sandboxes[0];
-  const ready = (runtime?.sandboxes ?? []).filter((sandbox) => sandbox.state === 'SANDBOX_READY');
-  const hostNetwork = spec.hostNetwork === true;
-  const sandboxChanged =
-    ready.length !== 1 || latest?.state !== 'SANDBOX_READY' || latest.hostNetwork !== hostNetwork || (!hostNetwork && !latest.ip);
-  const attempt = latest ? latest.metadata.attempt + (sandboxChanged ? 1 : 0) : 0;
-  const none: PodActions = {
-    killPod: false,
-    createSandbox: false,
-    sandboxId: undefined,
-    attempt,
-    initContainersToStart: [],
-    ephemeralContainersToStart: [],
-    containersToStart: [],
-    containersToKill: [],
+  const apps = containers.map((container) => slotOf(container, 'app'));
+  const inits = (initContainers ?? []).map((container) => slotOf(container, isRestartable(container) ? 'sidecar' : 'init'));
+  const blocker = apps.some(({ status }) => status) ? undefined : inits.find((slot) => isBlocking(slot, signals));
+  const awaited = (blocker ? [blocker] : apps).filter(hasWorkLeft);
+  if (awaited.length === 0 || (!usable && !apps.some(hasWorkLeft))) return { sandbox: 'stop', steps: [] };
+
+  const sidecars = inits.slice(0, blocker && inits.indexOf(blocker)).filter(({ role }) => role === 'sidecar');
+  // An ephemeral container runs only once, and only in a sandbox that already exists.
+  const debuggers = ((ephemeralContainers ?? []) as readonly Container[])
+    .filter(({ name }) => usable && !newest(runtime, name))
+    .map((container) => slotOf(container, 'ephemeral'));
+  return {
+    sandbox: usable ? 'keep' : 'replace',
+    steps: [...debuggers, ...sidecars, ...awaited].map((slot) => stepFor(pod, slot, signals)),
   };
-  if (sandboxChanged) {
-    // In a new sandbox everything begins anew, except what has ended for good.
-    const toStart = spec.containers.filter((container) => {
-      const status = newest(runtime, container.name);
-      if (!status || status.state !== 'CONTAINER_EXITED') return true;
-      return restartsAfter(pod, container, status.exitCode);
-    });
-    if (toStart.length === 0) return { ...none, killPod: latest !== undefined };
-    const inits = spec.initContainers ?? [];
-    const initsToStart = inits.length ? [inits[0]!] : [];
-    return {
-      ...none,
-      killPod: latest !== undefined,
-      createSandbox: true,
-      initContainersToStart: initsToStart,
-      containersToStart: inits.length ? [] : toStart,
-    };
-  }
-  const ephemeralContainersToStart = ((spec.ephemeralContainers ?? []) as readonly Container[]).filter(
-    ({ name }) => newest(runtime, name) === undefined,
-  );
-  const current = { ...none, sandboxId: latest.id, ephemeralContainersToStart };
-  const inSandbox: RuntimePod = { ...runtime!, containers: runtime!.containers.filter((status) => status.podSandboxId === latest.id) };
-  const started = initDone(pod, inSandbox);
-  const init = initProgress(pod, inSandbox, probes);
-  if (!started && init.failed) return { ...current, killPod: true };
-  if (!started && !init.done) return { ...current, initContainersToStart: init.toStart, containersToKill: init.kills };
-  const sidecars = (spec.initContainers ?? []).filter(
-    (container) => isRestartable(container) && newest(inSandbox, container.name)?.state !== 'CONTAINER_RUNNING',
-  );
-  const kills: ContainerKill[] = [...init.kills];
-  const toStart: Container[] = [];
-  let kept = 0;
-  for (const container of spec.containers) {
-    const status = newest(inSandbox, container.name);
-    const kill = status?.state === 'CONTAINER_RUNNING' ? killOf(container, status, probes, restarting) : undefined;
-    if (kill) {
-      kills.push(kill);
-      if (restartPolicyOf(pod, container) !== 'Never' || kill.reason === '') toStart.push(container);
-      kept++;
-    } else if (shouldStart(pod, container, status ?? newest(runtime, container.name))) toStart.push(container);
-    else if (status?.state === 'CONTAINER_RUNNING') kept++;
-  }
-  if (kept === 0 && toStart.length === 0) return { ...current, killPod: true };
-  return { ...current, containersToKill: kills, containersToStart: toStart, initContainersToStart: sidecars };
 }

@@ -4,7 +4,7 @@ import { formatTime, SIMULATED_CONDITION } from '#apimachinery';
 import type { cri } from '#contracts';
 import { LABEL_CONTAINER_NAME, type RuntimePod } from './cri-client.ts';
 import type { Rejection } from './eviction/thresholds.ts';
-import { isRestartable, shouldStart } from './pod-actions.ts';
+import { isFinished, isRestartable } from './pod-actions.ts';
 import { givenResources, type ResizeProblem } from './resize.ts';
 import { simulatedConditionOf } from './simulated-containers.ts';
 import { restartPolicyOf, restartsAfter } from './restart-policy.ts';
@@ -86,7 +86,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
   let lastState: ContainerState =
     instances[1]?.state === 'CONTAINER_EXITED' ? terminated(instances[1], input.terminationMessage(instances[1])) : {};
   // What is not started again stays as it ended, though it never ran (StartError).
-  if (wait && latest?.state !== 'CONTAINER_RUNNING' && !isTerminating && shouldStart(pod, container, latest)) {
+  if (wait && latest?.state !== 'CONTAINER_RUNNING' && !isTerminating && !isFinished(pod, container, latest)) {
     if (latest?.state === 'CONTAINER_EXITED') lastState = state;
     state = { waiting: { ...(wait.message ? { message: wait.message } : {}), reason: wait.reason } };
   }

@@ -15,7 +15,7 @@ import { limitsOf, sandboxConfigOf } from './container-config.ts';
 import type { KubeletContext } from './context.ts';
 import { ANNOTATION_RESOURCES, LABEL_CONTAINER_NAME, rpcText, type RuntimePod } from './cri-client.ts';
 import type { NodeFacts } from './field-values.ts';
-import { computePodActions, newest, type PodActions } from './pod-actions.ts';
+import { newest, nextSandboxAttempt, planPod, type PodPlan } from './pod-actions.ts';
 import { killContainer, killPod } from './pod-kill.ts';
 import type { PodLifecycle } from './pod-lifecycle.ts';
 import type { PodRecord } from './pod-record.ts';
@@ -132,7 +132,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   /** Starts the containers that the pod's machine allows. Returns when to retry, unless the end of a back-off triggers the next sync. */
   const startAll = async (
     record: PodRecord,
-    actions: PodActions,
+    { steps }: PodPlan,
     sandboxId: string,
     runtime: RuntimePod | undefined,
   ): Promise<number | undefined> => {
@@ -158,10 +158,10 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       if (isInitialized && podLifecycle.state === 'pending.initializing') podLifecycle.send({ type: 'INITIALIZED' });
       return podLifecycle;
     };
-    for (const container of [...actions.ephemeralContainersToStart, ...actions.initContainersToStart])
-      if (advance(false).mayStartInitContainers) await start(container);
-    for (const container of actions.containersToStart) if (advance(true).mayStartAppContainers) await start(container);
-    advance(actions.containersToStart.length > 0);
+    const starting = steps.filter(({ starts }) => starts);
+    for (const { container, role } of starting)
+      if (role === 'app' ? advance(true).mayStartAppContainers : advance(false).mayStartInitContainers) await start(container);
+    advance(starting.some(({ role }) => role === 'app'));
     return retryMs;
   };
 
@@ -240,17 +240,18 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     return retryMs;
   };
 
-  const killUnwanted = async (record: PodRecord, runtime: RuntimePod | undefined, actions: PodActions): Promise<void> => {
+  const killUnwanted = async (record: PodRecord, runtime: RuntimePod, plan: PodPlan): Promise<void> => {
     const { pod } = record;
     const graceSeconds = pod.spec?.terminationGracePeriodSeconds ?? 30;
-    if (actions.killPod && runtime) {
-      if (actions.createSandbox) recorder.event(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+    if (plan.sandbox !== 'keep') {
+      if (plan.sandbox === 'replace')
+        recorder.event(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
       await killPod(context, record, runtime, graceSeconds);
       // The dead sandboxes keep their shims and addresses until they are stopped.
       for (const sandbox of runtime.sandboxes) await cri.stopPodSandbox(sandbox.id);
     } else {
       const podIp = podIpOf(pod, runtime);
-      await Promise.all(actions.containersToKill.map((kill) => killContainer(context, record, kill, graceSeconds, podIp)));
+      await Promise.all(plan.steps.flatMap(({ kill }) => (kill ? killContainer(context, record, kill, graceSeconds, podIp) : [])));
     }
   };
   const podIpOf = (pod: Pod, runtime: RuntimePod | undefined): string =>
@@ -273,13 +274,15 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     }
     if (context.process.checkpoint.isResumed) await resumeHooks(record, runtime);
     const resize = await resized(record, runtime);
-    const actions = computePodActions(resize.pod, runtime, probes, resize.toRestart);
-    if (actions.createSandbox && lifecycle.mayStartInitContainers) lifecycle.send({ type: 'SANDBOX_LOST' });
-    if (actions.killPod || actions.containersToKill.length) await killUnwanted(record, runtime, actions);
-    let { sandboxId } = actions;
-    const span = actions.createSandbox ? beginSpan(context, pod) : undefined;
-    if (actions.createSandbox) {
-      sandboxId = await createSandbox(context, pod, actions.attempt);
+    const plan = planPod(resize.pod, runtime, { probes, resized: resize.toRestart });
+    const previous = runtime?.sandboxes[0];
+    const hasKills = plan.steps.some(({ kill }) => kill);
+    if (plan.sandbox === 'replace' && lifecycle.mayStartInitContainers) lifecycle.send({ type: 'SANDBOX_LOST' });
+    if (previous && (plan.sandbox !== 'keep' || hasKills)) await killUnwanted(record, runtime!, plan);
+    let sandboxId = plan.sandbox === 'keep' ? previous?.id : undefined;
+    const span = plan.sandbox === 'replace' ? beginSpan(context, pod) : undefined;
+    if (plan.sandbox === 'replace') {
+      sandboxId = await createSandbox(context, pod, nextSandboxAttempt(runtime));
       if (!sandboxId) {
         options.report(record, await cri.pod(uid));
         return SANDBOX_RETRY_MS;
@@ -290,11 +293,11 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     }
     let retryMs: number | undefined = Number.isFinite(leftMs) ? leftMs : undefined;
     if (sandboxId) {
-      if (actions.containersToKill.length) {
+      if (hasKills) {
         runtime = await cri.pod(uid);
         lifecycle.observe(record.pod, runtime);
       }
-      retryMs = earlier(retryMs, await startAll(record, actions, sandboxId, runtime));
+      retryMs = earlier(retryMs, await startAll(record, plan, sandboxId, runtime));
     }
     runtime = await cri.pod(uid);
     for (const name of [...record.waiting.keys()]) if (newest(runtime, name)?.state === 'CONTAINER_RUNNING') record.waiting.delete(name);

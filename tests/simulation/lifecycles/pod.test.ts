@@ -207,6 +207,17 @@ describe('the machines of pods and containers', () => {
     await reaches('offline', 'running.ready');
   });
 
+  it('restart only the sidecar when its image changes', async () => {
+    await create({ proxied: { initContainers: [{ ...shell('sleep 36000', 'sidecar'), restartPolicy: 'Always' }] } });
+    await reaches('proxied', 'running.ready');
+    await student.sh('kubectl set image pod/proxied sidecar=busybox:1.37');
+    await student.eventually('the new image is running', 30_000, async () => {
+      const { image, state, restartCount } = (await statusOf('proxied')).initContainerStatuses![0]!;
+      return image.endsWith('busybox:1.37') && !!state?.running && restartCount === 1;
+    });
+    expect(await restartsOf('proxied')).toBe(0);
+  });
+
   it('have been in every state that they define', () => {
     expect(seen.pod.sorted).toEqual(definedStates(podMachine));
     expect(seen.container.sorted).toEqual(definedStates(containerMachine));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../../src/kubernetes/api/index.ts';
-import { computePodActions, containerHash, type ProbeResults } from '../../../../src/node/kubelet/pod-actions.ts';
+import { containerHash, nextSandboxAttempt, planPod, type ProbeResults } from '../../../../src/node/kubelet/pod-actions.ts';
 import type { RuntimePod } from '../../../../src/node/kubelet/cri-client.ts';
 
 const noProbes: ProbeResults = { liveness: () => undefined, startup: () => undefined };
@@ -47,13 +47,11 @@ const runtime = (sandboxes: readonly (readonly [string, boolean])[], instances: 
   })),
 });
 const summary = (given: Pod, known: RuntimePod | undefined, probes = noProbes): string => {
-  const actions = computePodActions(given, known, probes);
+  const { sandbox, steps } = planPod(given, known, { probes, resized: [] });
   const parts = [
-    actions.killPod ? 'kill pod' : '',
-    actions.createSandbox ? `sandbox ${actions.attempt}` : '',
-    ...actions.containersToKill.map(({ status }) => `kill ${status.metadata.name}`),
-    ...actions.initContainersToStart.map(({ name }) => `init ${name}`),
-    ...actions.containersToStart.map(({ name }) => `start ${name}`),
+    { keep: '', replace: `sandbox ${nextSandboxAttempt(known)}`, stop: 'kill pod' }[sandbox],
+    ...steps.map(({ kill }) => kill && `kill ${kill.status.metadata.name}`),
+    ...steps.map(({ container, role, starts }) => starts && `${role === 'app' ? 'start' : 'init'} ${container.name}`),
   ];
   return parts.filter(Boolean).join(', ');
 };
@@ -94,10 +92,10 @@ describe('what is to be done for a pod', () => {
       'kill pod',
     ],
     [
-      'a sandbox that is gone is made anew with the next number',
+      'a sandbox that is gone is replaced',
       pod({}),
       runtime([['s', false]], [{ name: 'a', state: 'EXITED', exitCode: 255 }]),
-      'kill pod, sandbox 1, start a',
+      'sandbox 1, start a',
     ],
     [
       'a pod that is never restarted gets no new sandbox',
@@ -140,6 +138,26 @@ describe('what is to be done for a pod', () => {
       runtime(ready, [{ name: 'a', state: 'RUNNING' }]),
       'kill a, start a',
     ],
+    [
+      'a sidecar restarts with its new image, even in a pod that never restarts',
+      pod({ ...sidecar, restartPolicy: 'Never' }),
+      runtime(ready, [
+        { name: 'a', state: 'RUNNING' },
+        { name: 'i', state: 'RUNNING', image: 'old' },
+      ]),
+      'kill i, init i',
+    ],
+    [
+      "a crashed sidecar doesn't delay the next one's new image",
+      pod({ initContainers: inits.initContainers.map((container) => ({ ...container, restartPolicy: 'Always' })) }),
+      runtime(ready, [
+        { name: 'a', state: 'RUNNING' },
+        { name: 'i', state: 'EXITED' },
+        { name: 'j', state: 'RUNNING', image: 'old' },
+      ]),
+      'kill j, init i, init j',
+    ],
+    ['a running init container keeps its old image', pod(inits), runtime(ready, [{ name: 'i', state: 'RUNNING', image: 'old' }]), ''],
   ])('%s', (_name, given, known, expected) => {
     expect(summary(given, known)).toBe(expected);
   });
