@@ -28,7 +28,7 @@ async function rollForward(act: DeploymentActions, found: Rollout): Promise<void
   const rollout = await act.syncNew(found, true);
   const { deployment, newest, old, all } = rollout;
   if (newest) {
-    const size = sizeOf(newest) > desiredOf(deployment) ? desiredOf(deployment) : newReplicas(deployment, all, sizeOf(newest));
+    const size = newReplicas(deployment, all, sizeOf(newest));
     if (size !== sizeOf(newest)) await act.scale(deployment, newest, size);
     else for (const { replicaset, replicas } of planOldReplicas(deployment, newest, old)) await act.scale(deployment, replicaset, replicas);
     if (isComplete(deployment, deployment.status ?? {})) await act.cleanUp(rollout);

@@ -19,25 +19,21 @@ export const desiredOf = (deployment: Deployment): number => deployment.spec?.re
 /** Whether it rolls (and does not recreate). */
 export const isRolling = (deployment: Deployment): boolean => deployment.spec?.strategy?.type !== 'Recreate';
 
-/** maxSurge and maxUnavailable as numbers: the first rounded up, the second down, never both zero. */
-export function fenceposts(deployment: Deployment): { maxSurge: number; maxUnavailable: number } {
-  if (!isRolling(deployment)) return { maxSurge: 0, maxUnavailable: 0 };
-  const rolling = deployment.spec?.strategy?.rollingUpdate;
+/** The range that a rollout stays in: at least `floor` available pods, and at most `ceiling` pods in all. */
+export function rolloutRange(deployment: Deployment): { floor: number; ceiling: number } {
   const desired = desiredOf(deployment);
-  const maxSurge = scaledValue((rolling?.maxSurge ?? '25%') as IntOrString, desired, true);
-  const maxUnavailable = scaledValue((rolling?.maxUnavailable ?? '25%') as IntOrString, desired, false);
-  if (maxSurge === 0 && maxUnavailable === 0) return { maxSurge, maxUnavailable: 1 };
-  return { maxSurge, maxUnavailable: Math.min(maxUnavailable, desired) };
+  if (!isRolling(deployment)) return { floor: desired, ceiling: desired };
+  const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
+  const floor = desired - scaledValue((maxUnavailable ?? '25%') as IntOrString, desired, false);
+  const ceiling = desired + scaledValue((maxSurge ?? '25%') as IntOrString, desired, true);
+  // If rounding leaves no room in the range, no pod could ever be replaced.
+  return { floor: floor === ceiling ? floor - 1 : Math.max(0, floor), ceiling };
 }
 
-/** Size of the new ReplicaSet in the next step. */
+/** The new ReplicaSet's next size. It takes all the room below the ceiling. */
 export function newReplicas(deployment: Deployment, all: readonly ReplicaSet[], current: number): number {
-  const desired = desiredOf(deployment);
-  if (!isRolling(deployment)) return desired;
-  const total = totalSize(all);
-  const limit = desired + fenceposts(deployment).maxSurge;
-  if (total >= limit) return current;
-  return current + Math.min(limit - total, desired - current);
+  const room = isRolling(deployment) ? Math.max(0, rolloutRange(deployment).ceiling - totalSize(all)) : Infinity;
+  return Math.min(desiredOf(deployment), current + room);
 }
 
 const oldestFirst = (a: ReplicaSet, b: ReplicaSet): number => {
@@ -50,52 +46,44 @@ export function byAge(replicasets: readonly ReplicaSet[]): ReplicaSet[] {
   return [...replicasets].sort(oldestFirst);
 }
 
-/** The old ReplicaSets' next sizes in a rolling update: first those pods that are not available anyway, then as many as may be missing. */
+/** Serves claims in order from a limited supply, and returns what each one gets. */
+function ration(supply: number, claims: readonly number[]): number[] {
+  return claims.map((claim) => {
+    const granted = Math.min(claim, supply);
+    supply -= granted;
+    return granted;
+  });
+}
+
+/**
+ * Returns the old ReplicaSets that shrink in a rolling update. Old pods stay only to fill the gap between the available new pods and
+ * the floor. Available pods get those places first, and among equals the younger ReplicaSet does.
+ */
 export function planOldReplicas(deployment: Deployment, newest: ReplicaSet, old: readonly ReplicaSet[]): Scaling[] {
-  const oldTotal = totalSize(old);
-  if (oldTotal === 0) return [];
-  const minAvailable = desiredOf(deployment) - fenceposts(deployment).maxUnavailable;
-  const newUnavailable = sizeOf(newest) - available(newest);
-  const maxScaledDown = oldTotal + sizeOf(newest) - minAvailable - newUnavailable;
-  if (maxScaledDown <= 0) return [];
-  const sizes = new Map(byAge(old).map((replicaset) => [replicaset, sizeOf(replicaset)]));
-  let cleaned = 0;
-  for (const [replicaset, size] of sizes) {
-    if (cleaned >= maxScaledDown || size === 0 || size === available(replicaset)) continue;
-    const down = Math.min(maxScaledDown - cleaned, size - available(replicaset));
-    sizes.set(replicaset, size - down);
-    cleaned += down;
-  }
-  const availableTotal = [...old, newest].reduce((sum, replicaset) => sum + available(replicaset), 0);
-  let rest = availableTotal - minAvailable;
-  for (const [replicaset, size] of sizes) {
-    if (rest <= 0) break;
-    const down = Math.min(size, rest);
-    sizes.set(replicaset, size - down);
-    rest -= down;
-  }
-  return [...sizes].filter(([replicaset, size]) => size !== sizeOf(replicaset)).map(([replicaset, replicas]) => ({ replicaset, replicas }));
+  const places = Math.max(0, rolloutRange(deployment).floor - available(newest));
+  const sets = byAge(old.filter(sizeOf)).reverse();
+  // Right after a scale-down, the status still counts pods that are being deleted.
+  const serving = sets.map((replicaset) => Math.min(available(replicaset), sizeOf(replicaset)));
+  const kept = ration(places, [...serving, ...sets.map((replicaset, at) => sizeOf(replicaset) - serving[at]!)]);
+  return sets
+    .map((replicaset, at) => ({ replicaset, replicas: kept[at]! + kept[sets.length + at]! }))
+    .filter(({ replicaset, replicas }) => replicas < sizeOf(replicaset))
+    .reverse();
 }
 
 const MAX_REPLICAS_ANNOTATION = 'deployment.kubernetes.io/max-replicas';
 
 /** Shares a change of spec.replicas during a rollout among the active ReplicaSets in proportion to their sizes. */
 export function planProportional(deployment: Deployment, active: readonly ReplicaSet[]): Scaling[] {
-  const allowed = desiredOf(deployment) > 0 ? desiredOf(deployment) + fenceposts(deployment).maxSurge : 0;
-  const toAdd = allowed - totalSize(active);
-  const bySize = [...active].sort((a, b) => sizeOf(b) - sizeOf(a) || (toAdd > 0 ? -oldestFirst(a, b) : oldestFirst(a, b)));
-  const sizes = bySize.map(sizeOf);
-  let added = 0;
-  bySize.forEach((replicaset, at) => {
-    const before = Number(replicaset.metadata.annotations?.[MAX_REPLICAS_ANNOTATION]) || totalSize(active);
-    const exact = sizeOf(replicaset) === 0 || before === 0 ? 0 : Math.round((sizeOf(replicaset) * allowed) / before) - sizeOf(replicaset);
-    const rest = toAdd - added;
-    const share = toAdd > 0 ? Math.min(exact, rest) : Math.max(exact, rest);
-    if (toAdd === 0 || share === 0) return;
-    sizes[at] = sizeOf(replicaset) + share;
-    added += share;
-  });
-  // What rounding left over goes to the largest.
-  if (bySize.length && toAdd !== added) sizes[0] = Math.max(0, sizes[0]! + toAdd - added);
-  return bySize.map((replicaset, at) => ({ replicaset, replicas: sizes[at]! }));
+  const [from, to] = [totalSize(active), desiredOf(deployment) && rolloutRange(deployment).ceiling];
+  const direction = Math.sign(to - from);
+  // The annotation holds the ceiling that a ReplicaSet was last sized for.
+  const idealSize = (replicaset: ReplicaSet): number =>
+    Math.round((sizeOf(replicaset) * to) / (Number(replicaset.metadata.annotations?.[MAX_REPLICAS_ANNOTATION]) || from || 1));
+  const sets = (direction > 0 ? byAge(active).reverse() : byAge(active)).sort((a, b) => sizeOf(b) - sizeOf(a));
+  const distances = sets.map((replicaset) => direction * (idealSize(replicaset) - sizeOf(replicaset)));
+  const sizes = ration(Math.abs(to - from), distances).map((distance, at) => sizeOf(sets[at]!) + direction * distance);
+  // The largest one gets whatever the others leave, which absorbs rounding errors.
+  const remainder = sizes.slice(1).reduce((left, size) => left - size, to);
+  return sets.map((replicaset, at) => ({ replicaset, replicas: at === 0 ? Math.max(0, remainder) : sizes[at]! }));
 }

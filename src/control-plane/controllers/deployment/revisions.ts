@@ -1,7 +1,7 @@
 /** Revisions of a deployment: its ReplicaSets, which of them is the new one, and the annotations that number them. */
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '#api';
 import { addInt64, maxInt64, maybeParseInt64, newControllerRef, type Int64 } from '#apimachinery';
-import { byAge, desiredOf, fenceposts } from './plan.ts';
+import { byAge, desiredOf, rolloutRange } from './plan.ts';
 import { equalIgnoringHash, podTemplateHash } from '../workloads/pod-template-hash.ts';
 
 export const REVISION = 'deployment.kubernetes.io/revision';
@@ -58,7 +58,7 @@ export function newReplicaSetAnnotations(deployment: Deployment, current: Replic
 /** The annotations that tell a ReplicaSet of the Deployment's size. */
 export function sizeAnnotations(deployment: Deployment): Record<string, string> {
   const desired = desiredOf(deployment);
-  return { [DESIRED]: String(desired), [MAX]: String(desired + fenceposts(deployment).maxSurge) };
+  return { [DESIRED]: String(desired), [MAX]: String(rolloutRange(deployment).ceiling) };
 }
 
 /** A new ReplicaSet of a Deployment's present template. */

@@ -1,7 +1,7 @@
 /** The status of a Deployment: counts over its ReplicaSets, Available, Progressing and ReplicaFailure with their reasons. Pure. */
 import type { Deployment, ReplicaSet } from '#api';
 import { findCondition, formatTime, parseTime, setCondition, type Condition } from '#apimachinery';
-import { desiredOf, fenceposts, totalSize } from './plan.ts';
+import { desiredOf, rolloutRange, totalSize } from './plan.ts';
 
 type DeploymentStatus = NonNullable<Deployment['status']>;
 /** A condition with the time of its last change of any kind. */
@@ -124,7 +124,7 @@ export function deploymentStatus(
 ): DeploymentStatus {
   const status = deploymentCounts(deployment, all, newest);
   let conditions = (deployment.status?.conditions ?? []) as readonly DeploymentCondition[];
-  const isAvailable = (status.availableReplicas ?? 0) >= desiredOf(deployment) - fenceposts(deployment).maxUnavailable;
+  const isAvailable = (status.availableReplicas ?? 0) >= rolloutRange(deployment).floor;
   conditions = setDeploymentCondition(
     conditions,
     isAvailable

@@ -5,7 +5,7 @@ import type { DaemonSet, Deployment, EndpointSlice, Node, Pod, ReplicaSet, Servi
 import { daemonTolerations, nodeShouldRun, planRollingUpdate } from '../../../../src/control-plane/controllers/daemonset/plan.ts';
 import { failedPods } from '../../../../src/control-plane/controllers/daemonset/failed-pods.ts';
 import { planSurge } from '../../../../src/control-plane/controllers/daemonset/surge.ts';
-import { fenceposts, newReplicas, planOldReplicas, planProportional } from '../../../../src/control-plane/controllers/deployment/plan.ts';
+import { rolloutRange, newReplicas, planOldReplicas, planProportional } from '../../../../src/control-plane/controllers/deployment/plan.ts';
 import { planSlices } from '../../../../src/control-plane/controllers/endpointslice.ts';
 import { planCollection } from '../../../../src/control-plane/controllers/garbage-collector/plan.ts';
 import { enabledControllers } from '../../../../src/control-plane/controllers/manager/manager.ts';
@@ -46,7 +46,10 @@ describe('deployment arithmetic', () => {
   ])(
     'of %i replicas with surge %s and unavailable %s allows %i more and %i fewer',
     (replicas, surge, unavailable, maxSurge, maxUnavailable) => {
-      expect(fenceposts(deployment(replicas, surge, unavailable))).toEqual({ maxSurge, maxUnavailable });
+      expect(rolloutRange(deployment(replicas, surge, unavailable))).toEqual({
+        floor: replicas - maxUnavailable,
+        ceiling: replicas + maxSurge,
+      });
     },
   );
 
@@ -68,6 +71,10 @@ describe('deployment arithmetic', () => {
     expect(
       planOldReplicas(deployment(desired, 2, 2), set('z', size, available), [set('a', old, oldAvailable)]).map(({ replicas }) => replicas),
     ).toEqual(expected);
+  });
+
+  it("doesn't count pods that an old set's status still reports after a scale-down", () => {
+    expect(planOldReplicas(deployment(10, 2, 2), set('z', 4, 1), [set('a', 0, 2), set('b', 8)])).toMatchObject([{ replicas: 7 }]);
   });
 
   it.each([
