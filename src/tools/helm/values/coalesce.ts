@@ -1,6 +1,7 @@
 /**
- * Combines a user's values with the defaults of a chart and its subcharts, as Helm's `chartutil/coalesce.go` does.
+ * Combines a user's values with the defaults of a chart and its subcharts, with Helm's results and warnings.
  * Coalescing deletes a default that the user sets to null. Merging keeps the null for a later step.
+ * What happens to a key depends only on the shapes of its two values, so the rules are written as grids.
  */
 import { quoteGo } from '#stdlib';
 import type { Chart, Values } from '../chart/chart.ts';
@@ -8,50 +9,73 @@ import type { Warn } from '../chart/warnings.ts';
 import { HelmError } from '../command.ts';
 import { copyValues, formatValue, getKey, goTypeName, isTable, setKey } from './tables.ts';
 
-interface Merging {
+interface Scope {
   readonly warn: Warn;
   readonly keepsNull: boolean;
   /** The path that warnings name. */
   readonly path: string;
+  /** Under these keys, a null has to survive until it meets the subchart's own defaults. */
+  readonly subcharts?: readonly string[];
 }
 
-const below = (merging: Merging, key: string): Merging => ({ ...merging, path: merging.path ? `${merging.path}.${key}` : key });
+/** A value that's offered for a key of a table. */
+interface Offer extends Scope {
+  readonly table: Values;
+  readonly key: string;
+  readonly value: unknown;
+}
 
-function fillTable(table: Values, defaults: Values, merging: Merging): Values {
-  for (const [key, fallback] of Object.entries(defaults)) {
-    const value = getKey(table, key);
-    const inner = below(merging, key);
-    if (value === undefined) setKey(table, key, fallback);
-    else if (value === null && !merging.keepsNull) delete table[key];
-    else if (isTable(fallback)) {
-      if (isTable(value)) fillTable(value, fallback, inner);
-      else merging.warn(`coalesce.go:298: warning: cannot overwrite table with non table for ${inner.path} (${formatValue(fallback)})`);
-    } else if (isTable(value) && fallback !== null)
-      merging.warn(
-        `coalesce.go:301: warning: destination for ${inner.path} is a table. Ignoring non-table value (${formatValue(fallback)})`,
-      );
+type Outcome = (offer: Offer) => void;
+/** The row is what the table has, and the column is what's offered. A list counts as plain, and so does a null that's kept. */
+type Grid = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', Outcome>>>>;
+
+const joinPath = (path: string, key: string): string => (path ? `${path}.${key}` : key);
+
+function combine(grid: Grid, table: Values, offered: Values, { warn, keepsNull, path, subcharts }: Scope): Values {
+  for (const [key, value] of Object.entries(offered)) {
+    const own = getKey(table, key);
+    const row = grid[isTable(own) ? 'table' : own === undefined ? 'nothing' : 'plain'];
+    const outcome = own === null && !keepsNull ? remove : row[isTable(value) ? 'table' : value === null ? 'null' : 'plain'];
+    outcome({ table, key, value, warn, path: joinPath(path, key), keepsNull: keepsNull || !!subcharts?.includes(key) });
   }
   return table;
 }
 
-/** Copies a parent's globals into a subchart's values. The parent's win. */
-function passGlobals(child: Values, parent: Values, merging: Merging): void {
-  const { global: own = {} } = child;
-  const { global: inherited = {} } = parent;
-  if (!isTable(own)) return merging.warn('coalesce.go:138: warning: skipping globals because destination global is not a table.');
-  if (!isTable(inherited)) return merging.warn('coalesce.go:145: warning: skipping globals because source global is not a table.');
-  for (const [key, value] of Object.entries(inherited)) {
-    const existing = getKey(own, key);
-    if (!isTable(value)) {
-      if (isTable(existing)) merging.warn(`coalesce.go:175: key ${key} is table. Skipping`);
-      else setKey(own, key, value);
-    } else if (existing === undefined || isTable(existing)) {
-      // Helm copies only one level, so deeper maps stay shared between a parent and its subcharts.
-      setKey(own, key, fillTable({ ...value }, existing ?? {}, { ...below(merging, key), keepsNull: true }));
-    } else merging.warn(`coalesce.go:161: Conflict: cannot merge map onto non-map for ${quoteGo(key)}. Skipping.`);
-  }
-  child['global'] = own;
-}
+const keep: Outcome = () => undefined;
+const take: Outcome = ({ table, key, value }) => setKey(table, key, value);
+const remove: Outcome = ({ table, key }) => delete table[key];
+const putUnder: Outcome = (offer) => combine(NESTED_DEFAULTS, offer.table[offer.key] as Values, offer.value as Values, offer);
+/** Helm copies only one level, so deeper maps stay shared between a parent and its subcharts. */
+const putOver: Outcome = ({ table, key, value, ...scope }) =>
+  setKey(table, key, combine(NESTED_DEFAULTS, { ...(value as Values) }, (getKey(table, key) ?? {}) as Values, scope));
+
+const warnConflict: Outcome = ({ warn, key }) =>
+  warn(`coalesce.go:161: Conflict: cannot merge map onto non-map for ${quoteGo(key)}. Skipping.`);
+const warnIsTable: Outcome = ({ warn, key }) => warn(`coalesce.go:175: key ${key} is table. Skipping`);
+const warnSkipped: Outcome = ({ warn, path }) => warn(`coalesce.go:237: warning: skipped value for ${path}: Not a table.`);
+const warnOverwrite: Outcome = ({ warn, path, value }) =>
+  warn(`coalesce.go:298: warning: cannot overwrite table with non table for ${path} (${formatValue(value)})`);
+const warnIgnored: Outcome = ({ warn, path, value }) =>
+  warn(`coalesce.go:301: warning: destination for ${path} is a table. Ignoring non-table value (${formatValue(value)})`);
+
+const TOP_LEVEL_DEFAULTS: Grid = {
+  nothing: { null: take, plain: take, table: take },
+  plain: { null: keep, plain: keep, table: keep },
+  table: { null: keep, plain: warnSkipped, table: putUnder },
+};
+
+const NESTED_DEFAULTS: Grid = {
+  nothing: { null: take, plain: take, table: take },
+  plain: { null: keep, plain: keep, table: warnOverwrite },
+  table: { null: keep, plain: warnIgnored, table: putUnder },
+};
+
+/** Unlike defaults, a parent's globals win over what a subchart has. */
+const PARENT_GLOBALS: Grid = {
+  nothing: { null: take, plain: take, table: putOver },
+  plain: { null: take, plain: take, table: warnConflict },
+  table: { null: warnIsTable, plain: warnIsTable, table: putOver },
+};
 
 /** Helm prints the value with `%t`, which suits only booleans. */
 function formatAsBool(value: unknown): string {
@@ -60,41 +84,34 @@ function formatAsBool(value: unknown): string {
   return value === null ? '%!t(<nil>)' : `%!t(${goTypeName(value)}=${formatValue(value)})`;
 }
 
-function fillChart(chart: Chart, values: Values, outer: Merging): Values {
-  const merging = below(outer, chart.metadata.name);
-  for (const [key, fallback] of Object.entries(copyValues(chart.values))) {
-    const value = getKey(values, key);
-    if (value === undefined) setKey(values, key, fallback);
-    else if (value === null && !merging.keepsNull) delete values[key];
-    else if (isTable(value) && isTable(fallback)) {
-      // A null under a subchart's key has to survive until it meets that subchart's defaults.
-      const keepsNull = merging.keepsNull || chart.dependencies.some(({ metadata }) => metadata.name === key);
-      fillTable(value, fallback, { ...below(merging, key), keepsNull });
-    } else if (isTable(value) && fallback !== null)
-      merging.warn(`coalesce.go:237: warning: skipped value for ${merging.path}.${key}: Not a table.`);
+/** Completes a chart's section of the values from two layers: its parent's globals, and then its own defaults. */
+function complete({ metadata, values, dependencies }: Chart, section: unknown, scope: Scope, parent?: Values): Values {
+  if (!isTable(section)) throw new HelmError(`type mismatch on ${metadata.name}: ${formatAsBool(section)}`);
+  if (parent) {
+    const [own, inherited] = [section, parent].map(({ global = {} }) => global);
+    const [line, side] = isTable(own) ? [145, 'source'] : [138, 'destination'];
+    if (isTable(own) && isTable(inherited)) section['global'] = combine(PARENT_GLOBALS, own, inherited, { ...scope, keepsNull: true });
+    else scope.warn(`coalesce.go:${line}: warning: skipping globals because ${side} global is not a table.`);
   }
-  for (const subchart of chart.dependencies) {
-    const { name } = subchart.metadata;
-    if (!Object.hasOwn(values, name)) setKey(values, name, {});
-    const section = values[name];
-    if (!isTable(section)) throw new HelmError(`type mismatch on ${name}: ${formatAsBool(section)}`);
-    passGlobals(section, values, merging);
-    fillChart(subchart, section, merging);
-  }
-  return values;
+  const inner = { ...scope, path: joinPath(scope.path, metadata.name) };
+  const subcharts = dependencies.map((subchart) => subchart.metadata.name);
+  combine(TOP_LEVEL_DEFAULTS, section, copyValues(values), { ...inner, subcharts });
+  for (const [at, name] of subcharts.entries())
+    setKey(section, name, complete(dependencies[at]!, Object.hasOwn(section, name) ? section[name] : {}, inner, section));
+  return section;
 }
 
 /** Returns the values that a chart's templates see. It doesn't change its arguments. Throws HelmError. */
 export const coalesceValues = (chart: Chart, values: Values, warn: Warn): Values =>
-  fillChart(chart, copyValues(values), { warn, keepsNull: false, path: '' });
+  complete(chart, copyValues(values), { warn, keepsNull: false, path: '' });
 
 /** Returns the defaults of a chart and its subcharts as one tree that keeps its nulls. Throws HelmError. */
-export const mergeDefaults = (chart: Chart, warn: Warn): Values => fillChart(chart, {}, { warn, keepsNull: true, path: '' });
+export const mergeDefaults = (chart: Chart, warn: Warn): Values => complete(chart, {}, { warn, keepsNull: true, path: '' });
 
 /** Returns `values` with `defaults` filled in. A null in `values` deletes the default. */
 export const coalesceTables = (values: Values, defaults: Values, warn: Warn): Values =>
-  fillTable(copyValues(values), copyValues(defaults), { warn, keepsNull: false, path: '' });
+  combine(NESTED_DEFAULTS, copyValues(values), copyValues(defaults), { warn, keepsNull: false, path: '' });
 
 /** Returns `values` with `defaults` filled in. A null in `values` stays. */
 export const mergeTables = (values: Values, defaults: Values, warn: Warn): Values =>
-  fillTable(copyValues(values), copyValues(defaults), { warn, keepsNull: true, path: '' });
+  combine(NESTED_DEFAULTS, copyValues(values), copyValues(defaults), { warn, keepsNull: true, path: '' });

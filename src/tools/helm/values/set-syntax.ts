@@ -1,4 +1,7 @@
-/** The syntax of `--set` and its siblings, such as `a.b[0].c=1,d={x,y}`, as in Helm's `pkg/strvals`. */
+/**
+ * The syntax of Helm's `--set` and its siblings, such as `a.b[0].c=1,d={x,y}`.
+ * Each assignment is split into a flat path and a value. The path is looked up in the values, and the value is stored at its end.
+ */
 import { parseJson } from '#apimachinery';
 import { quoteGo } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
@@ -22,150 +25,124 @@ export function typedValue(text: string): unknown {
   return BigInt.asIntN(64, number) === number ? number : text;
 }
 
-function wrongType(value: unknown, wanted: unknown): HelmError {
-  const found = value === null ? 'nil' : goTypeName(value);
-  return new HelmError(`unable to parse key: interface conversion: interface {} is ${found}, not ${goTypeName(wanted)}`);
+/** A pattern for text that has the characters in `special` only after a backslash. */
+const escapedRun = (special: string): string => String.raw`[^\\${special}]*(?:\\[^]?[^\\${special}]*)*`;
+const unescape = (text: string): string => text.replace(/\\([^]?)/g, '$1');
+
+/** These patterns also match malformed text, so that it gets Helm's message. `--set-literal` has no escapes and no separator. */
+const SEGMENT = new RegExp(String.raw`\.(${escapedRun('.[=,')})|\[(${escapedRun('\\]')})(\]?)(${escapedRun('.[=')})`, 'gy');
+const LITERAL_SEGMENT = /\.([^.[=]*)|\[([^\]]*)(\]?)([^.[=]*)/gy;
+const VALUE = new RegExp(String.raw`^(?:\{(${escapedRun('}')})(\}?)|(${escapedRun(',')})),?`);
+const LIST_ITEM = new RegExp(`(${escapedRun(',')}),`, 'gy');
+/** Matches the strings, brackets and other words of JSON, which is enough to find where a value ends. */
+const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/gy;
+
+/** `.name` or `[digits]`. `stray` is any text between the bracket and the next segment. */
+type Segment = { readonly name: string } | { readonly digits: string; readonly isClosed: boolean; readonly stray: string };
+/** The place that a segment refers to. A table or list that didn't exist yet isn't attached to its parent. */
+type Place = { readonly table: Values; readonly name: string } | { readonly list: unknown[]; readonly index: number };
+
+function refuse(message: string): never {
+  throw new HelmError(message);
 }
 
-/** Matches the strings, brackets and other words of JSON, which is enough to find where a value ends. */
-const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/;
+function splitPath(text: string, isLiteral: boolean): [path: Segment[], rest: string] {
+  const decode = isLiteral ? String : unescape;
+  const matches = [...`.${text}`.matchAll(isLiteral ? LITERAL_SEGMENT : SEGMENT)];
+  const path = matches.map(([, name, digits = '', bracket, stray = '']) =>
+    name === undefined ? { digits: decode(digits), isClosed: !!bracket, stray: decode(stray) } : { name: decode(name) },
+  );
+  return [path, text.slice(matches.reduce((length, [whole]) => length + whole.length, -1))];
+}
 
-class SetParser {
-  #at = 0;
-
-  constructor(
-    private readonly text: string,
-    private readonly syntax: ValueSyntax,
-  ) {}
-
-  parse(into: Values): void {
-    while (this.#at < this.text.length) this.#key(into, 0);
+function splitJson(text: string): [value: unknown, rest: string] {
+  let [end, depth] = [0, 0];
+  for (const [whole, token] of text.matchAll(JSON_TOKEN)) {
+    if (token === ',' && depth === 0) break;
+    end += whole.length;
+    depth += Number(token === '[' || token === '{') - Number(token === ']' || token === '}');
+    if (depth <= 0) break;
   }
-
-  /** Reads up to one of the characters in `stops`. The second result is that character, or empty at the end of the text. */
-  #until(stops: string): [text: string, stop: string] {
-    let text = '';
-    while (this.#at < this.text.length) {
-      const char = this.text.charAt(this.#at++);
-      if (stops.includes(char)) return [text, char];
-      text += char === '\\' && this.syntax !== 'literal' ? this.text.charAt(this.#at++) : char;
-    }
-    return [text, ''];
+  try {
+    return [withFloats(parseJson(text.slice(0, end) || 'null')), text.slice(end).replace(/^\s*,?/, '')];
+  } catch (error) {
+    throw error instanceof SyntaxError ? new HelmError(error.message) : error;
   }
+}
 
-  #key(table: Values, level: number): void {
-    const [key, stop] = this.#until(this.syntax === 'literal' ? '=[.' : '=[,.');
-    const existing = getKey(table, key);
-    let value: unknown;
-    if (stop === '') {
-      if (key === '') return;
-      throw new HelmError(`key ${quoteGo(key)} has no value`);
-    } else if (stop === ',') throw new HelmError(`key ${quoteGo(key)} has no value (cannot end with ,)`);
-    else if (stop === '=') value = this.#value();
-    else if (stop === '[') {
-      const index = this.#index();
-      if (existing !== undefined && !Array.isArray(existing)) throw wrongType(existing, []);
-      value = this.#item(existing ?? [], index, level);
-    } else {
-      if (existing !== undefined && !isTable(existing)) throw wrongType(existing, {});
-      const start = this.#at;
-      const inner = existing ?? {};
-      this.#key(inner, deeper(level));
-      if (Object.keys(inner).length === 0) {
-        if (start === this.text.length) return;
-        throw new HelmError(`key map ${quoteGo(key)} has no value`);
-      }
-      value = inner;
-    }
-    if (key !== '') setKey(table, key, value);
+function splitValue(text: string, syntax: ValueSyntax): [value: unknown, rest: string] {
+  if (syntax === 'json') return splitJson(text.trimStart());
+  if (syntax === 'literal' || text === '') return [text, ''];
+  const [whole, items, brace, single] = VALUE.exec(text)!;
+  if (brace === '') refuse("list must terminate with '}'");
+  const convert = (item = ''): unknown => syntax(unescape(item));
+  return [brace ? [...`${items},`.matchAll(LIST_ITEM)].map(([, item]) => convert(item)) : convert(single), text.slice(whole.length)];
+}
+
+/** Returns the table or list at a place, or `empty` if there's none. In a list, null is a gap, and a table may replace any item. */
+function containerAt<T extends Values | unknown[]>(place: Place, empty: T): T {
+  const found = 'table' in place ? getKey(place.table, place.name) : (place.list[place.index] ?? undefined);
+  const [actual, wanted] = [found === null ? 'nil' : goTypeName(found), goTypeName(empty)];
+  if (actual === wanted) return found as T;
+  if (found === undefined || ('list' in place && isTable(empty))) return empty;
+  return refuse(`unable to parse key: interface conversion: interface {} is ${actual}, not ${wanted}`);
+}
+
+function placeOf(segment: Segment, parent: Place | undefined, root: Values): Place {
+  if ('name' in segment) return { table: parent ? containerAt<Values>(parent, {}) : root, name: segment.name };
+  const { digits, isClosed } = segment;
+  if (!isClosed) refuse('error parsing index: EOF');
+  if (!/^[-+]?\d+$/.test(digits)) refuse(`error parsing index: strconv.Atoi: parsing ${quoteGo(digits)}: invalid syntax`);
+  return { list: containerAt<unknown[]>(parent!, []), index: Number(digits) };
+}
+
+function lookUp(root: Values, path: readonly Segment[]): Place[] {
+  const places: Place[] = [];
+  let levels = 0;
+  for (const segment of path) {
+    const parent = places.at(-1);
+    const place = placeOf(segment, parent, root);
+    // A name and its first index count as one level.
+    if (parent && ('table' in place || 'list' in parent) && ++levels > LEVELS_MAX)
+      refuse(`value name nested level is greater than maximum supported nested level of ${LEVELS_MAX}`);
+    if ('index' in place && place.index < 0) refuse(`negative ${place.index} index not allowed`);
+    if ('stray' in segment && segment.stray) refuse(`unexpected data at end of array index: ['${[...segment.stray].join("' '")}']`);
+    places.push(place);
   }
+  return places;
+}
 
-  #index(): number {
-    const [digits, stop] = this.#until(']');
-    if (stop === '') throw new HelmError('error parsing index: EOF');
-    if (!/^[-+]?\d+$/.test(digits)) throw new HelmError(`error parsing index: strconv.Atoi: parsing ${quoteGo(digits)}: invalid syntax`);
-    return Number(digits);
-  }
+const containerOf = (place: Place): unknown => ('table' in place ? place.table : place.list);
 
-  #item(list: unknown[], index: number, level: number): unknown[] {
-    if (index < 0) throw new HelmError(`negative ${index} index not allowed`);
-    const [extra, stop] = this.#until('[.=');
-    if (extra !== '') {
-      const runes = [...extra].map((char) => `'${char}'`).join(' ');
-      throw new HelmError(`unexpected data at end of array index: [${runes}]`);
-    }
-    if (stop === '') return list;
-    const existing = list[index] ?? undefined;
-    let value: unknown;
-    if (stop === '=') value = this.#value();
-    else if (stop === '[') {
-      const next = this.#index();
-      if (existing !== undefined && !Array.isArray(existing)) throw wrongType(existing, []);
-      value = this.#item(existing ?? [], next, deeper(level));
-    } else {
-      value = isTable(existing) ? existing : {};
-      this.#key(value as Values, deeper(level));
-    }
-    if (index > INDEX_MAX) throw new HelmError(`index of ${index} is greater than maximum supported index of ${INDEX_MAX}`);
+/** Stores a value. Helm discards it if the name is empty. */
+function store(place: Place, value: unknown): void {
+  if ('list' in place) {
+    const { list, index } = place;
+    if (index > INDEX_MAX) refuse(`index of ${index} is greater than maximum supported index of ${INDEX_MAX}`);
     while (list.length < index) list.push(null);
     list[index] = value;
-    return list;
-  }
-
-  #value(): unknown {
-    const { syntax } = this;
-    if (syntax === 'literal') return this.#until('')[0];
-    if (syntax === 'json') return this.#json();
-    if (this.#at >= this.text.length) return '';
-    if (this.text[this.#at] !== '{') return syntax(this.#until(',')[0]);
-    this.#at++;
-    const list: unknown[] = [];
-    for (let isLast = false; !isLast;) {
-      const [item, stop] = this.#until(',}');
-      if (stop === '') throw new HelmError("list must terminate with '}'");
-      list.push(syntax(item));
-      isLast = stop === '}';
-    }
-    if (this.text[this.#at] === ',') this.#at++;
-    return list;
-  }
-
-  /** Skips white space and one comma. Returns whether a comma or the end of the text came before anything else. */
-  #skipSeparator(): boolean {
-    while (/\s/.test(this.text.charAt(this.#at))) this.#at++;
-    if (this.#at < this.text.length && this.text[this.#at] !== ',') return false;
-    this.#at++;
-    return true;
-  }
-
-  #json(): unknown {
-    if (this.#skipSeparator()) return null;
-    const start = this.#at;
-    let depth = 0;
-    const tokens = new RegExp(JSON_TOKEN, 'y');
-    do {
-      tokens.lastIndex = this.#at;
-      const [whole, token = ''] = tokens.exec(this.text) ?? [];
-      if (whole === undefined) break;
-      this.#at += whole.length;
-      depth += Number(token === '[' || token === '{') - Number(token === ']' || token === '}');
-    } while (depth > 0);
-    const source = this.text.slice(start, this.#at);
-    this.#skipSeparator();
-    try {
-      return withFloats(parseJson(source));
-    } catch (error) {
-      throw error instanceof SyntaxError ? new HelmError(error.message) : error;
-    }
-  }
+  } else if (place.name) setKey(place.table, place.name, value);
 }
 
-function deeper(level: number): number {
-  if (level >= LEVELS_MAX) throw new HelmError(`value name nested level is greater than maximum supported nested level of ${LEVELS_MAX}`);
-  return level + 1;
+/** Attaches each container on a path to its parent, from the inside out. A dot at the very end of the text creates no table. */
+function attach(places: readonly Place[], endsInDot: boolean): void {
+  for (let at = places.length - 1; at > 0; at--) {
+    const [parent, container] = [places[at - 1]!, containerOf(places[at]!)];
+    if ('list' in parent || !isTable(container) || Object.keys(container).length > 0) store(parent, container);
+    else if (!endsInDot || at < places.length - 1) refuse(`key map ${quoteGo(parent.name)} has no value`);
+  }
 }
 
 /** Applies the assignments in `text` to `into`. Throws HelmError. */
 export function applyAssignments(into: Values, text: string, syntax: ValueSyntax): void {
-  new SetParser(text, syntax).parse(into);
+  while (text) {
+    const [path, tail] = splitPath(text, syntax === 'literal');
+    const places = lookUp(into, path);
+    const target = places.at(-1)!;
+    const [value, rest] = tail.startsWith('=') ? splitValue(tail.slice(1), syntax) : [];
+    if (rest !== undefined) store(target, value);
+    else if ('name' in target && (target.name || tail)) refuse(`key ${quoteGo(target.name)} has no value${tail && ' (cannot end with ,)'}`);
+    attach(places, !tail && text.endsWith('.'));
+    text = rest ?? '';
+  }
 }
