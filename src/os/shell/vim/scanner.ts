@@ -1,4 +1,7 @@
-/** A scanner walks through the text by characters and words. It also visits the end of each line, which counts as a blank. */
+/**
+ * A scanner walks through the text by characters and words. It also visits the end of each line, which counts as a blank.
+ * Every word motion is a search for the nearest position of some kind, such as the first character of a word.
+ */
 import type { Buffer } from './buffer.ts';
 import { characterAt, classOf, nextColumn, previousColumn, type CharacterClass, type Direction, type Position } from './text.ts';
 
@@ -27,8 +30,7 @@ export class Scanner {
   }
 
   get class(): CharacterClass {
-    const found = classOf(this.character);
-    return this.isBig && found !== 'blank' ? 'word' : found;
+    return this.#classAt(this.column);
   }
 
   get isOnBlank(): boolean {
@@ -65,46 +67,54 @@ export class Scanner {
 
   /** Moves to the first or last character of the current word or run of blanks. */
   toRunEdge(direction: Direction): void {
-    const { row, class: own } = this;
-    if (this.skip(direction, () => this.class === own && this.row === row)) this.step(-direction as Direction);
+    this.skip(direction, () => !this.#isRunEdge(direction));
   }
 
-  /** Moves like `w`. An operator's last word stops at the end of its line. */
+  /** Moves like `w`. An operator's last word stops at the end of its line. Returns false if it started on the text's last character. */
   nextWord(stopsAtLineEnd: boolean): boolean {
-    const { row, class: own } = this;
-    if (!this.step(1) || (this.isAtLineEnd && row === this.buffer.lastRow)) return false;
-    if (own !== 'blank') this.skip(1, () => this.class === own);
-    this.skip(1, () => this.#isInGap() && !(stopsAtLineEnd && (this.isAtLineEnd || this.row > row)));
-    return true;
-  }
-
-  /** Moves like `b`. */
-  previousWord(): boolean {
-    if (!this.step(-1)) return false;
-    if (this.skip(-1, () => this.#isInGap())) this.toRunEdge(-1);
-    return true;
+    const hasTextAhead = this.row < this.buffer.lastRow || nextColumn(this.#line, this.column) < this.#line.length;
+    this.#seek(1, () => this.#isWordEdge(-1) || (stopsAtLineEnd && (this.isAtLineEnd || this.column === 0)));
+    return hasTextAhead;
   }
 
   /** Moves like `e`. With `mayStay`, the current word counts even if the scanner is already at its end. */
   nextWordEnd(mayStay = false): boolean {
-    if ((!mayStay || this.isOnBlank) && !this.step(1)) return false;
-    if (!this.skip(1, () => this.isOnBlank)) return false;
-    this.toRunEdge(1);
-    return true;
+    return (mayStay && this.#isWordEdge(1, false)) || this.#seek(1, () => this.#isWordEdge(1, false));
+  }
+
+  /** Moves like `b`. */
+  previousWord(): boolean {
+    return this.#seek(-1, () => this.#isWordEdge(-1) || this.#isAtTextStart());
   }
 
   /** Moves like `ge`. */
   previousWordEnd(): boolean {
-    const own = this.class;
-    if (!this.step(-1)) return false;
-    if (own !== 'blank') this.skip(-1, () => this.class === own);
-    this.skip(-1, () => this.#isInGap());
-    return true;
+    return this.#seek(-1, () => this.#isWordEdge(1) || this.#isAtTextStart());
   }
 
-  /** An empty line counts as a word. */
-  #isInGap(): boolean {
-    return this.isOnBlank && this.#line !== '';
+  /** Moves to the nearest other position that passes a test. If there's none, it stops at the edge of the text and returns false. */
+  #seek(direction: Direction, isTarget: () => boolean): boolean {
+    while (this.step(direction)) if (isTarget()) return true;
+    return false;
+  }
+
+  #isAtTextStart(): boolean {
+    return this.row === 0 && this.column === 0;
+  }
+
+  /** Whether the scanner is on a word's first (-1) or last (1) character. */
+  #isWordEdge(side: Direction, emptyLineIsWord = true): boolean {
+    return this.#line === '' ? emptyLineIsWord : this.#isRunEdge(side) && !this.isOnBlank;
+  }
+
+  #isRunEdge(side: Direction): boolean {
+    const neighbor = (side > 0 ? nextColumn : previousColumn)(this.#line, this.column);
+    return neighbor === this.column || this.#classAt(neighbor) !== this.class;
+  }
+
+  #classAt(column: number): CharacterClass {
+    const found = classOf(characterAt(this.#line, column));
+    return this.isBig && found !== 'blank' ? 'word' : found;
   }
 }
 

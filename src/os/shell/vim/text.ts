@@ -99,7 +99,12 @@ const CLASSES = [
 export type CharacterClass = (typeof CLASSES)[number][0] | 'punctuation';
 
 /** A word is a run of characters of one class. The end of a line is blank. */
-export const classOf = (character: string): CharacterClass => CLASSES.find(([, pattern]) => pattern.test(character))?.[0] ?? 'punctuation';
+export function classOf(character: string): CharacterClass {
+  // Most characters are ASCII letters, and the patterns are slow.
+  const letter = character.charCodeAt(0) | 0x20;
+  if (letter >= 0x61 && letter <= 0x7a) return 'word';
+  return CLASSES.find(([, pattern]) => pattern.test(character))?.[0] ?? 'punctuation';
+}
 
 /** Returns the column up to which Ctrl+W erases. */
 export function wordStartBefore(line: string, column: number): number {
