@@ -1,10 +1,9 @@
 /** kubectl describe. */
-import type { KubeObject } from '#apimachinery';
 import { allNamespacesFlag, defineFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
 import { CommandError } from '../errors.ts';
-import { DescriptionWriter, type EventFacts } from '../describe/writer.ts';
+import type { EventFacts } from '../describe/events.ts';
 import { loadDescriptions } from '../lazy-parts.ts';
 import { hasFiles } from '../manifests.ts';
 import { fetchInfos, listInChunks, listObjects, readTargets, throwCollected, type Info, type Target } from '../targets.ts';
@@ -59,18 +58,12 @@ async function run(invocation: Invocation): Promise<void> {
       else errors.push(error);
     }
   }
-  const { descriptionOf } = await loadDescriptions(session.process);
+  const { describeObject } = await loadDescriptions(session.process);
   const isOneObject = infos.length === 1 && !hasMissed;
   const hasEvents = isOneObject || flags.given('show-events') || !session.release.has('describeEventsOfOneObject');
   for (const [at, info] of infos.entries()) {
-    const writer = new DescriptionWriter(session.release);
     const events = hasEvents ? await eventsAbout(invocation, info) : undefined;
-    await descriptionOf(info.resource.group, info.resource.kind)(writer, info.object as KubeObject, {
-      session,
-      events,
-      nowMs: session.nowMs(),
-    });
-    await session.out(`${at > 0 ? '\n\n' : ''}${writer.text()}`);
+    await session.out(`${at > 0 ? '\n\n' : ''}${await describeObject(session, info, events)}`);
   }
   if (infos.length === 0 && errors.length === 0) {
     // Of cluster-wide kinds, too: kubectl looks at its flags alone.

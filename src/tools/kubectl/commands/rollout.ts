@@ -7,7 +7,6 @@ import { groupResource } from '../discovery.ts';
 import { dryRunOf } from '../dry-run.ts';
 import { CommandError } from '../errors.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
-import { DescriptionWriter } from '../describe/writer.ts';
 import { loadDescriptions } from '../lazy-parts.ts';
 import { PATCH_TYPES, patchFlags, report, sendPatch, type Templated } from '../patches.ts';
 import { describeLayout } from '../printers/layouts.ts';
@@ -63,10 +62,8 @@ async function runStatus(invocation: Invocation): Promise<void> {
 }
 
 async function templateText({ session }: Invocation, { template }: Revision): Promise<string> {
-  const { writePodTemplate } = await loadDescriptions(session.process);
-  const writer = new DescriptionWriter(session.release);
-  writePodTemplate(writer, template);
-  return writer.textWithTabs();
+  const { describeTemplate } = await loadDescriptions(session.process);
+  return describeTemplate(session, template);
 }
 
 async function writeHistory(invocation: Invocation, info: Info, revisions: readonly Revision[]): Promise<void> {

@@ -1,8 +1,8 @@
 /** kubectl describe for horizontal pod autoscalers: what is measured, and how they may act. */
 import type { KubeObject } from '#apimachinery';
-import { writeHead } from './core.ts';
 import type { Description } from './description.ts';
-import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
+import { conditionTable, longTime, namespacedHead } from './fields.ts';
+import { row, type Outline } from './outline.ts';
 
 interface Target {
   readonly type?: string;
@@ -81,40 +81,28 @@ function metricLine(metric: Metric, currents: readonly Metric[]): string {
     : `${what}${of} (target average value):\t${shown(current.averageValue)} / ${target.averageValue}`;
 }
 
-function writeRules(writer: DescriptionWriter, direction: string, rules: ScalingRules | undefined): void {
-  if (!rules) return;
-  writer.line(1, `${direction}:`);
-  if (rules.stabilizationWindowSeconds !== undefined) writer.line(2, `Stabilization Window: ${rules.stabilizationWindowSeconds} seconds`);
-  if (!rules.policies?.length) return;
-  writer.line(2, `Select Policy: ${rules.selectPolicy ?? 'Max'}`);
-  writer.line(2, 'Policies:');
-  for (const { type, value, periodSeconds } of rules.policies)
-    writer.line(3, `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds`);
-}
+const rulesOutline = ({ stabilizationWindowSeconds, selectPolicy, policies }: ScalingRules): Outline => [
+  stabilizationWindowSeconds !== undefined && `Stabilization Window: ${stabilizationWindowSeconds} seconds`,
+  !!policies?.length && `Select Policy: ${selectPolicy ?? 'Max'}`,
+  {
+    'Policies?': policies?.map(({ type, value, periodSeconds }) =>
+      row(`- Type: ${type}`, `Value: ${value}`, `Period: ${periodSeconds} seconds`),
+    ),
+  },
+];
 
-/** A horizontal pod autoscaler. */
-export const describeAutoscaler: Description<HorizontalPodAutoscaler> = (writer, object, { events, nowMs }) => {
-  const { metadata, spec = {}, status = {} } = object;
+export const describeAutoscaler: Description<HorizontalPodAutoscaler> = ({ metadata, spec = {}, status = {} }) => {
   const { kind = '', name = '' } = spec.scaleTargetRef ?? {};
-  writeHead(writer, object);
-  writer.line(0, `CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`);
-  writer.line(0, `Reference:\t${kind}/${name}`);
-  writer.line(0, 'Metrics:\t( current / target )');
-  for (const metric of spec.metrics ?? []) writer.line(1, metricLine(metric, status.currentMetrics ?? []));
-  writer.line(0, `Min replicas:\t${spec.minReplicas ?? '<unset>'}`);
-  writer.line(0, `Max replicas:\t${spec.maxReplicas ?? 0}`);
-  if (spec.behavior) {
-    writer.line(0, 'Behavior:');
-    writeRules(writer, 'Scale Up', spec.behavior.scaleUp);
-    writeRules(writer, 'Scale Down', spec.behavior.scaleDown);
-  }
-  writer.line(0, `${kind} pods:\t${status.currentReplicas ?? 0} current / ${status.desiredReplicas ?? 0} desired`);
-  if (status.conditions?.length) {
-    writer.line(0, 'Conditions:');
-    writer.line(1, 'Type\tStatus\tReason\tMessage');
-    writer.line(1, '----\t------\t------\t-------');
-    for (const { type, status: value, reason = '', message = '' } of status.conditions)
-      writer.line(1, `${type}\t${value}\t${reason}\t${message}`);
-  }
-  writeEvents(writer, events, nowMs);
+  const { scaleUp, scaleDown } = spec.behavior ?? {};
+  return [
+    namespacedHead(metadata),
+    { CreationTimestamp: longTime(metadata.creationTimestamp), Reference: `${kind}/${name}`, Metrics: '( current / target )' },
+    spec.metrics?.map((metric) => `  ${metricLine(metric, status.currentMetrics ?? [])}`),
+    { 'Min replicas': spec.minReplicas ?? '<unset>', 'Max replicas': spec.maxReplicas ?? 0 },
+    spec.behavior && {
+      Behavior: [scaleUp && { 'Scale Up': rulesOutline(scaleUp) }, scaleDown && { 'Scale Down': rulesOutline(scaleDown) }],
+    },
+    { [`${kind} pods`]: `${status.currentReplicas ?? 0} current / ${status.desiredReplicas ?? 0} desired` },
+    { 'Conditions?': conditionTable(status.conditions, ['reason', 'message']) },
+  ];
 };

@@ -1,5 +1,10 @@
 /** Descriptions by `group/Kind`; other kinds get the generic one. */
 import type { KubeObject } from '#apimachinery';
+import type { PodTemplateSpec } from '#api';
+import { alignTabs } from '#stdlib';
+import { describeLayout } from '../printers/layouts.ts';
+import type { Session } from '../session.ts';
+import type { Info } from '../targets.ts';
 import {
   describeAnything,
   describeConfigMap,
@@ -12,10 +17,12 @@ import {
 import { describeCsiNode, describeIpAddress, describeServiceCidr, describeSigningRequest } from './cluster.ts';
 import { describeAutoscaler } from './autoscaler.ts';
 import type { Description } from './description.ts';
+import { describeEvents, type EventFacts } from './events.ts';
 import { describeNode } from './node.ts';
 import { describeEndpoints, describeEndpointSlice, describePodDisruptionBudget, describePriorityClass } from './others.ts';
 import { describeIngress, describeIngressClass, describeNetworkPolicy } from './networking.ts';
-import { describePod } from './pod.ts';
+import { linesOf } from './outline.ts';
+import { describePod, podTemplate } from './pod.ts';
 import { describeLimitRange, describeNamespace, describeQuota } from './quotas.ts';
 import { describeAttributesClass, describeClaim, describeStorageClass, describeVolume } from './storage.ts';
 import {
@@ -27,10 +34,8 @@ import {
   describeStatefulSet,
 } from './workloads.ts';
 
-export { writePodTemplate } from './workloads.ts';
-
 /** The description of a kind. */
-export function descriptionOf(group: string, kind: string): Description {
+function descriptionOf(group: string, kind: string): Description {
   const known: Readonly<Record<string, Description<never>>> = {
     '/Pod': describePod,
     '/Node': describeNode,
@@ -71,3 +76,29 @@ export function descriptionOf(group: string, kind: string): Description {
   };
   return (known[`${group}/${kind}`] as Description<KubeObject> | undefined) ?? describeAnything;
 }
+
+const WITHOUT_EVENTS: readonly Description<never>[] = [
+  describeNamespace,
+  describeSecret,
+  describeRole,
+  describeRoleBinding,
+  describeQuota,
+  describeLimitRange,
+  describeNetworkPolicy,
+];
+
+/** Returns what `kubectl describe` prints for an object. `events` is undefined if they weren't asked for. */
+export async function describeObject(
+  session: Session,
+  { resource, object }: Info,
+  events: readonly EventFacts[] | undefined,
+): Promise<string> {
+  const context = { session, nowMs: session.nowMs() };
+  const description = descriptionOf(resource.group, resource.kind);
+  const outline = [await description(object, context), events && !WITHOUT_EVENTS.includes(description) && describeEvents(events, context)];
+  return `${alignTabs(linesOf(outline).join('\n'), describeLayout)}\n`;
+}
+
+/** Returns a pod template as `kubectl rollout` prints it, with tabs instead of aligned columns. */
+export const describeTemplate = (session: Session, template: PodTemplateSpec | undefined): string =>
+  `${linesOf(podTemplate(template, session.release)).join('\n')}\n`;

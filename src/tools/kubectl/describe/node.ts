@@ -1,9 +1,12 @@
 /** kubectl describe node: conditions, capacity, the pods on it and what they ask for. */
 import { addQuantity, ageOf, formatQuantity, parseQuantity, zeroQuantity, type Quantity } from '#apimachinery';
 import type { Lease, Node, Pod } from '#api';
+import type { Release } from '#releases';
 import { isNotFound } from '../discovery.ts';
-import type { Description } from './description.ts';
-import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
+import type { Session } from '../session.ts';
+import type { Description, DescriptionContext } from './description.ts';
+import { amountLines, conditionTable, longTime, tags } from './fields.ts';
+import { field, header, indent, row, stacked, type Outline } from './outline.ts';
 
 type Amounts = Readonly<Record<string, string | number>>;
 type Totals = Map<string, Quantity>;
@@ -17,13 +20,13 @@ function addTo(totals: Totals, amounts: Amounts | undefined): void {
 }
 
 /** What a pod asks for: the sum of its containers, or its greediest init container where that is more, and its overhead. */
-function podTotals(pod: Pod, field: 'requests' | 'limits', { release }: DescriptionWriter): Totals {
+function podTotals(pod: Pod, side: 'requests' | 'limits', release: Release): Totals {
   const totals: Totals = new Map();
-  for (const { resources } of pod.spec?.containers ?? []) addTo(totals, resources?.[field] as Amounts | undefined);
+  for (const { resources } of pod.spec?.containers ?? []) addTo(totals, resources?.[side] as Amounts | undefined);
   for (const { resources, restartPolicy } of pod.spec?.initContainers ?? []) {
-    if (restartPolicy === 'Always') addTo(totals, resources?.[field] as Amounts | undefined);
+    if (restartPolicy === 'Always') addTo(totals, resources?.[side] as Amounts | undefined);
     else {
-      for (const [name, amount] of Object.entries((resources?.[field] ?? {}) as Amounts)) {
+      for (const [name, amount] of Object.entries((resources?.[side] ?? {}) as Amounts)) {
         const quantity = parseQuantity(amount);
         const known = totals.get(name);
         if (!known || known.nanos < quantity.nanos) totals.set(name, quantity);
@@ -31,8 +34,8 @@ function podTotals(pod: Pod, field: 'requests' | 'limits', { release }: Descript
     }
   }
   if (release.has('describeCountsPodResources'))
-    for (const [name, amount] of Object.entries((pod.spec?.resources?.[field] ?? {}) as Amounts)) totals.set(name, parseQuantity(amount));
-  if (field === 'requests' || totals.size > 0) addTo(totals, pod.spec?.overhead as Amounts | undefined);
+    for (const [name, amount] of Object.entries((pod.spec?.resources?.[side] ?? {}) as Amounts)) totals.set(name, parseQuantity(amount));
+  if (side === 'requests' || totals.size > 0) addTo(totals, pod.spec?.overhead as Amounts | undefined);
   return totals;
 }
 
@@ -41,83 +44,55 @@ function share(amount: Quantity, of: string | number | undefined): number {
   return whole === 0n ? 0 : Number((amount.nanos * 100n) / whole);
 }
 
-function writePods(writer: DescriptionWriter, pods: readonly Pod[], allocatable: Amounts, nowMs: number): void {
-  writer.line(0, `Non-terminated Pods:\t(${pods.length} in total)`);
-  writer.line(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge');
-  writer.line(1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---');
-  const sums = { requests: new Map() as Totals, limits: new Map() as Totals };
-  for (const pod of pods) {
-    const cells = (['cpu', 'memory'] as const).flatMap((name) =>
-      (['requests', 'limits'] as const).map((field) => {
-        const amount = podTotals(pod, field, writer).get(name) ?? zeroQuantity;
-        return `${formatQuantity(amount)} (${share(amount, allocatable[name])}%)`;
-      }),
-    );
-    for (const field of ['requests', 'limits'] as const) {
-      for (const [name, amount] of podTotals(pod, field, writer)) {
-        const known = sums[field].get(name);
-        sums[field].set(name, known ? addQuantity(known, amount) : amount);
-      }
-    }
-    writer.line(
-      1,
-      `${pod.metadata.namespace ?? ''}\t${pod.metadata.name}\t\t${cells.join('\t')}\t${ageOf(pod.metadata.creationTimestamp, nowMs)}`,
-    );
-  }
-  writer.line(0, 'Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)');
-  writer.line(1, 'Resource\tRequests\tLimits');
-  writer.line(1, '--------\t--------\t------');
-  const first = ['cpu', 'memory', 'ephemeral-storage'];
-  const others = Object.keys(allocatable)
-    .filter((name) => !first.includes(name) && name !== 'pods')
+function usageOutline(pods: readonly Pod[], allocatable: Amounts, { session, nowMs }: DescriptionContext): Outline {
+  const usages = pods.map((pod) => ({
+    metadata: pod.metadata,
+    requests: podTotals(pod, 'requests', session.release),
+    limits: podTotals(pod, 'limits', session.release),
+  }));
+  const offered = Object.keys(allocatable)
+    .filter((name) => name !== 'pods')
     .sort();
-  const counted = [...first, ...others.filter((name) => name.startsWith('hugepages-'))];
-  for (const name of new Set([...counted, ...others])) {
-    const isCounted = counted.includes(name);
-    const cells = (['requests', 'limits'] as const).map((field) => {
-      const amount = sums[field].get(name) ?? zeroQuantity;
-      return isCounted ? `${formatQuantity(amount)} (${share(amount, allocatable[name])}%)` : formatQuantity(amount);
+  const withShare = ['cpu', 'memory', 'ephemeral-storage', ...offered.filter((name) => name.startsWith('hugepages-'))];
+  /** The requests and the limits of some pods for one resource. */
+  const cells = (name: string, group: typeof usages): string[] =>
+    (['requests', 'limits'] as const).map((side) => {
+      const [first = zeroQuantity, ...others] = group.flatMap((usage) => usage[side].get(name) ?? []);
+      const sum = others.reduce(addQuantity, first);
+      return formatQuantity(sum) + (withShare.includes(name) ? ` (${share(sum, allocatable[name])}%)` : '');
     });
-    writer.line(1, `${name}\t${cells.join('\t')}`);
-  }
+  const podRows = usages.map((usage) => {
+    const { namespace, name, creationTimestamp } = usage.metadata;
+    return row(namespace, name, '', ...cells('cpu', [usage]), ...cells('memory', [usage]), ageOf(creationTimestamp, nowMs));
+  });
+  return [
+    { 'Non-terminated Pods': `(${pods.length} in total)` },
+    indent([header(['Namespace', 'Name', '', 'CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age']), podRows]),
+    {
+      'Allocated resources': [
+        '(Total limits may be over 100 percent, i.e., overcommitted.)',
+        header(['Resource', 'Requests', 'Limits']),
+        [...new Set([...withShare, ...offered])].map((name) => row(name, ...cells(name, usages))),
+      ],
+    },
+  ];
 }
 
-function writeAmounts(writer: DescriptionWriter, label: string, amounts: Amounts | undefined): void {
-  const names = Object.keys(amounts ?? {}).sort();
-  if (names.length === 0) return;
-  writer.line(0, `${label}:`);
-  for (const name of names) writer.line(1, `${name}:\t${amounts![name]!}`);
-}
-
-function writeSystem(writer: DescriptionWriter, node: Node): void {
-  const info = node.status?.nodeInfo;
-  writer.line(0, 'System Info:');
-  writer.line(1, `Machine ID:\t${info?.machineID ?? ''}`);
-  writer.line(1, `System UUID:\t${info?.systemUUID ?? ''}`);
-  writer.line(1, `Boot ID:\t${info?.bootID ?? ''}`);
-  writer.line(1, `Kernel Version:\t${info?.kernelVersion ?? ''}`);
-  writer.line(1, `OS Image:\t${info?.osImage ?? ''}`);
-  writer.line(1, `Operating System:\t${info?.operatingSystem ?? ''}`);
-  writer.line(1, `Architecture:\t${info?.architecture ?? ''}`);
-  writer.line(1, `Container Runtime Version:\t${info?.containerRuntimeVersion ?? ''}`);
-  writer.line(1, `Kubelet Version:\t${info?.kubeletVersion ?? ''}`);
-  if (!writer.release.has('describeOmitsProxyVersion')) writer.line(1, `Kube-Proxy Version:\t${info?.kubeProxyVersion ?? ''}`);
-  if (node.spec?.podCIDR) writer.line(0, `PodCIDR:\t${node.spec.podCIDR}`);
-  if (node.spec?.podCIDRs?.length) writer.line(0, `PodCIDRs:\t${node.spec.podCIDRs.join(',')}`);
-  if (node.spec?.providerID) writer.line(0, `ProviderID:\t${node.spec.providerID}`);
-}
-
-function writeConditions(writer: DescriptionWriter, node: Node): void {
-  if (!node.status?.conditions?.length) return;
-  writer.line(
-    0,
-    'Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage\n  ----\t------\t-----------------\t------------------\t------\t-------',
-  );
-  for (const { type, status, lastHeartbeatTime, lastTransitionTime, reason, message } of node.status.conditions) {
-    writer.line(
-      1,
-      `${type} \t${status} \t${longTime(lastHeartbeatTime)} \t${longTime(lastTransitionTime)} \t${reason ?? ''} \t${message ?? ''}`,
-    );
+async function fetchLease(session: Session, name: string): Promise<Outline> {
+  try {
+    const { spec } = await session.json<Lease>({
+      method: 'GET',
+      path: `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
+    });
+    const timeText = (time?: string | null): string => (time ? longTime(time) : '<unset>');
+    return {
+      HolderIdentity: spec?.holderIdentity ?? '<unset>',
+      AcquireTime: timeText(spec?.acquireTime),
+      RenewTime: timeText(spec?.renewTime),
+    };
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+    return `Failed to get lease: ${(error as Error).message}`;
   }
 }
 
@@ -135,39 +110,42 @@ function rolesOf(node: Node): string {
   return roles.sort().join(',') || '<none>';
 }
 
-/** The description of a node. */
-export const describeNode: Description<Node> = async (writer, node, { session, events, nowMs }) => {
+export const describeNode: Description<Node> = async (node, context) => {
   const { metadata, spec, status } = node;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Roles:\t${rolesOf(node)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writer.line(0, `CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`);
-  const taints = (spec?.taints ?? []).map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`).sort();
-  if (taints.length === 0) writer.line(0, 'Taints:\t<none>');
-  taints.forEach((taint, at) => writer.line(0, `${at === 0 ? 'Taints:' : ''}\t${taint}`));
-  writer.line(0, `Unschedulable:\t${spec?.unschedulable ?? false}`);
-  try {
-    const lease = await session.json<Lease>({
-      method: 'GET',
-      path: `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${metadata.name}`,
-    });
-    writer.line(0, 'Lease:');
-    writer.line(1, `HolderIdentity:\t${lease.spec?.holderIdentity ?? '<unset>'}`);
-    writer.line(1, `AcquireTime:\t${lease.spec?.acquireTime ? longTime(lease.spec.acquireTime) : '<unset>'}`);
-    writer.line(1, `RenewTime:\t${lease.spec?.renewTime ? longTime(lease.spec.renewTime) : '<unset>'}`);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    writer.line(0, `Lease:\tFailed to get lease: ${(error as Error).message}`);
-  }
-  writeConditions(writer, node);
-  writer.line(0, 'Addresses:');
-  for (const { type, address } of status?.addresses ?? []) writer.line(1, `${type}:\t${address}`);
-  writeAmounts(writer, 'Capacity', status?.capacity as Amounts | undefined);
-  writeAmounts(writer, 'Allocatable', status?.allocatable as Amounts | undefined);
-  writeSystem(writer, node);
+  const { session } = context;
+  const lease = await fetchLease(session, metadata.name);
   const fieldSelector = `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`;
   const pods = await session.json<{ items: Pod[] }>({ method: 'GET', path: '/api/v1/pods', query: { fieldSelector, limit: 500 } });
-  writePods(writer, pods.items, (status?.allocatable ?? status?.capacity ?? {}) as Amounts, nowMs);
-  writeEvents(writer, events, nowMs);
+  const info = status?.nodeInfo;
+  return [
+    {
+      Name: metadata.name,
+      Roles: rolesOf(node),
+      ...tags(metadata),
+      CreationTimestamp: longTime(metadata.creationTimestamp),
+      Taints: stacked(spec?.taints?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`).sort()),
+      Unschedulable: !!spec?.unschedulable,
+      Lease: lease,
+      'Conditions?': conditionTable(status?.conditions, ['lastHeartbeatTime', 'lastTransitionTime', 'reason', 'message'], 5),
+      Addresses: (status?.addresses ?? []).map(({ type, address }) => field(type, address)),
+      'Capacity?': amountLines(status?.capacity),
+      'Allocatable?': amountLines(status?.allocatable),
+      'System Info': {
+        'Machine ID': info?.machineID,
+        'System UUID': info?.systemUUID,
+        'Boot ID': info?.bootID,
+        'Kernel Version': info?.kernelVersion,
+        'OS Image': info?.osImage,
+        'Operating System': info?.operatingSystem,
+        Architecture: info?.architecture,
+        'Container Runtime Version': info?.containerRuntimeVersion,
+        'Kubelet Version': info?.kubeletVersion,
+        ...(!session.release.has('describeOmitsProxyVersion') && { 'Kube-Proxy Version': info?.kubeProxyVersion }),
+      },
+      'PodCIDR?': spec?.podCIDR,
+      'PodCIDRs?': spec?.podCIDRs?.join(','),
+      'ProviderID?': spec?.providerID,
+    },
+    usageOutline(pods.items, (status?.allocatable ?? status?.capacity ?? {}) as Amounts, context),
+  ];
 };

@@ -1,62 +1,107 @@
-/** kubectl describe pod. */
-import type { Pod } from '#api';
-import { ageOf } from '#apimachinery';
-import { writeContainers, writePlacement, writeResources, writeSpreading, writeVolumes } from './containers.ts';
+/** kubectl describe for pods, and for the pod templates of workloads. */
+import type { Container, ContainerStatus, Pod, PodTemplateSpec, Toleration } from '#api';
+import { ageOf, formatLabelSelector, type LabelSelector } from '#apimachinery';
+import type { Release } from '#releases';
+import { containerOutline, resourceFields } from './containers.ts';
 import type { Description } from './description.ts';
-import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
+import { annotationsText, controlledBy, identity, longTime, sortedBy, stackedPairs, tags } from './fields.ts';
+import { orNone, row, section, stacked, table, type Fields, type Outline } from './outline.ts';
+import { volumeSource } from './volume-sources.ts';
 
-function writeStatus(writer: DescriptionWriter, pod: Pod, nowMs: number): void {
-  const { status = {}, metadata } = pod;
-  if (metadata.deletionTimestamp && status.phase !== 'Failed' && status.phase !== 'Succeeded') {
-    writer.line(0, `Status:\tTerminating (lasts ${ageOf(metadata.deletionTimestamp, nowMs)})`);
-    writer.line(0, `Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`);
-  } else writer.line(0, `Status:\t${status.phase ?? ''}`);
-  if (status.reason) writer.line(0, `Reason:\t${status.reason}`);
-  if (status.message) writer.line(0, `Message:\t${status.message}`);
-  const seccomp = pod.spec?.securityContext?.seccompProfile;
-  if (seccomp) writer.line(0, `SeccompProfile:\t${seccomp.type}`);
-  if (seccomp?.localhostProfile) writer.line(0, `LocalhostProfile:\t${seccomp.localhostProfile}`);
-  writer.line(0, `IP:\t${status.podIP ?? ''}`);
-  writer.line(0, status.podIPs?.length ? 'IPs:' : 'IPs:\t<none>');
-  for (const { ip } of status.podIPs ?? []) writer.line(1, `IP:\t${ip}`);
+/** `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s`. */
+function tolerationText({ key = '', value = '', effect, operator, tolerationSeconds }: Toleration): string {
+  const words = [key + (value && `=${value}`) + (effect ? `:${effect}` : ''), operator === 'Exists' && !value && 'op=Exists'];
+  return (
+    words.filter(Boolean).join(' ') + (tolerationSeconds === undefined || tolerationSeconds === null ? '' : ` for ${tolerationSeconds}s`)
+  );
 }
 
-/** The description of a pod. */
-export const describePod: Description<Pod> = (writer, pod, { events, nowMs }) => {
+/** The parts that pods and templates have in common, though in different orders. A template indents its lists by only one space. */
+function specParts(spec: Pod['spec'], release: Release, pod?: Pod): Record<'containers' | 'volumes' | 'spread' | 'placement', Outline> {
+  const margin = pod ? '  ' : ' ';
+  const named = <T extends { name: string }>(label: string, items: readonly T[] | undefined, body: (item: T) => Outline): Outline =>
+    !!items?.length &&
+    section(
+      label,
+      items.map((item) => section(item.name, body(item), margin)),
+      margin,
+    );
+  const withStatus =
+    (statuses?: readonly ContainerStatus[]) =>
+    (container: Container): Outline =>
+      containerOutline(
+        container,
+        release,
+        pod,
+        statuses?.find(({ name }) => name === container.name),
+      );
+  const constraints = sortedBy(spec?.topologySpreadConstraints, ({ topologyKey }) => topologyKey).map(
+    ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
+      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${formatLabelSelector(labelSelector as LabelSelector)}` : ''}`,
+  );
+  return {
+    containers: [
+      named('Init Containers', spec?.initContainers, withStatus(pod?.status?.initContainerStatuses)),
+      named('Containers', spec?.containers, withStatus(pod?.status?.containerStatuses)) || 'Containers: <none>',
+      named('Ephemeral Containers', pod?.spec?.ephemeralContainers, withStatus(pod?.status?.ephemeralContainerStatuses)),
+    ],
+    volumes: named('Volumes', spec?.volumes, volumeSource) || { Volumes: '<none>' },
+    spread: { 'Topology Spread Constraints?': stacked(constraints, '') },
+    placement: {
+      'Node-Selectors': stackedPairs(spec?.nodeSelector),
+      Tolerations: stacked(sortedBy(spec?.tolerations, ({ key }) => key ?? '').map(tolerationText)),
+    },
+  };
+}
+
+export function podTemplate(template: PodTemplateSpec | undefined, release: Release): Fields {
+  const { metadata, spec } = template ?? {};
+  const { containers, volumes, spread, placement } = specParts(spec, release);
+  const head = {
+    Labels: stackedPairs(metadata?.labels),
+    'Annotations?': Object.keys(metadata?.annotations ?? {}).length && annotationsText(metadata?.annotations),
+    'Service Account?': spec?.serviceAccountName,
+  };
+  return { 'Pod Template': [head, containers, volumes, spread, { 'Priority Class Name?': spec?.priorityClassName }, placement] };
+}
+
+export const describePod: Description<Pod> = (pod, { session, nowMs }) => {
   const { metadata, spec, status = {} } = pod;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `Priority:\t${spec?.priority ?? 0}`);
-  if (spec?.priorityClassName) writer.line(0, `Priority Class Name:\t${spec.priorityClassName}`);
-  if (spec?.runtimeClassName) writer.line(0, `Runtime Class Name:\t${spec.runtimeClassName}`);
-  if (spec?.serviceAccountName) writer.line(0, `Service Account:\t${spec.serviceAccountName}`);
-  writer.line(0, spec?.nodeName ? `Node:\t${spec.nodeName}/${status.hostIP ?? ''}` : 'Node:\t<none>');
-  if (status.startTime) writer.line(0, `Start Time:\t${longTime(status.startTime)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writeStatus(writer, pod, nowMs);
-  const controller = metadata.ownerReferences?.find((owner) => owner.controller);
-  if (controller) writer.line(0, `Controlled By:\t${controller.kind}/${controller.name}`);
-  if (status.nominatedNodeName) writer.line(0, `NominatedNodeName:\t${status.nominatedNodeName}`);
-  if (spec?.resources) writer.line(0, 'Resources:');
-  writeResources(writer, 1, spec?.resources);
-  if (spec?.initContainers?.length)
-    writeContainers(writer, 'Init Containers', spec.initContainers, status.initContainerStatuses ?? [], '', pod);
-  writeContainers(writer, 'Containers', spec?.containers ?? [], status.containerStatuses ?? [], '', pod);
-  if (spec?.ephemeralContainers?.length)
-    writeContainers(writer, 'Ephemeral Containers', spec.ephemeralContainers, status.ephemeralContainerStatuses ?? [], '', pod);
-  if (spec?.readinessGates?.length) {
-    writer.line(0, 'Readiness Gates:\n  Type\tStatus');
-    for (const { conditionType } of spec.readinessGates)
-      writer.line(1, `${conditionType} \t${status.conditions?.find(({ type }) => type === conditionType)?.status ?? '<none>'} `);
-  }
-  if (status.conditions?.length) {
-    writer.line(0, 'Conditions:\n  Type\tStatus');
-    for (const { type, status: value } of status.conditions) writer.line(1, `${type} \t${value} `);
-  }
-  writeVolumes(writer, spec?.volumes);
-  writer.line(0, `QoS Class:\t${status.qosClass ?? ''}`);
-  writePlacement(writer, spec);
-  writeSpreading(writer, spec?.topologySpreadConstraints as Parameters<typeof writeSpreading>[1]);
-  writeEvents(writer, events, nowMs);
+  const { containers, volumes, spread, placement } = specParts(spec, session.release, pod);
+  const isTerminating = metadata.deletionTimestamp && status.phase !== 'Failed' && status.phase !== 'Succeeded';
+  const gates = spec?.readinessGates?.map(({ conditionType: type }) => status.conditions?.find((each) => each.type === type) ?? { type });
+  const statuses = (conditions?: readonly { type: string; status?: string }[]): Outline =>
+    table(
+      row('Type', 'Status'),
+      conditions?.map((each) => row(`${each.type} `, `${each.status ?? '<none>'} `)),
+    );
+  return [
+    {
+      ...identity(metadata),
+      Priority: spec?.priority ?? 0,
+      'Priority Class Name?': spec?.priorityClassName,
+      'Runtime Class Name?': spec?.runtimeClassName,
+      'Service Account?': spec?.serviceAccountName,
+      Node: spec?.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>',
+      'Start Time?': status.startTime && longTime(status.startTime),
+      ...tags(metadata),
+      Status: isTerminating ? `Terminating (lasts ${ageOf(metadata.deletionTimestamp, nowMs)})` : status.phase,
+      'Termination Grace Period?': isTerminating && `${metadata.deletionGracePeriodSeconds ?? 0}s`,
+      'Reason?': status.reason,
+      'Message?': status.message,
+      'SeccompProfile?': spec?.securityContext?.seccompProfile?.type,
+      'LocalhostProfile?': spec?.securityContext?.seccompProfile?.localhostProfile,
+      IP: status.podIP,
+      IPs: orNone(status.podIPs?.map(({ ip }) => ({ IP: ip }))),
+      ...controlledBy(pod),
+      'NominatedNodeName?': status.nominatedNodeName,
+    },
+    spec?.resources && { Resources: resourceFields(spec.resources) },
+    containers,
+    { 'Readiness Gates?': statuses(gates), 'Conditions?': statuses(status.conditions) },
+    volumes,
+    { 'QoS Class': status.qosClass },
+    placement,
+    spread,
+  ];
 };

@@ -1,27 +1,31 @@
-/** kubectl describe for workloads: deployment, replica set, daemon set, stateful set, job, cron job; and their pod templates. */
+/** kubectl describe for workloads: deployment, replica set, daemon set, stateful set, job, cron job. */
 import { formatLabelSelector, semanticEqual, type KubeObject, type LabelSelector } from '#apimachinery';
 import type { CronJob, DaemonSet, Deployment, Job, Pod, PodTemplateSpec, ReplicaSet, ReplicationController } from '#api';
 import { humanDuration } from '#stdlib';
 import type { Session } from '../session.ts';
-import { writeContainers, writePlacement, writeSpreading, writeVolumes } from './containers.ts';
-import { writeHead } from './core.ts';
 import type { Description } from './description.ts';
-import { longTime, writeEvents, type DescriptionWriter } from './writer.ts';
+import {
+  conditionTable,
+  controlledBy,
+  goList,
+  identity,
+  inlinePairs,
+  longTime,
+  namespacedHead,
+  stackedPairs,
+  tags,
+  trueOrFalse,
+} from './fields.ts';
+import { orNone, type Cell } from './outline.ts';
+import { podTemplate } from './pod.ts';
 
-/** The pod template of a workload. */
-export function writePodTemplate(writer: DescriptionWriter, template: PodTemplateSpec | undefined): void {
-  writer.line(0, 'Pod Template:');
-  writer.pairs('  Labels', template?.metadata?.labels as Record<string, string> | undefined);
-  if (template?.metadata?.annotations && Object.keys(template.metadata.annotations).length)
-    writer.annotations(template.metadata.annotations as Record<string, string>, '  Annotations');
-  if (template?.spec?.serviceAccountName) writer.line(0, `  Service Account:\t${template.spec.serviceAccountName}`);
-  if (template?.spec?.initContainers?.length) writeContainers(writer, 'Init Containers', template.spec.initContainers, [], '  ');
-  writeContainers(writer, 'Containers', template?.spec?.containers ?? [], [], '  ');
-  writeVolumes(writer, template?.spec?.volumes, '  ');
-  writeSpreading(writer, template?.spec?.topologySpreadConstraints as Parameters<typeof writeSpreading>[1], '  ');
-  if (template?.spec?.priorityClassName) writer.line(0, `  Priority Class Name:\t${template.spec.priorityClassName}`);
-  writePlacement(writer, template?.spec as Parameters<typeof writePlacement>[1], '  ');
-}
+/** `3 desired | 2 total`. */
+const tally = (separator: string, counts: Readonly<Record<string, number | undefined>>): string =>
+  Object.entries(counts)
+    .map(([label, count]) => `${count ?? 0} ${label}`)
+    .join(` ${separator} `);
+
+const secondsText = (seconds: Cell): string | undefined => (seconds === undefined ? undefined : `${seconds}s`);
 
 interface ReplicaSetFacts extends KubeObject {
   spec?: { replicas?: number; template?: PodTemplateSpec };
@@ -34,44 +38,34 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
 }
 
 /** A deployment with its replica sets. */
-export const describeDeployment: Description<Deployment> = async (writer, object, { session, events, nowMs }) => {
-  const { metadata, spec, status = {} } = object;
+export const describeDeployment: Description<Deployment> = async ({ metadata, spec, status = {} }, { session }) => {
   const labelSelector = formatLabelSelector(spec?.selector as LabelSelector | undefined);
   const sets = await session.json<{ items: ReplicaSetFacts[] }>({
     method: 'GET',
     path: `/apis/apps/v1/namespaces/${metadata.namespace ?? ''}/replicasets`,
     query: { labelSelector },
   });
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writer.line(0, `Selector:\t${labelSelector}`);
-  writer.line(
-    0,
-    `Replicas:\t${spec?.replicas ?? 0} desired | ${status.updatedReplicas ?? 0} updated | ${status.replicas ?? 0} total | ${status.availableReplicas ?? 0} available | ${status.unavailableReplicas ?? 0} unavailable`,
-  );
-  writer.line(0, `StrategyType:\t${spec?.strategy?.type ?? ''}`);
-  writer.line(0, `MinReadySeconds:\t${spec?.minReadySeconds ?? 0}`);
-  const rolling = spec?.strategy?.rollingUpdate;
-  if (rolling)
-    writer.line(0, `RollingUpdateStrategy:\t${String(rolling.maxUnavailable)} max unavailable, ${String(rolling.maxSurge)} max surge`);
-  writePodTemplate(writer, spec?.template);
-  if (status.conditions?.length) {
-    writer.line(0, 'Conditions:\n  Type\tStatus\tReason\n  ----\t------\t------');
-    for (const { type, status: value, reason } of status.conditions) writer.line(1, `${type} \t${value}\t${reason ?? ''}`);
-  }
   const owned = sets.items.filter((set) => set.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid));
   const current = owned.find((set) => semanticEqual(withoutHash(set.spec?.template), withoutHash(spec?.template)));
   const text = (list: readonly ReplicaSetFacts[]): string =>
     list.map((set) => `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec?.replicas ?? 0} replicas created)`).join(', ') ||
     '<none>';
-  if (owned.length > 0) {
-    writer.line(0, `OldReplicaSets:\t${text(owned.filter((set) => set !== current))}`);
-    writer.line(0, `NewReplicaSet:\t${text(current ? [current] : [])}`);
-  }
-  writeEvents(writer, events, nowMs);
+  const rolling = spec?.strategy?.rollingUpdate;
+  const { updatedReplicas: updated, replicas: total, availableReplicas: available, unavailableReplicas: unavailable } = status;
+  return {
+    ...identity(metadata),
+    CreationTimestamp: longTime(metadata.creationTimestamp),
+    ...tags(metadata),
+    Selector: labelSelector,
+    Replicas: tally('|', { desired: spec?.replicas, updated, total, available, unavailable }),
+    StrategyType: spec?.strategy?.type,
+    MinReadySeconds: spec?.minReadySeconds ?? 0,
+    'RollingUpdateStrategy?': rolling && `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
+    ...podTemplate(spec?.template, session.release),
+    'Conditions?': conditionTable(status.conditions, ['reason'], 1),
+    'OldReplicaSets?': owned.length && text(owned.filter((set) => set !== current)),
+    'NewReplicaSet?': owned.length && text(current ? [current] : []),
+  };
 };
 
 /** How many pods of a workload are in which phase. */
@@ -88,58 +82,38 @@ async function podsStatus(session: Session, owner: KubeObject, selector: LabelSe
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-function writeController(writer: DescriptionWriter, object: KubeObject): void {
-  const controller = object.metadata.ownerReferences?.find((owner) => owner.controller);
-  if (controller) writer.line(0, `Controlled By:\t${controller.kind}/${controller.name}`);
-}
-
 /** A replica set or a replication controller, whose selector is a plain map. */
-export const describeReplicaSet: Description<ReplicaSet | ReplicationController> = async (writer, object, { session, events, nowMs }) => {
+export const describeReplicaSet: Description<ReplicaSet | ReplicationController> = async (object, { session }) => {
   const { metadata, spec, status } = object;
   const selector = (object.kind === 'ReplicationController' ? { matchLabels: spec?.selector } : spec?.selector) as
     LabelSelector | undefined;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `Selector:\t${formatLabelSelector(selector)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writeController(writer, object);
-  writer.line(0, `Replicas:\t${status?.replicas ?? 0} current / ${spec?.replicas ?? 0} desired`);
-  writer.line(0, `Pods Status:\t${await podsStatus(session, object, selector)}`);
-  writePodTemplate(writer, spec?.template);
-  if (status?.conditions?.length) {
-    writer.line(0, 'Conditions:\n  Type\tStatus\tReason\n  ----\t------\t------');
-    for (const { type, status: value, reason } of status.conditions) writer.line(1, `${type} \t${value}\t${reason ?? ''}`);
-  }
-  writeEvents(writer, events, nowMs);
+  return {
+    ...identity(metadata),
+    Selector: formatLabelSelector(selector),
+    ...tags(metadata),
+    ...controlledBy(object),
+    Replicas: tally('/', { current: status?.replicas, desired: spec?.replicas }),
+    'Pods Status': await podsStatus(session, object, selector),
+    ...podTemplate(spec?.template, session.release),
+    'Conditions?': conditionTable(status?.conditions, ['reason'], 1),
+  };
 };
 
-/** A daemon set. */
-export const describeDaemonSet: Description<DaemonSet> = async (writer, object, { session, events, nowMs }) => {
+export const describeDaemonSet: Description<DaemonSet> = async (object, { session }) => {
   const { metadata, spec, status } = object;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `Selector:\t${formatLabelSelector(spec?.selector as LabelSelector | undefined)}`);
-  const nodes = Object.entries((spec?.template?.spec?.nodeSelector ?? {}) as Record<string, string>);
-  writer.line(
-    0,
-    `Node-Selector:\t${
-      nodes
-        .map(([key, value]) => `${key}=${value}`)
-        .sort()
-        .join(',') || '<none>'
-    }`,
-  );
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writer.line(0, `Desired Number of Nodes Scheduled: ${status?.desiredNumberScheduled ?? 0}`);
-  writer.line(0, `Current Number of Nodes Scheduled: ${status?.currentNumberScheduled ?? 0}`);
-  writer.line(0, `Number of Nodes Scheduled with Up-to-date Pods: ${status?.updatedNumberScheduled ?? 0}`);
-  writer.line(0, `Number of Nodes Scheduled with Available Pods: ${status?.numberAvailable ?? 0}`);
-  writer.line(0, `Number of Nodes Misscheduled: ${status?.numberMisscheduled ?? 0}`);
-  writer.line(0, `Pods Status:\t${await podsStatus(session, object, spec?.selector as LabelSelector | undefined)}`);
-  writePodTemplate(writer, spec?.template);
-  writeEvents(writer, events, nowMs);
+  const selector = spec?.selector as LabelSelector | undefined;
+  return [
+    identity(metadata),
+    { Selector: formatLabelSelector(selector), 'Node-Selector': inlinePairs(spec?.template?.spec?.nodeSelector) },
+    tags(metadata),
+    `Desired Number of Nodes Scheduled: ${status?.desiredNumberScheduled ?? 0}`,
+    `Current Number of Nodes Scheduled: ${status?.currentNumberScheduled ?? 0}`,
+    `Number of Nodes Scheduled with Up-to-date Pods: ${status?.updatedNumberScheduled ?? 0}`,
+    `Number of Nodes Scheduled with Available Pods: ${status?.numberAvailable ?? 0}`,
+    `Number of Nodes Misscheduled: ${status?.numberMisscheduled ?? 0}`,
+    { 'Pods Status': await podsStatus(session, object, selector) },
+    podTemplate(spec?.template, session.release),
+  ];
 };
 
 interface StatefulSet extends KubeObject {
@@ -156,84 +130,75 @@ interface StatefulSet extends KubeObject {
 }
 
 /** A stateful set with its volume claims. */
-export const describeStatefulSet: Description<StatefulSet> = async (writer, object, { session, events, nowMs }) => {
+export const describeStatefulSet: Description<StatefulSet> = async (object, { session }) => {
   const { metadata, spec, status } = object;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `CreationTimestamp:\t${longTime(metadata.creationTimestamp)}`);
-  writer.line(0, `Selector:\t${formatLabelSelector(spec?.selector)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writer.line(0, `Replicas:\t${spec?.replicas ?? 0} desired | ${status?.replicas ?? 0} total`);
-  writer.line(0, `Update Strategy:\t${spec?.updateStrategy?.type ?? ''}`);
-  if (spec?.updateStrategy?.rollingUpdate?.partition !== undefined)
-    writer.line(1, `Partition:\t${spec.updateStrategy.rollingUpdate.partition}`);
-  writer.line(0, `Pods Status:\t${await podsStatus(session, object, spec?.selector)}`);
-  writePodTemplate(writer, spec?.template);
-  const claims = spec?.volumeClaimTemplates ?? [];
-  writer.line(0, claims.length ? 'Volume Claims:' : 'Volume Claims:\t<none>');
-  for (const claim of claims) {
-    writer.line(1, `Name:\t${claim.metadata.name}`);
-    writer.line(1, `StorageClass:\t${claim.spec?.storageClassName ?? ''}`);
-    writer.pairs('  Labels', claim.metadata.labels);
-    writer.pairs('  Annotations', claim.metadata.annotations);
-    writer.line(1, `Capacity:\t${claim.spec?.resources?.requests?.storage ?? '<default>'}`);
-    writer.line(1, `Access Modes:\t[${(claim.spec?.accessModes ?? []).join(' ')}]`);
-  }
-  writeEvents(writer, events, nowMs);
+  const claims = spec?.volumeClaimTemplates?.map((claim) => ({
+    Name: claim.metadata.name,
+    StorageClass: claim.spec?.storageClassName,
+    Labels: stackedPairs(claim.metadata.labels),
+    Annotations: stackedPairs(claim.metadata.annotations),
+    Capacity: claim.spec?.resources?.requests?.storage ?? '<default>',
+    'Access Modes': goList(claim.spec?.accessModes),
+  }));
+  return {
+    ...identity(metadata),
+    CreationTimestamp: longTime(metadata.creationTimestamp),
+    Selector: formatLabelSelector(spec?.selector),
+    ...tags(metadata),
+    Replicas: tally('|', { desired: spec?.replicas, total: status?.replicas }),
+    'Update Strategy': spec?.updateStrategy?.type,
+    '  Partition?': spec?.updateStrategy?.rollingUpdate?.partition?.toString(),
+    'Pods Status': await podsStatus(session, object, spec?.selector),
+    ...podTemplate(spec?.template, session.release),
+    'Volume Claims': orNone(claims),
+  };
 };
 
-/** A job. */
-export const describeJob: Description<Job> = (writer, object, { events, nowMs }) => {
+export const describeJob: Description<Job> = (object, { session }) => {
   const { metadata, spec, status = {} } = object;
-  writer.line(0, `Name:\t${metadata.name}`);
-  writer.line(0, `Namespace:\t${metadata.namespace ?? ''}`);
-  writer.line(0, `Selector:\t${formatLabelSelector(spec?.selector as LabelSelector | undefined)}`);
-  writer.pairs('Labels', metadata.labels);
-  writer.annotations(metadata.annotations);
-  writeController(writer, object);
-  writer.line(0, `Parallelism:\t${spec?.parallelism ?? '<unset>'}`);
-  writer.line(0, `Completions:\t${spec?.completions ?? '<unset>'}`);
-  if (spec?.completionMode) writer.line(0, `Completion Mode:\t${spec.completionMode}`);
-  writer.line(0, `Suspend:\t${spec?.suspend ?? false}`);
-  writer.line(0, `Backoff Limit:\t${spec?.backoffLimit ?? 0}`);
-  if (spec?.ttlSecondsAfterFinished !== undefined) writer.line(0, `TTL Seconds After Finished:\t${spec.ttlSecondsAfterFinished}`);
-  if (status.startTime) writer.line(0, `Start Time:\t${longTime(status.startTime)}`);
-  if (status.completionTime) writer.line(0, `Completed At:\t${longTime(status.completionTime)}`);
-  if (status.startTime && status.completionTime)
-    writer.line(0, `Duration:\t${humanDuration(Date.parse(status.completionTime) - Date.parse(status.startTime))}`);
-  if (spec?.activeDeadlineSeconds !== undefined) writer.line(0, `Active Deadline Seconds:\t${spec.activeDeadlineSeconds}s`);
-  const ready = status.ready === undefined ? '' : ` (${status.ready} Ready)`;
-  writer.line(
-    0,
-    `Pods Statuses:\t${status.active ?? 0} Active${ready} / ${status.succeeded ?? 0} Succeeded / ${status.failed ?? 0} Failed`,
-  );
-  if (spec?.completionMode === 'Indexed') writer.line(0, `Completed Indexes:\t${status.completedIndexes || '<none>'}`);
-  writePodTemplate(writer, spec?.template);
-  writeEvents(writer, events, nowMs);
+  const { startTime, completionTime, active, ready, succeeded, failed } = status;
+  return {
+    ...identity(metadata),
+    Selector: formatLabelSelector(spec?.selector as LabelSelector | undefined),
+    ...tags(metadata),
+    ...controlledBy(object),
+    Parallelism: spec?.parallelism ?? '<unset>',
+    Completions: spec?.completions ?? '<unset>',
+    'Completion Mode?': spec?.completionMode,
+    Suspend: !!spec?.suspend,
+    'Backoff Limit': spec?.backoffLimit ?? 0,
+    'TTL Seconds After Finished?': spec?.ttlSecondsAfterFinished?.toString(),
+    'Start Time?': startTime && longTime(startTime),
+    'Completed At?': completionTime && longTime(completionTime),
+    'Duration?': startTime && completionTime && humanDuration(Date.parse(completionTime) - Date.parse(startTime)),
+    'Active Deadline Seconds?': secondsText(spec?.activeDeadlineSeconds),
+    'Pods Statuses': tally('/', {
+      [ready === undefined ? 'Active' : `Active (${ready} Ready)`]: active,
+      Succeeded: succeeded,
+      Failed: failed,
+    }),
+    'Completed Indexes?': spec?.completionMode === 'Indexed' && (status.completedIndexes || '<none>'),
+    ...podTemplate(spec?.template, session.release),
+  };
 };
 
-/** A cron job. */
-export const describeCronJob: Description<CronJob> = (writer, object, { events, nowMs }) => {
-  const { spec, status } = object;
+export const describeCronJob: Description<CronJob> = ({ metadata, spec, status }, { session }) => {
   const job = spec?.jobTemplate?.spec;
-  writeHead(writer, object);
-  writer.line(0, `Schedule:\t${spec?.schedule ?? ''}`);
-  writer.line(0, `Concurrency Policy:\t${spec?.concurrencyPolicy ?? ''}`);
-  writer.line(0, `Suspend:\t${spec?.suspend ? 'True' : 'False'}`);
-  if (writer.release.has('describeTimeZone')) writer.line(0, `Time Zone:\t${spec?.timeZone ?? '<unset>'}`);
-  writer.line(0, `Successful Job History Limit:\t${spec?.successfulJobsHistoryLimit ?? '<unset>'}`);
-  writer.line(0, `Failed Job History Limit:\t${spec?.failedJobsHistoryLimit ?? '<unset>'}`);
-  writer.line(
-    0,
-    `Starting Deadline Seconds:\t${spec?.startingDeadlineSeconds === undefined ? '<unset>' : `${spec.startingDeadlineSeconds}s`}`,
-  );
-  writer.line(0, `Selector:\t${job?.selector ? formatLabelSelector(job.selector as LabelSelector) : '<unset>'}`);
-  writer.line(0, `Parallelism:\t${job?.parallelism ?? '<unset>'}`);
-  writer.line(0, `Completions:\t${job?.completions ?? '<unset>'}`);
-  if (job?.activeDeadlineSeconds !== undefined) writer.line(0, `Active Deadline Seconds:\t${job.activeDeadlineSeconds}s`);
-  writePodTemplate(writer, job?.template);
-  writer.line(0, `Last Schedule Time:\t${status?.lastScheduleTime ? longTime(status.lastScheduleTime) : '<unset>'}`);
-  writer.line(0, `Active Jobs:\t${(status?.active ?? []).map(({ name }) => name ?? '').join(', ') || '<none>'}`);
-  writeEvents(writer, events, nowMs);
+  return {
+    ...namespacedHead(metadata),
+    Schedule: spec?.schedule,
+    'Concurrency Policy': spec?.concurrencyPolicy,
+    Suspend: trueOrFalse(spec?.suspend),
+    'Time Zone?': session.release.has('describeTimeZone') && (spec?.timeZone ?? '<unset>'),
+    'Successful Job History Limit': spec?.successfulJobsHistoryLimit ?? '<unset>',
+    'Failed Job History Limit': spec?.failedJobsHistoryLimit ?? '<unset>',
+    'Starting Deadline Seconds': secondsText(spec?.startingDeadlineSeconds) ?? '<unset>',
+    Selector: job?.selector ? formatLabelSelector(job.selector as LabelSelector) : '<unset>',
+    Parallelism: job?.parallelism ?? '<unset>',
+    Completions: job?.completions ?? '<unset>',
+    'Active Deadline Seconds?': secondsText(job?.activeDeadlineSeconds),
+    ...podTemplate(job?.template, session.release),
+    'Last Schedule Time': status?.lastScheduleTime ? longTime(status.lastScheduleTime) : '<unset>',
+    'Active Jobs': status?.active?.map(({ name }) => name).join(', ') || '<none>',
+  };
 };

@@ -1,0 +1,54 @@
+/**
+ * A description is data: an outline that's nested like the text it stands for. This file turns an outline into lines with tabs.
+ *
+ *     { Name: 'web', 'Reason?': '', Role: { Kind: 'ClusterRole' } }   →   ['Name:\tweb', 'Role:', '  Kind:\tClusterRole']
+ */
+
+/** A string is a line, and a list is its items in order. `false`, `null` and `undefined` print nothing. */
+export type Outline = string | Fields | readonly Outline[] | false | null | undefined;
+
+/**
+ * A plain value follows its label, and a list or more fields are indented below it.
+ * A label that ends in `?` is left out if its value is falsy or has no lines. Use `field` and `section` for labels that come from users.
+ */
+export interface Fields {
+  readonly [label: string]: Cell | Outline;
+}
+
+export type Cell = string | number | bigint | boolean | null | undefined;
+
+export function linesOf(outline: Outline): string[] {
+  if (typeof outline === 'string') return [outline];
+  if (Array.isArray(outline)) return outline.flatMap(linesOf);
+  return Object.entries((outline || {}) as Fields).flatMap(([key, value]) => {
+    const label = key.replace(/\?$/, '');
+    if (typeof value !== 'object' || value === null) return value || label === key ? field(label, value) : [];
+    const lines = section(label, value);
+    return lines.length > 1 || label === key ? lines : [];
+  });
+}
+
+/** As in kubectl's output, text after a line break inside a value isn't indented. */
+export const indent = (outline: Outline, margin = '  '): string[] => linesOf(outline).map((line) => margin + line);
+
+export const row = (...cells: Cell[]): string => cells.join('\t');
+export const field = (label: string, value: Cell): string => row(`${label}:`, value);
+export const section = (label: string, body: Outline, margin?: string): string[] => [`${label}:`, ...indent(body, margin)];
+
+/** Makes one value of several, which appear below each other. */
+export const stacked = (values: readonly string[] | undefined, none = '<none>'): string => (values?.length ? values.join('\n\t') : none);
+
+/** Makes a line for each value, with the label on the first. Unlike a stacked value, all of them are indented. */
+export const hanging = (label: string, values: readonly string[]): string[] =>
+  values.map((value, at) => (at ? row('', value) : field(label, value)));
+
+export const orNone = (items: readonly Outline[] | undefined): Outline => (items?.length ? items : '<none>');
+
+/** The titles of a table's columns, each with a line of dashes. `widths` has the lines that aren't as long as their titles. */
+export const header = (titles: readonly string[], widths: Readonly<Record<string, number>> = {}): string[] => [
+  row(...titles),
+  row(...titles.map((title) => '-'.repeat(widths[title] ?? title.length))),
+];
+
+/** Puts a head on top of some rows. Without rows, there's no table. */
+export const table = (head: Outline, rows: readonly Outline[] | null | undefined): Outline => !!rows?.length && [head, rows];
