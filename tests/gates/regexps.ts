@@ -20,7 +20,7 @@ export const regExpExceptions: readonly RegExpException[] = [
   },
   {
     file: 'src/kubernetes/apimachinery/validation.ts',
-    argument: '`^(?:${format})$`',
+    argument: '`^(?:${pattern})$`',
     reason: "The formats are Kubernetes' constants, kept as text because the error messages quote them.",
   },
   {

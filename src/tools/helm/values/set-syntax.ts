@@ -25,15 +25,15 @@ export function typedValue(text: string): unknown {
   return BigInt.asIntN(64, number) === number ? number : text;
 }
 
-/** A pattern for text that has the characters in `special` only after a backslash. */
-const escapedRun = (special: string): string => String.raw`[^\\${special}]*(?:\\[^]?[^\\${special}]*)*`;
 const unescape = (text: string): string => text.replace(/\\([^]?)/g, '$1');
 
-/** These patterns also match malformed text, so that it gets Helm's message. `--set-literal` has no escapes and no separator. */
-const SEGMENT = new RegExp(String.raw`\.(${escapedRun('.[=,')})|\[(${escapedRun('\\]')})(\]?)(${escapedRun('.[=')})`, 'gy');
+// In these patterns, `\\.?` is an escaped character. They also match malformed text, so that it gets Helm's message.
+const SEGMENT = /\.((?:\\.?|[^\\.[=,])*)|\[((?:\\.?|[^\\\]])*)(\]?)((?:\\.?|[^\\.[=])*)/gsy;
+/** `--set-literal` has no escapes and no separator. */
 const LITERAL_SEGMENT = /\.([^.[=]*)|\[([^\]]*)(\]?)([^.[=]*)/gy;
-const VALUE = new RegExp(String.raw`^(?:\{(${escapedRun('}')})(\}?)|(${escapedRun(',')})),?`);
-const LIST_ITEM = new RegExp(`(${escapedRun(',')}),`, 'gy');
+/** A list in braces, or a single value. */
+const VALUE = /^(?:\{((?:\\.?|[^\\}]+)*)(\}?)|((?:\\.?|[^\\,]+)*)),?/s;
+const LIST_ITEM = /((?:\\.|[^\\,])*),/gsy;
 /** Matches the strings, brackets and other words of JSON, which is enough to find where a value ends. */
 const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/gy;
 
