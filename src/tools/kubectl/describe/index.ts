@@ -4,7 +4,6 @@ import type { PodTemplateSpec } from '#api';
 import { alignTabs } from '#stdlib';
 import { describeLayout } from '../printers/layouts.ts';
 import type { Session } from '../session.ts';
-import type { Info } from '../targets.ts';
 import {
   describeAnything,
   describeConfigMap,
@@ -90,7 +89,7 @@ const WITHOUT_EVENTS: readonly Description<never>[] = [
 /** Returns what `kubectl describe` prints for an object. `events` is undefined if they weren't asked for. */
 export async function describeObject(
   session: Session,
-  { resource, object }: Info,
+  { resource, object }: { resource: { group: string; kind: string }; object: KubeObject },
   events: readonly EventFacts[] | undefined,
 ): Promise<string> {
   const context = { session, nowMs: session.nowMs() };
