@@ -1,159 +1,133 @@
-/** The status of a Deployment: counts over its ReplicaSets, Available, Progressing and ReplicaFailure with their reasons. Pure. */
+/** Computes a Deployment's replica counts and conditions from its ReplicaSets. Pure. */
 import type { Deployment, ReplicaSet } from '#api';
-import { findCondition, formatTime, parseTime, setCondition, type Condition } from '#apimachinery';
+import { findCondition, formatTime, maybeParseTime, setCondition } from '#apimachinery';
+import type { Release } from '#releases';
 import { desiredOf, rolloutRange, totalSize } from './plan.ts';
+import { replicaSetsOf, type Rollout } from './stage.ts';
 
-type DeploymentStatus = NonNullable<Deployment['status']>;
-/** A condition with the time of its last change of any kind. */
-export interface DeploymentCondition extends Condition {
-  lastUpdateTime?: string;
+export type DeploymentStatus = NonNullable<Deployment['status']>;
+type Conditions = NonNullable<DeploymentStatus['conditions']>;
+
+/** A condition without its timestamps. */
+export type Finding = Readonly<Record<'type' | 'status' | 'reason' | 'message', string>>;
+
+/** With this `progressDeadlineSeconds`, a rollout never times out. */
+export const NO_DEADLINE = 2 ** 31 - 1;
+
+/** Each reason implies the type and the status of its condition. */
+const REASONS = {
+  MinimumReplicasAvailable: ['Available', 'True'],
+  MinimumReplicasUnavailable: ['Available', 'False'],
+  DeploymentPaused: ['Progressing', 'Unknown'],
+  DeploymentResumed: ['Progressing', 'Unknown'],
+  FoundNewReplicaSet: ['Progressing', 'True'],
+  NewReplicaSetCreated: ['Progressing', 'True'],
+  ReplicaSetUpdated: ['Progressing', 'True'],
+  NewReplicaSetAvailable: ['Progressing', 'True'],
+  ReplicaSetCreateError: ['Progressing', 'False'],
+  ProgressDeadlineExceeded: ['Progressing', 'False'],
+} as const;
+
+/** Completes a reason and a message with their type and status. */
+export function finding(reason: keyof typeof REASONS, message: string): Finding {
+  const [type, status] = REASONS[reason];
+  return { type, status, reason, message };
 }
 
-const sum = (
-  replicasets: readonly ReplicaSet[],
-  field: 'replicas' | 'readyReplicas' | 'availableReplicas' | 'terminatingReplicas',
-): number => replicasets.reduce((total, replicaset) => total + (replicaset.status?.[field] ?? 0), 0);
-
-/** Sets a condition; one with the same status and reason is left as it is (SetDeploymentCondition). */
-export function setDeploymentCondition(
-  conditions: readonly DeploymentCondition[],
-  condition: DeploymentCondition,
-  nowMs: number,
-): readonly DeploymentCondition[] {
-  const old = findCondition(conditions, condition.type);
-  if (old && old.status === condition.status && old.reason === condition.reason) return conditions;
+/** Adds a finding to the conditions if it's news. Every advance of a rollout is news, because the deadline counts from the latest. */
+export function withFinding(conditions: Conditions, found: Finding, nowMs: number): Conditions {
+  const isAdvance = found.reason === 'ReplicaSetUpdated';
+  const isKnown = conditions.some(({ type, status, reason }) => type === found.type && status === found.status && reason === found.reason);
+  if (isKnown && !isAdvance) return conditions;
   const now = formatTime(nowMs);
-  return setCondition(conditions, { ...condition, lastUpdateTime: now }, now);
+  const updated = setCondition(conditions, { ...found, lastUpdateTime: now }, now);
+  // After an advance, `kubectl describe` lists Progressing last.
+  return isAdvance ? updated.sort((a, b) => Number(a.type === found.type) - Number(b.type === found.type)) : updated;
 }
 
-/** Counts of a Deployment's status. */
-function deploymentCounts(deployment: Deployment, all: readonly ReplicaSet[], newest: ReplicaSet | undefined): DeploymentStatus {
-  const availableReplicas = sum(all, 'availableReplicas');
+/** The stored Progressing condition. */
+export const progressOf = ({ status }: Deployment): Conditions[number] | undefined => findCondition(status?.conditions, 'Progressing');
+
+/** Whether the status is up to date and counts exactly the desired replicas, all updated and available. */
+export const isComplete = (deployment: Deployment, status: DeploymentStatus): boolean =>
+  (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0) &&
+  [status.replicas, status.updatedReplicas, status.availableReplicas].every((count = 0) => count === desiredOf(deployment));
+
+/** Reports a pause or its end. A pause doesn't hide a missed deadline. */
+export function pauseFinding(deployment: Deployment): Finding | undefined {
+  const reason = progressOf(deployment)?.reason;
+  if (deployment.spec?.paused)
+    return reason === 'ProgressDeadlineExceeded' ? undefined : finding('DeploymentPaused', 'Deployment is paused');
+  return reason === 'DeploymentPaused' ? finding('DeploymentResumed', 'Deployment is resumed') : undefined;
+}
+
+/** A rollout advances when any of these numbers rises. */
+function measuresOf({ replicas = 0, updatedReplicas = 0, readyReplicas = 0, availableReplicas = 0 }: DeploymentStatus): number[] {
+  return [updatedReplicas, readyReplicas, availableReplicas, updatedReplicas - replicas];
+}
+
+function progressFinding(
+  deployment: Deployment,
+  { stage, current }: Rollout,
+  counts: DeploymentStatus,
+  nowMs: number,
+): Finding | undefined {
+  const deadline = deployment.spec?.progressDeadlineSeconds;
+  if (deadline === undefined || stage === 'held' || stage === 'deleting') return undefined;
+  const { reason, lastUpdateTime } = progressOf(deployment) ?? {};
+  const hadFinished = reason === 'NewReplicaSetAvailable';
+  // Pods that fail or recover after a rollout don't reopen it.
+  if (hadFinished && counts.replicas === counts.updatedReplicas) return undefined;
+  const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
+  if (isComplete(deployment, counts)) return finding('NewReplicaSetAvailable', `${subject} has successfully progressed.`);
+  const before = measuresOf(deployment.status ?? {});
+  if (measuresOf(counts).some((measure, at) => measure > before[at]!)) return finding('ReplicaSetUpdated', `${subject} is progressing.`);
+  const stalledMs = nowMs - (maybeParseTime(lastUpdateTime) ?? nowMs);
+  const isOverdue = !hadFinished && deadline !== NO_DEADLINE && stalledMs > deadline * 1000;
+  return isOverdue ? finding('ProgressDeadlineExceeded', `${subject} has timed out progressing.`) : undefined;
+}
+
+function failureFinding(all: readonly ReplicaSet[]): Finding | undefined {
+  const failure = findCondition(
+    all.flatMap(({ status }) => status?.conditions ?? []),
+    'ReplicaFailure',
+  );
+  return failure && { type: failure.type, status: failure.status, reason: failure.reason ?? '', message: failure.message ?? '' };
+}
+
+function countsOf(deployment: Deployment, rollout: Rollout, release: Release): DeploymentStatus {
+  const all = replicaSetsOf(rollout);
+  const sum = (field: 'replicas' | 'readyReplicas' | 'availableReplicas' | 'terminatingReplicas'): number =>
+    all.reduce((total, { status }) => total + (status?.[field] ?? 0), 0);
   const counts = {
-    replicas: sum(all, 'replicas'),
-    updatedReplicas: newest?.status?.replicas ?? 0,
-    readyReplicas: sum(all, 'readyReplicas'),
-    availableReplicas,
-    unavailableReplicas: Math.max(0, totalSize(all) - availableReplicas),
+    replicas: sum('replicas'),
+    updatedReplicas: rollout.current?.status?.replicas ?? 0,
+    readyReplicas: sum('readyReplicas'),
+    availableReplicas: sum('availableReplicas'),
+    unavailableReplicas: totalSize(all) - sum('availableReplicas'),
+    collisionCount: deployment.status?.collisionCount ?? 0,
   };
+  // A status that an older release wrote lacks this count, so the sum is unknown.
+  const knowsTerminating =
+    release.has('DeploymentReplicaSetTerminatingReplicas') &&
+    all.every(({ status }) => !status?.observedGeneration || status.terminatingReplicas !== undefined);
   return {
     observedGeneration: deployment.metadata.generation ?? 0,
     ...Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0)),
-    ...(deployment.status?.collisionCount ? { collisionCount: deployment.status.collisionCount } : {}),
-  } as DeploymentStatus;
+    ...(knowsTerminating && { terminatingReplicas: sum('terminatingReplicas') }),
+  };
 }
 
-/** Whether all replicas are of the new template and available, and no others are left. */
-export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
-  const desired = desiredOf(deployment);
-  return (
-    (status.updatedReplicas ?? 0) === desired &&
-    (status.replicas ?? 0) === desired &&
-    (status.availableReplicas ?? 0) === desired &&
-    (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0)
-  );
-}
-
-function isProgressing(deployment: Deployment, status: DeploymentStatus): boolean {
-  const old = deployment.status ?? {};
-  const oldLeft = (old.replicas ?? 0) - (old.updatedReplicas ?? 0);
-  const left = (status.replicas ?? 0) - (status.updatedReplicas ?? 0);
-  return (
-    (status.updatedReplicas ?? 0) > (old.updatedReplicas ?? 0) ||
-    left < oldLeft ||
-    (status.readyReplicas ?? 0) > (old.readyReplicas ?? 0) ||
-    (status.availableReplicas ?? 0) > (old.availableReplicas ?? 0)
-  );
-}
-
-function hasTimedOut(deployment: Deployment, conditions: readonly DeploymentCondition[], nowMs: number): boolean {
-  const progressing = findCondition(conditions, 'Progressing');
-  const deadline = deployment.spec?.progressDeadlineSeconds;
-  if (!progressing || !deadline || deadline === 2 ** 31 - 1) return false;
-  if (progressing.reason === 'NewReplicaSetAvailable') return false;
-  if (progressing.reason === 'ProgressDeadlineExceeded') return true;
-  return progressing.lastUpdateTime !== undefined && parseTime(progressing.lastUpdateTime) + deadline * 1000 < nowMs;
-}
-
-function progressCondition(
-  deployment: Deployment,
-  status: DeploymentStatus,
-  newest: ReplicaSet | undefined,
-  conditions: readonly DeploymentCondition[],
-  nowMs: number,
-): readonly DeploymentCondition[] {
-  const current = findCondition(conditions, 'Progressing');
-  const subject = newest ? `ReplicaSet "${newest.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
-  // A rollout that is over does not fall back because a pod is restarted.
-  const isOver = (status.replicas ?? 0) === (status.updatedReplicas ?? 0) && current?.reason === 'NewReplicaSetAvailable';
-  if (isOver) return conditions;
-  if (isComplete(deployment, status))
-    return setDeploymentCondition(
-      conditions,
-      { type: 'Progressing', status: 'True', reason: 'NewReplicaSetAvailable', message: `${subject} has successfully progressed.` },
-      nowMs,
-    );
-  if (isProgressing(deployment, status)) {
-    const condition: DeploymentCondition = {
-      type: 'Progressing',
-      status: 'True',
-      reason: 'ReplicaSetUpdated',
-      message: `${subject} is progressing.`,
-    };
-    const transition = current?.status === 'True' ? current.lastTransitionTime : undefined;
-    // Progress restarts the deadline even where status and reason stay.
-    const others = conditions.filter(({ type }) => type !== 'Progressing');
-    return [...others, { ...condition, lastUpdateTime: formatTime(nowMs), lastTransitionTime: transition ?? formatTime(nowMs) }];
-  }
-  if (hasTimedOut(deployment, conditions, nowMs))
-    return setDeploymentCondition(
-      conditions,
-      { type: 'Progressing', status: 'False', reason: 'ProgressDeadlineExceeded', message: `${subject} has timed out progressing.` },
-      nowMs,
-    );
-  return conditions;
-}
-
-/** The whole status. `withProgress` is false while the rollout is paused or only scaled. */
-export function deploymentStatus(
-  deployment: Deployment,
-  all: readonly ReplicaSet[],
-  newest: ReplicaSet | undefined,
-  nowMs: number,
-  withProgress: boolean,
-): DeploymentStatus {
-  const status = deploymentCounts(deployment, all, newest);
-  let conditions = (deployment.status?.conditions ?? []) as readonly DeploymentCondition[];
-  const isAvailable = (status.availableReplicas ?? 0) >= rolloutRange(deployment).floor;
-  conditions = setDeploymentCondition(
-    conditions,
-    isAvailable
-      ? { type: 'Available', status: 'True', reason: 'MinimumReplicasAvailable', message: 'Deployment has minimum availability.' }
-      : {
-          type: 'Available',
-          status: 'False',
-          reason: 'MinimumReplicasUnavailable',
-          message: 'Deployment does not have minimum availability.',
-        },
-    nowMs,
-  );
-  if (withProgress && deployment.spec?.progressDeadlineSeconds)
-    conditions = progressCondition(deployment, status, newest, conditions, nowMs);
-  const failure = [newest, ...all]
-    .map((replicaset) => findCondition(replicaset?.status?.conditions as Condition[] | undefined, 'ReplicaFailure'))
-    .find(Boolean);
-  if (failure)
-    conditions = setDeploymentCondition(
-      conditions,
-      { type: 'ReplicaFailure', status: failure.status, reason: failure.reason ?? '', message: failure.message ?? '' },
-      nowMs,
-    );
-  else conditions = conditions.filter(({ type }) => type !== 'ReplicaFailure');
-  return { ...status, conditions: [...conditions] } as DeploymentStatus;
-}
-
-/** The count is unknown while a ReplicaSet still has the status that an older controller wrote. */
-export function terminatingCount(all: readonly ReplicaSet[]): DeploymentStatus {
-  const isUnknown = all.some(({ status }) => status?.observedGeneration && status.terminatingReplicas === undefined);
-  return isUnknown ? {} : { terminatingReplicas: sum(all, 'terminatingReplicas') };
+/** The status that should replace the stored one. */
+export function statusOf(deployment: Deployment, rollout: Rollout, release: Release, nowMs: number): DeploymentStatus {
+  const counts = countsOf(deployment, rollout, release);
+  const availability =
+    (counts.availableReplicas ?? 0) >= rolloutRange(deployment).floor
+      ? finding('MinimumReplicasAvailable', 'Deployment has minimum availability.')
+      : finding('MinimumReplicasUnavailable', 'Deployment does not have minimum availability.');
+  const failure = failureFinding(replicaSetsOf(rollout));
+  let conditions = (deployment.status?.conditions ?? []).filter(({ type }) => failure || type !== 'ReplicaFailure');
+  for (const found of [availability, progressFinding(deployment, rollout, counts, nowMs), failure])
+    if (found) conditions = withFinding(conditions, found, nowMs);
+  return { ...counts, conditions };
 }

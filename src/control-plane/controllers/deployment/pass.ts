@@ -1,0 +1,136 @@
+/** The API writes of one pass over a Deployment. Every stage and strategy takes the same steps; `stage.ts` and `status.ts` supply the values. */
+import type { Deployment, ReplicaSet } from '#api';
+import { controllerOf, deepEqual, isAlreadyExists, isNotFound } from '#apimachinery';
+import { resources } from '#client';
+import { errorMessage } from '#stdlib';
+import type { ManagerContext } from '../manager/settings.ts';
+import { newReplicas, sizeOf } from './plan.ts';
+import { findNewReplicaSet, newReplicaSet, newReplicaSetAnnotations, nextRevision, REVISION, sizeAnnotations } from './revisions.ts';
+import { expiredRevisions, hasReplicas, nextSizes, stageOf } from './stage.ts';
+import { finding, isComplete, pauseFinding, progressOf, statusOf, withFinding, type DeploymentStatus, type Finding } from './status.ts';
+
+type Annotations = Readonly<Record<string, string>>;
+
+function annotated<T extends Deployment | ReplicaSet>(object: T, added: Annotations): T {
+  return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...added } } };
+}
+
+/** Holds the latest version of the Deployment, because each write needs the resourceVersion of the one before. */
+export class DeploymentPass {
+  readonly #context: ManagerContext;
+  #deployment: Deployment;
+
+  constructor(context: ManagerContext, deployment: Deployment) {
+    this.#context = context;
+    this.#deployment = deployment;
+  }
+
+  /** Rejects at the first write that fails. */
+  async run(owned: readonly ReplicaSet[], havePods: (replicasets: readonly ReplicaSet[]) => boolean): Promise<void> {
+    let current = findNewReplicaSet(this.#deployment, owned);
+    const old = owned.filter((replicaset) => replicaset !== current);
+    const stage = stageOf(this.#deployment, owned, () => old.some(hasReplicas) || havePods(old));
+    if (stage !== 'deleting') {
+      await this.#reportProgress(pauseFinding(this.#deployment));
+      if (current) current = await this.#refreshCurrent(current, old);
+      else if (stage === 'advancing') {
+        current = await this.#createCurrent(old);
+        // The count is part of the hash, so the next pass tries another name.
+        if (!current) return this.#amendStatus({ collisionCount: (this.#deployment.status?.collisionCount ?? 0) + 1 });
+      }
+    }
+    const deployment = this.#deployment;
+    const rollout = { stage, current, old };
+    for (const { replicaset, replicas } of nextSizes(deployment, rollout)) {
+      await this.#amendReplicaSet(replicaset, sizeAnnotations(deployment), 'replicas', replicas);
+      this.#recordScaling(replicaset, sizeOf(replicaset), replicas);
+    }
+    if (stage === 'advancing' && isComplete(deployment, deployment.status ?? {}))
+      for (const replicaset of expiredRevisions(deployment, old)) await this.#delete(replicaset);
+    const { settings, clock } = this.#context;
+    await this.#save({ ...deployment, status: statusOf(deployment, rollout, settings.release, clock.wallMs()) });
+  }
+
+  async #refreshCurrent(stored: ReplicaSet, old: readonly ReplicaSet[]): Promise<ReplicaSet> {
+    const annotations = newReplicaSetAnnotations(this.#deployment, stored, nextRevision(old));
+    const current = await this.#amendReplicaSet(stored, annotations, 'minReadySeconds', this.#deployment.spec?.minReadySeconds ?? 0);
+    await this.#copyRevision(current);
+    if (!progressOf(this.#deployment))
+      await this.#reportProgress(finding('FoundNewReplicaSet', `Found new replica set "${current.metadata.name}"`));
+    return current;
+  }
+
+  /** Resolves to undefined if an unrelated ReplicaSet has the name. */
+  async #createCurrent(old: readonly ReplicaSet[]): Promise<ReplicaSet | undefined> {
+    const { client } = this.#context;
+    const deployment = this.#deployment;
+    const draft = newReplicaSet(deployment, newReplicas(deployment, old, 0), nextRevision(old));
+    const { name, namespace } = draft.metadata;
+    const current = await client.create(resources.replicasets, draft).catch(async (error: unknown) => {
+      if (!isAlreadyExists(error)) return this.#failCreation(name, error);
+      // The cache may not show yet what an earlier pass created.
+      const existing = await client.get(resources.replicasets, name, namespace);
+      return controllerOf(existing)?.uid === deployment.metadata.uid ? findNewReplicaSet(deployment, [existing]) : undefined;
+    });
+    if (!current) return undefined;
+    this.#recordScaling(current, 0, sizeOf(draft));
+    await this.#copyRevision(current);
+    await this.#reportProgress(finding('NewReplicaSetCreated', `Created new replica set "${name}"`));
+    return current;
+  }
+
+  async #failCreation(name: string, error: unknown): Promise<never> {
+    const failure = finding('ReplicaSetCreateError', `Failed to create new replica set "${name}": ${errorMessage(error)}`);
+    await this.#report(failure);
+    this.#context.events.event(this.#deployment, 'Warning', failure.reason, failure.message);
+    throw error;
+  }
+
+  async #amendReplicaSet(
+    stored: ReplicaSet,
+    annotations: Annotations,
+    field: 'replicas' | 'minReadySeconds',
+    value: number,
+  ): Promise<ReplicaSet> {
+    const next = annotated(stored, annotations);
+    if ((stored.spec?.[field] ?? 0) === value && deepEqual(next, stored)) return stored;
+    return this.#context.client.update(resources.replicasets, { ...next, spec: { ...stored.spec!, [field]: value } });
+  }
+
+  async #delete({ metadata }: ReplicaSet): Promise<void> {
+    try {
+      await this.#context.client.delete(resources.replicasets, metadata.name, metadata.namespace);
+    } catch (error) {
+      if (!isNotFound(error)) throw error;
+    }
+  }
+
+  #recordScaling({ metadata }: ReplicaSet, from: number, to: number): void {
+    if (from === to) return;
+    const message = `Scaled ${to > from ? 'up' : 'down'} replica set ${metadata.name} from ${from} to ${to}`;
+    this.#context.events.event(this.#deployment, 'Normal', 'ScalingReplicaSet', message);
+  }
+
+  async #copyRevision(current: ReplicaSet): Promise<void> {
+    const revision = current.metadata.annotations?.[REVISION];
+    if (revision !== undefined) await this.#save(annotated(this.#deployment, { [REVISION]: revision }));
+  }
+
+  /** Only a Deployment with a deadline tracks its progress. */
+  async #reportProgress(found: Finding | undefined): Promise<void> {
+    if (found && this.#deployment.spec?.progressDeadlineSeconds !== undefined) await this.#report(found);
+  }
+
+  #report(found: Finding): Promise<void> {
+    return this.#amendStatus({ conditions: withFinding(this.#deployment.status?.conditions ?? [], found, this.#context.clock.wallMs()) });
+  }
+
+  #amendStatus(fields: DeploymentStatus): Promise<void> {
+    return this.#save({ ...this.#deployment, status: { ...this.#deployment.status, ...fields } });
+  }
+
+  /** The status subresource also stores annotations, and doesn't raise the generation for them. */
+  async #save(next: Deployment): Promise<void> {
+    if (!deepEqual(next, this.#deployment)) this.#deployment = await this.#context.client.updateStatus(resources.deployments, next);
+  }
+}
