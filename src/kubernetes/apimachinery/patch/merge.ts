@@ -31,33 +31,19 @@ export function createMergePatch(from: unknown, to: unknown): unknown {
   return patch;
 }
 
-/** Only additions and changes of a patch (`keepNulls` false), or only its deletions (true). */
-function filtered(patch: unknown, keepNulls: boolean): JsonObject {
-  const result: JsonObject = {};
-  if (!isObject(patch)) return result;
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) {
-      if (keepNulls) result[key] = null;
-    } else if (isObject(value)) {
-      const inner = filtered(value, keepNulls);
-      if (Object.keys(inner).length || (!keepNulls && !Object.keys(value).length)) result[key] = inner;
-    } else if (!keepNulls) result[key] = value;
-  }
-  return result;
+/** What a three-way patch says about one value, or undefined if it says nothing. */
+function changeOf(applied: unknown, wanted: unknown, live: unknown): unknown {
+  if (wanted === undefined || wanted === null) return applied === wanted ? undefined : null;
+  if (!isObject(wanted)) return deepEqual(wanted, live) ? undefined : deepCopy(wanted);
+  const appliedFields = isObject(applied) ? applied : {};
+  const changes = Object.keys({ ...wanted, ...appliedFields })
+    .map((name) => [name, changeOf(appliedFields[name], wanted[name], isObject(live) ? live[name] : undefined)] as const)
+    .filter(([, change]) => change !== undefined);
+  const addsEmptyObject = !isObject(live) && deepEqual(wanted, {});
+  return changes.length > 0 || addsEmptyObject ? Object.fromEntries(changes) : undefined;
 }
 
-/** kubectl apply's patch for kinds without a schema: from last-applied, the new manifest and the live object. */
-export function createThreeWayMergePatch(original: unknown, modified: unknown, current: unknown): unknown {
-  const additions = filtered(createMergePatch(current ?? {}, modified ?? {}), false);
-  const deletions = filtered(createMergePatch(original ?? {}, modified ?? {}), true);
-  return mergePatches(deletions, additions);
-}
-
-function mergePatches(first: JsonObject, second: JsonObject): JsonObject {
-  const result: JsonObject = { ...first };
-  for (const [key, value] of Object.entries(second)) {
-    const old = result[key];
-    result[key] = isObject(old) && isObject(value) ? mergePatches(old, value) : value;
-  }
-  return result;
+/** A patch that makes `live` agree with `wanted`. It removes only what `wanted` has dropped or set to null since the last apply. */
+export function createThreeWayMergePatch(lastApplied: unknown, wanted: unknown, live: unknown): unknown {
+  return changeOf(lastApplied, wanted ?? {}, live) ?? {};
 }

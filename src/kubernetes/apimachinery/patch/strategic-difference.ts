@@ -1,183 +1,130 @@
-// Making strategic merge patches: the difference of two objects, and kubectl apply's three-way patch.
+// Creates strategic merge patches in one walk over the wanted object, with its last applied and live counterparts alongside.
+// The live value decides what is sent, and the last applied value decides what is removed, so what other clients added stays.
 import { deepCopy, deepEqual } from '../equality.ts';
 import { untypedSchema, type FieldSchema } from '../field-schema.ts';
 import type { JsonObject } from '../meta.ts';
-import { positionOf, requireKey } from './element-order.ts';
+import { requireKey } from './element-order.ts';
 
-interface Options {
-  /** Leave additions and changes out: only what is gone. */
-  ignoreChanges: boolean;
-  /** Leave deletions out: only what is new or changed. */
-  ignoreDeletions: boolean;
+/** Three versions of one value. A counterpart may be absent or have another type. */
+interface Versions<T> {
+  readonly applied: unknown;
+  readonly wanted: T;
+  readonly live: unknown;
 }
 
-const patchDirective = '$patch';
-const setOrder = '$setElementOrder/';
-const deletePrimitives = '$deleteFromPrimitiveList/';
+/** Fields of a patch. Some directives depend on whether they remove something, at any depth. */
+interface Fragment {
+  readonly fields: JsonObject;
+  readonly removes: boolean;
+}
+
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
+const asObject = (value: unknown): JsonObject => (isObject(value) ? value : {});
+const asList = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+const hasFields = (object: JsonObject): boolean => Object.keys(object).length > 0;
+const nonNullNames = (object: JsonObject): string[] => Object.keys(object).filter((name) => (object[name] ?? null) !== null);
 
-/** A patch that makes `original` into `modified` ({} when they are equal). */
-export function createTwoWayMergePatch(original: JsonObject, modified: JsonObject, schema: FieldSchema): JsonObject {
-  return objectDifference(original, modified, schema, { ignoreChanges: false, ignoreDeletions: false }, false);
-}
-
-/** kubectl apply's patch: deletions from last-applied to the manifest, additions and changes from the live object to the manifest. */
-export function createThreeWayStrategicPatch(
-  original: JsonObject,
-  modified: JsonObject,
-  current: JsonObject,
-  schema: FieldSchema,
-): JsonObject {
-  const changes = objectDifference(current, modified, schema, { ignoreChanges: false, ignoreDeletions: true }, false);
-  const deletions = objectDifference(original, modified, schema, { ignoreChanges: true, ignoreDeletions: false }, false);
-  return combined(deletions, changes, schema);
-}
-
-function objectDifference(
-  original: JsonObject,
-  modified: JsonObject,
-  schema: FieldSchema,
-  options: Options,
-  retainsKeys: boolean,
-): JsonObject {
-  const patch: JsonObject = {};
-  for (const [key, value] of Object.entries(modified)) {
-    if (value === undefined) continue;
-    const old = original[key];
-    if (old === undefined) {
-      if (!options.ignoreChanges) patch[key] = deepCopy(value);
-    } else fieldDifference(patch, key, old, value, schema.field(key) ?? untypedSchema, options);
+/** Returns undefined if the live object needs no change. For a list item, `strategies` are those of the list. */
+function objectFragment(versions: Versions<JsonObject>, schema: FieldSchema, strategies: readonly string[]): Fragment | undefined {
+  const [applied, wanted, live] = [asObject(versions.applied), versions.wanted, asObject(versions.live)];
+  const fields: JsonObject = {};
+  let removes = false;
+  for (const name of Object.keys({ ...wanted, ...applied })) {
+    const part = fieldFragment(
+      name,
+      { applied: applied[name], wanted: wanted[name], live: live[name] },
+      schema.field(name) ?? untypedSchema,
+    );
+    Object.assign(fields, part?.fields);
+    if (part?.removes) removes = true;
   }
-  if (!options.ignoreDeletions) for (const key of Object.keys(original)) if (modified[key] === undefined) patch[key] = null;
-  const isSet = (object: JsonObject, key: string): boolean => object[key] !== undefined && object[key] !== null;
-  const retained = retainsKeys ? Object.keys(modified).filter((key) => isSet(modified, key)) : [];
-  const leavesOut = (): boolean => Object.keys(original).some((key) => isSet(original, key) && modified[key] === undefined);
-  if (retained.length && (Object.keys(patch).length || leavesOut())) patch['$retainKeys'] = retained.sort();
-  return patch;
-}
-
-function fieldDifference(patch: JsonObject, key: string, old: unknown, value: unknown, schema: FieldSchema, options: Options): void {
-  if (isObject(old) && isObject(value) && !schema.patchStrategies.includes('replace')) {
-    const inner = objectDifference(old, value, schema, options, schema.patchStrategies.includes('retainKeys'));
-    if (Object.keys(inner).length) patch[key] = inner;
-  } else if (Array.isArray(old) && Array.isArray(value) && schema.patchStrategies.includes('merge')) {
-    listDifference(patch, key, old, value, schema, options);
-  } else if (!options.ignoreChanges && !deepEqual(old, value)) patch[key] = deepCopy(value);
-}
-
-/** The part of a patch that one merged list adds to it. */
-function listDifference(
-  patch: JsonObject,
-  key: string,
-  old: readonly unknown[],
-  value: readonly unknown[],
-  schema: FieldSchema,
-  options: Options,
-): void {
-  if (!old.length) {
-    if (value.length && !options.ignoreChanges) patch[key] = deepCopy(value);
-    return;
+  const isNew = !isObject(versions.live);
+  if (strategies.includes('retainKeys')) {
+    const retained = nonNullNames(wanted).sort();
+    const isNeeded = isNew ? removes : hasFields(fields) || nonNullNames(live).some((name) => wanted[name] === undefined);
+    if (isNeeded && retained.length > 0) fields['$retainKeys'] = retained;
   }
-  if ([...old, ...value].some(isObject)) elementsDifference(patch, key, old as JsonObject[], value as JsonObject[], schema, options);
-  else scalarsDifference(patch, key, old, value, options);
+  return isNew || hasFields(fields) ? { fields, removes } : undefined;
 }
 
-function scalarsDifference(
-  patch: JsonObject,
-  key: string,
-  old: readonly unknown[],
-  value: readonly unknown[],
-  { ignoreChanges, ignoreDeletions }: Options,
-): void {
-  const added = ignoreChanges ? [] : value.filter((item) => !old.includes(item));
-  const gone = ignoreDeletions ? [] : old.filter((item) => !value.includes(item));
-  if (added.length) patch[key] = added;
-  if (gone.length) patch[deletePrimitives + key] = gone;
-  if (gone.length || (!ignoreChanges && !deepEqual(old, value))) patch[setOrder + key] = [...value];
+/** What one field adds to the patch of its object. A list's directives are siblings of the list. */
+function fieldFragment(name: string, { applied, wanted, live }: Versions<unknown>, schema: FieldSchema): Fragment | undefined {
+  const strategies = schema.patchStrategies;
+  if (wanted === undefined) return applied === undefined ? undefined : { fields: { [name]: null }, removes: true };
+  if (Array.isArray(wanted) && strategies.includes('merge')) return listFragment(name, { applied, wanted, live }, schema);
+  if (isObject(wanted) && !strategies.includes('replace')) {
+    const inner = objectFragment({ applied, wanted, live }, schema, strategies);
+    return inner && { ...inner, fields: { [name]: inner.fields } };
+  }
+  return deepEqual(wanted, live) ? undefined : { fields: { [name]: wanted }, removes: false };
 }
 
-function elementsDifference(
-  patch: JsonObject,
-  key: string,
-  old: readonly JsonObject[],
-  value: readonly JsonObject[],
-  schema: FieldSchema,
-  options: Options,
-): void {
+function listFragment(name: string, versions: Versions<unknown[]>, schema: FieldSchema): Fragment {
+  const [applied, wanted, live] = [asList(versions.applied), versions.wanted, asList(versions.live)];
   const { mergeKey } = schema;
-  const items = schema.items ?? untypedSchema;
-  const changed: JsonObject[] = [];
-  const gone: JsonObject[] = [];
-  for (const [before, after] of pairsByKey(old, value, mergeKey)) {
-    if (before && after) {
-      const inner = objectDifference(before, after, items, options, schema.patchStrategies.includes('retainKeys'));
-      if (Object.keys(inner).length) changed.push({ ...inner, [mergeKey]: after[mergeKey] });
-    } else if (after) {
-      if (!options.ignoreChanges) changed.push(deepCopy(after));
-    } else if (before && !options.ignoreDeletions) gone.push({ [mergeKey]: before[mergeKey], [patchDirective]: 'delete' });
+  const fields: JsonObject = {};
+  let entries = wanted;
+  let removes = false;
+  if (!mergeKey) {
+    const dropped = applied.filter((value) => !wanted.includes(value));
+    entries = wanted.filter((value) => !live.includes(value));
+    removes = dropped.length > 0;
+    if (removes) fields[`$deleteFromPrimitiveList/${name}`] = dropped;
+  } else if (applied.length > 0 || live.length > 0) {
+    const items = itemFragments(applied, wanted, live, schema);
+    entries = items.map((item) => item.fields);
+    removes = items.some((item) => item.removes);
   }
-  changed.sort((a, b) => positionOf(value, a, mergeKey) - positionOf(value, b, mergeKey));
-  const list = [...changed, ...gone];
-  if (list.length) patch[key] = list;
-  if (list.length || (!options.ignoreChanges && !isOrderSame(old, value, mergeKey)))
-    patch[setOrder + key] = value.map((item) => ({ [mergeKey]: item[mergeKey] }));
+  if (entries.length > 0 || !Array.isArray(versions.live)) fields[name] = entries;
+  const orderOf = (list: unknown[]): unknown[] => (mergeKey ? list.map((item) => ({ [mergeKey]: asObject(item)[mergeKey] })) : list);
+  const changesLive = live.length > 0 && (entries.length > 0 || !deepEqual(orderOf(live), orderOf(wanted)));
+  if (removes || changesLive) fields[`$setElementOrder/${name}`] = orderOf(wanted);
+  return { fields, removes };
 }
 
-/** Elements with the text of their key, sorted by it; of equal ones the last comes first, as Go's sort leaves them. */
-function sortedByKey(list: readonly JsonObject[], mergeKey: string): { key: string; item: JsonObject }[] {
-  return list
-    .map((item) => {
-      requireKey(item, mergeKey);
-      return { key: String(item[mergeKey]), item };
-    })
-    .reverse()
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-}
-
-/**
- * The elements of two lists that are compared with each other. A key may be there more than once (a port as UDP and as TCP): then the last
- * ones belong together, the ones before them, and so on, so that a list in which nothing changed has no difference.
- */
-function* pairsByKey(
-  old: readonly JsonObject[],
-  value: readonly JsonObject[],
-  mergeKey: string,
-): Generator<readonly [JsonObject | undefined, JsonObject | undefined]> {
-  const [before, after] = [sortedByKey(old, mergeKey), sortedByKey(value, mergeKey)];
-  let [left, right] = [0, 0];
-  while (left < before.length || right < after.length) {
-    const [mine, theirs] = [before[left], after[right]];
-    const takesOld = mine !== undefined && (theirs === undefined || mine.key <= theirs.key);
-    const takesNew = theirs !== undefined && (mine === undefined || theirs.key <= mine.key);
-    yield [takesOld ? mine.item : undefined, takesNew ? theirs.item : undefined];
-    if (takesOld) left++;
-    if (takesNew) right++;
+/** Items can share a key, as port 53 does for TCP and UDP. They're paired from the end, so each group lists its last item first. */
+function groupByKey(list: readonly unknown[], mergeKey: string): Map<string, JsonObject[]> {
+  const groups = new Map<string, JsonObject[]>();
+  for (const item of list.map(asObject)) {
+    requireKey(item, mergeKey);
+    const key = String(item[mergeKey]);
+    groups.set(key, [item, ...(groups.get(key) ?? [])]);
   }
+  return groups;
 }
 
-/** Whether two lists hold elements of the same keys in the same order. */
-function isOrderSame(old: readonly JsonObject[], value: readonly JsonObject[], mergeKey: string): boolean {
-  return old.length === value.length && old.every((item, index) => item[mergeKey] === value[index]?.[mergeKey]);
-}
-
-/** Two patches in one: lists of elements are joined by key, everything else of the second goes over the first. */
-function combined(first: JsonObject, second: JsonObject, schema: FieldSchema): JsonObject {
-  const result: JsonObject = { ...first };
-  for (const [key, value] of Object.entries(second)) {
-    const old = result[key];
-    const field = schema.field(key) ?? untypedSchema;
-    if (isObject(old) && isObject(value)) result[key] = combined(old, value, field);
-    else if (Array.isArray(old) && Array.isArray(value) && !key.startsWith('$')) result[key] = combinedList(old, value, field);
-    else result[key] = value;
-  }
-  return result;
-}
-
-function combinedList(first: readonly unknown[], second: readonly unknown[], schema: FieldSchema): unknown[] {
-  if (!schema.mergeKey) return [...second, ...first.filter((item) => positionOf(second, item, '') < 0)];
-  const result = second.map((item) => {
-    const other = first[positionOf(first, item, schema.mergeKey)];
-    return isObject(other) && isObject(item) ? combined(other, item, schema.items ?? untypedSchema) : item;
+/** The entries for a list of objects: new and changed items, then deletions. */
+function itemFragments(applied: unknown[], wanted: unknown[], live: unknown[], schema: FieldSchema): Fragment[] {
+  const { mergeKey, items = untypedSchema, patchStrategies } = schema;
+  const [liveGroups, wantedGroups, appliedGroups] = [
+    groupByKey(live, mergeKey),
+    groupByKey(wanted, mergeKey),
+    groupByKey(applied, mergeKey),
+  ];
+  const paired = [...wantedGroups].flatMap(([key, group]) =>
+    group.map((item) => ({ applied: appliedGroups.get(key)?.shift(), wanted: item, live: liveGroups.get(key)?.shift() })),
+  );
+  // Without live items, the entries become the list, so they must keep their exact order.
+  if (live.length === 0) paired.sort((a, b) => wanted.indexOf(a.wanted) - wanted.indexOf(b.wanted));
+  const changes = paired.flatMap((item) => {
+    const change = objectFragment(item, items, patchStrategies);
+    return change ? { ...change, fields: { ...change.fields, [mergeKey]: item.wanted[mergeKey] } } : [];
   });
-  return [...result, ...first.filter((item) => positionOf(second, item, schema.mergeKey) < 0)];
+  const unpaired = [...appliedGroups.keys()].sort().flatMap((key) => appliedGroups.get(key)!);
+  return [...changes, ...unpaired.map((item) => ({ fields: { [mergeKey]: item[mergeKey], $patch: 'delete' }, removes: true }))];
+}
+
+/** The patch of `kubectl apply`, or {} if there's nothing to do. Throws a ListMergeError for a list item without its merge key. */
+export function createThreeWayStrategicPatch(
+  lastApplied: JsonObject,
+  wanted: JsonObject,
+  live: JsonObject,
+  schema: FieldSchema,
+): JsonObject {
+  return deepCopy(objectFragment({ applied: lastApplied, wanted, live }, schema, [])?.fields ?? {});
+}
+
+/** The strategic merge patch that turns `before` into `wanted`. */
+export function createTwoWayMergePatch(before: JsonObject, wanted: JsonObject, schema: FieldSchema): JsonObject {
+  return createThreeWayStrategicPatch(before, wanted, before, schema);
 }

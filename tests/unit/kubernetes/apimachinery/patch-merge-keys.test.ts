@@ -74,3 +74,11 @@ test('server-side apply tells ports by number and protocol', () => {
   expect((containerOf(withDefault) as { ports: object[] }).ports).toHaveLength(2);
   expect(containerOf(withDefault)).toMatchObject({ ports: [dns, { name: 'short', containerPort: 53 }] });
 });
+
+test('an item that only loses a field keeps its place in the patch', () => {
+  const old = deployment('x', dns);
+  const next = deployment('x', { containerPort: 53, protocol: 'UDP' }, metrics);
+  expect(containerOf(createThreeWayStrategicPatch(old, next, old, schema))).toMatchObject({
+    ports: [{ containerPort: 53, name: null }, metrics],
+  });
+});
