@@ -29,6 +29,12 @@ describe('the linearizability checker', () => {
     expect(checkLinearizable([put(7, 1, 2), failed], register).verdict).toBe('legal');
   });
 
+  it('decides a history with many unanswered writes without trying their combinations', () => {
+    const history = [...Array.from({ length: 40 }, (_, i) => put(i, 1)), get(3, 2, 3), get(20, 4, 5)];
+    expect(checkLinearizable(history, register, 10_000).verdict).toBe('legal');
+    expect(checkLinearizable([...history, get(3, 6, 7)], register, 10_000).verdict).toBe('illegal');
+  });
+
   it('does not pass what it had no time for', () => {
     const writes = Array.from({ length: 12 }, (_, i) => put(i, 1, 100));
     const history = [...writes, get(3, 101, 102), get(4, 103, 104)];

@@ -1,5 +1,7 @@
-// Decides whether a history of concurrent operations could have happened one at a time: Wing and Gong's search with
-// Lowe's memoisation, one independent search per key. Three verdicts: a search that was cut short is no pass.
+/**
+ * Checks that a history is linearizable: that its operations can be put in one sequence that a model accepts, in which none
+ * comes before an operation that had returned when it was called. Keys are independent, so each is checked alone.
+ */
 
 /** One operation: when it was called, when it returned (undefined: its outcome is not known), and what it did. */
 export interface Operation<Action> {
@@ -14,8 +16,6 @@ export interface Model<Action, State> {
   readonly initial: State;
   /** The state after the action, undefined if the action cannot have had its outcome in this state. */
   step(state: State, action: Action, isKnown: boolean): { readonly state: State } | undefined;
-  /** A number that equal states share. */
-  hash(state: State): number;
 }
 
 export type Verdict = 'legal' | 'illegal' | 'unknown';
@@ -30,6 +30,9 @@ export interface Judgement {
 
 /** Steps of one key's search before it gives up. */
 export const defaultStepLimit = 5_000_000;
+
+/** Prefixes remembered for one point of the search. Forgetting one only repeats work, and the limit keeps a step cheap. */
+const RIVALS_MAX = 256;
 
 /** Judges a history key by key. */
 export function checkLinearizable<Action, State>(
@@ -46,143 +49,108 @@ export function checkLinearizable<Action, State>(
   let steps = 0;
   let unknown: string | undefined;
   for (const [key, list] of byKey) {
-    const search = new Search(list, model, stepLimit);
-    const verdict = search.run();
-    steps += search.steps;
+    const { verdict, steps: taken } = findSequence(list, model, stepLimit);
+    steps += taken;
     if (verdict === 'illegal') return { verdict, key, steps };
     if (verdict === 'unknown') unknown = key;
   }
   return { verdict: unknown === undefined ? 'legal' : 'unknown', key: unknown, steps };
 }
 
-/** A call or a return in the doubly linked list of events that are not linearized yet. */
-interface Event<Action> {
-  readonly operation: number;
-  readonly action: Action;
-  readonly isKnown: boolean;
-  /** The return that belongs to a call; undefined for a return. */
-  matching: Event<Action> | undefined;
-  previous: Event<Action> | undefined;
-  next: Event<Action> | undefined;
+/** The start of a sequence, reduced to what matters for continuing it. Answered operations are numbered in the order of their returns. */
+interface Prefix<State> {
+  readonly state: State;
+  /** The first answered operation that it lacks. Whatever comes next must have been called by the time that one returned. */
+  readonly due: number;
+  /** Bit N is set if it holds the answered operation `due + N`. */
+  readonly ahead: bigint;
+  /** Bit N is set if it holds the unanswered operation N. */
+  readonly spent: bigint;
 }
 
-class Search<Action, State> {
-  readonly #model: Model<Action, State>;
-  readonly #limit: number;
-  /** Sentinel before the first event. */
-  readonly #head: Event<Action>;
-  /** Operations with a known outcome that are not linearized; at 0 the history is legal. */
-  #knownLeft = 0;
-  /** Which operations are linearized, and a hash of that set. */
-  readonly #bits: Uint32Array;
-  #bitsHash = 0;
-  /** Sets and states seen before, by hash: from them the search fails. */
-  readonly #seen = new Map<number, { bits: Uint32Array; state: State }[]>();
-  steps = 0;
+/** The search tries other orders of about this many answered operations before it spends an unanswered one. */
+const SPARE_COST = 6;
 
-  constructor(operations: readonly Operation<Action>[], model: Model<Action, State>, limit: number) {
-    this.#model = model;
-    this.#limit = limit;
-    this.#bits = new Uint32Array(Math.ceil(operations.length / 32));
-    this.#head = { operation: -1, action: undefined as Action, isKnown: false, matching: undefined, previous: undefined, next: undefined };
-    const timed: { time: number; isReturn: boolean; event: Event<Action> }[] = [];
-    operations.forEach(({ call, ret, action }, operation) => {
-      const isKnown = ret !== undefined;
-      const blank = { operation, action, isKnown, matching: undefined, previous: undefined, next: undefined };
-      const back: Event<Action> = { ...blank };
-      timed.push({ time: call, isReturn: false, event: { ...blank, matching: back } });
-      timed.push({ time: ret ?? Number.POSITIVE_INFINITY, isReturn: true, event: back });
-      if (isKnown) this.#knownLeft++;
-    });
-    // At the same instant calls come first: such operations overlap, which allows more and blames nobody wrongly.
-    timed.sort((a, b) => (a.time === b.time ? Number(a.isReturn) - Number(b.isReturn) : a.time - b.time));
-    let last = this.#head;
-    for (const { event } of timed) {
-      last.next = event;
-      event.previous = last;
-      last = event;
-    }
+/** Pops the item with the highest rank, and among those the newest. */
+class RankedStack<T> {
+  readonly #ranks: (T[] | undefined)[] = [];
+
+  push(item: T, rank: number): void {
+    (this.#ranks[rank] ??= []).push(item);
   }
 
-  run(): Verdict {
-    const path: { call: Event<Action>; state: State }[] = [];
-    let { state }: { state: State } = { state: this.#model.initial };
-    let event = this.#head.next;
-    // What is left at the end has no known outcome, and may never have happened.
-    while (this.#knownLeft > 0) {
-      if (++this.steps > this.#limit) return 'unknown';
-      if (event === undefined) throw new Error('a return is missing from the list of events');
-      if (event.matching === undefined) {
-        // A return whose call is not linearized: some choice before was wrong.
-        const choice = path.pop();
-        if (choice === undefined) return 'illegal';
-        state = choice.state;
-        this.#unlift(choice.call);
-        event = choice.call.next;
-        continue;
+  pop(): T | undefined {
+    while (this.#ranks.length > 0 && !this.#ranks.at(-1)?.length) this.#ranks.pop();
+    return this.#ranks.at(-1)?.pop();
+  }
+}
+
+const bit = (index: number): bigint => 1n << BigInt(index);
+
+function withAnswered<State>({ due, ahead, spent }: Prefix<State>, index: number, state: State): Prefix<State> {
+  for (ahead |= bit(index - due); ahead & 1n; ahead >>= 1n) due++;
+  return { state, due, ahead, spent };
+}
+
+/** For each answered operation, lists those that are in flight when it returns, from the last to return down to itself. */
+function inFlightAtReturns(answered: readonly Operation<unknown>[]): number[][] {
+  const lists = answered.map((): number[] => []);
+  for (let index = answered.length - 1; index >= 0; index--)
+    for (let at = index; at >= 0 && answered[at]!.ret! >= answered[index]!.call; at--) lists[at]!.push(index);
+  return lists;
+}
+
+/**
+ * Extends the prefix that got furthest, and counts each call of the model as a step. Unanswered operations are optional and never
+ * expire, so they work like spare moves: the search spends them reluctantly, and it skips a prefix if it has reached the same point
+ * with a subset of them. That keeps it from trying every combination of the writes that a fault left open.
+ */
+function findSequence<Action, State>(
+  operations: readonly Operation<Action>[],
+  model: Model<Action, State>,
+  stepLimit: number,
+): Omit<Judgement, 'key'> {
+  const answered = operations.filter(({ ret }) => ret !== undefined).sort((a, b) => a.ret! - b.ret!);
+  const unanswered = operations.filter(({ ret }) => ret === undefined).sort((a, b) => a.call - b.call);
+  const inFlight = inFlightAtReturns(answered);
+  const reached = new Map<State, Map<string, Prefix<State>[]>>();
+  // `spares` is the length of the run of unanswered operations that a task builds. With 0, it appends an answered one.
+  const tasks = new RankedStack<{ prefix: Prefix<State>; spares: number }>();
+  const offer = (prefix: Prefix<State>, spares = 0): void => {
+    const points = reached.get(prefix.state) ?? new Map<string, Prefix<State>[]>();
+    const point = `${prefix.due} ${prefix.ahead.toString(32)}`;
+    const rivals = points.get(point) ?? [];
+    // Unlike Object.is, a Map treats 0 and -0 as one key.
+    if (rivals.some(({ state, spent }) => (spent & prefix.spent) === spent && Object.is(state, prefix.state))) return;
+    reached.set(prefix.state, points.set(point, [prefix, ...rivals.slice(0, RIVALS_MAX - 1)]));
+    tasks.push({ prefix, spares: spares + 1 }, Math.max(0, prefix.due - SPARE_COST * (spares + 1)));
+    tasks.push({ prefix, spares: 0 }, prefix.due);
+  };
+  let steps = 0;
+  offer({ state: model.initial, due: 0, ahead: 0n, spent: 0n });
+  for (let task = tasks.pop(); task; task = tasks.pop()) {
+    const { prefix, spares } = task;
+    const { state, due, ahead, spent } = prefix;
+    if (due === answered.length) return { verdict: 'legal', steps };
+    if (spares > 0) {
+      for (const [index, { call, action }] of unanswered.entries()) {
+        if (call > answered[due]!.ret!) break;
+        if (spent & bit(index)) continue;
+        steps++;
+        const next = model.step(state, action, false);
+        if (next && !Object.is(next.state, state)) offer({ state: next.state, due, ahead, spent: spent | bit(index) }, spares);
       }
-      const outcome = this.#model.step(state, event.action, event.isKnown);
-      if (outcome !== undefined && this.#isNew(event.operation, outcome.state)) {
-        path.push({ call: event, state });
-        state = outcome.state;
-        this.#lift(event);
-        event = this.#head.next;
-      } else {
-        event = event.next;
+    } else {
+      for (const index of inFlight[due]!) {
+        if (ahead & bit(index - due)) continue;
+        steps++;
+        const next = model.step(state, answered[index]!.action, true);
+        if (next) offer(withAnswered(prefix, index, next.state));
       }
     }
-    return 'legal';
+    if (steps > stepLimit) return { verdict: 'unknown', steps };
   }
-
-  #flip(operation: number): void {
-    this.#bits[operation >>> 5]! ^= 1 << (operation & 31);
-    this.#bitsHash ^= Math.imul(operation + 1, 0x9e3779b1) ^ (Math.imul(operation + 7, 0x85ebca77) >>> 7);
-  }
-
-  /** Whether the set with this operation added, and that state, were not tried before; remembers them. */
-  #isNew(operation: number, state: State): boolean {
-    this.#flip(operation);
-    const hash = (this.#bitsHash ^ Math.imul(this.#model.hash(state), 0xc2b2ae3d)) | 0;
-    let bucket = this.#seen.get(hash);
-    if (bucket === undefined) {
-      bucket = [];
-      this.#seen.set(hash, bucket);
-    }
-    const isKnown = bucket.some((one) => Object.is(one.state, state) && sameBits(one.bits, this.#bits));
-    if (!isKnown) bucket.push({ bits: this.#bits.slice(), state });
-    this.#flip(operation);
-    return !isKnown;
-  }
-
-  #lift(call: Event<Action>): void {
-    unlink(call);
-    unlink(call.matching!);
-    this.#flip(call.operation);
-    if (call.isKnown) this.#knownLeft--;
-  }
-
-  #unlift(call: Event<Action>): void {
-    relink(call.matching!);
-    relink(call);
-    this.#flip(call.operation);
-    if (call.isKnown) this.#knownLeft++;
-  }
-}
-
-function unlink<Action>(event: Event<Action>): void {
-  event.previous!.next = event.next;
-  if (event.next !== undefined) event.next.previous = event.previous;
-}
-
-/** Undoes unlink; the event still knows its neighbours, since events come back in reverse order. */
-function relink<Action>(event: Event<Action>): void {
-  event.previous!.next = event;
-  if (event.next !== undefined) event.next.previous = event;
-}
-
-function sameBits(a: Uint32Array, b: Uint32Array): boolean {
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
+  return { verdict: 'illegal', steps };
 }
 
 /** A value of a register; null before the first write. */
@@ -203,11 +171,5 @@ export const register: Model<RegisterAction, RegisterValue> = {
     const holds = Object.is(state, action.expect);
     if (isKnown && holds !== action.isDone) return undefined;
     return { state: holds ? action.value : state };
-  },
-  hash(state) {
-    if (typeof state === 'number') return state | 0;
-    let hash = state === null ? 1 : 2;
-    for (let i = 0; i < (state?.length ?? 0); i++) hash = (Math.imul(hash, 31) + state!.charCodeAt(i)) | 0;
-    return hash;
   },
 };
