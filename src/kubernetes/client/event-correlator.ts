@@ -1,6 +1,6 @@
 /**
- * What becomes of an event before it is sent (client-go record.EventCorrelator): too many from one source about one object
- * are dropped, many alike are combined, the same again only counts up.
+ * Keeps a component from flooding the API server with Events. A repeat raises the count of the first Event, many similar
+ * messages are combined into one Event, and each object has a rate limit per event type.
  */
 import type { Event } from '#api';
 import type { Clock, Checkpoint } from '#host';
@@ -19,97 +19,96 @@ export interface EventCorrelator {
   written(event: Event): void;
 }
 
-const MAX_REMEMBERED = 4096;
-const MAX_SIMILAR = 10;
-const SIMILAR_WINDOW_MS = 600_000;
-const SPAM_BURST = 25;
-const SPAM_PER_SECOND = 1 / 300;
-
 /** A resumed process finds everything as it was, and would report it once more. It drops repeated events for this long. */
 export const RESUME_QUIET_MS = 1_000;
 
-interface KnownEvent {
-  count: number;
-  firstTimestamp: string | undefined;
-  name: string;
-  resourceVersion: string | undefined;
+const BURST = 25;
+const REFILL_SECONDS = 300;
+const MESSAGES_TO_COMBINE = 10;
+const STREAK_GAP_MS = 10 * 60_000;
+const COMBINED_PREFIX = '(combined from similar events): ';
+const ENTRIES_MAX = 4096;
+
+/** The Event object that repeats are counted in. Snapshots store these under `tallyKey`, so both formats must stay readable. */
+interface Tally {
+  readonly count: number;
+  readonly firstTimestamp: Event['firstTimestamp'];
+  readonly name: string;
+  readonly resourceVersion: string | undefined;
 }
 
-const sourceAndObject = (event: Event): string => {
-  const object = event.involvedObject;
-  return [event.source?.component, event.source?.host, object.kind, object.namespace, object.name, object.uid, object.apiVersion].join(
+/** The distinct messages of similar events that came without a long gap. */
+interface Streak {
+  readonly messages: readonly Event['message'][];
+  readonly lastMs: number;
+}
+
+function keyOf({ source, involvedObject: object }: Event, ...details: (string | undefined)[]): string {
+  return [source?.component, source?.host, object.kind, object.namespace, object.name, object.uid, object.apiVersion, ...details].join(
     '\n',
   );
-};
-const aggregateKey = (event: Event): string =>
-  [sourceAndObject(event), event.type, event.reason, event.reportingComponent, event.reportingInstance].join('\n');
-const eventKey = (event: Event): string =>
-  [sourceAndObject(event), event.involvedObject.fieldPath, event.type, event.reason, event.message].join('\n');
-
-/** Puts into a map that forgets its oldest entries beyond MAX_REMEMBERED. */
-function remember<V>(map: Map<string, V>, key: string, value: V): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > MAX_REMEMBERED) map.delete(map.keys().next().value!);
 }
 
-/** A correlator that remembers nothing yet, or what it had in the checkpoint. */
-export function eventCorrelator(clock: Clock, checkpoint?: Checkpoint): EventCorrelator {
-  const buckets = new Map<string, TokenBucket>();
-  const similar = new Map<string, { messages: Set<string>; lastMs: number }>();
-  const known = checkpoint?.map<KnownEvent>('known') ?? new Map<string, KnownEvent>();
-  const resumed = new Set(known.values());
-  const quietUntilMs = clock.monotonicMs() + RESUME_QUIET_MS;
-  /** Combines the event with others of its kind once ten different messages came within ten minutes. */
-  const aggregate = (event: Event, nowMs: number): { event: Event; key: string } => {
-    const key = aggregateKey(event);
-    let group = similar.get(key);
-    if (!group || nowMs - group.lastMs > SIMILAR_WINDOW_MS) group = { messages: new Set(), lastMs: nowMs };
-    group.messages.add(event.message ?? '');
-    group.lastMs = nowMs;
-    remember(similar, key, group);
-    if (group.messages.size < MAX_SIMILAR) return { event, key: eventKey(event) };
-    const oldest = group.messages.values().next().value!;
-    if (group.messages.size > MAX_SIMILAR) group.messages.delete(oldest);
-    return { event: { ...event, message: `(combined from similar events): ${event.message}` }, key };
-  };
+const streakKey = (event: Event): string => keyOf(event, event.type, event.reason, event.reportingComponent, event.reportingInstance);
+
+/** All combined events of a streak share one tally, whatever their messages are. */
+const tallyKey = (event: Event): string =>
+  event.message?.startsWith(COMBINED_PREFIX)
+    ? streakKey(event)
+    : keyOf(event, event.involvedObject.fieldPath, event.type, event.reason, event.message);
+
+/** Replaces an entry and returns the new value. A full map forgets the entry that was replaced longest ago. */
+function renew<T>(map: Map<string, T>, key: string, next: (previous: T | undefined) => T): T {
+  const value = next(map.get(key));
+  map.delete(key);
+  if (map.set(key, value).size > ENTRIES_MAX) map.delete(map.keys().next().value!);
+  return value;
+}
+
+function extendedStreak(streak: Streak | undefined, { message }: Event, nowMs: number): Streak {
+  const messages = streak && nowMs - streak.lastMs <= STREAK_GAP_MS ? streak.messages : [];
+  const grows = messages.length < MESSAGES_TO_COMBINE && !messages.includes(message);
+  return { messages: grows ? [...messages, message] : messages, lastMs: nowMs };
+}
+
+function raisedTally(tally: Tally | undefined, { count = 1, firstTimestamp, metadata }: Event): Tally {
+  return tally ? { ...tally, count: tally.count + 1 } : { count, firstTimestamp, name: metadata.name, resourceVersion: undefined };
+}
+
+function repeatOf(event: Event, { count, firstTimestamp, name, resourceVersion }: Tally): Correlation {
+  const metadata = { ...event.metadata, name, ...(resourceVersion && { resourceVersion }) };
   return {
-    correlate(original) {
+    action: 'patch',
+    event: { ...event, metadata, count, ...(firstTimestamp && { firstTimestamp }) },
+    patch: { count, lastTimestamp: event.lastTimestamp, message: event.message },
+  };
+}
+
+/** With a checkpoint, the counts survive a snapshot. Streaks and rate limits start over. */
+export function eventCorrelator(clock: Clock, checkpoint?: Checkpoint): EventCorrelator {
+  const tallies = checkpoint?.map<Tally>('known') ?? new Map<string, Tally>();
+  const streaks = new Map<string, Streak>();
+  const allowances = new Map<string, TokenBucket>();
+  const restored = new Set(tallies.keys());
+  const quietUntilMs = clock.monotonicMs() + RESUME_QUIET_MS;
+  return {
+    correlate(reported) {
       const nowMs = clock.monotonicMs();
-      const { event, key } = aggregate(original, nowMs);
-      // As in newer client-go, the type counts too: a warning still gets through after hundreds of SuccessfulCreate events.
-      const source = `${sourceAndObject(event)}\n${event.type}`;
-      const bucket = buckets.get(source) ?? tokenBucket(SPAM_PER_SECOND, SPAM_BURST);
-      remember(buckets, source, bucket);
-      const last = known.get(key);
-      if (nowMs >= quietUntilMs) resumed.clear();
-      if (last && resumed.has(last)) return { action: 'drop' };
-      const correlation: Correlation = last ? counted(event, last) : { action: 'create', event };
-      const sent = correlation.action === 'drop' ? event : correlation.event;
-      remember(known, key, {
-        count: sent.count ?? 1,
-        firstTimestamp: sent.firstTimestamp as string | undefined,
-        name: sent.metadata.name,
-        resourceVersion: sent.metadata.resourceVersion,
-      });
-      return bucket.maybeTake(nowMs) ? correlation : { action: 'drop' };
+      const { messages } = renew(streaks, streakKey(reported), (streak) => extendedStreak(streak, reported, nowMs));
+      const event = messages.length < MESSAGES_TO_COMBINE ? reported : { ...reported, message: COMBINED_PREFIX + (reported.message ?? '') };
+      const key = tallyKey(event);
+      if (nowMs < quietUntilMs && restored.has(key)) return { action: 'drop' };
+      const isRepeat = tallies.has(key);
+      // An event over the rate limit still counts, so the next one that's sent has the true total.
+      const tally = renew(tallies, key, (previous) => raisedTally(previous, event));
+      const allowance = renew(allowances, keyOf(event, event.type), (bucket) => bucket ?? tokenBucket(1 / REFILL_SECONDS, BURST));
+      if (!allowance.maybeTake(nowMs)) return { action: 'drop' };
+      return isRepeat ? repeatOf(event, tally) : { action: 'create', event };
     },
     written(event) {
-      for (const key of [eventKey(event), aggregateKey(event)]) {
-        const last = known.get(key);
-        if (last) remember(known, key, { ...last, name: event.metadata.name, resourceVersion: event.metadata.resourceVersion });
-      }
+      const key = tallyKey(event);
+      const tally = tallies.get(key);
+      if (tally) tallies.set(key, { ...tally, name: event.metadata.name, resourceVersion: event.metadata.resourceVersion });
     },
   };
-}
-
-function counted(event: Event, last: KnownEvent): Correlation {
-  const count = last.count + 1;
-  const merged = {
-    ...event,
-    metadata: { ...event.metadata, name: last.name, resourceVersion: last.resourceVersion },
-    count,
-    firstTimestamp: last.firstTimestamp,
-  } as Event;
-  return { action: 'patch', event: merged, patch: { count, lastTimestamp: event.lastTimestamp, message: event.message } };
 }
