@@ -144,39 +144,26 @@ const willRestart = (pod: Pod, container: Container, { state, lastState }: Conta
   restartsAfter(pod, container, (state?.terminated ?? lastState!.terminated!).exitCode) ||
   (!state?.terminated && restartPolicyOf(pod, container) !== 'Never');
 
-/** Returns the phase that the containers suggest. The pod's machine decides which phase is reported. */
+/** The phase that a pod would have with only this app container. */
+function phaseAlone(pod: Pod, container: Container, status: ContainerStatus): PodPhase {
+  const { running, terminated: exit } = status.state ?? {};
+  if (!running && !exit && !status.lastState?.terminated) return 'Pending';
+  if (running || willRestart(pod, container, status)) return 'Running';
+  return exit?.exitCode === 0 ? 'Succeeded' : 'Failed';
+}
+
+/** A pod is in the first of these phases that any of its app containers is in. */
+const PHASE_PRECEDENCE: readonly PodPhase[] = ['Pending', 'Running', 'Failed', 'Succeeded'];
+
+/** The phase that follows from the containers' states. Sidecars don't affect it. */
 export function suggestedPhase(pod: Pod, { inits, statuses }: ContainerStatuses): PodPhase {
-  const spec = pod.spec!;
-  let pendingInit = 0;
-  let failedInit = 0;
-  for (const [at, status] of inits.entries()) {
-    const container = spec.initContainers![at]!;
-    if (isRestartable(container)) {
-      if (!status.started) pendingInit++;
-    } else if (status.state?.terminated) {
-      const { exitCode } = status.state.terminated;
-      if (exitCode !== 0 && !restartsAfter(pod, container, exitCode)) failedInit++;
-      else if (exitCode !== 0) pendingInit++;
-    } else if (status.state?.waiting && status.lastState?.terminated?.exitCode === 0) continue;
-    else pendingInit++;
-  }
-  let [waiting, running, stopped, succeeded] = [0, 0, 0, 0];
-  for (const status of statuses) {
-    if (status.state?.running) running++;
-    else if (status.state?.terminated) {
-      stopped++;
-      if (status.state.terminated.exitCode === 0) succeeded++;
-    } else if (status.lastState?.terminated) stopped++;
-    else waiting++;
-  }
-  if (failedInit > 0) return 'Failed';
-  const started = running + stopped > 0;
-  if (pendingInit > 0 && !started) return 'Pending';
-  if (waiting > 0) return 'Pending';
-  if (running > 0) return 'Running';
-  if (stopped === 0) return 'Pending';
-  if (statuses.some((status, at) => willRestart(pod, spec.containers[at]!, status))) return 'Running';
-  return stopped === succeeded ? 'Succeeded' : 'Failed';
+  const hasInitFailed = pod.spec?.initContainers?.some((container, at) => {
+    const exitCode = inits[at]?.state?.terminated?.exitCode ?? 0;
+    return exitCode !== 0 && !isRestartable(container) && !restartsAfter(pod, container, exitCode);
+  });
+  if (hasInitFailed) return 'Failed';
+  const phases = statuses.map((status, at) => phaseAlone(pod, pod.spec!.containers[at]!, status));
+  return PHASE_PRECEDENCE.find((phase) => phases.includes(phase)) ?? 'Pending';
 }
 
 const nameList = (names: readonly string[]): string => `[${names.join(' ')}]`;

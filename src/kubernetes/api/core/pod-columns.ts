@@ -1,109 +1,81 @@
-// What `kubectl get pods` shows, by the rules of the server's pod printer (printers/internalversion printPod).
-import { isConditionTrue, maybeParseTime, type TableRowCondition } from '#apimachinery';
+// What `kubectl get pods` shows.
+import { findCondition, isConditionTrue, maybeParseTime, type TableRowCondition } from '#apimachinery';
 import { humanDuration } from '#stdlib';
 import type { Column } from '../kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
-import type { ContainerStatus, Pod } from '../types.ts';
+import type { Container, ContainerStatus, Pod } from '../types.ts';
 
-/** READY, STATUS and RESTARTS of a pod. */
-export interface PodSummary {
-  readyContainers: number;
-  totalContainers: number;
-  /** STATUS: Running, Init:0/1, CrashLoopBackOff, Terminating … */
-  reason: string;
-  restarts: number;
-  /** When a container ended last, milliseconds; undefined if none did. */
-  lastRestartMs: number | undefined;
+/** The container statuses that a pod's row describes. */
+interface Shown {
+  /** The init container that the pod is waiting for. */
+  readonly blocker: ContainerStatus | undefined;
+  readonly isInitializing: boolean;
+  /** The init containers up to and including the blocker. */
+  readonly inits: readonly ContainerStatus[];
+  readonly sidecars: readonly ContainerStatus[];
+  /** Empty while the pod is initializing. */
+  readonly apps: readonly ContainerStatus[];
 }
 
-interface Restarts {
-  count: number;
-  lastMs: number | undefined;
+const sidecarsOf = (pod: Pod): Container[] => pod.spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
+const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
+
+function shownOf(pod: Pod): Shown {
+  const all = pod.status?.initContainerStatuses ?? [];
+  const isSidecar = (status: ContainerStatus): boolean => sidecarsOf(pod).some(({ name }) => name === status.name);
+  const blocker = all.find((status) => !hasSucceeded(status) && !(status.started && isSidecar(status)));
+  const inits = blocker ? all.slice(0, all.indexOf(blocker) + 1) : all;
+  const isInitializing = blocker !== undefined && !isConditionTrue(pod.status?.conditions, 'Initialized');
+  const apps = isInitializing ? [] : (pod.status?.containerStatuses ?? []);
+  return { blocker, isInitializing, inits, sidecars: inits.filter(isSidecar), apps };
 }
 
-function addRestarts(sum: Restarts, status: ContainerStatus): void {
-  sum.count += status.restartCount;
-  const ended = maybeParseTime(status.lastState?.terminated?.finishedAt);
-  if (ended !== undefined && (sum.lastMs === undefined || ended > sum.lastMs)) sum.lastMs = ended;
+function exitText({ state }: ContainerStatus): string | undefined {
+  const exit = state?.terminated;
+  return exit && (exit.reason || (exit.signal ? `Signal:${exit.signal}` : `ExitCode:${exit.exitCode}`));
 }
 
-function terminatedReason(terminated: { reason?: string; signal?: number; exitCode: number }): string {
-  if (terminated.reason) return terminated.reason;
-  return terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`;
+const whyNotRunning = (status: ContainerStatus): string | undefined => status.state?.waiting?.reason || exitText(status);
+const isServing = (status: ContainerStatus): boolean => status.ready && Boolean(status.state?.running) && !whyNotRunning(status);
+
+function readyCell(pod: Pod): string {
+  const { sidecars, apps } = shownOf(pod);
+  const readySidecars = sidecars.filter((status) => status.started && status.ready && !hasSucceeded(status));
+  return `${apps.filter(isServing).length + readySidecars.length}/${(pod.spec?.containers?.length ?? 0) + sidecarsOf(pod).length}`;
 }
 
-interface InitProgress {
-  /** The reason of the first init container that is not done; undefined when all are. */
-  reason: string | undefined;
-  ready: number;
-  all: Restarts;
-  sidecars: Restarts;
+function deletionText({ metadata, status }: Pod): string | undefined {
+  if (!metadata.deletionTimestamp) return undefined;
+  if (status?.reason === 'NodeLost') return 'Unknown';
+  return status?.phase === 'Succeeded' || status?.phase === 'Failed' ? undefined : 'Terminating';
 }
 
-function initProgress(pod: Pod): InitProgress {
-  const progress: InitProgress = {
-    reason: undefined,
-    ready: 0,
-    all: { count: 0, lastMs: undefined },
-    sidecars: { count: 0, lastMs: undefined },
-  };
-  const specs = pod.spec?.initContainers ?? [];
-  for (const [index, status] of (pod.status?.initContainerStatuses ?? []).entries()) {
-    const isSidecar = specs.find((spec) => spec.name === status.name)?.restartPolicy === 'Always';
-    addRestarts(progress.all, status);
-    if (isSidecar) addRestarts(progress.sidecars, status);
-    const { terminated, waiting } = status.state ?? {};
-    if (terminated?.exitCode === 0) continue;
-    if (isSidecar && status.started) {
-      if (status.ready) progress.ready++;
-      continue;
-    }
-    if (terminated) progress.reason = `Init:${terminatedReason(terminated)}`;
-    else if (waiting?.reason && waiting.reason !== 'PodInitializing') progress.reason = `Init:${waiting.reason}`;
-    else progress.reason = `Init:${index}/${specs.length}`;
-    break;
-  }
-  return progress;
+function initText(pod: Pod, { blocker, inits }: Shown): string | undefined {
+  if (!blocker) return undefined;
+  const waiting = blocker.state?.waiting?.reason;
+  const position = `${inits.length - 1}/${pod.spec?.initContainers?.length ?? 0}`;
+  return `Init:${exitText(blocker) ?? (waiting && waiting !== 'PodInitializing' ? waiting : position)}`;
 }
 
-function reasonBeforeContainers(pod: Pod): string {
-  const scheduled = pod.status?.conditions?.find((condition) => condition.type === 'PodScheduled');
-  if (scheduled?.reason === 'SchedulingGated') return 'SchedulingGated';
-  return pod.status?.reason || pod.status?.phase || '';
+function phaseText({ status }: Pod): string {
+  const isGated = findCondition(status?.conditions, 'PodScheduled')?.reason === 'SchedulingGated';
+  return isGated ? 'SchedulingGated' : status?.reason || status?.phase || '';
 }
 
-/** READY, STATUS and RESTARTS of a pod as the server's printer counts them. */
-function podSummary(pod: Pod): PodSummary {
-  const init = initProgress(pod);
-  const sidecars = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always').length;
-  let reason = init.reason ?? reasonBeforeContainers(pod);
-  let readyContainers = init.ready;
-  let restarts = init.all;
-  if (init.reason === undefined || isConditionTrue(pod.status?.conditions, 'Initialized')) {
-    restarts = { ...init.sidecars };
-    let hasRunning = false;
-    for (const status of [...(pod.status?.containerStatuses ?? [])].reverse()) {
-      addRestarts(restarts, status);
-      const { waiting, terminated, running } = status.state ?? {};
-      if (waiting?.reason) reason = waiting.reason;
-      else if (terminated) reason = terminatedReason(terminated);
-      else if (status.ready && running) {
-        hasRunning = true;
-        readyContainers++;
-      }
-    }
-    if (reason === 'Completed' && hasRunning) reason = isConditionTrue(pod.status?.conditions, 'Ready') ? 'Running' : 'NotReady';
-  }
-  const phase = pod.status?.phase;
-  if (pod.metadata.deletionTimestamp && pod.status?.reason === 'NodeLost') reason = 'Unknown';
-  else if (pod.metadata.deletionTimestamp && phase !== 'Succeeded' && phase !== 'Failed') reason = 'Terminating';
-  const totalContainers = (pod.spec?.containers.length ?? 0) + sidecars;
-  return { readyContainers, totalContainers, reason, restarts: restarts.count, lastRestartMs: restarts.lastMs };
+function statusCell(pod: Pod): string {
+  const shown = shownOf(pod);
+  const text = deletionText(pod) ?? shown.apps.map(whyNotRunning).find(Boolean) ?? initText(pod, shown) ?? phaseText(pod);
+  if (text !== 'Completed' || !shown.apps.some(isServing)) return text;
+  // One container has completed, but the pod hasn't.
+  return isConditionTrue(pod.status?.conditions, 'Ready') ? 'Running' : 'NotReady';
 }
 
 function restartsCell(pod: Pod, nowMs: number): string {
-  const { restarts, lastRestartMs } = podSummary(pod);
-  return restarts && lastRestartMs !== undefined ? `${restarts} (${humanDuration(nowMs - lastRestartMs)} ago)` : String(restarts);
+  const { isInitializing, inits, sidecars, apps } = shownOf(pod);
+  const counted = isInitializing ? inits : [...sidecars, ...apps];
+  const total = counted.reduce((sum, { restartCount }) => sum + (restartCount ?? 0), 0);
+  const exitsMs = counted.flatMap(({ lastState }) => maybeParseTime(lastState?.terminated?.finishedAt) ?? []);
+  return total > 0 && exitsMs.length > 0 ? `${total} (${humanDuration(nowMs - Math.max(...exitsMs))} ago)` : String(total);
 }
 
 function readinessGatesCell(pod: Pod): string {
@@ -115,11 +87,8 @@ function readinessGatesCell(pod: Pod): string {
 /** The columns of pods. */
 export const podColumns: readonly Column<Pod>[] = [
   nameColumn(),
-  textColumn('Ready', 'Containers that are ready, of all.', (pod) => {
-    const { readyContainers, totalContainers } = podSummary(pod);
-    return `${readyContainers}/${totalContainers}`;
-  }),
-  textColumn('Status', 'State of the pod and its containers in one word.', (pod) => podSummary(pod).reason),
+  textColumn('Ready', 'Containers that are ready, of all.', readyCell),
+  textColumn('Status', 'State of the pod and its containers in one word.', statusCell),
   textColumn('Restarts', 'How often containers were restarted, and when last.', restartsCell),
   ageColumn(),
   textColumn('IP', 'Address of the pod.', (pod) => pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || '<none>', 1),
