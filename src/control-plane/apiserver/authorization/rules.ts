@@ -18,13 +18,25 @@ function pathMatches(urls: readonly string[] | undefined, path: string): boolean
   return urls.some((url) => url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.slice(0, -1))));
 }
 
+/** The parts of a request that a rule looks at. Without a name, only a rule for all names matches. */
+export type Access = { readonly verb: string } & (
+  | { readonly isResource: false; readonly path: string }
+  | {
+      readonly isResource: true;
+      readonly group: string;
+      readonly resource: string;
+      readonly subresource: string;
+      readonly name: string | undefined;
+    }
+);
+
 /** Whether a rule allows what is asked. */
-export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
+export function ruleAllows(rule: PolicyRule, attributes: Access): boolean {
   if (!has(rule.verbs, attributes.verb)) return false;
   if (!attributes.isResource) return pathMatches(rule.nonResourceURLs, attributes.path);
   if (!has(rule.apiGroups, attributes.group)) return false;
   if (!resourceMatches(rule.resources, attributes.resource, attributes.subresource)) return false;
-  return !rule.resourceNames?.length || rule.resourceNames.includes(attributes.name);
+  return !rule.resourceNames?.length || rule.resourceNames.some((name) => name === attributes.name);
 }
 
 /** Returns the parts in which a rule doesn't match. `ruleAllows` is the quick form, which stops at the first. */

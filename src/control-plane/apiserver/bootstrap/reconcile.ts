@@ -4,7 +4,7 @@
  */
 import type { ClusterRole, RoleBinding } from '#api';
 import { deepCopy, deepEqual, type KubeObject } from '#apimachinery';
-import { uncoveredRules } from '../authorization/escalation.ts';
+import { missingPermissions } from '../authorization/permissions.ts';
 import { AUTOUPDATE } from './policy.ts';
 
 type Policy = KubeObject & Pick<ClusterRole, 'rules' | 'aggregationRule'> & Partial<Pick<RoleBinding, 'subjects' | 'roleRef'>>;
@@ -15,7 +15,7 @@ export function completedPolicy(stored: Policy, wanted: Policy): Policy | undefi
   if (stored.metadata.annotations?.[AUTOUPDATE] === 'false' || stored.aggregationRule) return undefined;
   // The default subjects must not get a role that a user bound under the same name.
   if (!deepEqual(stored.roleRef, wanted.roleRef)) return undefined;
-  const rules = deepEqual(stored.rules, wanted.rules) ? [] : uncoveredRules(stored.rules ?? [], wanted.rules ?? []);
+  const rules = deepEqual(stored.rules, wanted.rules) ? [] : missingPermissions(stored.rules ?? [], wanted.rules ?? []);
   if (rules.length > 0) return deepCopy({ ...stored, rules: [...(stored.rules ?? []), ...rules] });
   const subjects = (wanted.subjects ?? []).filter((subject) => !stored.subjects?.some((each) => deepEqual(each, subject)));
   return subjects.length > 0 ? deepCopy({ ...stored, subjects: [...(stored.subjects ?? []), ...subjects] }) : undefined;
