@@ -6,8 +6,6 @@ import type { EtcdMember } from './member.ts';
 
 /** How often the revision compactor looks (etcd's revInterval). */
 const REVISION_CHECK_MS = 5 * 60_000;
-/** The periodic compactor notes revisions ten times within its retention. */
-const PERIODIC_PARTS = 10;
 const HOUR_MS = 3_600_000;
 
 function compact(member: EtcdMember, revision: number): void {
@@ -38,31 +36,30 @@ export function startAutoCompaction(member: EtcdMember, { mode, retention }: Etc
   });
 }
 
-/**
- * When the periodic compactor compacts, and to what: it notes the revision ten times within its period (an hour, where that is longer),
- * and compacts to the oldest note, first after the whole retention and then once in each period.
- */
-export function periodicCompaction(
-  retentionMs: number,
-  startedMs: number,
-): { readonly checkIntervalMs: number; check(revision: number, nowMs: number): number | undefined } {
+const CHECKS_PER_PERIOD = 10;
+
+interface PeriodicCompaction {
+  readonly checkIntervalMs: number;
+  /** Takes the current revision, and returns the revision to compact to if a compaction is due. */
+  check(revision: number, nowMs: number): number | undefined;
+}
+
+/** Keeps `retentionMs` of history. Revisions have no timestamps, so a ring buffer delays each sampled revision by that long. */
+export function periodicCompaction(retentionMs: number, startedMs: number): PeriodicCompaction {
   const periodMs = Math.min(retentionMs, HOUR_MS);
-  const checkIntervalMs = Math.max(1, periodMs / PERIODIC_PARTS);
-  const kept = Math.floor(retentionMs / checkIntervalMs) + 1;
-  const noted: number[] = [];
-  let waitMs = retentionMs;
-  let lastMs = startedMs;
-  let lastRevision = 0;
+  const checkIntervalMs = Math.max(1, periodMs / CHECKS_PER_PERIOD);
+  const slots = Math.floor(retentionMs / checkIntervalMs) + 1;
+  const ring: number[] = [];
+  let cursor = 0;
+  let next = { dueMs: startedMs + retentionMs, above: 0 };
   return {
     checkIntervalMs,
     check(revision, nowMs) {
-      noted.push(revision);
-      if (noted.length > kept) noted.shift();
-      const oldest = noted[0]!;
-      if (nowMs - lastMs < waitMs || oldest === lastRevision) return undefined;
-      waitMs = periodMs;
-      lastMs = nowMs;
-      lastRevision = oldest;
+      ring[cursor] = revision;
+      cursor = (cursor + 1) % slots;
+      const oldest = ring[cursor] ?? ring[0]!;
+      if (nowMs < next.dueMs || oldest <= next.above) return undefined;
+      next = { dueMs: nowMs + periodMs, above: oldest };
       return oldest;
     },
   };

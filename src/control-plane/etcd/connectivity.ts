@@ -1,5 +1,7 @@
-/** Who of the cluster is heard of, and what that says about a request that was not answered in time. */
-import type { Raft } from '#raft';
+/** What a member concludes from its peer connections: why a proposal timed out, and whether a membership change is safe. */
+import type { etcd } from '#contracts';
+import { NONE, type RaftId, type Raft } from '#raft';
+import { etcdError } from './errors.ts';
 import { raftIdOf, type Membership } from './membership.ts';
 import type { Transport } from './peer-transport.ts';
 
@@ -8,31 +10,53 @@ export interface Connected {
   readonly state: { readonly membership: Membership };
   readonly settings: { readonly memberId: string; readonly electionMs: number };
   readonly transport: Pick<Transport, 'activeSinceMs'>;
-  readonly raft: Pick<Raft, 'id' | 'leader'>;
+  readonly raft: Pick<Raft, 'leader'>;
 }
 
-/** Voters that decide: more than half. */
-function quorumOf(member: Connected): number {
-  return Math.floor(member.state.membership.voters().length / 2) + 1;
+/** A connection counts as stable once it has lasted this long. */
+const STABLE_MS = 5_000;
+
+const isMajority = (count: number, total: number): boolean => 2 * count > total;
+
+/** When the present connection to a peer began, or Infinity without one. A member has always been connected to itself. */
+function connectedAtMs({ settings, transport }: Connected, peer: RaftId): number {
+  return peer === raftIdOf(settings.memberId) ? -Infinity : (transport.activeSinceMs(peer) ?? Infinity);
 }
 
-/** Voters heard of without a pause since `sinceMs`, the member itself included. */
-export function connectedVoters(member: Connected, sinceMs: number): number {
-  const isConnected = (id: string): boolean =>
-    id === member.settings.memberId || (member.transport.activeSinceMs(raftIdOf(id)) ?? Infinity) <= sinceMs;
-  return member.state.membership.voters().filter(({ id }) => isConnected(id)).length;
+function countConnected(member: Connected, peers: readonly RaftId[], sinceMs: number): number {
+  return peers.filter((peer) => connectedAtMs(member, peer) <= sinceMs).length;
 }
 
-/** Why a request made at `sinceMs` may have got lost (etcd's parseProposeCtxErr). */
+const raftIdsOf = (members: readonly etcd.Member[]): RaftId[] => members.map(({ id }) => raftIdOf(id));
+
+/** The error for a proposal that was made at `sinceMs` and has timed out. */
 export function timeoutCause(
   member: Connected,
   sinceMs: number,
   leaderElectedMs: number,
 ): 'timeout' | 'timeoutLeaderFail' | 'timeoutConnectionLost' {
-  const previousLostMs = leaderElectedMs - 2 * member.settings.electionMs;
-  if (sinceMs > previousLostMs && sinceMs < leaderElectedMs) return 'timeoutLeaderFail';
-  const { leader, id } = member.raft;
-  if (leader === 0) return 'timeout';
-  if (leader === id) return connectedVoters(member, sinceMs) < quorumOf(member) ? 'timeoutConnectionLost' : 'timeout';
-  return (member.transport.activeSinceMs(leader) ?? Infinity) <= sinceMs ? 'timeout' : 'timeoutConnectionLost';
+  const electedAfterMs = leaderElectedMs - sinceMs;
+  if (electedAfterMs > 0 && electedAfterMs < 2 * member.settings.electionMs) return 'timeoutLeaderFail';
+  const { leader } = member.raft;
+  // A leader sends a proposal to the voters, and a follower sends it to the leader. Either needs most of its recipients.
+  const recipients = leader === raftIdOf(member.settings.memberId) ? raftIdsOf(member.state.membership.voters()) : [leader];
+  return leader === NONE || isMajority(countConnected(member, recipients, sinceMs), recipients.length) ? 'timeout' : 'timeoutConnectionLost';
+}
+
+/** Implements `--strict-reconfig-check`. Throws `notEnoughStarted` or `unhealthy` if the change could cost the cluster its quorum. */
+export function checkKeepsQuorum(member: Connected, change: 'add' | 'promote' | 'remove', target: etcd.Member, nowMs: number): void {
+  const before = member.state.membership.voters();
+  const after = before.filter(({ id }) => id !== target.id);
+  if (change === 'promote' || (change === 'add' && !target.isLearner)) after.push(target);
+
+  // A member publishes its name when it starts. A second voter can't start before it's added, so there the first is enough.
+  const started = after.filter(({ name }) => name !== '').length;
+  const isFirstJoin = change === 'add' && before.length === 1;
+  if (after.length !== before.length && !isMajority(started, isFirstJoin ? 1 : after.length)) throw etcdError('notEnoughStarted');
+
+  const stable = countConnected(member, raftIdsOf(before), nowMs - STABLE_MS);
+  const addsDuringOutage = change === 'add' && before.length > 1 && stable < before.length;
+  // Removing a voter that's down can't make things worse.
+  const losesVote = after.length < before.length && connectedAtMs(member, raftIdOf(target.id)) < Infinity;
+  if (addsDuringOutage || (losesVote && !isMajority(stable - 1, after.length))) throw etcdError('unhealthy');
 }

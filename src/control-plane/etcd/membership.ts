@@ -90,28 +90,3 @@ export class Membership {
     return member;
   }
 }
-
-/** A member has started once it has told its name. */
-const isStarted = (member: Member): boolean => member.name !== '';
-
-/** Whether a quorum of the voters there would be after adding one has started (strict reconfiguration check). */
-export function isReadyToAddVoter(membership: Membership): boolean {
-  const voters = membership.voters();
-  const started = voters.filter(isStarted).length;
-  // The new member of what was a cluster of one brings the cluster to two of two; that is allowed.
-  if (started === 1 && voters.length === 1) return true;
-  return started >= Math.floor((voters.length + 1) / 2) + 1;
-}
-
-/** Whether a quorum of the voters there would be after promoting a learner has started. */
-export function isReadyToPromote(membership: Membership, id: string): boolean {
-  const members = membership.list().filter((member) => !member.isLearner || member.id === id);
-  return members.filter((member) => isStarted(member)).length >= Math.floor(members.length / 2) + 1;
-}
-
-/** Whether a quorum of the voters that would be left has started. */
-export function isReadyToRemoveVoter(membership: Membership, id: string): boolean {
-  const left = membership.voters().filter((member) => member.id !== id);
-  if (left.length === 0) return false;
-  return left.filter(isStarted).length >= Math.floor(left.length / 2) + 1;
-}

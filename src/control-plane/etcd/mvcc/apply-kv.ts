@@ -1,8 +1,4 @@
-/**
- * Put, DeleteRange and Txn carried out on the store, with the leases of the keys they touch. After etcd's applierV3backend:
- * which branch of a transaction runs, nested ones included, is decided before its first operation; what could fail is checked
- * before anything changes, so a request changes all or nothing, in one revision.
- */
+/** Put, DeleteRange and Txn carried out on the store, with the leases of the keys they touch. */
 import type { etcd } from '#contracts';
 import { etcdError } from '../errors.ts';
 import type { Lessor } from '../lease/lessor.ts';
@@ -41,38 +37,6 @@ function deleteRange({ store, lessor }: KeySpace, request: etcd.DeleteRangeReque
   return { header: headerAt(store.writeRevision), deleted: prevKvs.length, ...(request.prevKv ? { prevKvs } : {}) };
 }
 
-/** Which branch runs, and the same for the transactions nested in it, in order. */
-interface Path {
-  readonly succeeded: boolean;
-  readonly nested: readonly Path[];
-}
-
-function choosePath(store: Store, request: etcd.TxnRequest): Path {
-  const succeeded = request.compare.every((compare) => compareHolds(store, compare));
-  const ops = succeeded ? request.success : request.failure;
-  return { succeeded, nested: ops.flatMap((op) => ('txn' in op ? [choosePath(store, op.txn)] : [])) };
-}
-
-function checkPath(space: KeySpace, request: etcd.TxnRequest, path: Path): void {
-  let nested = 0;
-  for (const op of path.succeeded ? request.success : request.failure) {
-    if ('range' in op) space.store.checkRevision(op.range.revision ?? 0);
-    else if ('put' in op) checkPut(space, op.put);
-    else if ('txn' in op) checkPath(space, op.txn, path.nested[nested++]!);
-  }
-}
-
-function runPath(space: KeySpace, request: etcd.TxnRequest, path: Path, headerAt: HeaderAt): etcd.TxnResponse {
-  let nested = 0;
-  const responses = (path.succeeded ? request.success : request.failure).map((op): etcd.ResponseOp => {
-    if ('range' in op) return { range: { header: headerAt(space.store.writeRevision), ...executeRange(space.store, op.range) } };
-    if ('put' in op) return { put: put(space, op.put, headerAt) };
-    if ('deleteRange' in op) return { deleteRange: deleteRange(space, op.deleteRange, headerAt) };
-    return { txn: runPath(space, op.txn, path.nested[nested++]!, headerAt) };
-  });
-  return { header: headerAt(space.store.writeRevision), succeeded: path.succeeded, responses };
-}
-
 /** Puts a value; inside a write of the store. Throws `leaseNotFound` or `keyNotFound`. */
 export function applyPut(space: KeySpace, request: etcd.PutRequest, headerAt: HeaderAt): etcd.PutResponse {
   checkPut(space, request);
@@ -85,11 +49,38 @@ export const applyDeleteRange = deleteRange;
 /** The header of an answer inside a transaction, where etcd fills in the revision only. */
 const innerHeaderAt: HeaderAt = (revision) => ({ clusterId: '0', memberId: '0', revision, raftTerm: 0 });
 
-/** Carries out a transaction; inside a write of the store unless it only reads. Throws before it changes anything. */
+/** Validates an operation without writing, and returns the function that performs it. */
+function prepareOperation(space: KeySpace, operation: etcd.RequestOp): () => etcd.ResponseOp {
+  const { store } = space;
+  if ('put' in operation) {
+    checkPut(space, operation.put);
+    return () => ({ put: put(space, operation.put, innerHeaderAt) });
+  }
+  if ('range' in operation) {
+    store.checkRevision(operation.range.revision ?? 0);
+    return () => ({ range: { header: innerHeaderAt(store.writeRevision), ...executeRange(store, operation.range) } });
+  }
+  if ('deleteRange' in operation) return () => ({ deleteRange: deleteRange(space, operation.deleteRange, innerHeaderAt) });
+  const commit = prepareTxn(space, operation.txn, innerHeaderAt);
+  return () => ({ txn: commit() });
+}
+
+function prepareTxn(space: KeySpace, { compare, success, failure }: etcd.TxnRequest, headerAt: HeaderAt): () => etcd.TxnResponse {
+  const succeeded = compare.every((comparison) => compareHolds(space.store, comparison));
+  const prepared = (succeeded ? success : failure).map((operation) => prepareOperation(space, operation));
+  return () => {
+    const responses = prepared.map((perform) => perform());
+    return { header: headerAt(space.store.writeRevision), succeeded, responses };
+  };
+}
+
+/**
+ * Runs a transaction inside a write of the store. All of it is prepared before any of it is performed, so nested comparisons
+ * see the store as it was, and an invalid operation throws before anything is written.
+ */
 export function applyTxn(space: KeySpace, request: etcd.TxnRequest, headerAt: HeaderAt): etcd.TxnResponse {
-  const path = choosePath(space.store, request);
-  checkPath(space, request, path);
-  return { ...runPath(space, request, path, innerHeaderAt), header: headerAt(space.store.writeRevision) };
+  const commit = prepareTxn(space, request, headerAt);
+  return commit();
 }
 
 /** Ends a lease: deletes its keys, all in the revision of the write it is in. Throws `leaseNotFound`. */

@@ -1,16 +1,14 @@
 /** The Cluster service: adding (as learner too), promoting, removing, updating and listing members; changes that would lose quorum are refused. */
 import type { etcd } from '#contracts';
 import type { Crypto } from '#host';
-import { connectedVoters } from '../connectivity.ts';
+import { checkKeepsQuorum } from '../connectivity.ts';
 import { etcdError, isEtcdError } from '../errors.ts';
 import { checkUrl, memberIdOf } from '../identity.ts';
 import type { EtcdMember } from '../member.ts';
-import { isReadyToAddVoter, isReadyToPromote, isReadyToRemoveVoter, raftIdOf } from '../membership.ts';
+import { raftIdOf } from '../membership.ts';
 import { NONE } from '#raft';
 import type { LeaderClient } from './lease.ts';
 
-/** A member counts as healthy once it has been heard of for that long (etcd's HealthInterval). */
-const HEALTH_INTERVAL_MS = 5_000;
 /** A learner may be promoted when it holds this share of the leader's log. */
 const LEARNER_READY_SHARE = 0.9;
 
@@ -37,23 +35,6 @@ function checkPeerUrls(peerUrls: readonly string[]): void {
   }
 }
 
-function checkMayAdd(member: EtcdMember, isLearner: boolean): void {
-  const { membership } = member.state;
-  if (!isLearner && !isReadyToAddVoter(membership)) throw etcdError('notEnoughStarted');
-  const sinceMs = member.clock.monotonicMs() - HEALTH_INTERVAL_MS;
-  if (membership.voters().length > 1 && connectedVoters(member, sinceMs) < membership.voters().length) throw etcdError('unhealthy');
-}
-
-function checkMayRemove(member: EtcdMember, id: string): void {
-  const { membership } = member.state;
-  if (membership.get(id)?.isLearner !== false) return;
-  if (!isReadyToRemoveVoter(membership, id)) throw etcdError('notEnoughStarted');
-  // Who is down is not part of the quorum that is there.
-  if (id !== member.settings.memberId && member.transport.activeSinceMs(raftIdOf(id)) === undefined) return;
-  const active = connectedVoters(member, member.clock.monotonicMs() - HEALTH_INTERVAL_MS);
-  if (active - 1 < 1 + Math.floor((membership.voters().length - 1) / 2)) throw etcdError('unhealthy');
-}
-
 /** Promotes on the leader, which alone knows how far the learner is. Throws `notLeader` elsewhere. */
 export async function promoteHere(member: EtcdMember, settings: ClusterSettings, id: string): Promise<readonly etcd.Member[]> {
   const { raft } = member;
@@ -62,7 +43,7 @@ export async function promoteHere(member: EtcdMember, settings: ClusterSettings,
   if (!member.isLeader) throw etcdError('notLeader');
   if (!target.isLearner) throw etcdError('notLearner');
   if (raft.matchIndex(raftIdOf(id)) < raft.matchIndex(raft.id) * LEARNER_READY_SHARE) throw etcdError('learnerNotReady');
-  if (settings.strictReconfigCheck && !isReadyToPromote(membership, id)) throw etcdError('notEnoughStarted');
+  if (settings.strictReconfigCheck) checkKeepsQuorum(member, 'promote', target, member.clock.monotonicMs());
   return member.requests.proposeChange('promote', { ...target, isLearner: false });
 }
 
@@ -89,13 +70,13 @@ export function clusterMethods(member: EtcdMember, settings: ClusterSettings) {
       };
       if (raftIdOf(id) === NONE) throw etcdError('badPeerUrls');
       member.state.membership.checkAdd(added);
-      if (settings.strictReconfigCheck) checkMayAdd(member, added.isLearner);
+      if (settings.strictReconfigCheck) checkKeepsQuorum(member, 'add', added, member.clock.monotonicMs());
       const members = await member.requests.proposeChange('add', added);
       return { ...answer(members), member: added };
     },
     async 'Cluster/MemberRemove'(request: { readonly id: string }): Promise<MembersResponse> {
       const present = member.state.membership.checkExists(request.id);
-      if (settings.strictReconfigCheck) checkMayRemove(member, request.id);
+      if (settings.strictReconfigCheck) checkKeepsQuorum(member, 'remove', present, member.clock.monotonicMs());
       return answer(await member.requests.proposeChange('remove', present));
     },
     async 'Cluster/MemberUpdate'(request: { readonly id: string; readonly peerUrls: readonly string[] }): Promise<MembersResponse> {
