@@ -1,4 +1,4 @@
-// Schedules in cron form (robfig/cron's standard parser): five fields, names of months and days, @daily and friends, @every.
+// The schedules that a CronJob accepts: five fields, names of months and days, @daily and friends, @every.
 import { parseDuration, type TimeZone } from '#stdlib';
 
 /** One field: which values it allows; `isStar` when it was given as * or ?. */
@@ -13,21 +13,8 @@ export interface Schedule {
   readonly everyMs?: number;
 }
 
-interface Bounds {
-  readonly min: number;
-  readonly max: number;
-  readonly names: readonly string[];
-}
-
 const monthNames = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const dayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
-const bounds: readonly Bounds[] = [
-  { min: 0, max: 59, names: [] },
-  { min: 0, max: 23, names: [] },
-  { min: 1, max: 31, names: [] },
-  { min: 1, max: 12, names: monthNames },
-  { min: 0, max: 6, names: dayNames },
-];
 const shorthands: Readonly<Record<string, string>> = {
   '@yearly': '0 0 1 1 *',
   '@annually': '0 0 1 1 *',
@@ -40,37 +27,37 @@ const shorthands: Readonly<Record<string, string>> = {
 
 class ScheduleError extends Error {}
 
-function numberOf(text: string, { min, names }: Bounds): number {
-  const named = names.indexOf(text.toLowerCase());
-  if (named >= 0) return named + min;
-  if (!/^\d+$/.test(text))
-    throw new ScheduleError(`failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
-  return Number(text);
-}
+const digitsOf = (word: string): number => (/^\d+$/.test(word) ? Number(word) : NaN);
+const notANumber = (word = ''): string => `failed to parse int from ${word}: strconv.Atoi: parsing ${JSON.stringify(word)}: invalid syntax`;
 
-function rangeOf(expression: string, limits: Bounds): Field {
-  const [range = '', step, ...more] = expression.split('/');
-  const [low = '', high, ...extra] = range.split('-');
-  const isStar = low === '*' || low === '?';
-  if (!isStar && extra.length > 0) throw new ScheduleError(`too many hyphens: ${expression}`);
-  const start = isStar ? limits.min : numberOf(low, limits);
-  let end = isStar ? limits.max : high === undefined ? start : numberOf(high, limits);
-  if (more.length > 0) throw new ScheduleError(`too many slashes: ${expression}`);
-  const stride = step === undefined ? 1 : numberOf(step, { ...limits, names: [] });
-  // N/step means N-max/step.
-  if (step !== undefined && high === undefined && !isStar) end = limits.max;
-  if (start < limits.min) throw new ScheduleError(`beginning of range (${start}) below minimum (${limits.min}): ${expression}`);
-  if (end > limits.max) throw new ScheduleError(`end of range (${end}) above maximum (${limits.max}): ${expression}`);
-  if (start > end) throw new ScheduleError(`beginning of range (${start}) beyond end of range (${end}): ${expression}`);
-  if (stride === 0) throw new ScheduleError(`step of range should be a positive number: ${expression}`);
-  const values = new Set<number>();
-  for (let value = start; value <= end; value += stride) values.add(value);
-  return { values, isStar: isStar && stride === 1 };
-}
+/** Splits any text as `FROM[-TO][/STEP]`. Surplus hyphens end up in TO, and surplus slashes in STEP. */
+const ITEM = /^([^-/]*)(?:-([^/]*))?(?:\/(.*))?$/;
 
-function fieldOf(text: string, limits: Bounds): Field {
-  const parts = text.split(',').map((part) => rangeOf(part, limits));
-  return { values: new Set(parts.flatMap(({ values }) => [...values])), isStar: parts.some(({ isStar }) => isStar) };
+/** Reads a comma-separated field. `names` stand for the values from `min` up. */
+function readField(text: string, min: number, max: number, names: readonly string[] = []): Field {
+  const valueOf = (word: string): number => (names.includes(word.toLowerCase()) ? min + names.indexOf(word.toLowerCase()) : digitsOf(word));
+  const items = text.split(',').map((item) => {
+    const [, from = '', to, every] = ITEM.exec(item)!;
+    const isWildcard = from === '*' || from === '?';
+    const [first, last] = isWildcard ? [min, max] : [valueOf(from), to === undefined && every !== undefined ? max : valueOf(to ?? from)];
+    const step = digitsOf(every ?? '1');
+    // An item can have several faults, and the API server reports the first of these.
+    const fault = [
+      !isWildcard && to?.includes('-') && `too many hyphens: ${item}`,
+      Number.isNaN(first) && notANumber(from),
+      Number.isNaN(last) && notANumber(to),
+      every?.includes('/') && `too many slashes: ${item}`,
+      Number.isNaN(step) && notANumber(every),
+      first < min && `beginning of range (${first}) below minimum (${min}): ${item}`,
+      last > max && `end of range (${last}) above maximum (${max}): ${item}`,
+      first > last && `beginning of range (${first}) beyond end of range (${last}): ${item}`,
+      step === 0 && `step of range should be a positive number: ${item}`,
+    ].find(Boolean);
+    if (fault) throw new ScheduleError(fault);
+    const span = Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
+    return { values: span.filter((_, offset) => offset % step === 0), isStar: isWildcard && step === 1 };
+  });
+  return { values: new Set(items.flatMap(({ values }) => values)), isStar: items.some(({ isStar }) => isStar) };
 }
 
 /** Whole seconds, at least one, in milliseconds. */
@@ -88,8 +75,17 @@ function parse(text: string): Schedule {
   }
   if (text.startsWith('@') && !shorthands[text]) throw new ScheduleError(`unrecognized descriptor: ${text}`);
   const fields = (shorthands[text] ?? text).trim().split(/\s+/);
-  if (fields.length !== bounds.length) throw new ScheduleError(`expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`);
-  return { fields: fields.map((field, at) => fieldOf(field, bounds[at]!)) as unknown as NonNullable<Schedule['fields']> };
+  if (fields.length !== 5) throw new ScheduleError(`expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`);
+  const [minute = '', hour = '', day = '', month = '', weekday = ''] = fields;
+  return {
+    fields: [
+      readField(minute, 0, 59),
+      readField(hour, 0, 23),
+      readField(day, 1, 31),
+      readField(month, 1, 12, monthNames),
+      readField(weekday, 0, 6, dayNames),
+    ],
+  };
 }
 
 /** The schedule of a text, or what is wrong with it in the parser's words. */
@@ -108,26 +104,13 @@ const DAY_MS = 24 * HOUR_MS;
 /** A schedule that has no day within so many days (31 February) never comes. */
 const SEARCH_DAYS = 5 * 366;
 
-/** Year, month and day of days since 1970-01-01 (proleptic Gregorian, after Howard Hinnant's algorithm). */
-function civilOf(days: number): { month: number; day: number } {
-  const shifted = days + 719_468;
-  const era = Math.floor(shifted / 146_097);
-  const dayOfEra = shifted - era * 146_097;
-  const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1_460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
-  );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const shiftedMonth = Math.floor((5 * dayOfYear + 2) / 153);
-  return { day: dayOfYear - Math.floor((153 * shiftedMonth + 2) / 5) + 1, month: shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9 };
-}
-
 const utc: TimeZone = () => 0;
 
 /** Whether the schedule has a time on a day, counted from 1970 by the clocks of its zone. When both day of month and day of week are given, either is enough. */
 function isOnDay([, , day, month, weekday]: NonNullable<Schedule['fields']>, days: number): boolean {
-  const date = civilOf(days);
-  if (!month.values.has(date.month)) return false;
-  const [fitsDay, fitsWeekday] = [day.values.has(date.day), weekday.values.has((days + 4) % 7)];
+  const date = new Date(days * DAY_MS);
+  if (!month.values.has(date.getUTCMonth() + 1)) return false;
+  const [fitsDay, fitsWeekday] = [day.values.has(date.getUTCDate()), weekday.values.has(date.getUTCDay())];
   return day.isStar || weekday.isStar ? fitsDay && fitsWeekday : fitsDay || fitsWeekday;
 }
 
