@@ -19,59 +19,26 @@ export interface FieldSelector {
   toString(): string;
 }
 
-function splitTerms(text: string): string[] {
-  const terms: string[] = [];
-  let start = 0;
-  for (let at = 0; at < text.length; at++) {
-    if (text[at] === '\\') at++;
-    else if (text[at] === ',') {
-      terms.push(text.slice(start, at));
-      start = at + 1;
-    }
-  }
-  terms.push(text.slice(start));
-  return terms;
-}
+// Both patterns consume a backslash together with the next character, so an escaped character is never a comma or an operator.
+const ITEMS = /(?:\\.?|[^\\,])+/gs;
+const REQUIREMENT = /^((?:\\.|[^\\])*?)(!=|==?)(.*)$/s;
 
-function splitTerm(term: string): FieldRequirement | undefined {
-  for (let at = 0; at < term.length; at++) {
-    if (term[at] === '\\') {
-      at++;
-      continue;
-    }
-    const rest = term.slice(at);
-    const operator = rest.startsWith('!=') ? '!=' : rest.startsWith('==') ? '==' : rest.startsWith('=') ? '=' : undefined;
-    if (operator) return { field: term.slice(0, at), operator, value: term.slice(at + operator.length) };
-  }
-  return undefined;
-}
-
-function unescape(text: string): string {
-  let out = '';
-  for (let at = 0; at < text.length; at++) {
-    const char = text.charAt(at);
-    if (char === '\\') {
-      const next = text.charAt(++at);
-      if (next !== '\\' && next !== ',' && next !== '=') throw new Error(`invalid field selector: invalid escape sequence: \\${next}`);
-      out += next;
-    } else if (char === ',' || char === '=') {
-      throw new Error(`invalid field selector: unescaped character in value: ${char.charCodeAt(0)}`);
-    } else out += char;
-  }
-  return out;
+/** Takes an escape sequence or a bare `=` from a value, and returns the character that it stands for. */
+function literalOf(token: string): string {
+  if (/^\\[\\,=]/.test(token)) return token.slice(1);
+  const fault = token === '=' ? `unescaped character in value: ${token.charCodeAt(0)}` : `invalid escape sequence: ${token}`;
+  throw new Error(`invalid field selector: ${fault}`);
 }
 
 const escape = (value: string): string => value.replace(/[\\,=]/g, '\\$&');
 
 /** Reads the text form. Throws an Error with Kubernetes' text ("invalid selector: 'x'; can't understand 'x'"). */
 export function parseFieldSelector(text: string): FieldSelector {
-  const requirements: FieldRequirement[] = [];
-  for (const term of splitTerms(text)) {
-    if (term === '') continue;
-    const found = splitTerm(term);
-    if (!found) throw new Error(`invalid selector: '${text}'; can't understand '${term}'`);
-    requirements.push({ field: found.field, operator: found.operator, value: unescape(found.value) });
-  }
+  const requirements = (text.match(ITEMS) ?? []).map((item): FieldRequirement => {
+    const [, field = '', operator, value = ''] = REQUIREMENT.exec(item) ?? [];
+    if (!operator) throw new Error(`invalid selector: '${text}'; can't understand '${item}'`);
+    return { field, operator: operator as FieldRequirement['operator'], value: value.replace(/\\.?|=/gsu, literalOf) };
+  });
   return {
     requirements,
     isEmpty: requirements.length === 0,
