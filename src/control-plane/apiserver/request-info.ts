@@ -22,8 +22,6 @@ export interface RequestInfo {
   readonly name: string;
 }
 
-const namespaceSubresources = new Set(['status', 'finalize']);
-
 function decodeSegment(segment: string): string {
   try {
     return decodeURIComponent(segment);
@@ -87,29 +85,33 @@ export function requestInfoOf(method: string, target: string): RequestInfo {
   return resourceInfo(plain, group, version, parts.slice(first).map(decodeSegment));
 }
 
+/** After `namespaces/NAME`, these address the Namespace itself. Anything else is a resource inside it. */
+const NAMESPACE_ENDINGS: readonly (string | undefined)[] = [undefined, 'status', 'finalize'];
+
+/** Reading and deleting have their own verbs for a whole collection. */
+function collectionVerb(verb: string, query: URLSearchParams): string | undefined {
+  if (verb === 'get') return isSet(query, 'watch') ? 'watch' : 'list';
+  return verb === 'delete' ? 'deletecollection' : undefined;
+}
+
+/** Reads `[watch/][namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]]`, and ignores what follows. */
 function resourceInfo(plain: RequestInfo, group: string, version: string, segments: string[]): RequestInfo {
-  const { query, method } = plain;
-  let namespace = '';
-  let parts = segments;
-  let isWatchPath = false;
-  if (parts[0] === 'watch' && parts.length > 1) {
-    isWatchPath = true;
-    parts = parts.slice(1);
-  }
-  if (parts[0] === 'namespaces' && parts.length > 1) {
-    namespace = parts[1] ?? '';
-    if (parts.length > 2 && !namespaceSubresources.has(parts[2] ?? '')) parts = parts.slice(2);
-  }
-  const [resource = '', pathName = '', subresource = ''] = parts;
-  let name = pathName;
-  let verb = verbsByMethod[method] ?? '';
-  if (name === '' && verb === 'get') {
-    verb = isSet(query, 'watch') ? 'watch' : 'list';
-    name = nameOfFieldSelector(query.get('fieldSelector'));
-  } else if (name === '' && verb === 'delete') {
-    verb = 'deletecollection';
-    name = nameOfFieldSelector(query.get('fieldSelector'));
-  }
-  if (isWatchPath) verb = 'watch';
-  return { ...plain, isResource: true, verb, group, version, namespace, resource, subresource, name };
+  const hasWatchPrefix = segments[0] === 'watch' && segments.length > 1;
+  const start = hasWatchPrefix ? 1 : 0;
+  const hasNamespace = segments[start] === 'namespaces';
+  const isInNamespace = hasNamespace && !NAMESPACE_ENDINGS.includes(segments[start + 2]);
+  const [resource = '', name = '', subresource = ''] = segments.slice(isInNamespace ? start + 2 : start);
+  const onObject = verbsByMethod[plain.method] ?? '';
+  const onCollection = name ? undefined : collectionVerb(onObject, plain.query);
+  return {
+    ...plain,
+    isResource: true,
+    verb: hasWatchPrefix ? 'watch' : (onCollection ?? onObject),
+    group,
+    version,
+    namespace: hasNamespace ? (segments[start + 1] ?? '') : '',
+    resource,
+    subresource,
+    name: onCollection ? nameOfFieldSelector(plain.query.get('fieldSelector')) : name,
+  };
 }

@@ -12,7 +12,7 @@ import {
 import { defineController, resources, watchObjects, type EventRecorder, type RestClient } from '#client';
 import { errorMessage } from '#stdlib';
 import { createMissingClaims, keepClaimOwners, type ClaimControl } from './statefulset/claims.ts';
-import { claim, slowStart, watchOwnedPods } from './workloads/pod-control.ts';
+import { claim, createInWaves, watchOwnedPods } from './workloads/pod-control.ts';
 import type { ManagerController } from './manager/settings.ts';
 import { planStatefulSet, statusOf, type StatefulSetPlan } from './statefulset/plan.ts';
 import { isGoing, ordinalOf, ordinalRange, podOf, REVISION } from './statefulset/pods.ts';
@@ -50,7 +50,7 @@ async function deletePod(client: RestClient, events: EventRecorder, set: Statefu
 
 /** Takes a plan's steps. Resolves with the first failure, so that the status is written all the same. */
 async function act(control: ClaimControl, set: StatefulSet, plan: StatefulSetPlan, revisions: Revisions): Promise<unknown> {
-  const { error } = await slowStart(plan.create.length, (at) => createPod(control, set, plan.create[at]!, revisions));
+  const error = await createInWaves(plan.create.length, (at) => createPod(control, set, plan.create[at]!, revisions));
   if (error !== undefined) return error;
   const removed = await Promise.allSettled(plan.remove.map((pod) => deletePod(control.client, control.events, set, pod)));
   return removed.find((result) => result.status === 'rejected')?.reason;

@@ -63,16 +63,22 @@ async function deletePod(control: PodControl, owner: KubeObject, pod: Pod): Prom
 /** Larger batches, with the bindings and tokens that follow, exceed an API server's writes in flight, and each refusal costs a second. */
 const BATCH_MAX = 64;
 
-/** Runs `count` creations in batches of 1, 2, 4 …, stopping after a batch with a failure: a template that is refused is refused once, not 500 times. */
-export async function slowStart(count: number, create: (index: number) => Promise<void>): Promise<{ created: number; error: unknown }> {
-  let created = 0;
-  for (let batch = Math.min(count, 1); batch > 0; batch = Math.min(2 * batch, BATCH_MAX, count - created)) {
-    const results = await Promise.allSettled(Array.from({ length: batch }, (_unused, at) => create(created + at)));
-    const failed = results.find((result) => result.status === 'rejected');
-    created += results.filter((result) => result.status === 'fulfilled').length;
-    if (failed) return { created, error: failed.reason };
+/**
+ * Calls `create` for each index below `count`, in concurrent waves of 1, 2, 4 and so on. A failure makes its wave the last,
+ * so a template that the API server refuses costs one request. Resolves to the first error, or to undefined.
+ */
+export async function createInWaves(count: number, create: (index: number) => Promise<void>): Promise<unknown> {
+  let wave: Promise<void>[] = [];
+  const start = async (index: number): Promise<void> => await create(index);
+  for (let index = 0; index < count; index++) {
+    const succeeded = index - wave.length;
+    wave.push(start(index));
+    // A wave may risk one more request than have succeeded so far.
+    if (wave.length <= succeeded && wave.length < BATCH_MAX && index < count - 1) continue;
+    for (const result of await Promise.allSettled(wave)) if (result.status === 'rejected') return result.reason;
+    wave = [];
   }
-  return { created, error: undefined };
+  return undefined;
 }
 
 /** Makes `count` pods of an owner under expectations. */
@@ -80,7 +86,7 @@ export async function createPods(control: PodControl, owner: KubeObject, count: 
   const key = objectKey(owner);
   control.expectations.expectCreations(key, count);
   let tried = 0;
-  const { error } = await slowStart(count, (index) => {
+  const error = await createInWaves(count, (index) => {
     tried++;
     return createPod(control, owner, podOf(index));
   });

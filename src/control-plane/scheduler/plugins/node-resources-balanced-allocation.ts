@@ -4,16 +4,11 @@ import { podRequests, type Resources } from '../node-info.ts';
 
 const NAME = 'NodeResourcesBalancedAllocation';
 
-/** The score of shares of use: 100 when all are equal. */
-export function balancedScore(fractions: readonly number[]): number {
-  const capped = fractions.map((fraction) => Math.min(fraction, 1));
-  let deviation = 0;
-  if (capped.length === 2) deviation = Math.abs((capped[0]! - capped[1]!) / 2);
-  else if (capped.length > 2) {
-    const mean = capped.reduce((sum, fraction) => sum + fraction, 0) / capped.length;
-    deviation = Math.sqrt(capped.reduce((sum, fraction) => sum + (fraction - mean) ** 2, 0) / capped.length);
-  }
-  return Math.floor((1 - deviation) * MAX_NODE_SCORE);
+/** Scores the used shares of CPU and memory: the maximum if they're equal, and half of it if one is full and the other unused. */
+export function balancedScore([cpu, memory]: readonly number[]): number {
+  if (cpu === undefined || memory === undefined) return MAX_NODE_SCORE;
+  const distance = Math.abs(Math.min(cpu, 1) - Math.min(memory, 1));
+  return Math.floor((1 - distance / 2) * MAX_NODE_SCORE);
 }
 
 export function nodeResourcesBalancedAllocation(): Plugin {

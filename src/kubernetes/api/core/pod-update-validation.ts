@@ -81,29 +81,29 @@ function checkNarrowing(now: PodSpec, before: PodSpec): FieldError[] {
   return errors;
 }
 
-/** The new spec with everything that may change put back, to see whether anything else did. */
+const withImagesOf = (old: readonly Container[] | undefined, containers: readonly Container[] | undefined): object[] | undefined =>
+  containers?.map((container, at) => ({ ...container, image: old?.[at]?.image ?? container.image }));
+
+/** The node constraints of `before`, with the pod affinities of `now`. */
+function earlierPlacement(now: PodSpec, before: PodSpec): object {
+  const affinity = { ...now.affinity, nodeAffinity: before.affinity?.nodeAffinity };
+  return { nodeSelector: before.nodeSelector, affinity: before.affinity || !deepEqual(affinity, {}) ? affinity : undefined };
+}
+
+/** Lays the old values of the updatable fields over the new spec. Whatever still differs from `before` is forbidden. */
 function withoutAllowedChanges(now: PodSpec, before: PodSpec): PodSpec {
-  const munged = deepCopy(now);
-  munged.containers.forEach((container, index) => {
-    const image = before.containers[index]?.image;
-    if (image !== undefined) container.image = image;
-  });
-  munged.initContainers?.forEach((container, index) => {
-    const image = before.initContainers?.[index]?.image;
-    if (image !== undefined) container.image = image;
-  });
-  for (const field of ['activeDeadlineSeconds', 'tolerations', 'schedulingGates'] as const) {
-    if (before[field] === undefined) delete munged[field];
-    else Object.assign(munged, { [field]: before[field] });
-  }
-  if ((before.terminationGracePeriodSeconds ?? 0) < 0 && now.terminationGracePeriodSeconds === 1)
-    munged.terminationGracePeriodSeconds = before.terminationGracePeriodSeconds;
-  if (before.schedulingGates?.length) {
-    munged.nodeSelector = before.nodeSelector;
-    const affinity = { ...munged.affinity, nodeAffinity: before.affinity?.nodeAffinity };
-    munged.affinity = before.affinity || Object.values(affinity).some(Boolean) ? affinity : undefined;
-  }
-  return munged;
+  const { tolerations, schedulingGates, activeDeadlineSeconds, terminationGracePeriodSeconds = 0 } = before;
+  // The copy leaves out undefined fields.
+  return deepCopy({
+    ...now,
+    tolerations,
+    schedulingGates,
+    activeDeadlineSeconds,
+    containers: withImagesOf(before.containers, now.containers),
+    initContainers: withImagesOf(before.initContainers, now.initContainers),
+    ...(schedulingGates?.length && earlierPlacement(now, before)),
+    ...(terminationGracePeriodSeconds < 0 && now.terminationGracePeriodSeconds === 1 && { terminationGracePeriodSeconds }),
+  }) as PodSpec;
 }
 
 /** Everything wrong with a pod's update through the main resource. */
@@ -121,10 +121,10 @@ export function validatePodUpdate(pod: Pod, old: Pod, { release }: ValidationCon
   if (deadlineErrors.length && now.activeDeadlineSeconds !== undefined) return errors;
   errors.push(...checkTolerations(now.tolerations ?? [], before.tolerations ?? []), ...checkGates(now, before));
   if (before.schedulingGates?.length) errors.push(...checkNarrowing(now, before));
-  const munged = withoutAllowedChanges(now, before);
-  if (!equalAs('core.v1.PodSpec', munged, before)) {
+  const remaining = withoutAllowedChanges(now, before);
+  if (!equalAs('core.v1.PodSpec', remaining, before)) {
     errors.push(
-      forbiddenField(spec, `pod updates may not change fields other than ${updatable}\n${podSpecDifference(before, munged, release)}`),
+      forbiddenField(spec, `pod updates may not change fields other than ${updatable}\n${podSpecDifference(before, remaining, release)}`),
     );
   }
   return errors;
