@@ -44,20 +44,18 @@ export type Decision =
       readonly rejectedBy: ReadonlySet<string>;
     };
 
-/** Chooses the node with the highest score; of equal ones any, each with the same chance. */
-export function selectHost(scores: readonly NodeScore[], random: Random): string {
-  let best = scores[0]!;
-  let ties = 1;
-  for (const score of scores.slice(1)) {
-    if (score.total > best.total) {
-      best = score;
-      ties = 1;
-    } else if (score.total === best.total) {
-      ties++;
-      if (random.below(ties) === 0) best = score;
-    }
-  }
-  return best.name;
+/**
+ * Picks one of the nodes with the highest total, each with equal chance, by reservoir sampling: the Nth node with a total takes
+ * the lead with chance 1/N. Other random draws would change where a seed places its pods.
+ */
+export function pickBestNode(scores: readonly NodeScore[], random: Random): string {
+  const seen = new Map<number, number>([[scores[0]!.total, 1]]);
+  return scores.reduce((leader, node) => {
+    const nth = (seen.get(node.total) ?? 0) + 1;
+    seen.set(node.total, nth);
+    const takesLead = node.total === leader.total ? random.below(nth) === 0 : node.total > leader.total;
+    return takesLead ? node : leader;
+  }).name;
 }
 
 /** Filters, scores and chooses. Pure but for the choice among equals. */
@@ -70,7 +68,7 @@ function decide(profile: Profile, state: CycleState, pod: Pod, nodes: ReturnType
     outcome.feasible.length === 1
       ? [{ name: outcome.feasible[0]!.name, total: 0, byPlugin: {} }]
       : profile.score(state, pod, outcome.feasible, nodes);
-  return { nodeName: selectHost(scores, random), scores, rejected: outcome.rejected };
+  return { nodeName: pickBestNode(scores, random), scores, rejected: outcome.rejected };
 }
 
 function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: readonly NodeInfo[]): decisions.Scheduling {

@@ -8,7 +8,7 @@ import { fitMessage } from '../../../../src/control-plane/scheduler/fit-message.
 import { podRequests, type NodeInfo } from '../../../../src/control-plane/scheduler/node-info.ts';
 import { bestCandidate, selectVictims, type Candidate } from '../../../../src/control-plane/scheduler/plugins/preemption/victims.ts';
 import { balancedScore } from '../../../../src/control-plane/scheduler/plugins/node-resources-balanced-allocation.ts';
-import { selectHost } from '../../../../src/control-plane/scheduler/scheduling-cycle.ts';
+import { pickBestNode } from '../../../../src/control-plane/scheduler/scheduling-cycle.ts';
 import { nodeOf } from '../../kubernetes/client/fake-api.ts';
 import { info, pod, profileOf, requests } from './world.ts';
 
@@ -174,7 +174,7 @@ describe('scores', () => {
     const random = seededRandom('host');
     const counts: Record<string, number> = { a: 0, b: 0, c: 0, d: 0 };
     const scores = ['a', 'b', 'c', 'd'].map((name) => ({ name, total: name === 'd' ? 1 : 5, byPlugin: {} }));
-    for (let at = 0; at < 3000; at++) counts[selectHost(scores, random)]!++;
+    for (let at = 0; at < 3000; at++) counts[pickBestNode(scores, random)]!++;
     expect(counts['d']).toBe(0);
     for (const name of ['a', 'b', 'c']) expect(counts[name]).toBeGreaterThan(900);
   });
