@@ -22,7 +22,7 @@ function memberOf(cluster: string, lead = 1): Connected {
     state: { membership },
     settings: { memberId: '1', electionMs: 1_000 },
     transport: { activeSinceMs: (id) => CONNECTED_AT_MS[states[id - 1]!] },
-    raft: { view: () => ({ lead }) } as Connected['raft'],
+    raft: { leader: lead },
   };
 }
 
