@@ -49,3 +49,7 @@ test("the callback may propose, but a change isn't applied until the callback re
   raft.applyCommitted(() => void raft.propose('conf', 'next'));
   expect([raft.applied, raft.entryAt(3)]).toEqual([2, ...entries(2, [2])]);
 });
+
+test("a pending change doesn't delay the commit of the entries before it", () => {
+  expect(leader().propose().propose('', 'conf').write().receive(2, ack(2)).raft.commit).toBe(2);
+});

@@ -73,3 +73,8 @@ test('a second snapshot during the write of the first gets its own write', () =>
 test('a snapshot is still written after a newer term starts', () => {
   expect(new Host().receive(2, snapshot(5, 1)).receive(3, heartbeat(), 2).write().disk).toMatchObject({ term: 2, snapshot: { index: 5 } });
 });
+
+test("a stored entry that's replaced during a write stops counting at once", () => {
+  const host = new Host({ log: [1, 1] }).receive(2, append(2, 1, [1])).startWrite();
+  expect(host.receive(3, append(1, 1, [2], 2), 2).apply().raft).toMatchObject({ commit: 2, durableIndex: 1, applied: 1 });
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { append, heartbeat, heartbeatReply, Host, leader, preVote, preVoteReply, sent, vote, voteReply } from './cluster.ts';
+import { append, heartbeat, heartbeatReply, Host, leader, preVote, preVoteReply, sent, snapshot, vote, voteReply } from './cluster.ts';
 
 test.each([false, true])('a campaign asks each other voter once, without waiting for its own vote (pre-vote %s)', (hasPreVote) => {
   const host = new Host({ hasPreVote, log: [1, 1, 2], term: 4, learners: [4] }).campaign();
@@ -128,4 +128,8 @@ test.each([vote(9, 2), preVote(9, 2)])('with check-quorum, a working leader make
     leader(),
   ];
   expect(unprotected.map((host) => answers(host))).toEqual([1, 1, 1, 1, 1]);
+});
+
+test.each([append(0, 0), snapshot(5, 1)])("the leader's $type protects it from campaigns, as a heartbeat does", (body) => {
+  expect(new Host({ checkQuorum: true }).receive(2, body).receive(3, vote(9, 1), 2).raft).toMatchObject({ term: 1, leader: 2 });
 });

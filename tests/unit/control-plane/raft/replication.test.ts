@@ -172,3 +172,12 @@ test('a silent member gets no empty append at a compacted position', () => {
   const host = leader().propose().flush().receive(2, ack(2)).tick(10).flush();
   expect(traffic(host.propose().write().receive(3, ack(3)).apply().compact(3))).toEqual([]);
 });
+
+test("a refusal that answers no outstanding append doesn't stop the pipeline", () => {
+  const host = leader()
+    .propose()
+    .propose()
+    .flush()
+    .receive(2, refusal(2, 1, 2));
+  expect(host.propose().take(2)).toEqual([sent(2, 2, append(3, 2, [2], 1))]);
+});
