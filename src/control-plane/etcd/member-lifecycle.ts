@@ -60,6 +60,11 @@ export class MemberLifecycle implements RoleMachine {
   }
 
   decide(type: RoleEvent, term: number): Role | undefined {
+    // A starting member replays its log, which may be newer than its snapshot. It joins in the role that it finds there.
+    if (this.#actor.state === 'joining' && (type === 'ADDED_AS_LEARNER' || type === 'PROMOTED')) {
+      this.#joinsAs = type === 'PROMOTED' ? 'follower' : 'learner';
+      return this.#joinsAs;
+    }
     this.#join(term);
     if (!this.#actor.getSnapshot().can({ type })) return undefined;
     this.#actor.send({ type, detail: { term } });
