@@ -60,7 +60,7 @@ function startLeading(member: Member): void {
   const index = member.log.lastIndex + 1;
   const followers = listFollowers(member);
   member.leader = member.id;
-  member.leadership = { termStartIndex: index, changeIndex: index, followers, ticksSinceHeartbeat: 0, round: 0, reads: [] };
+  member.leadership = { termStartIndex: index, changeIndex: index - 1, followers, ticksSinceHeartbeat: 0, round: 0, reads: [] };
   member.log.put({ index, term: member.term, kind: 'normal', data: '' });
 }
 

@@ -32,20 +32,13 @@ test('the second change in a forwarded batch becomes an empty entry', () => {
   expect([2, 3, 4].map((index) => raft.entryAt(index))).toMatchObject([forwarded.entries[0], ...entries(2, [2]), forwarded.entries[2]]);
 });
 
-test("a change waits until the leader's first entry and the previous change are applied, and for nothing else", () => {
-  const host = new Host({ log: [1], commit: 1 }).apply().elect();
-  const attempt = () => host.propose('', 'conf').raft.entryAt(host.raft.lastIndex)?.kind;
-  for (const awaited of [2, 6]) {
-    expect(attempt()).toBe('normal');
-    host
-      .write()
-      .receive(2, ack(awaited - 1))
-      .apply()
-      .receive(2, ack(awaited));
-    expect(attempt()).toBe('normal');
-    host.apply().propose();
-    expect(attempt()).toBe('conf');
-  }
+test('a change waits until the entries of earlier terms and the previous change are applied, and for nothing else', () => {
+  const attempt = (host: Host) => host.propose('', 'conf').raft.entryAt(host.raft.lastIndex)?.kind;
+  const host = new Host({ log: [1], commit: 1 }).elect();
+  expect([attempt(host), attempt(host.apply()), attempt(host)]).toEqual(['normal', 'conf', 'normal']);
+  host.write().receive(2, ack(3)).apply().receive(2, ack(4));
+  expect([attempt(host), attempt(host.apply())]).toEqual(['normal', 'conf']);
+  expect(attempt(new Host({ log: [1, 1], commit: 1 }).apply().elect())).toBe('normal');
 });
 
 test('a transferring or removed leader refuses local and forwarded proposals', () => {
