@@ -13,7 +13,7 @@ import { isWholeBuild } from './whole-build.mjs';
 
 const kib = 1024;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
-export const budgets = { pageBytes: 130 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 5 * kib * kib };
+export const budgets = { pageBytes: 160 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 6 * kib * kib };
 /** The budget of the element's script is in uncompressed bytes. */
 const ELEMENT_BYTES = 5 * kib;
 

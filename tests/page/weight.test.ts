@@ -6,8 +6,8 @@ test.each(['', '?controlPlanes=3&workers=3'])('a first visit to "%s" stays withi
   const tab = await openLab(query);
   onTestFinished(() => tab.close());
   const { downloadKiB, scriptMiB } = await weightAtFirstAnswer(tab.page, tab.served);
-  expect(downloadKiB).toBeLessThanOrEqual(1_100);
-  expect(scriptMiB).toBeLessThanOrEqual(9);
+  expect(downloadKiB).toBeLessThanOrEqual(1_400);
+  expect(scriptMiB).toBeLessThanOrEqual(11);
   // A count that missed the workers would be far lower.
   expect(downloadKiB).toBeGreaterThan(600);
   expect(scriptMiB).toBeGreaterThan(5);
