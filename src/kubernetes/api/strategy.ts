@@ -1,5 +1,5 @@
 // The generic part of creating and updating objects (rest.BeforeCreate, rest.BeforeUpdate) around a kind's own strategy.
-import { formatTime, semanticEqual, type FieldError, type KubeObject, type ObjectMeta } from '#apimachinery';
+import { deepCopy, formatTime, semanticEqual, type FieldError, type KubeObject, type ObjectMeta } from '#apimachinery';
 import type { Release } from '#releases';
 import { templateWarnings } from './core/pod-warnings.ts';
 import { equalAs } from './schema/semantic-equality.ts';
@@ -7,6 +7,7 @@ import type { Kind, Strategy, StrategyContext, Subresource, Validation } from '.
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
+import { withoutLaterRefusals } from './later-refusals.ts';
 import { rewordFor } from './error-wording.ts';
 
 /** A generated name is a prefix cut to this and a random suffix, 63 characters at most. */
@@ -33,6 +34,12 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.deletionGracePeriodSeconds;
   delete metadata.generation;
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
+  // Unlike an update, a new object can't be prepared twice: a pod's selectors would grow each time.
+  const original = context.release.keepsRemoved ? deepCopy(object) : object;
+  return withoutLaterRefusals(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
+}
+
+function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
   if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release);
   kind.strategy.prepareForCreate?.(object, context);
   object.metadata = inMetaOrder(object.metadata);
@@ -53,6 +60,16 @@ function changesDesiredState<T extends KubeObject>(kind: Kind<T>, object: T, old
 
 /** Prepares an object to replace `old`: system-owned metadata put back, generation, the kind's (or the subresource's) hooks; in place. Answers what is wrong with the change. */
 export function beforeUpdate<T extends KubeObject>(
+  kind: Kind<T>,
+  object: T,
+  old: T,
+  context: StrategyContext,
+  subresource?: Subresource<T>,
+): FieldError[] {
+  return withoutLaterRefusals(object, context, (each, eachContext) => checkUpdate(kind, each, old, eachContext, subresource));
+}
+
+function checkUpdate<T extends KubeObject>(
   kind: Kind<T>,
   object: T,
   old: T,

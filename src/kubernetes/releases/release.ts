@@ -71,6 +71,21 @@ export function etcdVersionOf({ images }: Release): { version: string; minor: st
 export const removalWarning = (what: string, change: Change | Minor): string =>
   `${what} was removed with Kubernetes ${change in RELEASES ? change : CHANGES[change as Change]}. It still works here because this cluster names no kubernetesVersion.`;
 
+/** The API server warns with this of a request that it accepts only because of `keepsRemoved`. */
+export const refusalWarning = (problem: string, change: Change): string =>
+  `Kubernetes ${CHANGES[change]} and later refuse this: ${problem}. It's accepted here because this cluster names no kubernetesVersion.`;
+
+/** If `text` of a failed command mentions a release older than the one that the page picked, returns a line that says how to get it. */
+export function olderReleaseNote({ installation }: Running, text: string): string {
+  if (!installation?.keepsRemoved) return '';
+  const { minor } = releaseNamed(installation.kubernetesVersion);
+  const mentioned: readonly string[] = text.match(/(?<![\d.])1\.\d+/g) ?? [];
+  const older = MINORS.slice(0, MINORS.indexOf(minor)).find((each) => mentioned.includes(each));
+  return older
+    ? `Note: this cluster was created with Kubernetes ${minor}. For ${older}, open the lab with ?kubernetesVersion=${older}\n`
+    : '';
+}
+
 /** The lab's programs aren't built from a commit of Kubernetes, so they name none. */
 export const buildOf = ({ version, go }: Release) => ({
   gitVersion: version,

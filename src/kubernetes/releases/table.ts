@@ -71,7 +71,7 @@ export const MINORS = Object.keys(RELEASES) as Minor[];
 
 /** Whatever was written or stored without a version has this one. It never changes. */
 export const UNVERSIONED: Minor = '1.33';
-/** New clusters of the plain page, and the built-in lessons and tasks, have this one. */
+/** New clusters of the plain page, and the built-in lessons and tasks, have this one. It never changes either. */
 export const CURRENT: Minor = '1.35';
 
 /** Each name leads to the first release that has the change. */

@@ -3,7 +3,7 @@
  * Machines of the lab are set up by provisioning; this is for looking and for doing the same by hand.
  */
 import { FileError, type Process, type Program } from '#host';
-import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } from '#releases';
+import { availableIn, isRemovedIn, olderReleaseNote, releaseOf, removalWarning, type Release } from '#releases';
 import { resolvePath, withStdinFile } from '#shell';
 import { errorMessage, FlagError, parseFlags, quoteGo, type Flags } from '#stdlib';
 import { CommandError, type UnitControl } from './command-error.ts';
@@ -98,6 +98,8 @@ export const kubeadmWith = (units: UnitControl | undefined, packages: MachinePac
       await process.stderr.write(
         `${prefix}${error instanceof FileError ? `open ${error.path}: ` : ''}${errorMessage(error)}\n${error instanceof CommandError || error instanceof FlagError ? 'To see the stack trace of this error execute with --v=5 or higher\n' : ''}`,
       );
+      const note = olderReleaseNote(process, errorMessage(error));
+      if (note) await process.stderr.write(note);
       return 1;
     }
   });

@@ -13,6 +13,12 @@ import { openFake } from './fake-data-centre.ts';
 const PLAIN = { kubernetesVersion: CURRENT, keepsRemoved: true };
 const clusterIn = (fields: string) => readLessonCluster(`---\nid: a\ntitle: A\ncluster: { ${fields} }\n---\n## One\n`, 'a.md');
 
+test('neither default version ever moves, because links and scripts rely on both', () => {
+  expect(completeSpec({}).kubernetesVersion).toBe('1.33');
+  expect(newClusterSpec(readParameters(''), false).kubernetesVersion).toBe('1.35');
+  expect(builtInCluster({}).kubernetesVersion).toBe('1.35');
+});
+
 test('an unknown version is refused with the list', async () => {
   const list = MINORS.join('", "');
   await expect(openFake({ spec: { kubernetesVersion: '1.32' } })).rejects.toThrow(list);

@@ -72,7 +72,13 @@ export function validateChange(
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, old);
     dropRepeatedOwners(object, warnings);
-    const errors = beforeUpdate(kind, object, old, { ...contextOf(core, object), ...loaded }, subresource);
+    const errors = beforeUpdate(
+      kind,
+      object,
+      old,
+      { ...contextOf(core, object), ...loaded, warn: (text) => warnings.add(text) },
+      subresource,
+    );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);
     for (const warning of warningsFor(kind, object, core.config.release, old, subresource)) warnings.add(warning);
   });

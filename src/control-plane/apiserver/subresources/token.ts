@@ -2,6 +2,7 @@
 import { kindByGroupKind, storageKey, type Kind, type Pod } from '#api';
 import { badRequest, conflict, formatTime, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
 import { randomUid } from '#host';
+import { refusalWarning } from '#releases';
 import type { AdmissionAttributes } from '../admission/plugin.ts';
 import { signToken, type BoundReference, type ServiceAccountClaims } from '../authentication/service-account-token.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
@@ -115,7 +116,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
     Promise.allSettled([boundTo(core, namespace, name, request.spec?.boundObjectRef)]),
   ]);
   if (!account) throw notFound({ group: '', resource: 'serviceaccounts' }, name);
-  if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(metadata, account.metadata);
+  if (config.release.has('TokenRequestServiceAccountUIDValidation')) matchUid(core, exchange, metadata, account.metadata);
   if (!config.signingKey) throw badRequest('this server has no key to sign tokens with');
   if (binding.status === 'rejected') throw binding.reason;
   const bound = binding.value;
@@ -148,11 +149,17 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
 }
 
 /** A request that names a UID is meant for that very service account, and not for a later one of the same name. */
-function matchUid(request: TokenRequest['metadata'], { name, uid }: TokenRequest['metadata']): void {
+function matchUid(
+  { config }: Core,
+  { warnings }: Exchange,
+  request: TokenRequest['metadata'],
+  { name, uid }: TokenRequest['metadata'],
+): void {
   request.uid ||= uid;
   if (request.uid === uid) return;
   const detail = `the UID in the token request (${request.uid}) does not match the UID of the service account (${uid})`;
-  throw conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail);
+  if (!config.release.keepsRemoved) throw conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail);
+  warnings.add(refusalWarning(detail, 'TokenRequestServiceAccountUIDValidation'));
 }
 
 function recorded(request: TokenRequest, exchange: Exchange, manager: string): TokenRequest['metadata'] {

@@ -1,6 +1,6 @@
 /** apt-get and apt: update, install with a version, upgrade. There is no Internet: what can be installed is what archive.ts knows. */
 import type { Process, Program } from '#host';
-import { compareVersions } from '#releases';
+import { compareVersions, olderReleaseNote } from '#releases';
 import { aptProgram, confirmChanges, isOnMirror, SMALL_MIRROR, unpackFromMirror, UsageError, type GivenOptions } from '#shell';
 import { availableVersions, offersOf, versionMatching } from './archive.ts';
 import { installCniPlugins } from './cni-plugins.ts';
@@ -138,4 +138,9 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
   }
 }
 
-export const aptGet: Program = aptProgram(run);
+export const aptGet: Program = async (process) => {
+  const exitCode = await aptProgram(run)(process);
+  const note = exitCode && olderReleaseNote(process, process.argv.filter((word) => /^(kube|cri-tools)/.test(word)).join(' '));
+  if (note) await process.stderr.write(note);
+  return exitCode;
+};

@@ -1,5 +1,5 @@
 /** Each case sends one request to the API server of the release that changed its answer, and to the one before. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { MINORS, releaseNamed, type Minor } from '#releases';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
@@ -49,6 +49,42 @@ it("only warns of a probe's host if the cluster names no version", async () => {
   expect((await lab.ask(pod({ hostPID: true }, probe, 'guarded'))).status).toBe(403);
   const { status, header } = await lab.ask(pod({}, probe, 'guarded'));
   expect([status, header('warning')]).toEqual([201, expect.stringContaining('removed with Kubernetes 1.34')]);
+});
+
+describe('in a cluster that names no version', () => {
+  let lab: Lab;
+  beforeAll(async () => void (lab = await prepared('1.35', true)));
+
+  it('every object that only a later release finds invalid is accepted with a warning, and all others are still refused', async () => {
+    let accepted = 0;
+    for (const [name, given] of [...CHANGED_ANSWERS['1.34'], ...CHANGED_ANSWERS['1.35']]) {
+      const request = { ...given, path: `${given.path}?dryRun=All&fieldValidation=Strict` };
+      const strict = await (await labOf('1.35')).ask(request);
+      const { status, header } = await lab.ask(request);
+      if ([409, 422].includes(strict.status) && (await (await labOf('1.33')).ask(request)).status < 300) {
+        expect([status, header('warning')], name).toEqual([201, expect.stringMatching(/Kubernetes 1.3[45] and later refuse this/)]);
+        accepted++;
+      } else if (strict.status !== 403) expect(status, name).toBe(strict.status);
+    }
+    expect(accepted).toBeGreaterThanOrEqual(8);
+  });
+
+  it('only the invalid feature is dropped', async () => {
+    const volumes = [{ name: 'data', image: { reference: 'nginx' } }];
+    const { json, header } = await lab.ask(pod({ volumes, resources: { requests: { cpu: '2' }, limits: { cpu: '1' } } }));
+    expect([json.spec.resources, json.status.qosClass]).toEqual([undefined, 'BestEffort']);
+    expect(json.spec.volumes[0]).toMatchObject(volumes[0]!);
+    expect(header('warning')).toContain('PodLevelResources were dropped');
+  });
+
+  it('an update is accepted too, unless it has another error', async () => {
+    const request = workload('statefulsets');
+    await lab.ask(request);
+    const template = { spec: { containers: [{ name: 'web', volumeMounts: [{ name: 'absent', mountPath: '/a' }] }] } };
+    expect((await lab.ask(patch(`${request.path}/web`, { spec: { template, replicas: -1 } }))).status).toBe(422);
+    const { json, header } = await lab.ask(patch(`${request.path}/web`, { spec: { template } }));
+    expect([json.metadata.generation, header('warning')]).toEqual([2, expect.stringContaining('volumeMounts[0].name: Not found')]);
+  });
 });
 
 it("treats a volume's image like a container's", async () => {

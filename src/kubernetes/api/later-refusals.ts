@@ -1,0 +1,56 @@
+// In a cluster that names no version, an object that only a release after 1.33 refuses is accepted with a warning. It's prepared and
+// validated again without the changes that refuse it, and with all others.
+import { deepCopy, formatFieldError, type FieldError, type KubeObject } from '#apimachinery';
+import { refusalWarning, type Change } from '#releases';
+import type { StrategyContext } from './kind.ts';
+
+const STRICTER_RULES: readonly Change[] = [
+  'validatesStatefulSetTemplates',
+  'validatesScaleTargetGroup',
+  'refusesDevicesInUserNamespaces',
+  'MatchLabelKeysInPodTopologySpreadSelectorMerge',
+  'ClearingNominatedNodeNameAfterBinding',
+  'MutablePodResourcesForSuspendedJobs',
+];
+
+/** 1.33 knows the fields of these features, and drops them without validating them. */
+const DROPPED_FEATURES: readonly Change[] = [
+  'PodLevelResources',
+  'DynamicResourceAllocation',
+  'VolumeAttributesClass',
+  'PodObservedGenerationTracking',
+  'PreferSameTrafficDistribution',
+  'ImageVolume',
+  'HPAConfigurableTolerance',
+  'DeploymentReplicaSetTerminatingReplicas',
+  'MutableCSINodeAllocatableCount',
+];
+
+/** Runs `check`, which changes the object in place, and returns the errors that count. Further attempts start from copies of `original`. */
+export function withoutLaterRefusals<T extends KubeObject>(
+  object: T,
+  context: StrategyContext,
+  check: (object: T, context: StrategyContext) => FieldError[],
+  original: T = object,
+): FieldError[] {
+  const { release } = context;
+  const errors = check(object, context);
+  if (errors.length === 0 || !release.keepsRemoved) return errors;
+  const undone = new Set([...DROPPED_FEATURES, ...STRICTER_RULES].filter((change) => release.has(change)));
+  const attempt = (copy: T): FieldError[] =>
+    check(copy, { ...context, release: { ...release, has: (change) => !undone.has(change) && release.has(change) } });
+  let accepted = deepCopy(original);
+  if (attempt(accepted).length > 0) return errors;
+  for (const change of [...undone]) {
+    undone.delete(change);
+    const copy = deepCopy(original);
+    const refusals = attempt(copy);
+    if (refusals.length === 0) accepted = copy;
+    else undone.add(change);
+    const effect = DROPPED_FEATURES.includes(change) ? ` The fields of the feature ${change} were dropped.` : '';
+    for (const refusal of refusals) context.warn?.(refusalWarning(formatFieldError(refusal).split('\n')[0]!, change) + effect);
+  }
+  for (const field of Object.keys(object)) Reflect.deleteProperty(object, field);
+  Object.assign(object, accepted);
+  return [];
+}
