@@ -85,6 +85,14 @@ const STEPS = [
   },
   { name: 'lessons', suite: 'long', project: 'simulation', files: EVERY_LESSON.simulation, env: { EVERY_LESSON: '1' } },
   { name: 'page-lessons', suite: 'long', project: 'page', files: EVERY_LESSON.page, env: { DEEPER: '1' }, needs: [CHROMIUM] },
+  {
+    name: 'older-builds',
+    suite: 'long',
+    commands: () => [['scripts/run.mjs', 'tests/page/older-builds.ts']],
+    needs: [CHROMIUM],
+    // It must not start before the build has finished.
+    runsAlone: true,
+  },
   { name: 'bench', suite: 'bench', commands: () => [['scripts/run.mjs', 'bench/run.ts']], runsAlone: true, showsOutput: true },
 ];
 

@@ -4,6 +4,7 @@
  */
 import type { downloads } from '#contracts';
 import { faultActs } from '#lab/faults';
+import { UNVERSIONED } from '#releases';
 import { ignoreFailure, serveNumbered } from '#stdlib';
 import { addMachine, removeMachine, type MachineChanges } from './machines/add-and-remove.ts';
 import { createCertificates, freshCertificates, type Certificates } from './machines/certificates.ts';
@@ -11,7 +12,7 @@ import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
 import { createClockSkews } from './machines/clock-skews.ts';
 import { ClusterBoot } from './clusters/cluster-boot.ts';
 import type { ClusterParts } from './machines/cluster-parts.ts';
-import { buildable, planMachines, whySpecInvalid, withVersion, type ClusterSpec, type PlannedMachine } from './spec/cluster-spec.ts';
+import { buildable, planMachines, whySpecInvalid, type ClusterSpec, type PlannedMachine } from './spec/cluster-spec.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { createConnections } from './workstation/connections.ts';
 import { subscribeToReports } from './machines/data-centre-reports.ts';
@@ -23,6 +24,7 @@ import type { MachineEnvironment } from './machines/lab-machine.ts';
 import { completeSpec, freshWallMs, InvalidSpecError, type LabOptions } from './api/lab-options.ts';
 import { createLabState, type LabState } from './state/lab-state.ts';
 import type { StoredLab } from './storage/lab-store.ts';
+import { inCurrentFormat, STORED_FORMAT } from './storage/stored-format.ts';
 import { createLabTime, latestWallMs, type LabTime } from './state/lab-time.ts';
 import { createLinksAndDisks, type LinksAndDisks } from './machines/links-and-disks.ts';
 import { Power } from './machines/power.ts';
@@ -47,6 +49,8 @@ class RunningLab implements Lab {
   #withdrawDownloads: (() => void) | undefined;
   /** The lab was opened with an explicit version. That switches off a stored cluster's `keepsRemoved`, but only for this visit. */
   #isStrict: boolean;
+  /** A stored spec doesn't say whether its 1.33 was named or the default, so this visit's options and resets decide. */
+  #namesVersion: boolean;
   readonly #boot: ClusterBoot;
   readonly #clusters: Clusters;
   readonly #options: LabOptions;
@@ -78,13 +82,16 @@ class RunningLab implements Lab {
   readonly #provisioning = (): Readonly<Record<string, unknown>> => {
     const { spec } = this;
     const { createdWallMs, machines } = this.#state.stored;
-    return { spec, machines: this.#plan, createdWallMs, off: Object.keys(machines).filter((name) => machines[name]!.power === 'off') };
+    const isUnversioned = spec.keepsRemoved || (spec.kubernetesVersion === UNVERSIONED && !this.#namesVersion);
+    const off = Object.keys(machines).filter((name) => machines[name]!.power === 'off');
+    return { spec, isUnversioned, machines: this.#plan, createdWallMs, off };
   };
 
   constructor(options: LabOptions, stored: StoredLab) {
     const { dataCentre, store, realWallMs } = options;
     this.#options = options;
     this.#isStrict = options.spec?.kubernetesVersion !== undefined && !options.spec.keepsRemoved;
+    this.#namesVersion = this.#isStrict;
     this.version = options.version;
     this.cluster = options.cluster;
     this.storage = options.storage;
@@ -286,6 +293,7 @@ class RunningLab implements Lab {
     const wrong = whySpecInvalid(wanted);
     if (wrong.length > 0) throw new InvalidSpecError(wrong);
     if (spec.keepsRemoved) this.#isStrict = false;
+    if (spec.kubernetesVersion !== undefined) this.#namesVersion = !spec.keepsRemoved;
     await this.#clusters.reset(wanted, spec.seed === undefined);
   }
 
@@ -320,7 +328,8 @@ export const catchUpClock = (lab: Lab): Promise<void> => RunningLab.clustersOf(l
 
 /** What is stored, after finishing a load that the last tab ended in, or removing what it had written of a prepared cluster. */
 async function storedWhole(options: LabOptions): Promise<StoredLab | undefined> {
-  const stored = await options.store.load();
+  const loaded = await options.store.load();
+  const stored = loaded && inCurrentFormat(loaded);
   if (stored?.isUnprepared) {
     await wipeDisks(
       options,
@@ -339,7 +348,14 @@ function newState(options: LabOptions, spec: ClusterSpec): StoredLab {
   const plan = planMachines(spec);
   const createdWallMs = Math.ceil(freshWallMs(options));
   const times = { createdWallMs, lastWallMs: createdWallMs, certificates: freshCertificates(createdWallMs) };
-  const fresh: StoredLab = { format: 1, spec, ...times, machines: {}, links: {}, ...(spec.cloudProvider === 'lab' && { plan }) };
+  const fresh: StoredLab = {
+    format: STORED_FORMAT,
+    spec,
+    ...times,
+    machines: {},
+    links: {},
+    ...(spec.cloudProvider === 'lab' && { plan }),
+  };
   if (options.from) return stateAfter(fresh, options.from.state);
   const isPrepared = options.spec?.seed === undefined && options.prepared?.(spec) !== undefined;
   return isPrepared
@@ -359,7 +375,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const stored = await storedWhole(options);
   const wrong = whySpecInvalid(stored ? buildable(spec) : spec);
   if (wrong.length > 0) throw new InvalidSpecError(wrong);
-  const lab = new RunningLab(options, stored ? { ...stored, spec: withVersion(stored.spec) } : newState(options, spec));
+  const lab = new RunningLab(options, stored ?? newState(options, spec));
   if (options.lessons) return withLessons(lab, (own) => RunningLab.clustersOf(own as RunningLab), options.lessons);
   RunningLab.clustersOf(lab).start();
   return lab;

@@ -10,6 +10,7 @@ export type { TaskGrade, Tasks } from './api/tasks.ts';
 export type { LabFact } from './spec/facts.ts';
 export { UPLOAD_LIMITS, type FileData, type FileEntry, type FilesError, type LabFiles, type UploadEntry } from './api/files.ts';
 export { memoryStore, type LabStore, type StoredLab } from './storage/lab-store.ts';
+export { requireKnownFormat, STORED_FORMAT } from './storage/stored-format.ts';
 export type {
   ComponentInfo,
   Lab,

@@ -1,13 +1,31 @@
 /** Reaches IndexedDB and the browser's locks, whose code loads on first use. */
 import type { Ownership } from '#host/browser';
 import type { ValueStore } from '#lessons';
+import { reasonOf } from '#ui';
 
-const host = () => import('#host/browser').then(({ claimCluster, valueStore }) => ({ claimCluster, valueStore }));
+const host = () => import('#host/browser').then(({ claimCluster, peekVersion, valueStore }) => ({ claimCluster, peekVersion, valueStore }));
 
 export const claim = async (name: string): Promise<Ownership> => (await host()).claimCluster(name);
 
-export const valuesIn = (database: string): ValueStore => ({
-  read: async (key) => (await host()).valueStore(database).read(key),
-  list: async (prefix) => (await host()).valueStore(database).list(prefix),
-  write: async (changes) => (await host()).valueStore(database).write(changes),
+const lazyStore = (open: () => Promise<ValueStore>): ValueStore => ({
+  read: async (key) => (await open()).read(key),
+  list: async (prefix) => (await open()).list(prefix),
+  write: async (changes) => (await open()).write(changes),
 });
+
+export const valuesIn = (database: string): ValueStore => lazyStore(async () => (await host()).valueStore(database));
+
+/** These values hold clusters, so every call is refused once a build with a newer format has written any. */
+export const clustersIn = (database: string): ValueStore =>
+  lazyStore(async () => {
+    const { peekVersion, valueStore } = await host();
+    const { requireKnownFormat, STORED_FORMAT } = await import('#lab');
+    const version = await peekVersion(database);
+    try {
+      requireKnownFormat(version);
+    } catch (cause) {
+      // The course shows only an error's message, so that has to be in the page's language.
+      throw new Error(reasonOf(cause), { cause });
+    }
+    return valueStore(database, STORED_FORMAT);
+  });

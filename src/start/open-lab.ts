@@ -1,5 +1,5 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
-import type { Classroom, ClusterSpec, Lab, LabOptions, LabStore } from '#lab';
+import type { Classroom, ClusterSpec, Lab, LabFact, LabOptions, LabStore } from '#lab';
 import { labParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
 import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
@@ -51,7 +51,8 @@ export async function buildLab(
     try {
       store = await openStore(parameters.cluster, (reason) => page.notify(reason));
     } catch (error) {
-      page.storesNothing(error);
+      if ((error as { fact?: LabFact }).fact?.what === 'stored-newer') page.notify(({ ownIsNewer }) => ownIsNewer(parameters.cluster));
+      else page.storesNothing(error);
     }
   }
   return makeLab({

@@ -34,6 +34,7 @@ import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
+export { reasonOf };
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';

@@ -2,15 +2,25 @@
 import { UNVERSIONED } from '#releases';
 import type { LabStore, StoredLab } from '#lab';
 
-/** The database of what the data centre itself remembers, beside those of its machines. */
-const DATA_CENTRE = 'data-centre';
+async function peekState(cluster: string): Promise<StoredLab | undefined> {
+  const { DATA_CENTRE, peekRecord } = await import('#host/browser');
+  const kept = await peekRecord(cluster, DATA_CENTRE, 'lab', 'state');
+  return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
+}
 
-/** The store of a cluster in IndexedDB. Rejects where storage is denied. */
+/** The store of a cluster in IndexedDB. Rejects where storage is denied, and before any write if the cluster has a newer format. */
 export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<LabStore> {
-  const { openIndexedDbDisk, STORAGE_FULL } = await import('#host/browser');
+  const { DATA_CENTRE, databaseName, openIndexedDbDisk, peekVersion, renameOldDisk, STORAGE_FULL } = await import('#host/browser');
+  const { requireKnownFormat, STORED_FORMAT } = await import('#lab');
+  const version = await peekVersion(databaseName(cluster, DATA_CENTRE));
+  requireKnownFormat(version);
+  const found = version > 0 ? await peekState(cluster) : undefined;
+  if (found) requireKnownFormat(found.format);
   // The lab reports a full storage itself, when its save is rejected.
   const onFailure = (reason: string): void => void (reason !== STORAGE_FULL && onLost(reason));
-  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onFailure)).records('lab');
+  const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onFailure, STORED_FORMAT)).records('lab');
+  // The version now keeps older builds out. The state keeps its 1 until the lab saves it, so an interrupted visit continues here.
+  if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
   return {
     async load() {
       const kept = await records.get('state');
@@ -22,8 +32,7 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
 
 /** The shape of a stored cluster, read without taking it from the tab that runs it; undefined where there is none. Rejects where storage is denied. */
 export async function storedSpec(cluster: string): Promise<StoredLab['spec'] | undefined> {
-  const kept = await import('#host/browser').then(({ peekRecord }) => peekRecord(cluster, DATA_CENTRE, 'lab', 'state'));
-  const spec = kept === undefined ? undefined : (JSON.parse(kept) as StoredLab).spec;
+  const spec = (await peekState(cluster))?.spec;
   // Importing `withVersion` would load the whole lab before the first paint.
   return spec && { ...spec, kubernetesVersion: spec.kubernetesVersion ?? UNVERSIONED };
 }

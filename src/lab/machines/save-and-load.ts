@@ -10,6 +10,7 @@ import type { LabOptions } from '../api/lab-options.ts';
 import { type StoredLab, diskName, type SavedState } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
 import { demandSize, FILES, type SavedCluster } from '../storage/saved-cluster.ts';
+import { STORED_FORMAT } from '../storage/stored-format.ts';
 
 /** Disks under names that no machine can have: all that arrives, and as much again, which proves that there is room to unpack it. */
 const JOURNAL = '.journal';
@@ -63,7 +64,7 @@ export function stateAfter(old: StoredLab, saved: SavedState): StoredLab {
     return [name, { power: saved.machines[name]?.power ?? 'on', incarnation }] as const;
   });
   return {
-    format: 1,
+    format: STORED_FORMAT,
     ...saved,
     spec: withVersion(saved.spec),
     machines: Object.fromEntries(machines),

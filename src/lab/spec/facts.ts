@@ -17,7 +17,7 @@ export type LabFact =
   | { readonly what: 'file-foreign' }
   | { readonly what: 'file-damaged' }
   | { readonly what: 'file-release'; readonly found: string; readonly known: readonly string[] }
-  | { readonly what: 'file-version'; readonly found: number; readonly known: number }
+  | { readonly what: 'file-version' | 'stored-newer'; readonly found: number; readonly known: number }
   | { readonly what: 'file-too-large'; readonly mebibytes: number }
   | { readonly what: 'file-unsound'; readonly part: string }
   | { readonly what: 'not-loaded'; readonly reason: string }
@@ -61,6 +61,8 @@ const sentences: Sentences = {
     `This cluster needs Kubernetes ${found}, and this lab has ${known.join(', ')}. Nothing was changed.`,
   'file-version': ({ found, known }) =>
     `This file is from another version of the lab. It uses format ${found}, and this lab reads format ${known}. Nothing was changed.`,
+  'stored-newer': ({ found, known }) =>
+    `The stored data is from a newer version of the lab (format ${found}; this one reads up to ${known}). Nothing was changed.`,
   'file-too-large': ({ mebibytes }) => `This cluster exceeds the limit of ${mebibytes} MiB for a saved cluster. Nothing was changed.`,
   'file-unsound': ({ part }) => `This file contains invalid data (in "${part}"). Nothing was changed.`,
   'not-loaded': ({ reason }) => `The browser couldn't store the cluster from this file (${reason}). Nothing was changed.`,

@@ -35,7 +35,7 @@ export interface SnapshotInfo {
 
 /** Everything that is remembered. Plain data. */
 export interface StoredLab {
-  readonly format: 1;
+  readonly format: number;
   readonly spec: ClusterSpec;
   /** Wall clock when the cluster was created; certificates count from here. */
   readonly createdWallMs: number;

@@ -1,9 +1,10 @@
 /** This module implements the host in a browser, with workers as machines, IndexedDB as disks and MessagePorts as network links. */
 export * from './browser-machine.ts';
 export * from './data-centre.ts';
-export { openIndexedDbDisk, STORAGE_FULL } from './indexeddb-disk.ts';
+export { DATA_CENTRE, databaseName, openIndexedDbDisk, STORAGE_FULL } from './indexeddb-disk.ts';
 export { createMemoryDisks } from './memory-disks.ts';
-export { peekRecord } from './peek-record.ts';
+export { peekRecord, peekVersion } from './peek-record.ts';
+export { renameOldDisk } from './rename-disk.ts';
 export { referenceWork } from './reference-work.ts';
 export { createSharedClock, type SharedClock } from './shared-clock.ts';
 export * from './time-keeper.ts';

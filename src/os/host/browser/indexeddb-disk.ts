@@ -2,7 +2,7 @@
  * The disk in the browser: one IndexedDB database per machine, strict durability. A write is acknowledged at its transaction's
  * complete event. A fencing number, raised at each power-on and checked in every write, keeps two lives of a machine apart.
  */
-import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
+import { deleteDB, openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import { errorMessage } from '#stdlib';
 import { DiskError, type Disk, type DiskErrorCode, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
@@ -18,8 +18,8 @@ interface Schema extends DBSchema {
   fence: { key: string; value: number };
 }
 
-/** The version of the stored form; another form gets another database name, never an upgrade in place. */
-const FORMAT = 1;
+/** This disk holds the lab's own state, beside those of the machines. */
+export const DATA_CENTRE = 'data-centre';
 const MAX_KEY = '\uffff';
 
 /** Where a batch of a log ends: its last index and one. */
@@ -27,16 +27,13 @@ interface BatchEnd {
   readonly sequence: number;
   readonly end: number;
 }
-/** Name of a machine's database. */
-export const databaseName = (cluster: string, machine: string): string => `tabernetes/${cluster}/${machine}`;
+
+/** A machine's first disk ends in `.1`, because a reset in the first release deletes the plain names even when it runs from memory. */
+export const databaseName = (cluster: string, disk: string): string =>
+  `tabernetes/${cluster}/${disk}${disk === DATA_CENTRE || disk.includes('.') ? '' : '.1'}`;
 
 /** Deletes what a machine has stored. */
-export const deleteDisk = (cluster: string, machine: string): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const request = indexedDB.deleteDatabase(databaseName(cluster, machine));
-    request.onsuccess = () => resolve();
-    request.onerror = () => reject(request.error ?? new Error(`the database of ${machine} could not be deleted`));
-  });
+export const deleteDisk = (cluster: string, machine: string): Promise<void> => deleteDB(databaseName(cluster, machine));
 
 /** Whether the browser lets this page make a database. None is left behind. */
 export const canStore = (): Promise<boolean> =>
@@ -88,9 +85,15 @@ async function raiseFence(database: IDBPDatabase<Schema>): Promise<number> {
   }
 }
 
-async function openDatabase(cluster: string, machine: string, onLost: (reason: string) => void): Promise<IDBPDatabase<Schema>> {
-  const database: IDBPDatabase<Schema> = await openDB<Schema>(databaseName(cluster, machine), FORMAT, {
-    upgrade(fresh) {
+async function openDatabase(
+  cluster: string,
+  machine: string,
+  onLost: (reason: string) => void,
+  version = 1,
+): Promise<IDBPDatabase<Schema>> {
+  const database: IDBPDatabase<Schema> = await openDB<Schema>(databaseName(cluster, machine), version, {
+    upgrade(fresh, oldVersion) {
+      if (oldVersion > 0) return;
       fresh.createObjectStore('log');
       fresh.createObjectStore('records');
       fresh.createObjectStore('fence');
@@ -107,7 +110,7 @@ async function openDatabase(cluster: string, machine: string, onLost: (reason: s
 }
 
 /** Opens a database for one piece of work, which fails by itself if the database is lost. */
-async function withDatabase<T>(cluster: string, machine: string, work: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+export async function withDatabase<T>(cluster: string, machine: string, work: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
   const database = await openDatabase(cluster, machine, () => undefined);
   try {
     return await work(database);
@@ -158,9 +161,14 @@ export const writeStoredDisk = (cluster: string, machine: string, image: DiskIma
   });
 
 /** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. `onFailure` is told when the database is lost, and STORAGE_FULL. */
-export async function openIndexedDbDisk(cluster: string, machine: string, onFailure: (reason: string) => void): Promise<BrowserDisk> {
+export async function openIndexedDbDisk(
+  cluster: string,
+  machine: string,
+  onFailure: (reason: string) => void,
+  version?: number,
+): Promise<BrowserDisk> {
   let fault: BrowserDiskFault = 'none';
-  const database = await openDatabase(cluster, machine, onFailure);
+  const database = await openDatabase(cluster, machine, onFailure, version);
   const refusal = (error: unknown): DiskError => {
     const refused = toDiskError(error);
     if (refused.code === 'full') onFailure(STORAGE_FULL);

@@ -23,3 +23,6 @@ export async function peek<T>(name: string, read: (database: IDBPDatabase) => Pr
 
 export const peekRecord = (cluster: string, machine: string, set: string, key: string): Promise<string | undefined> =>
   peek(databaseName(cluster, machine), (database) => database.get('records', [set, key]) as Promise<string | undefined>);
+
+/** Resolves to 0 if there is no such database. */
+export const peekVersion = async (name: string): Promise<number> => (await peek(name, ({ version }) => Promise.resolve(version))) ?? 0;

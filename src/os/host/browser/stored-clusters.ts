@@ -1,11 +1,11 @@
 /** The clusters that this browser keeps for the site, known by the names of their machines' databases. */
-import { deleteDisk } from './indexeddb-disk.ts';
+import { deleteDB } from 'idb';
 import { claimCluster, claimedClusters } from './ownership.ts';
 
-async function storedDisks(): Promise<{ cluster: string; machine: string }[]> {
+async function storedDisks(): Promise<{ cluster: string; database: string }[]> {
   return (await indexedDB.databases()).flatMap(({ name = '' }) => {
-    const [, cluster, machine] = /^tabernetes\/([^/]+)\/([^/]+)$/.exec(name) ?? [];
-    return cluster && machine ? [{ cluster, machine }] : [];
+    const [, cluster] = /^tabernetes\/([^/]+)\/[^/]+$/.exec(name) ?? [];
+    return cluster ? [{ cluster, database: name }] : [];
   });
 }
 
@@ -22,7 +22,7 @@ export const storedClusters = {
     try {
       if (!claim.isOwner) return false;
       const disks = (await storedDisks()).filter(({ cluster }) => cluster === name);
-      await Promise.all(disks.map(({ machine }) => deleteDisk(name, machine)));
+      await Promise.all(disks.map(({ database }) => deleteDB(database)));
       return true;
     } finally {
       await claim.release();

@@ -5,8 +5,10 @@ import { peek } from './peek-record.ts';
 
 const VALUES = 'values';
 
-async function write(name: string, changes: Readonly<Record<string, unknown>>): Promise<void> {
-  const database = await openDB(name, 1, { upgrade: (fresh) => void fresh.createObjectStore(VALUES) });
+async function write(name: string, version: number, changes: Readonly<Record<string, unknown>>): Promise<void> {
+  const database = await openDB(name, version, {
+    upgrade: (fresh, oldVersion) => void (oldVersion === 0 && fresh.createObjectStore(VALUES)),
+  });
   try {
     const { store, done } = database.transaction(VALUES, 'readwrite');
     await Promise.all([
@@ -18,13 +20,13 @@ async function write(name: string, changes: Readonly<Record<string, unknown>>): 
   }
 }
 
-/** Each call rejects where storage is denied. Only a write creates the database, and one that fails changes nothing. */
-export const valueStore = (name: string) => ({
+/** Each call rejects where storage is denied. Only a write creates the database or raises its version, and one that fails changes nothing. */
+export const valueStore = (name: string, version = 1) => ({
   read: (key: string): Promise<unknown> => peek(name, (database) => database.get(VALUES, key)),
   list: async (prefix: string): Promise<unknown[]> =>
     (await peek(name, (database) => database.getAll(VALUES, IDBKeyRange.bound(prefix, `${prefix}\uffff`)))) ?? [],
   write: (changes: Readonly<Record<string, unknown>>): Promise<void> =>
-    write(name, changes).catch((cause: unknown) => {
+    write(name, version, changes).catch((cause: unknown) => {
       throw cause instanceof DOMException && cause.name === 'QuotaExceededError' ? new Error(STORAGE_FULL, { cause }) : cause;
     }),
 });

@@ -40,6 +40,8 @@ const sentences: Sentences = {
   'file-damaged': () => 'Diese Datei ist unvollständig oder beschädigt. Nichts wurde geändert.',
   'file-release': ({ found, known }) =>
     `Dieser Cluster braucht Kubernetes ${found}, dieses Lab hat ${known.join(', ')}. Nichts wurde geändert.`,
+  'stored-newer': ({ found, known }) =>
+    `Die gespeicherten Daten stammen aus einer neueren Version des Labs (Format ${found}; diese liest bis Format ${known}). Es wurde nichts geändert.`,
   'file-version': ({ found, known }) =>
     `Diese Datei stammt aus einer anderen Version des Labs: Sie hat Format ${found}, dieses Lab liest Format ${known}. Nichts wurde geändert.`,
   'file-too-large': ({ mebibytes }) =>
@@ -62,6 +64,8 @@ export const lab: Catalogue['lab'] = {
   machinesUnknown: (reason) => `Die Maschinen ließen sich nicht auflisten: ${reason}`,
   time: (reason) => `Zeit: ${reason}`,
   storesNothing: 'Dein Browser kann hier keine Daten speichern. Das Lab funktioniert, beginnt aber bei jedem Besuch von vorn.',
+  ownIsNewer: (name) =>
+    `Dein Cluster „${name}“ wurde von einer neueren Version des Labs gespeichert und bleibt unverändert. Öffne ihn mit der neueren Version. Hier bekommst du stattdessen einen temporären Cluster.`,
   ownIsElsewhere:
     'Dein eigener Cluster ist in einem anderen Tab geöffnet, daher ist dieser nur vorübergehend. Lade die Seite neu, um deinen zu übernehmen.',
   noLocks: 'Unter dieser URL kann dein Browser Tabs nicht koordinieren. Öffne denselben Cluster nicht in zwei Tabs.',

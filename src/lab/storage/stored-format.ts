@@ -1,0 +1,24 @@
+/** Numbers the format in which clusters are stored. Older formats are converted when they open, and newer ones are refused. */
+import { withVersion } from '../spec/cluster-spec.ts';
+import { LabError } from '../spec/facts.ts';
+import type { StoredLab } from './lab-store.ts';
+
+/**
+ * Raise it with every change to the disks or the lab's state that an earlier build would misread. It's also the IndexedDB version of a
+ * cluster's state and of the attempts, so the browser keeps out even the builds that never look at the number.
+ */
+export const STORED_FORMAT = 4;
+
+/** Throws a LabError if a newer build has stored the data. */
+export function requireKnownFormat(found: number): void {
+  if (found > STORED_FORMAT) throw new LabError({ what: 'stored-newer', found, known: STORED_FORMAT });
+}
+
+/**
+ * Builds up to 0.3.0 stored a 1 for formats 1 to 4, so the content decides: only format 4 has a Kubernetes version. Formats 1 to 3 differ
+ * on the disks, where each machine recognizes its own.
+ */
+export function inCurrentFormat(stored: StoredLab): StoredLab {
+  requireKnownFormat(stored.format);
+  return { ...stored, format: STORED_FORMAT, spec: withVersion(stored.spec) };
+}

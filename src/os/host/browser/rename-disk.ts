@@ -1,0 +1,25 @@
+/** Builds up to 0.3.0 stored a machine's first disk under its plain name. IndexedDB can't rename a database, so it's copied. */
+import { deleteDB, unwrap } from 'idb';
+import { withDatabase } from './indexeddb-disk.ts';
+import { peek } from './peek-record.ts';
+
+const STORES = ['log', 'records', 'fence'] as const;
+
+/** The original goes last, so an interrupted call can be repeated until the machine boots. Entries are copied unread, even damaged ones. */
+export async function renameOldDisk(cluster: string, machine: string): Promise<void> {
+  const oldName = `tabernetes/${cluster}/${machine}`;
+  const contents = await peek(oldName, (old) =>
+    Promise.all(STORES.map(async (name) => ({ name, keys: await old.getAllKeys(name), values: await old.getAll(name) }))),
+  );
+  if (!contents) return;
+  await withDatabase(cluster, machine, (database) => {
+    const transaction = database.transaction(STORES, 'readwrite', { durability: 'strict' });
+    for (const { name, keys, values } of contents) {
+      const store = unwrap(transaction.objectStore(name));
+      store.clear();
+      keys.forEach((key, at) => store.put(values[at], key));
+    }
+    return transaction.done;
+  });
+  await deleteDB(oldName);
+}

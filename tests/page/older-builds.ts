@@ -1,0 +1,91 @@
+/**
+ * Deploys each earlier release and this build in turn at one URL. This build must open what the release stored, and the release must then
+ * neither change nor delete it, also once it has a newer format. The releases are built from the Git history, so this is a long test.
+ */
+import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
+import type { Page } from 'playwright';
+import { buildOf } from '../../bench/build-of.ts';
+import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
+import { STORED_FORMAT } from '../../src/lab/storage/stored-format.ts';
+import { createProfile } from './chromium.ts';
+import { SMALL, storedValues, until, within } from './lab-page.ts';
+import { storeAsFormat, storedDatabases } from './stored-databases.ts';
+
+const RELEASES = ['9187f8c', 'bad3f7c', 'd8f9c53a', '46c39c91'];
+/** Earlier releases store no attempts. */
+const WITH_ATTEMPTS = RELEASES.slice(3);
+const TASK = '?task=deployment-with-probe';
+const THIS_BUILD = resolve(process.env['LAB_DIST'] ?? 'dist');
+
+let server: FileServer | undefined;
+
+async function visit(page: Page, folder: string, query: string = SMALL): Promise<void> {
+  await page.goto('about:blank');
+  await server?.close();
+  server = await serveFolder({ folder, port: server?.port ?? 0 });
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
+  await page.goto(server.url + query);
+  await page.waitForFunction(() => typeof window.lab?.run === 'function');
+  await within(
+    page.evaluate(() => lab.ready),
+    'lab.ready',
+  );
+}
+
+async function sh(page: Page, line: string): Promise<string> {
+  const { stdout, stderr, exitCode } = await within(
+    page.evaluate((text) => lab.run(text), line),
+    line,
+  );
+  assert.equal(exitCode, 0, `${line}: ${stderr}`);
+  return stdout;
+}
+
+async function expectWork(page: Page): Promise<void> {
+  await visit(page, THIS_BUILD);
+  const found = await sh(page, 'cat note.txt; kubectl get configmap work -o name; ssh control-plane printenv KUBECONFIG');
+  assert.equal(found, 'homework\nconfigmap/work\n/etc/kubernetes/admin.conf\n');
+}
+
+async function expectUntouched(page: Page, release: string): Promise<void> {
+  const before = await storedDatabases(page);
+  await visit(page, buildOf(release));
+  await sh(page, 'echo other > note.txt; kubectl create configmap other');
+  await page.evaluate(() => lab.reset());
+  if (WITH_ATTEMPTS.includes(release)) {
+    // Another seed would replace the stored attempt.
+    await visit(page, buildOf(release), `${TASK}&seed=2`);
+    await page.locator('.lesson-column[data-phase=working]').waitFor();
+  }
+  assert.deepEqual(await storedDatabases(page), before);
+}
+
+async function checkRelease(page: Page, release: string): Promise<void> {
+  await visit(page, buildOf(release));
+  await sh(page, 'echo homework > note.txt; kubectl create configmap work; sleep 6');
+  await expectWork(page);
+  if (WITH_ATTEMPTS.includes(release)) {
+    await visit(page, THIS_BUILD, `${TASK}&seed=1`);
+    await until('the attempt is stored', async () => (await storedValues(page, 'attempts', 'head/')).length > 0);
+  }
+  await expectUntouched(page, release);
+  await expectWork(page);
+  await storeAsFormat(page, STORED_FORMAT + 1);
+  await expectUntouched(page, release);
+}
+
+const named = RELEASES.filter((release) => process.argv.includes(release));
+for (const release of named.length > 0 ? named : RELEASES) {
+  const profile = await createProfile();
+  const { context, page } = await profile.launch({ motion: false });
+  try {
+    await checkRelease(page, release);
+    console.log(`${release} leaves formats ${STORED_FORMAT} and ${STORED_FORMAT + 1} alone.`);
+  } finally {
+    await context.close();
+    await server?.close();
+    server = undefined;
+    await profile.remove();
+  }
+}
