@@ -29,3 +29,4 @@ export { promptedLines, readPassword } from './terminal/prompts.ts';
 export { applySysctlFiles } from './programs/system/sysctl-files.ts';
 export { keepShellState } from './saved-state.ts';
 export { RESUME_COMMAND } from './interactive.ts';
+export { kubeconfigVariable, LOGIN_DEFAULT, loginKubeconfig, missingCopyNote } from './login-kubeconfig.ts';

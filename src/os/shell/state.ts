@@ -5,6 +5,7 @@ import { AssignmentError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
 import { demandLength } from './input.ts';
 import type { Job } from './jobs.ts';
+import { LOGIN_DEFAULT } from './login-kubeconfig.ts';
 
 /** The elements of an array by index, or by key where it is associative. */
 export type ArrayValue = Map<number | string, string>;
@@ -15,6 +16,8 @@ export interface Variable {
   isAssociative?: boolean;
   /** `declare -i`, `-l`, `-u`: what an assigned text becomes. */
   becomes?: 'integer' | 'lower' | 'upper';
+  /** `LOGIN_DEFAULT` names it, and nothing has assigned it since. */
+  isLoginDefault?: boolean;
   exported: boolean;
   readonly: boolean;
 }
@@ -128,6 +131,8 @@ export interface ShellState {
 export function createShellState(env: Readonly<Record<string, string>>, cwd: string, dialect: Dialect = 'bash'): ShellState {
   const variables = new Map<string, Variable>();
   for (const [name, value] of Object.entries(env)) variables.set(name, { value, exported: true, readonly: false });
+  const loginDefault = variables.get(env[LOGIN_DEFAULT] ?? '');
+  if (loginDefault) loginDefault.isLoginDefault = true;
   const set = (name: string, value: string, exported: boolean): void => {
     if (!variables.has(name)) variables.set(name, { value, exported, readonly: false });
   };
@@ -261,6 +266,7 @@ export function setVariable(
   if (typeof value === 'string' && known?.becomes === 'lower') value = value.toLowerCase();
   if (typeof value === 'string' && known?.becomes === 'upper') value = value.toUpperCase();
   if (known) {
+    known.isLoginDefault &&= false;
     if (known.value instanceof Map && typeof value === 'string') known.value.set(0, value);
     else known.value = value;
     if (exported !== undefined) known.exported = exported;
@@ -293,5 +299,6 @@ export function environmentOf(state: ShellState): Record<string, string> {
   for (const [name, variable] of state.variables) {
     if (variable.exported && typeof variable.value === 'string') env[name] = variable.value;
   }
+  if (env[LOGIN_DEFAULT] && !state.variables.get(env[LOGIN_DEFAULT])?.isLoginDefault) delete env[LOGIN_DEFAULT];
   return env;
 }

@@ -1,7 +1,7 @@
 /** Which kubeconfig files kubectl reads ($KUBECONFIG's list, --kubeconfig, ~/.kube/config), how they merge, and writing them back. */
 import { parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#client';
 import type { Process } from '#host';
-import { directoryName, resolvePath } from '#shell';
+import { directoryName, kubeconfigVariable, resolvePath } from '#shell';
 import { isSimpleYaml, writeYaml, type ReadYaml } from '#stdlib/yaml';
 import { releaseOf } from '#releases';
 import { CommandError } from './errors.ts';
@@ -16,7 +16,9 @@ interface ConfigReader {
 /** The files in order of precedence. */
 function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
   if (flags.text('kubeconfig') !== '') return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
-  const list = (process.env.KUBECONFIG ?? '').split(':').filter((path) => path !== '');
+  const list = kubeconfigVariable(process)
+    .split(':')
+    .filter((path) => path !== '');
   if (list.length > 0) return { paths: list.map((path) => resolvePath(process.cwd, path)), explicit: false };
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
 }

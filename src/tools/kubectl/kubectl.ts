@@ -1,7 +1,7 @@
 /** kubectl: finds the command, reads its flags, runs it, tells failures and help. */
 import { BrokenPipeError, lazyProgram, type Process, type Program } from '#host';
 import { isRemovedIn, releaseOf, removalWarning } from '#releases';
-import { withStdinFile, type Programs } from '#shell';
+import { missingCopyNote, withStdinFile, type Programs } from '#shell';
 import { FlagError } from '#stdlib';
 import { requireSimpleYaml } from '#stdlib/yaml';
 import type { Command } from './command.ts';
@@ -78,6 +78,8 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   }
   const warnings = checkSupport(flags, specs);
   if (warnings) await process.stderr.write(warnings);
+  const note = process.stderr.terminal && process.stdout.terminal && !flags.given('kubeconfig') && missingCopyNote(process);
+  if (note) await process.stderr.write(note);
   // The other commands come with the full YAML reader anyway.
   const isSimple = path === 'kubectl get' && !hasFiles(flags) && hasSimpleConfig(process, flags);
   const readYaml = isSimple ? requireSimpleYaml : (await loadDocuments(process)).readYaml;

@@ -153,5 +153,9 @@ export function provideMachineFiles(files: Files, role: management.BootMessage['
 /** Copies admin.conf for root, as an administrator does after `kubeadm init` or `kubeadm join`. */
 export function provideRootKubeconfig(files: Files): void {
   const [admin, own] = ['/etc/kubernetes/admin.conf', '/root/.kube/config'];
-  if (files.stat(admin) && !files.stat(own)) writeFiles(files, [{ path: own, content: files.readText(admin), mode: 0o600 }]);
+  const original = files.stat(admin);
+  if (!original || files.stat(own)) return;
+  writeFiles(files, [{ path: own, content: files.readText(admin), mode: 0o600 }]);
+  // A newer file would count as the learner's own.
+  files.changeTime(own, original.modifiedMs);
 }

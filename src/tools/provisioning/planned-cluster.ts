@@ -35,6 +35,8 @@ export interface ProvisionedMachine extends NodeConfiguration {
 /** What a boot message's `provisioning` holds. */
 export interface Provisioning {
   readonly spec: ProvisionedSpec;
+  /** The spec's version is a default, because none was named. */
+  readonly isUnversioned?: boolean;
   readonly machines: readonly ProvisionedMachine[];
   /** Names of those without power. */
   readonly off?: readonly string[];

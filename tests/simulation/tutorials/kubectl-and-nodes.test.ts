@@ -21,7 +21,7 @@ let student: Student;
 const output = async (line: string): Promise<string> => (await student.run(`(${line}) 2>&1`)).stdout;
 
 beforeAll(async () => {
-  student = await resumedCluster('kubectl-and-nodes', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('kubectl-and-nodes', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.33' });
   await student.sh('mkdir bin own; echo ca > own/ca');
   for (const [path, text] of Object.entries(FILES)) await student.sh(hereDocument(path, text));
   await student.sh('for name in say-it say_so create-toy create get-toy; do cp bin/kubectl-say bin/kubectl-$name; done');

@@ -143,6 +143,8 @@ export interface NetworkMount {
 export interface Installation {
   kubernetesVersion?: string | undefined;
   keepsRemoved?: boolean | undefined;
+  /** The version is a default, because none was named. */
+  isUnversioned?: boolean | undefined;
 }
 
 /** Facts about the machine, as /proc and uname tell them. */

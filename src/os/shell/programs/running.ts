@@ -4,6 +4,7 @@ import { applet, forEachInput, MisuseError, UsageError, wholeNumber, type GivenO
 import { readText } from '../input.ts';
 import { parseSignal } from '../jobs.ts';
 import { notFoundText, prepareLaunch, runProgram, spawnChild, type Launch } from '../launch.ts';
+import { LOGIN_DEFAULT } from '../login-kubeconfig.ts';
 import { fileErrorText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
 import { findExecutable, type Programs } from '../program.ts';
@@ -39,7 +40,9 @@ const env = (programs: Programs): Program =>
       const words = [...(options.value('S')?.split(/\s+/) ?? []), ...options.operands.filter((word, at) => at > 0 || word !== '-')];
       while (/^[^=]+=/.test(words[0] ?? '')) {
         const word = words.shift()!;
-        variables[word.slice(0, word.indexOf('='))] = word.slice(word.indexOf('=') + 1);
+        const name = word.slice(0, word.indexOf('='));
+        variables[name] = word.slice(name.length + 1);
+        if (variables[LOGIN_DEFAULT] === name) delete variables[LOGIN_DEFAULT];
       }
       if (words.length === 0) return process.stdout.write(listing(variables)).then(() => 0);
       const cwd = resolvePath(process.cwd, options.value('C') ?? '.');

@@ -14,6 +14,7 @@ import {
   type RpcCall,
   type RpcStream,
 } from '#host';
+import { loginKubeconfig } from '#shell';
 import {
   ALIVE,
   HOST_CERTIFICATE,
@@ -27,7 +28,6 @@ import {
 } from './protocol.ts';
 import { uplinkToClient } from './uplink.ts';
 
-const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 /**
  * A machine without this file was stored by an earlier version of the lab, whose logins had KUBECONFIG. They keep it, because root's own
  * kubeconfig may be missing or outdated there.
@@ -35,7 +35,7 @@ const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 export const PLAIN_LOGINS_MARKER = '/var/lib/cloud/instance/plain-logins';
 
 /** The environment of a login of root on a machine. */
-function loginEnvironment(files: Process['files'], terminalName: string | undefined): Record<string, string> {
+function loginEnvironment({ files, installation }: Process, terminalName: string | undefined): Record<string, string> {
   return {
     HOME: '/root',
     USER: 'root',
@@ -46,7 +46,7 @@ function loginEnvironment(files: Process['files'], terminalName: string | undefi
     EDITOR: 'vi',
     PS1: '\\u@\\h:\\w\\$ ',
     ...(terminalName === undefined ? {} : { TERM: terminalName }),
-    ...(files.stat(ADMIN_KUBECONFIG) && !files.stat(PLAIN_LOGINS_MARKER) ? { KUBECONFIG: ADMIN_KUBECONFIG } : {}),
+    ...(installation?.isUnversioned || !files.stat(PLAIN_LOGINS_MARKER) ? loginKubeconfig(files) : {}),
   };
 }
 
@@ -107,7 +107,7 @@ async function serveSession(
   const child: Child = process.spawn(shell, {
     name: 'bash',
     argv: opening.command === undefined ? ['-l'] : ['-c', opening.command],
-    env: { ...loginEnvironment(process.files, opening.env['TERM']) },
+    env: { ...loginEnvironment(process, opening.env['TERM']) },
     cwd: '/root',
     ...(pty?.stdio ?? { stdin, stdout: writer('stdout'), stderr: writer('stderr') }),
     privileged: true,

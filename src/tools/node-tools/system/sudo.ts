@@ -1,6 +1,15 @@
 /** sudo: a command as root or as another user. Nobody is asked for a password, as cloud images have it for their first user. */
 import { ROOT_CREDENTIALS, type Credentials, type Process, type Program } from '#host';
-import { prepareLaunch, readOptions, resolvePath, UsageError, type GivenOptions, type OptionSpec, type Programs } from '#shell';
+import {
+  LOGIN_DEFAULT,
+  prepareLaunch,
+  readOptions,
+  resolvePath,
+  UsageError,
+  type GivenOptions,
+  type OptionSpec,
+  type Programs,
+} from '#shell';
 
 const USAGE = 'usage: sudo -h | -V\nusage: sudo [-EHin] [-u user] [VAR=value] [-s] [<command>]\n';
 
@@ -71,6 +80,7 @@ async function run(process: Process, programs: Programs): Promise<number> {
   const options = readOptions(process.argv, SPEC);
   const words = [...options.operands];
   for (let found; (found = /^([A-Za-z_]\w*)=([^]*)$/.exec(words[0] ?? '')); words.shift()) variables[found[1]!] = found[2]!;
+  if (Object.hasOwn(variables, process.env[LOGIN_DEFAULT] ?? '')) variables[LOGIN_DEFAULT] = '';
   // Options may also follow the variables.
   if (words.length < options.operands.length && words[0]?.startsWith('-')) {
     const before = process.argv.slice(0, -options.operands.length);

@@ -43,6 +43,8 @@ const EXPIRABLE: readonly CertificateFile[] = [
 
 /** Every file that the cluster keeps certificates in. ssh's are missing because ssh ignores their dates. */
 const ALL_PATHS: readonly string[] = [
+  // If this copy became newer than admin.conf, it would count as the learner's own.
+  ROOT_KUBECONFIG,
   ...EXPIRABLE.map(({ path }) => path),
   `${PKI_DIRECTORY}/ca.crt`,
   `${PKI_DIRECTORY}/front-proxy-ca.crt`,
@@ -52,7 +54,6 @@ const ALL_PATHS: readonly string[] = [
   `${HANDED_CREDENTIALS}.crt`,
   NODE_NETWORK_KUBECONFIG,
   '/etc/haproxy/ca.crt',
-  ROOT_KUBECONFIG,
 ];
 
 /** In a personal kubeconfig, every other user is the learner's own. The fault leaves those alone, but they are renewed like the rest. */

@@ -1,0 +1,51 @@
+/**
+ * In a cluster that names no Kubernetes version, a login on a control plane node sets KUBECONFIG to admin.conf, because older scripts rely
+ * on that. A real login doesn't, so the value is only a default: both an assignment and the learner's own ~/.kube/config override it.
+ */
+import type { Files } from '#host';
+
+const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
+const ROOT_KUBECONFIG = '/root/.kube/config';
+
+/** Names a variable that still has the login's value. Whatever assigns that variable leaves this one out of the environment. */
+export const LOGIN_DEFAULT = 'LAB_LOGIN_DEFAULT';
+
+/** Matches any admin.conf as kubeadm writes it, with its white space collapsed. */
+const UNEDITED =
+  /^apiVersion: v1 clusters: - cluster: certificate-authority-data: \S+ server: \S+ name: (\S+) contexts: - context: cluster: \1 user: kubernetes-admin name: (kubernetes-admin@\1) current-context: \2 kind: Config preferences: \{\} users: - name: kubernetes-admin user: client-certificate-data: \S+ client-key-data: \S+ $/;
+
+interface Caller {
+  readonly files: Files;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+const textAt = (files: Files, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
+
+/** The lab's own copy is unedited, and never newer than admin.conf. Any other file is the learner's. */
+function hasOwnKubeconfig(files: Files): boolean {
+  const [own, admin] = [files.stat(ROOT_KUBECONFIG), files.stat(ADMIN_KUBECONFIG)];
+  if (own?.kind !== 'file') return false;
+  return own.modifiedMs > (admin?.modifiedMs ?? Infinity) || !UNEDITED.test(files.readText(ROOT_KUBECONFIG).replace(/\s+/g, ' '));
+}
+
+/** Returns the variables that such a login adds. */
+export function loginKubeconfig(files: Files): Record<string, string> {
+  if (!files.stat(ADMIN_KUBECONFIG)) return {};
+  if (hasOwnKubeconfig(files) && textAt(files, ROOT_KUBECONFIG) !== textAt(files, ADMIN_KUBECONFIG)) return {};
+  return { KUBECONFIG: ADMIN_KUBECONFIG, [LOGIN_DEFAULT]: 'KUBECONFIG' };
+}
+
+const hasLoginDefault = ({ env }: Caller): boolean =>
+  env[LOGIN_DEFAULT] === 'KUBECONFIG' && env['KUBECONFIG'] === ADMIN_KUBECONFIG && env['HOME'] === '/root';
+
+/** Returns KUBECONFIG as a client should read it. The learner may have written their own file since the login. */
+export const kubeconfigVariable = (caller: Caller): string =>
+  hasLoginDefault(caller) && hasOwnKubeconfig(caller.files) ? '' : (caller.env['KUBECONFIG'] ?? '');
+
+/** Returns a line if the client has its credentials only because of the login's default. */
+export function missingCopyNote(caller: Caller): string | undefined {
+  if (!hasLoginDefault(caller) || hasOwnKubeconfig(caller.files)) return undefined;
+  const authority = /certificate-authority-data: \S+/.exec(textAt(caller.files, ADMIN_KUBECONFIG))?.[0];
+  if (!authority || textAt(caller.files, ROOT_KUBECONFIG).includes(authority)) return undefined;
+  return `Note: on a real node, you'd first copy ${ADMIN_KUBECONFIG} to ~/.kube/config.\n`;
+}
