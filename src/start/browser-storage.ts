@@ -15,17 +15,20 @@ const lazyStore = (open: () => Promise<ValueStore>): ValueStore => ({
 
 export const valuesIn = (database: string): ValueStore => lazyStore(async () => (await host()).valueStore(database));
 
-/** These values hold clusters, so every call is refused once a build with a newer format has written any. */
-export const clustersIn = (database: string): ValueStore =>
+/** The IndexedDB version of the attempts. Raising it keeps earlier builds out, including their open tabs. */
+const ATTEMPTS_VERSION = 1;
+
+/** Every call is refused once a build with a newer format has stored an attempt. */
+export const attemptsIn = (database: string): ValueStore =>
   lazyStore(async () => {
     const { peekVersion, valueStore } = await host();
-    const { requireKnownFormat, STORED_FORMAT } = await import('#lab');
+    const { requireKnownFormat } = await import('#lab');
     const version = await peekVersion(database);
     try {
-      requireKnownFormat(version);
+      requireKnownFormat(version, ATTEMPTS_VERSION);
     } catch (cause) {
       // The course shows only an error's message, so that has to be in the page's language.
       throw new Error(reasonOf(cause), { cause });
     }
-    return valueStore(database, STORED_FORMAT);
+    return valueStore(database, ATTEMPTS_VERSION);
   });

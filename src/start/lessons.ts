@@ -5,7 +5,7 @@ import type { Course, Device } from '#lessons';
 import { deviceProgress, loadFollowCourse, localText, ownText, platformProgress, platformStudent, scoped } from '#ui';
 import type { PageParameters, MountedPage } from '#ui';
 import { errorMessage } from '#stdlib';
-import { claim, clustersIn, valuesIn } from './browser-storage.ts';
+import { attemptsIn, claim, valuesIn } from './browser-storage.ts';
 
 const EXAM = 'tabernetes-exam';
 
@@ -14,7 +14,7 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
   return {
     keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
     link: page.attemptName,
-    values: clustersIn(scoped('tabernetes-attempts')),
+    values: attemptsIn(scoped('tabernetes-attempts')),
     runningExam: localText(scoped(EXAM)),
     oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },
     claim: (key) => claim(scoped(key)),

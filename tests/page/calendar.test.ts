@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => tab.close());
 
 /** Puts the databases of an old cluster into the browser under another cluster's name. */
-async function restore(fixture: Parameters<typeof storedCluster>[0]): Promise<void> {
+async function restore(fixture: Parameters<typeof storedCluster>[0], clusterName: string = fixture): Promise<void> {
   await tab.page.evaluate(
     async ([json, cluster]) => {
       for (const [name, stores] of Object.entries(JSON.parse(json) as Databases)) {
@@ -35,7 +35,7 @@ async function restore(fixture: Parameters<typeof storedCluster>[0]): Promise<vo
         request.result.close();
       }
     },
-    [storedCluster(fixture), fixture] as const,
+    [storedCluster(fixture), clusterName] as const,
   );
 }
 
@@ -82,6 +82,24 @@ test('a cluster that 9187f8c stored opens after 10 years', TIMEOUT, async () => 
   await restore('stored-9187f8c');
   await openAfter(TEN_YEARS_MS, '?cluster=stored-9187f8c');
   await expectWhole(TEN_YEARS_MS);
+});
+
+test('a cluster whose disks were being moved when the storage filled up opens whole once there is room', TIMEOUT, async () => {
+  await restore('stored-bad3f7c', 'moved');
+  await tab.page.addInitScript(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (...args) {
+      const isFull = sessionStorage.getItem('full') && this.name === 'records' && this.transaction.db.name.endsWith('/worker-1.1');
+      if (isFull) throw new DOMException('full', 'QuotaExceededError');
+      return put.apply(this, args);
+    };
+  });
+  await tab.page.evaluate(() => sessionStorage.setItem('full', 'yes'));
+  await openAfter(DAY_MS, '?cluster=moved&controlPlanes=1&workers=1');
+  await tab.page.getByText('Your stored clusters are unchanged').waitFor();
+  await tab.page.evaluate(() => sessionStorage.removeItem('full'));
+  await openAfter(DAY_MS, '?cluster=moved');
+  await expectWhole(DAY_MS);
 });
 
 test('a cluster that bad3f7c left stuck opens with the clock corrected', TIMEOUT, async () => {

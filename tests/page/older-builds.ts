@@ -48,12 +48,12 @@ async function expectWork(page: Page): Promise<void> {
   assert.equal(found, 'homework\nconfigmap/work\n/etc/kubernetes/admin.conf\n');
 }
 
-async function expectUntouched(page: Page, release: string): Promise<void> {
+async function expectUntouched(page: Page, release: string, hasNewerAttempts = false): Promise<void> {
   const before = await storedDatabases(page);
   await visit(page, buildOf(release));
   await sh(page, 'echo other > note.txt; kubectl create configmap other');
   await page.evaluate(() => lab.reset());
-  if (WITH_ATTEMPTS.includes(release)) {
+  if (hasNewerAttempts) {
     // Another seed would replace the stored attempt.
     await visit(page, buildOf(release), `${TASK}&seed=2`);
     await page.locator('.lesson-column[data-phase=working]').waitFor();
@@ -72,7 +72,7 @@ async function checkRelease(page: Page, release: string): Promise<void> {
   await expectUntouched(page, release);
   await expectWork(page);
   await storeAsFormat(page, STORED_FORMAT + 1);
-  await expectUntouched(page, release);
+  await expectUntouched(page, release, WITH_ATTEMPTS.includes(release));
 }
 
 const named = RELEASES.filter((release) => process.argv.includes(release));

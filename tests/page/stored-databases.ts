@@ -33,6 +33,8 @@ export async function storeAsFormat(page: Page, format: number, version: number 
     async (numbers) => {
       for (const { name = '' } of await indexedDB.databases()) {
         if (!/data-centre$|^tabernetes-attempts/.test(name)) continue;
+        // The attempts have no number in a record.
+        if (numbers.version !== numbers.format && !name.endsWith('data-centre')) continue;
         const request = indexedDB.open(name, numbers.version);
         await new Promise((onsuccess, onerror) => Object.assign(request, { onsuccess, onerror }));
         if (name.endsWith('data-centre')) {

@@ -5,13 +5,13 @@ import type { StoredLab } from './lab-store.ts';
 
 /**
  * Raise it with every change to the disks or the lab's state that an earlier build would misread. It's also the IndexedDB version of a
- * cluster's state and of the attempts, so the browser keeps out even the builds that never look at the number.
+ * cluster's state, so the browser keeps out even the builds that never look at the number.
  */
-export const STORED_FORMAT = 4;
+export const STORED_FORMAT = 5;
 
 /** Throws a LabError if a newer build has stored the data. */
-export function requireKnownFormat(found: number): void {
-  if (found > STORED_FORMAT) throw new LabError({ what: 'stored-newer', found, known: STORED_FORMAT });
+export function requireKnownFormat(found: number, known = STORED_FORMAT): void {
+  if (found > known) throw new LabError({ what: 'stored-newer', found, known });
 }
 
 /**

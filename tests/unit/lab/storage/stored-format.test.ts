@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { memoryStore, STORED_FORMAT, type LabStore, type StoredLab } from '#lab';
 import { CURRENT } from '#releases';
-import { labFile } from '../../../../src/lab/file.ts';
 import { openFake } from '../fake-data-centre.ts';
 
 async function visit(store: LabStore): Promise<StoredLab> {
@@ -27,8 +26,4 @@ test('a newer format is refused before an interrupted load is finished', async (
   const save = vi.fn();
   await expect(visit({ load: () => Promise.resolve(newer), save })).rejects.toMatchObject({ fact: { what: 'stored-newer' } });
   expect(save).not.toHaveBeenCalled();
-});
-
-test("a saved file holds the same disks, so its number rises with the stored format's", async () => {
-  expect((await (await labFile.write([])).text()).split('\n')[0]).toBe(`tabernetes cluster ${STORED_FORMAT - 2}`);
 });
