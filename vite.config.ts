@@ -9,6 +9,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
 import { bridgePlugin } from './src/lab/bridge/vite-plugin.ts';
+import { apiDescriptions } from './scripts/api-descriptions.mjs';
 import { scriptsInAscii } from './scripts/ascii.mjs';
 import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
@@ -49,6 +50,7 @@ const MAP_PARTS =
 export default defineConfig({
   base: './',
   plugins: [
+    apiDescriptions(),
     svelte(),
     workersInOneBuild(),
     preparedClusters(),

@@ -1,6 +1,7 @@
 /** The licences of the libraries that are bundled into the site and the package, found by what the builds took in. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { DESCRIPTION_PACKAGES } from './api-descriptions.mjs';
 import { root } from './paths.mjs';
 
 const opening = `# Licences of what is bundled
@@ -23,7 +24,7 @@ function section(folder) {
 
 /** `plugin` goes into each build; afterwards `text()` is Markdown. It throws for a library without a licence. */
 export function collectLicences() {
-  const folders = new Set();
+  const folders = new Set(DESCRIPTION_PACKAGES);
   const plugin = {
     name: 'collect-licences',
     renderChunk(_code, { moduleIds }) {

@@ -3,6 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { apiDescriptions } from './api-descriptions.mjs';
 import { root } from './paths.mjs';
 import { scriptsOnly } from './scripts-only.mjs';
 
@@ -13,7 +14,7 @@ export async function bundleModule(path) {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [scriptsOnly()],
+    plugins: [apiDescriptions(), scriptsOnly()],
     build: {
       ssr: join(root, path),
       write: false,

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { apiDescriptions } from './api-descriptions.mjs';
 import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { root } from './paths.mjs';
 
@@ -20,6 +21,7 @@ await build({
   root,
   configFile: false,
   logLevel: 'warn',
+  plugins: [apiDescriptions()],
   build: {
     ssr: join(root, entry),
     outDir,

@@ -53,7 +53,8 @@ export async function makeLab(made: MadeLab): Promise<Lab> {
     prepared: addresses && preparedClustersAt(addresses),
     version: Object.values(import.meta.glob<string>('/package.json', { eager: true, import: 'version' }))[0] ?? '',
     assets: {
-      explain: new URL('../../kubernetes/api/schema/descriptions.json', import.meta.url).href,
+      // scripts/api-descriptions.mjs writes this file.
+      explain: new URL('../../../node_modules/.cache/tabernetes/descriptions.json', import.meta.url).href,
       'gateway-crds': new URL('../../addons/gateway/crds.yaml', import.meta.url).href,
       'ingress-nginx': new URL('../../addons/ingress/manifest.yaml', import.meta.url).href,
       'metrics-server': new URL('../../addons/metrics-server/manifest.yaml', import.meta.url).href,

@@ -23,7 +23,13 @@ export const SIMULATED_START_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 /** The lazy data of a built lab. Here it is there at once: lab time would run on while a file is read, and no seed could be replayed. */
 function asset(name: string): Promise<string> {
   const assets: Readonly<Record<string, Record<string, string>>> = {
-    explain: import.meta.glob<string>('../../kubernetes/api/schema/descriptions.json', { eager: true, query: '?raw', import: 'default' }),
+    // scripts/api-descriptions.mjs writes this file.
+    explain: import.meta.glob<string>('../../../node_modules/.cache/tabernetes/descriptions.json', {
+      exhaustive: true,
+      eager: true,
+      query: '?raw',
+      import: 'default',
+    }),
     'gateway-crds': import.meta.glob<string>('../../addons/gateway/crds.yaml', { eager: true, query: '?raw', import: 'default' }),
     'ingress-nginx': import.meta.glob<string>('../../addons/ingress/manifest.yaml', { eager: true, query: '?raw', import: 'default' }),
     'metrics-server': import.meta.glob<string>('../../addons/metrics-server/manifest.yaml', {
