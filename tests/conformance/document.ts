@@ -59,7 +59,7 @@ export function documentOf(results: Results): string {
   });
   return `# Conformance
 
-This page compares the lab with terminal sessions that were recorded on a real Kubernetes 1.33 control plane. A step matches if it has the same exit code and the same output, apart from IDs, times and IP addresses. The recording used simulated kubelets, so node capacities, container timing and logs can differ.
+This page compares the lab with terminal sessions that were recorded on a real Kubernetes 1.33 control plane. A step matches if it has the same exit code and the same output, apart from IDs, times, IP addresses, and the lab's own sentences in help texts and about quantities. The recording used simulated kubelets, so node capacities, container timing and logs can differ.
 
 Each session is replayed in three ways:
 

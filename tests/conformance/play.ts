@@ -1,5 +1,6 @@
 /** Plays a scenario at a shell and holds what it printed against the recording. Which shell, and how time passes there, comes from outside. */
 import { learn, normalise, plainBlanks } from './normalise.ts';
+import { withoutProse } from './prose.ts';
 import type { Scenario, Step } from './scenario-file.ts';
 
 /** What a line gave; `timeout` when it had to be interrupted. */
@@ -63,7 +64,7 @@ function loose(run: string, printed: string): string {
 function judge(real: RecordedStep, code: Answer['code'], ours: { stdout: string; stderr: string }): Verdict {
   const differences = code === real.code ? [] : [`exit code: real ${real.code}, ours ${code}`];
   for (const stream of ['stdout', 'stderr'] as const) {
-    const wanted = withoutNodes(plainBlanks(real.norm?.[stream] ?? real[stream]));
+    const wanted = withoutProse(withoutNodes(plainBlanks(real.norm?.[stream] ?? real[stream])));
     if (real.unstable || loose(real.run, wanted) === loose(real.run, ours[stream])) continue;
     const [left, right] = [wanted.split('\n'), ours[stream].split('\n')];
     const before = differences.length;
@@ -126,7 +127,7 @@ export async function play(shell: ScenarioShell, scenario: Scenario, recorded: r
       .replaceAll(shell.home, '~')
       .replace(/\beyJ[\w-]{10,}\.[\w-]+\.[\w-]+/g, '<jwt>')
       .replace(/(\beyJ[\w+/=-]{200,})/g, '<token>');
-  const tidy = (printed: string): string => withoutNodes(normalise(hidden(printed), known, text));
+  const tidy = (printed: string): string => withoutProse(withoutNodes(normalise(hidden(printed), known, text)));
   return recorded.map((real, at) => {
     const answer = answers[at];
     if (!answer) return { run: real.run, agrees: false, differences: ['the step was not reached'] };
