@@ -33,7 +33,7 @@ describe('the containers of the control plane', () => {
     [
       'kube-apiserver-control-plane',
       'kube-apiserver -h | grep enable-admission-plugins',
-      /^ +--enable-admission-plugins strings .*default enabled ones \(NamespaceLifecycle, LimitRanger, .*NodeRestriction/,
+      /^ +--enable-admission-plugins strings .*\(NamespaceLifecycle, LimitRanger, .*NodeRestriction/,
     ],
     ['kube-controller-manager-control-plane', 'kube-controller-manager --help | grep node-monitor-grace', /\(default 50s\)/],
     ['etcd-control-plane', 'etcdutl version', /^etcdutl version: 3\.5\.21\n/],

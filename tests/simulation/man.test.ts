@@ -75,5 +75,5 @@ test('a terminal shows the page in less, also through ssh', async () => {
 
 test('a page breaks its lines between words on a narrow terminal', async () => {
   const { type } = await openTypist(student.lab, (ms) => student.simulation.run(ms), { columns: 40 });
-  expect(await type('man kubectl get\r', 1000)).toMatch(/^KUBECTL-GET\(1\) +KUBECTL-GET\(1\)\n[^]* the most\n {8}important/);
+  expect(await type('man kubectl get\r', 1000)).toMatch(/^KUBECTL-GET\(1\) +KUBECTL-GET\(1\)\n[^]* print them in\n {7}full/);
 });

@@ -168,7 +168,7 @@ async function serveHealth(process: Process, isSynced: () => boolean): Promise<v
 }
 
 function countersOf({ telemetry }: Process) {
-  const requests = telemetry.metrics.counter('coredns_dns_requests_total', 'Counter of DNS requests made per zone, protocol and family.', [
+  const requests = telemetry.metrics.counter('coredns_dns_requests_total', 'Queries received.', [
     'family',
     'proto',
     'server',
@@ -176,7 +176,7 @@ function countersOf({ telemetry }: Process) {
     'view',
     'zone',
   ]);
-  const responses = telemetry.metrics.counter('coredns_dns_responses_total', 'Counter of response status codes.', [
+  const responses = telemetry.metrics.counter('coredns_dns_responses_total', 'Responses sent, by result.', [
     'plugin',
     'rcode',
     'server',
@@ -189,7 +189,7 @@ function countersOf({ telemetry }: Process) {
 const durationHistogram = ({ telemetry }: Process) =>
   telemetry.metrics.histogram(
     'coredns_dns_request_duration_seconds',
-    'Histogram of the time (in seconds) each request took per zone.',
+    'Seconds from a query to its response.',
     Array.from({ length: 16 }, (_, at) => 0.00025 * 2 ** at),
     ['server', 'view', 'zone'],
   );

@@ -89,8 +89,8 @@ class Server {
     const { storage } = this;
     const metrics = createMetrics();
     const gauge = (name: string, help: string, value: number): void => metrics.gauge(`prometheus_${name}`, help).set(value);
-    gauge('config_last_reload_successful', 'Whether the last configuration reload attempt was successful.', +this.isLoaded);
-    gauge('tsdb_head_series', 'Total number of series in the head block.', storage.seriesCount);
+    gauge('config_last_reload_successful', '0 if the newest configuration was rejected.', +this.isLoaded);
+    gauge('tsdb_head_series', 'Time series held in memory.', storage.seriesCount);
     gauge('tsdb_head_chunks_storage_size_bytes', 'Estimated size of series and samples in memory.', storage.bytes);
     gauge('tsdb_retention_limit_bytes', 'Max number of bytes to be retained.', storage.bytesMax);
     gauge('tsdb_retention_limit_seconds', 'How long to retain samples in storage.', storage.retentionMs / 1_000);

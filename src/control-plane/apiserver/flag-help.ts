@@ -114,8 +114,8 @@ Egress selector flags:
 egress-selector-config-file|string||file that configures the way out to nodes and etcd
 Admission flags:
 admission-control-config-file|string||file that configures admission plugins
-disable-admission-plugins|strings||admission plugins that should be disabled although they are in the default enabled plugins list (${DEFAULT_PLUGINS}). Comma-delimited list of admission plugins: ${ALL_PLUGINS}.
-enable-admission-plugins|strings||admission plugins that should be enabled in addition to default enabled ones (${DEFAULT_PLUGINS}). Comma-delimited list of admission plugins: ${ALL_PLUGINS}.
+disable-admission-plugins|strings||turn off some of the default plugins (${DEFAULT_PLUGINS}). Choose from: ${ALL_PLUGINS}.
+enable-admission-plugins|strings||turn on more than the default plugins (${DEFAULT_PLUGINS}). Choose from: ${ALL_PLUGINS}.
 Metrics flags:
 allow-metric-labels|stringToString|[]|labels that a metric may have
 disabled-metrics|strings||metrics that are not kept

@@ -31,7 +31,7 @@ export const taintEvictionController: ManagerController = defineController({
     pods.addIndex('spec.nodeName', (pod) => [pod.spec?.nodeName ?? '']);
     const evictions = telemetry.metrics.counter(
       'taint_eviction_controller_pod_deletions_total',
-      'Total number of Pods deleted by TaintEvictionController since its start.',
+      'Pods evicted because of a NoExecute taint.',
     );
     /** When a pod was first seen on a node with such taints. */
     const since = checkpoint.map<{ uid: string | undefined; ms: number }>('since');

@@ -115,24 +115,24 @@ async function restore(process: Process, flags: Flags, path: string): Promise<nu
 
 /** Commands and what they are for; groups first. */
 const commandsOf = (release: Release): Readonly<Record<string, string>> => ({
-  defrag: 'Defragments the storage of the etcd',
-  ...(release.has('etcdutlHashKv') ? { hashkv: 'Prints the KV history hash of a given file' } : {}),
-  snapshot: 'Manages etcd node snapshots',
-  version: 'Prints the version of etcdutl',
-  'snapshot restore': 'Restores an etcd member snapshot to an etcd directory',
-  'snapshot status': 'Gets backend snapshot status of a given file',
+  defrag: "Reclaim free space in a stopped member's data directory",
+  ...(release.has('etcdutlHashKv') ? { hashkv: 'Compute a checksum of the keys and revisions in a file' } : {}),
+  snapshot: 'Inspect or restore a backup',
+  version: 'Show which etcdutl release is installed',
+  'snapshot restore': 'Turn a backup into a new data directory',
+  'snapshot status': "Show a backup's hash, revision, key count and size",
 });
-const RESTORE_FLAGS = `      --bump-revision uint                   How much to increase the latest revision after restore
-      --data-dir string                      Path to the output data directory
-      --initial-advertise-peer-urls string   List of this member's peer URLs to advertise to the rest of the cluster (default "${DEFAULT_PEER_URL}")
-      --initial-cluster string               Initial cluster configuration for restore bootstrap (default "default=${DEFAULT_PEER_URL}")
-      --initial-cluster-token string         Initial cluster token for the etcd cluster during restore bootstrap (default "etcd-cluster")
-      --mark-compacted                       Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)
-      --name string                          Human-readable name for this member (default "default")
-      --skip-hash-check                      Ignore snapshot integrity hash value (required if copied from data directory)
+const RESTORE_FLAGS = `      --bump-revision uint                   add this to the revision, so that clients never see it go backward
+      --data-dir string                      the directory to create
+      --initial-advertise-peer-urls string   where the other members will reach this one (default "${DEFAULT_PEER_URL}")
+      --initial-cluster string               all members of the restored cluster, as NAME=PEER_URL (default "default=${DEFAULT_PEER_URL}")
+      --initial-cluster-token string         a word that all restored members share, and that goes into the cluster's ID (default "etcd-cluster")
+      --mark-compacted                       make watchers list again; use it together with --bump-revision
+      --name string                          which member of --initial-cluster this one is (default "default")
+      --skip-hash-check                      accept a file whose checksum is missing or wrong
 `;
 const FLAG_HELP: Readonly<Record<string, string>> = {
-  hashkv: '      --rev int            maximum revision to hash (default: latest revision)\n',
+  hashkv: '      --rev int            stop at this revision instead of the latest\n',
   'snapshot restore': RESTORE_FLAGS,
 };
 
@@ -140,7 +140,7 @@ const FLAG_HELP: Readonly<Record<string, string>> = {
 function helpOf(commands: Readonly<Record<string, string>>, name: string): string {
   const below = Object.entries(commands).filter(([command]) => command.slice(0, Math.max(0, command.lastIndexOf(' '))) === name);
   const own = name === '' ? '' : ` ${name}`;
-  const flags = `Flags:\n${FLAG_HELP[name] ?? ''}  -h, --help               help for ${name.split(' ').at(-1) || 'etcdutl'}\n  -w, --write-out string   set the output format (fields, json, simple, table) (default "simple")\n`;
+  const flags = `Flags:\n${FLAG_HELP[name] ?? ''}  -h, --help               help for ${name.split(' ').at(-1) || 'etcdutl'}\n  -w, --write-out string   print as simple, table, json or fields (default "simple")\n`;
   if (below.length === 0)
     return `${commands[name]!}\n\nUsage:\n  etcdutl${own}${/^(snapshot|hashkv)/.test(name) ? ' <filename>' : ''} [flags]\n\n${flags}`;
   const rows = below.map(([command, about]) => `  ${command.split(' ').at(-1)!.padEnd(12)}${about}\n`);

@@ -119,20 +119,19 @@ function watchNodes(informers: InformerFactory, cache: SchedulerCache, queue: Sc
 
 function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
   return {
-    attempts: metrics.counter(
-      'scheduler_schedule_attempts_total',
-      "Number of attempts to schedule pods, by the result. 'unschedulable' means a pod could not be scheduled, while 'error' means an internal scheduler problem.",
-      ['result', 'profile'],
-    ),
+    attempts: metrics.counter('scheduler_schedule_attempts_total', 'How often the scheduler has tried to place a pod.', [
+      'result',
+      'profile',
+    ]),
     duration: metrics.histogram(
       'scheduler_scheduling_attempt_duration_seconds',
-      'Scheduling attempt latency in seconds (scheduling algorithm + binding)',
+      'Seconds that one try to place a pod took.',
       SECONDS_BUCKETS,
       ['result', 'profile'],
     ),
     e2e: metrics.histogram(
       'scheduler_pod_scheduling_sli_duration_seconds',
-      'E2e latency for a pod being scheduled, from the time the pod enters the scheduling queue and might involve multiple scheduling attempts.',
+      'Seconds until a pod got a node, over all tries.',
       SECONDS_BUCKETS,
       ['attempts'],
     ),
@@ -155,7 +154,7 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
   const states = new Map<string, SchedulerState>();
   const stateOf = (pod: Pod): SchedulerState => states.get(schedulerNameOf(pod))!;
   const firstProfile = (): Profile => states.get(profiles[0]!.schedulerName)!.profile;
-  const depth = telemetry.metrics.gauge('scheduler_pending_pods', 'Number of pending pods, by the queue type.', ['queue']);
+  const depth = telemetry.metrics.gauge('scheduler_pending_pods', 'Pods that are waiting for a node.', ['queue']);
   const queue = schedulingQueue({
     clock,
     compare: (a, b) => firstProfile().compare(a, b),

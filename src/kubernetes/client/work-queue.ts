@@ -50,21 +50,11 @@ interface QueueMetrics {
 function metricsOf(telemetry: Telemetry): QueueMetrics {
   const { metrics } = telemetry;
   return {
-    depth: metrics.gauge('workqueue_depth', 'Current depth of workqueue', ['name']),
-    adds: metrics.counter('workqueue_adds_total', 'Total number of adds handled by workqueue', ['name']),
-    retries: metrics.counter('workqueue_retries_total', 'Total number of retries handled by workqueue', ['name']),
-    waited: metrics.histogram(
-      'workqueue_queue_duration_seconds',
-      'How long in seconds an item stays in workqueue before being requested.',
-      DURATION_BUCKETS,
-      ['name'],
-    ),
-    worked: metrics.histogram(
-      'workqueue_work_duration_seconds',
-      'How long in seconds processing an item from workqueue takes.',
-      DURATION_BUCKETS,
-      ['name'],
-    ),
+    depth: metrics.gauge('workqueue_depth', 'Keys that are waiting for a worker.', ['name']),
+    adds: metrics.counter('workqueue_adds_total', 'Keys put into the queue.', ['name']),
+    retries: metrics.counter('workqueue_retries_total', 'Keys queued again after a failure.', ['name']),
+    waited: metrics.histogram('workqueue_queue_duration_seconds', 'Seconds that a key waited for a worker.', DURATION_BUCKETS, ['name']),
+    worked: metrics.histogram('workqueue_work_duration_seconds', 'Seconds that a worker spent on a key.', DURATION_BUCKETS, ['name']),
   };
 }
 

@@ -2,7 +2,7 @@
 
 export const proxyFlags = `Flags:
 bind-address|ip|0.0.0.0|replaces the node's idea of its primary address
-cleanup|||clean up iptables and ipvs rules and end
+cleanup|||remove the node's Service rules instead of running
 cluster-cidr|string||CIDR of the pods
 config|string||file with the KubeProxyConfiguration
 config-sync-period|duration|15m0s|time between two reads of the API's objects

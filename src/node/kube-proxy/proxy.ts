@@ -98,22 +98,22 @@ async function serve(
 function syncMetrics(telemetry: Telemetry) {
   const duration = telemetry.metrics.histogram(
     'kubeproxy_sync_proxy_rules_duration_seconds',
-    'SyncProxyRules latency in seconds',
+    "Seconds to rewrite the node's Service rules.",
     SECONDS_BUCKETS,
     ['ip_family'],
   );
-  const count = telemetry.metrics.gauge('kubeproxy_sync_proxy_rules_iptables_total', 'Total number of iptables rules owned by kube-proxy', [
+  const count = telemetry.metrics.gauge('kubeproxy_sync_proxy_rules_iptables_total', 'Rules that kube-proxy has written to iptables.', [
     'table',
     'ip_family',
   ]);
   const queued = telemetry.metrics.gauge(
     'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds',
-    'The last time a sync of proxy rules was queued',
+    'When a change last called for new rules.',
     ['ip_family'],
   );
   const updated = telemetry.metrics.gauge(
     'kubeproxy_sync_proxy_rules_last_timestamp_seconds',
-    'The last time proxy rules were successfully synced',
+    'When the rules were last brought up to date.',
     ['ip_family'],
   );
   return { duration, count, queued, updated };

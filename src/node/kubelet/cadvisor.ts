@@ -24,10 +24,14 @@ export async function cadvisorMetrics(context: KubeletContext, pods: readonly Po
       containers.map(({ stat, labels }) => [valueOf(stat), labels]),
     );
   return (
-    family('container_cpu_usage_seconds_total', 'Cumulative cpu time consumed in seconds.', (stat) => stat.cpuUsageNanoseconds / 1e9) +
-    family('container_memory_usage_bytes', 'Current memory usage in bytes.', (stat) => stat.memoryWorkingSetBytes) +
-    family('container_memory_working_set_bytes', 'Current working set in bytes.', (stat) => stat.memoryWorkingSetBytes) +
-    familyText('machine_cpu_cores', 'Number of logical CPU cores.', [[cpus]]) +
-    familyText('machine_memory_bytes', 'Amount of memory installed on the machine.', [[memoryBytes]])
+    family('container_cpu_usage_seconds_total', 'CPU seconds used so far.', (stat) => stat.cpuUsageNanoseconds / 1e9) +
+    family('container_memory_usage_bytes', 'Memory in use, including caches.', (stat) => stat.memoryWorkingSetBytes) +
+    family(
+      'container_memory_working_set_bytes',
+      "Memory in use that the kernel can't easily reclaim.",
+      (stat) => stat.memoryWorkingSetBytes,
+    ) +
+    familyText('machine_cpu_cores', "The node's CPUs.", [[cpus]]) +
+    familyText('machine_memory_bytes', "The node's total memory.", [[memoryBytes]])
   );
 }

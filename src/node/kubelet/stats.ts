@@ -80,22 +80,22 @@ export async function resourceMetrics(context: KubeletContext): Promise<string> 
     family(
       'container_cpu_usage_seconds_total',
       'counter',
-      'Cumulative cpu time consumed by the container in core-seconds',
+      'CPU seconds that the container has used so far.',
       stats.map((stat) => `container_cpu_usage_seconds_total{${labels(stat)}} ${stat.cpuUsageNanoseconds / 1e9} ${at(stat)}`),
     ) +
     family(
       'container_memory_working_set_bytes',
       'gauge',
-      'Current working set of the container in bytes',
+      "The container's memory that the kernel can't easily reclaim.",
       stats.map((stat) => `container_memory_working_set_bytes{${labels(stat)}} ${stat.memoryWorkingSetBytes} ${at(stat)}`),
     ) +
-    family('node_cpu_usage_seconds_total', 'counter', 'Cumulative cpu time consumed by the node in core-seconds', [
+    family('node_cpu_usage_seconds_total', 'counter', 'CPU seconds that the node has used so far.', [
       `node_cpu_usage_seconds_total ${node.cpuNanoseconds / 1e9}`,
     ]) +
-    family('node_memory_working_set_bytes', 'gauge', 'Current working set of the node in bytes', [
+    family('node_memory_working_set_bytes', 'gauge', "The node's memory that the kernel can't easily reclaim.", [
       `node_memory_working_set_bytes ${node.memoryBytes}`,
     ]) +
-    family('scrape_error', 'gauge', '1 if there was an error while getting container metrics, 0 otherwise', ['scrape_error 0'])
+    family('scrape_error', 'gauge', '1 if these metrics are incomplete.', ['scrape_error 0'])
   );
 }
 
@@ -113,11 +113,11 @@ export async function kubeletMetrics(context: KubeletContext, pods: readonly Pod
     const name = state.replace('CONTAINER_', '').toLowerCase();
     states.set(name, (states.get(name) ?? 0) + 1);
   }
-  metrics.gauge('kubelet_running_pods', '[ALPHA] Number of pods that have a running pod sandbox').set(running.length);
-  const containers = metrics.gauge('kubelet_running_containers', '[ALPHA] Number of containers currently running', ['container_state']);
+  metrics.gauge('kubelet_running_pods', '[ALPHA] Pods whose sandbox is up.').set(running.length);
+  const containers = metrics.gauge('kubelet_running_containers', '[ALPHA] Containers on this node, by state.', ['container_state']);
   for (const [state, count] of states) containers.set(count, state);
-  metrics.gauge('kubelet_node_name', "[ALPHA] The node's name. The count is always 1.", ['node']).set(1, context.settings.nodeName);
+  metrics.gauge('kubelet_node_name', '[ALPHA] The label says which node this kubelet runs on.', ['node']).set(1, context.settings.nodeName);
   const startedSeconds = (context.process.clock.wallMs() - context.process.clock.monotonicMs()) / 1000;
-  metrics.gauge('process_start_time_seconds', '[ALPHA] Start time of the process since unix epoch in seconds.').set(startedSeconds);
+  metrics.gauge('process_start_time_seconds', '[ALPHA] When the kubelet started, as a Unix time.').set(startedSeconds);
   return metrics.text() + featureMetric(context.settings.release);
 }

@@ -35,7 +35,7 @@ const UNSUPPORTED_COMMANDS: readonly string[] =
   );
 
 const help = (version: string): string =>
-  `NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   ${version}\n\nCOMMANDS:\n${Object.keys(
+  `NAME:\n   crictl - inspect this node's container runtime\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   ${version}\n\nCOMMANDS:\n${Object.keys(
     commands,
   )
     .sort()

@@ -13,17 +13,17 @@ import { Report, reportText, type Stats } from './report.ts';
 import { humanBytes } from './printers/printer.ts';
 
 const SHARED_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'cacert', type: 'string', initial: '', usage: 'verify certificates of HTTPS-enabled servers using this CA bundle' },
-  { name: 'cert', type: 'string', initial: '', usage: 'identify HTTPS client using this SSL certificate file' },
-  { name: 'clients', initial: '1', type: 'int', usage: 'Total number of gRPC clients' },
-  { name: 'conns', initial: '1', type: 'int', usage: 'Total number of gRPC connections' },
-  { name: 'dial-timeout', initial: '0s', type: 'duration', usage: 'dial timeout for client connections' },
-  { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'gRPC endpoints' },
+  { name: 'cacert', type: 'string', initial: '', usage: "CA file that the server's certificate must be signed by" },
+  { name: 'cert', type: 'string', initial: '', usage: 'client certificate file to log in with' },
+  { name: 'clients', initial: '1', type: 'int', usage: 'how many clients send requests at the same time' },
+  { name: 'conns', initial: '1', type: 'int', usage: 'how many connections the clients share' },
+  { name: 'dial-timeout', initial: '0s', type: 'duration', usage: 'how long to try to connect' },
+  { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'client URLs of the members to contact, separated by commas' },
   { name: 'help', short: 'h', initial: 'false', type: 'bool', usage: 'help for benchmark' },
-  { name: 'key', type: 'string', initial: '', usage: 'identify HTTPS client using this SSL key file' },
-  { name: 'precise', initial: 'false', type: 'bool', usage: 'use full floating point precision' },
-  { name: 'target-leader', initial: 'false', type: 'bool', usage: 'connect only to the leader node' },
-  { name: 'user', type: 'string', initial: '', usage: 'provide username[:password] and prompt if password is not supplied.' },
+  { name: 'key', type: 'string', initial: '', usage: 'private key file that belongs to --cert' },
+  { name: 'precise', initial: 'false', type: 'bool', usage: 'print nine decimal places instead of four' },
+  { name: 'target-leader', initial: 'false', type: 'bool', usage: 'send everything to the leader, so that no follower has to forward it' },
+  { name: 'user', type: 'string', initial: '', usage: 'log in as NAME or NAME:PASSWORD' },
 ] as const);
 
 /** Digits behind the point: of a report, and of a precise one. */
@@ -65,15 +65,15 @@ function checkLimits(load: Load, flags: Flags): void {
 const put: Load = {
   name: 'put',
   usage: 'put',
-  summary: 'Benchmark put',
+  summary: 'Measure how fast the cluster writes',
   flags: [
-    { name: 'check-hashkv', initial: 'false', type: 'bool', usage: "'true' to check hashkv" },
-    { name: 'key-size', initial: '8', type: 'int', usage: 'Key size of put request' },
-    { name: 'key-space-size', initial: '1', type: 'int', usage: 'Maximum possible keys' },
-    { name: 'rate', initial: '0', type: 'int', usage: 'Maximum puts per second (0 is no limit)' },
-    { name: 'sequential-keys', initial: 'false', type: 'bool', usage: 'Use sequential keys' },
-    { name: 'total', initial: '10000', type: 'int', usage: 'Total number of put requests' },
-    { name: 'val-size', initial: '8', type: 'int', usage: 'Value size of request' },
+    { name: 'check-hashkv', initial: 'false', type: 'bool', usage: 'afterward, compute a checksum of the stored keys' },
+    { name: 'key-size', initial: '8', type: 'int', usage: 'bytes in each key' },
+    { name: 'key-space-size', initial: '1', type: 'int', usage: 'how many different keys to write to' },
+    { name: 'rate', initial: '0', type: 'int', usage: 'writes per second, or 0 for as many as possible' },
+    { name: 'sequential-keys', initial: 'false', type: 'bool', usage: 'go through the keys in order instead of at random' },
+    { name: 'total', initial: '10000', type: 'int', usage: 'how many writes to send' },
+    { name: 'val-size', initial: '8', type: 'int', usage: 'bytes in each value' },
   ],
   requests(flags, random) {
     const keys = positive(flags, 'key-space-size');
@@ -99,13 +99,18 @@ const put: Load = {
 const range: Load = {
   name: 'range',
   usage: 'range key [end]',
-  summary: 'Benchmark range',
+  summary: 'Measure how fast the cluster reads',
   flags: [
-    { name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' },
-    { name: 'count-only', initial: 'false', type: 'bool', usage: 'Only returns the count of keys' },
-    { name: 'limit', initial: '0', type: 'int', usage: 'Maximum number of results to return from range request (0 is no limit)' },
-    { name: 'rate', initial: '0', type: 'int', usage: 'Maximum range requests per second (0 is no limit)' },
-    { name: 'total', initial: '10000', type: 'int', usage: 'Total number of range requests' },
+    {
+      name: 'consistency',
+      type: 'string',
+      initial: 'l',
+      usage: 'l (linearizable) needs a quorum and is current; s (serializable) asks one member and may be stale',
+    },
+    { name: 'count-only', initial: 'false', type: 'bool', usage: 'count the keys instead of fetching them' },
+    { name: 'limit', initial: '0', type: 'int', usage: 'most keys per read, or 0 for all' },
+    { name: 'rate', initial: '0', type: 'int', usage: 'reads per second, or 0 for as many as possible' },
+    { name: 'total', initial: '10000', type: 'int', usage: 'how many reads to send' },
   ],
   requests(flags) {
     const [key, end, ...more] = flags.args;
@@ -222,7 +227,7 @@ function helpText(load: Load | undefined): string {
   if (load)
     return `${load.summary}\n\nUsage:\n  benchmark ${load.usage} [flags]\n\nFlags:\n${flagLines(load.flags)}\nGlobal Flags:\n${flagLines(SHARED_FLAGS)}`;
   const list = LOADS.map(({ name, summary }) => `  ${name.padEnd(11)} ${summary}\n`).join('');
-  return `benchmark is a low-level benchmark tool for etcd3.\nIt uses gRPC client directly and does not depend on\netcd client library.\n\nUsage:\n  benchmark [command]\n\nAvailable Commands:\n${list}\nFlags:\n${flagLines(SHARED_FLAGS)}\nUse "benchmark [command] --help" for more information about a command.\n`;
+  return `benchmark sends many requests to etcd, and reports their throughput and latency.\n\nUsage:\n  benchmark [command]\n\nAvailable Commands:\n${list}\nFlags:\n${flagLines(SHARED_FLAGS)}\nUse "benchmark [command] --help" for more information about a command.\n`;
 }
 
 /** The program. Exit codes: 0 once the requests are done, whatever became of them; 1 where it could not begin. */

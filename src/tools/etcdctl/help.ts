@@ -25,7 +25,7 @@ export function rootHelp(release: Release, commands: readonly Command[]): string
     .join('');
   return indented(
     release,
-    `NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nUSAGE:\n\tetcdctl [flags]\n\nVERSION:\n\t${etcdVersionOf(release).version}\n\nAPI VERSION:\n\t${etcdVersionOf(release).minor}\n\n\nCOMMANDS:\n${list}\nOPTIONS:\n${flagLines(release, GLOBAL_FLAGS)}\n`,
+    `NAME:\n\tetcdctl - Read and write etcd's keys, and manage its members.\n\nUSAGE:\n\tetcdctl [flags]\n\nVERSION:\n\t${etcdVersionOf(release).version}\n\nAPI VERSION:\n\t${etcdVersionOf(release).minor}\n\n\nCOMMANDS:\n${list}\nOPTIONS:\n${flagLines(release, GLOBAL_FLAGS)}\n`,
   );
 }
 
@@ -43,6 +43,6 @@ export function groupHelp(release: Release, group: string, commands: readonly Co
   const own = listed(release, commands).filter(({ name }) => name.startsWith(`${group} `));
   return indented(
     release,
-    `NAME:\n\t${group} - ${group[0]!.toUpperCase()}${group.slice(1)} related commands\n\nUSAGE:\n\tetcdctl ${group} <subcommand> [flags]\n\nAPI VERSION:\n\t${etcdVersionOf(release).minor}\n\n\nCOMMANDS:\n${own.map(({ name, summary }) => `\t${name.slice(group.length + 1)}\t${summary}\n`).join('')}\n`,
+    `NAME:\n\t${group} - The commands that start with "${group}"\n\nUSAGE:\n\tetcdctl ${group} <subcommand> [flags]\n\nAPI VERSION:\n\t${etcdVersionOf(release).minor}\n\n\nCOMMANDS:\n${own.map(({ name, summary }) => `\t${name.slice(group.length + 1)}\t${summary}\n`).join('')}\n`,
   );
 }

@@ -12,54 +12,52 @@ const NO_BASIC_AUTHENTICATION = 'API servers have ignored basic authentication s
 
 /** Flags of kubectl itself, shown by `kubectl options`. */
 export const globalFlags: readonly FlagSpec[] = [
-  flag('as', 'string', 'Username to impersonate for the operation. User could be a regular user or a service account in a namespace.'),
-  flag('as-group', 'array', 'Group to impersonate for the operation, this flag can be repeated to specify multiple groups.'),
-  flag('as-uid', 'string', 'UID to impersonate for the operation.'),
+  flag('as', 'string', 'Act as another user, for example to test permissions. A ServiceAccount is system:serviceaccount:NAMESPACE:NAME.'),
+  flag('as-group', 'array', 'With --as, act as a member of this group. You can repeat this flag.'),
+  flag('as-uid', 'string', 'With --as, the UID of that user.'),
   flag('as-user-extra', 'array', 'An extra attribute of the impersonated user, as key=value. You can repeat this flag.', {
     since: 'asUserExtra',
   }),
-  flag('cache-dir', 'string', 'Default cache directory'),
-  flag('certificate-authority', 'string', 'Path to a cert file for the certificate authority'),
-  flag('client-certificate', 'string', 'Path to a client certificate file for TLS'),
-  flag('client-key', 'string', 'Path to a client key file for TLS'),
-  flag('cluster', 'string', 'The name of the kubeconfig cluster to use'),
-  flag('context', 'string', 'The name of the kubeconfig context to use'),
+  flag('cache-dir', 'string', 'Where kubectl remembers which resource types a cluster has.'),
+  flag('certificate-authority', 'string', "The CA file that the server's certificate must be signed by."),
+  flag('client-certificate', 'string', 'Log in with this certificate file.'),
+  flag('client-key', 'string', 'The private key file for --client-certificate.'),
+  flag('cluster', 'string', "Connect to this cluster entry instead of the context's."),
+  flag('context', 'string', 'Use this context for one command, without switching to it.'),
   flag('disable-compression', 'bool', "If true, don't ask the server to compress its responses. In the lab, kubectl never asks."),
-  flag(
-    'insecure-skip-tls-verify',
-    'bool',
-    "If true, the server's certificate will not be checked for validity. This will make your HTTPS connections insecure",
-  ),
-  flag('kubeconfig', 'string', 'Path to the kubeconfig file to use for CLI requests.'),
+  flag('insecure-skip-tls-verify', 'bool', "Trust any server certificate, even an impostor's."),
+  flag('kubeconfig', 'string', 'Read this file instead of $KUBECONFIG or ~/.kube/config.'),
   flag('kuberc', 'string', 'The file with your aliases and default flags, instead of ~/.kube/kuberc. KUBERC=off turns them off.'),
   flag('log-flush-frequency', 'duration', 'The longest time that a log line may be buffered. The lab writes each line at once.', {
     initial: '5s',
   }),
-  flag('match-server-version', 'bool', 'Require server version to match client version'),
-  flag('namespace', 'string', 'If present, the namespace scope for this CLI request', { short: 'n' }),
-  flag('password', 'string', 'Password for basic authentication to the API server.', { ineffective: NO_BASIC_AUTHENTICATION }),
+  flag('match-server-version', 'bool', 'Fail if kubectl and the API server have different versions.'),
+  flag('namespace', 'string', "Work in this namespace instead of the context's.", { short: 'n' }),
+  flag('password', 'string', 'The password for HTTP basic authentication.', { ineffective: NO_BASIC_AUTHENTICATION }),
   flag('profile', 'string', 'The Go profile to capture.', { initial: 'none', unsupported: 'its kubectl is not a Go program' }),
   flag('profile-output', 'string', 'The file that --profile writes to.', {
     initial: 'profile.pprof',
     ineffective: 'it captures no profiles',
   }),
-  flag('request-timeout', 'string', 'The length of time to wait before giving up on a single server request.', { initial: '0' }),
-  flag('server', 'string', 'The address and port of the Kubernetes API server', { short: 's' }),
-  flag('tls-server-name', 'string', 'Server name to use for server certificate validation.'),
-  flag('token', 'string', 'Bearer token for authentication to the API server'),
-  flag('user', 'string', 'The name of the kubeconfig user to use'),
-  flag('username', 'string', 'Username for basic authentication to the API server.', { ineffective: NO_BASIC_AUTHENTICATION }),
-  flag('v', 'int', 'number for the log level verbosity', { short: 'v', initial: '0' }),
+  flag('request-timeout', 'string', 'How long each API request may take, such as 5s. 0 sets no limit.', { initial: '0' }),
+  flag('server', 'string', 'Connect to this URL instead of the one in the kubeconfig.', { short: 's' }),
+  flag('tls-server-name', 'string', "The name to expect in the server's certificate, if it isn't the URL's host."),
+  flag('token', 'string', "Log in with this bearer token, such as one from 'kubectl create token'."),
+  flag('user', 'string', "Log in with this user entry instead of the context's."),
+  flag('username', 'string', 'The name for HTTP basic authentication.', { ineffective: NO_BASIC_AUTHENTICATION }),
+  flag('v', 'int', 'How much to log. 6 shows each API request, and 8 adds the bodies.', { short: 'v', initial: '0' }),
   flag('vmodule', 'string', 'Log levels for single source files, as pattern=N.', { ineffective: 'only -v sets the log level' }),
-  flag('warnings-as-errors', 'bool', 'Treat warnings received from the server as errors and exit with a non-zero exit code'),
+  flag('warnings-as-errors', 'bool', 'Fail at the end if the API server sent a warning.'),
   flag('help', 'bool', 'help', { short: 'h' }),
 ];
 
 /** -f, -k, -R. */
 export const filenameFlags: readonly FlagSpec[] = [
-  flag('filename', 'list', 'The files that contain the configurations.', { short: 'f' }),
-  flag('kustomize', 'string', "Process a kustomization directory. This flag can't be used together with -f or -R.", { short: 'k' }),
-  flag('recursive', 'bool', 'Process the directory used in -f, --filename recursively.', { short: 'R' }),
+  flag('filename', 'list', 'Read manifests from a file, a directory or a URL, or from stdin with -.', { short: 'f' }),
+  flag('kustomize', 'string', "Build the manifests from this directory's kustomization.yaml, instead of reading them with -f.", {
+    short: 'k',
+  }),
+  flag('recursive', 'bool', 'With -f, read subdirectories too.', { short: 'R' }),
 ];
 
 /** -o and its relatives. */
@@ -70,38 +68,39 @@ export const outputFlags: readonly FlagSpec[] = [
     'Output format. One of: (json, yaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file).',
     { short: 'o' },
   ),
-  flag('template', 'string', 'Template string or path to template file to use when -o=go-template, -o=go-template-file.'),
-  flag('show-managed-fields', 'bool', 'If true, keep the managedFields when printing objects in JSON or YAML format.'),
-  flag(
-    'allow-missing-template-keys',
-    'bool',
-    'If true, ignore any errors in templates when a field or map key is missing in the template.',
-    { initial: 'true' },
-  ),
+  flag('template', 'string', 'The template for -o go-template, or its file for -o go-template-file.'),
+  flag('show-managed-fields', 'bool', 'Include metadata.managedFields, which records who set each field.'),
+  flag('allow-missing-template-keys', 'bool', 'If false, fail when a Go template or JSONPath names a field that the object lacks.', {
+    initial: 'true',
+  }),
 ];
 
 /** --dry-run. */
-export const dryRunFlag: FlagSpec = flag('dry-run', 'string', 'Must be "none", "server", or "client".', {
-  bare: 'unchanged',
-  initial: 'none',
-});
+export const dryRunFlag: FlagSpec = flag(
+  'dry-run',
+  'string',
+  'Save nothing: client only builds the request, and server also runs it through admission and validation. none makes the change.',
+  {
+    bare: 'unchanged',
+    initial: 'none',
+  },
+);
 
 /** -l and --field-selector. */
 export const selectorFlags: readonly FlagSpec[] = [
-  flag('selector', 'string', "Selector (label query) to filter on, supports '=', '==', '!=', 'in', 'notin'.", { short: 'l' }),
-  flag('field-selector', 'string', "Selector (field query) to filter on, supports '=', '==', and '!='."),
+  flag('selector', 'string', "Act only on objects with these labels, such as app=web, tier!=db or 'env in (dev,test)'.", { short: 'l' }),
+  flag(
+    'field-selector',
+    'string',
+    'Act only on objects with these field values, such as status.phase!=Running. Each type allows only a few fields.',
+  ),
 ];
 
 /** -A. */
-export const allNamespacesFlag: FlagSpec = flag(
-  'all-namespaces',
-  'bool',
-  'If present, list the requested object(s) across all namespaces.',
-  { short: 'A' },
-);
+export const allNamespacesFlag: FlagSpec = flag('all-namespaces', 'bool', 'Look in every namespace.', { short: 'A' });
 
 /** --all. */
-export const allFlag: FlagSpec = flag('all', 'bool', 'Select all resources in the namespace of the specified resource types');
+export const allFlag: FlagSpec = flag('all', 'bool', 'Act on every object of this type in the namespace.');
 
 /** --local. */
 export const localFlag: FlagSpec = flag('local', 'bool', 'If true, change only the objects in the files, and leave the server alone.');
@@ -112,13 +111,18 @@ export const flagsExcept = (flags: readonly FlagSpec[], ...names: readonly strin
 
 /** --field-manager with a command's own default. */
 export const fieldManagerFlag = (initial: string): FlagSpec =>
-  flag('field-manager', 'string', 'Name of the manager used to track field ownership.', { initial });
+  flag('field-manager', 'string', 'The owner that metadata.managedFields records for the fields you set.', { initial });
 
 /** --validate. */
-export const validateFlag: FlagSpec = flag('validate', 'string', 'Must be one of: strict (or true), warn, ignore (or false).', {
-  bare: 'strict',
-  initial: 'strict',
-});
+export const validateFlag: FlagSpec = flag(
+  'validate',
+  'string',
+  'What to do about unknown or duplicate fields: strict (true) fails, warn reports them, and ignore (false) drops them silently.',
+  {
+    bare: 'strict',
+    initial: 'strict',
+  },
+);
 
 /** Makes a flag in one line. */
 export const defineFlag = flag;

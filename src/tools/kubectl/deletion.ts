@@ -13,10 +13,15 @@ export interface DeleteOptions {
 }
 
 /** --cascade. */
-export const cascadeFlag = defineFlag('cascade', 'string', 'Must be "background", "orphan", or "foreground".', {
-  initial: 'background',
-  bare: 'background',
-});
+export const cascadeFlag = defineFlag(
+  'cascade',
+  'string',
+  'When to delete the objects that this one owns: after it (background), before it (foreground) or never (orphan).',
+  {
+    initial: 'background',
+    bare: 'background',
+  },
+);
 
 const POLICIES: ReadonlyMap<string, string> = new Map([
   ['background', 'Background'],

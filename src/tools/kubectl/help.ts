@@ -31,7 +31,7 @@ export function rootHelp(commands: readonly Command[]): string {
     const plugins = group === 'Other Commands' ? 'Subcommands provided by plugins:\n\n' : '';
     return members.length ? `${plugins}${group}:\n${commandList(members, commands)}\n` : '';
   });
-  return `kubectl controls the Kubernetes cluster manager.\n\n Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n${sections.join('')}Usage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n`;
+  return `kubectl reads and changes a cluster's objects through its API server.\n\n Reference: https://kubernetes.io/docs/reference/kubectl/\n\n${sections.join('')}Usage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n`;
 }
 
 /** One flag as help lists it. */

@@ -15,8 +15,8 @@ import type { Flags, FlagSpec } from './flags.ts';
 
 /** The two flags; `type`: how a patch is meant where nobody says it. */
 export const overrideFlags: readonly FlagSpec[] = [
-  defineFlag('overrides', 'string', 'An inline JSON override for the generated object.'),
-  defineFlag('override-type', 'string', 'The method used to override the generated object: json, merge, or strategic.', {
+  defineFlag('overrides', 'string', 'JSON to patch the new object with, for fields that have no flag.'),
+  defineFlag('override-type', 'string', 'How to read --overrides, like --type in kubectl patch: merge, strategic or json.', {
     initial: 'merge',
   }),
 ];

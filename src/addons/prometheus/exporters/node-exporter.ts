@@ -12,19 +12,19 @@ async function collect({ files, disk, clock }: Process): Promise<string> {
     MODES.map((mode, at): MetricSample => [Number(ticks.split(' ')[at]) / 100, { cpu, mode }]),
   );
   const memory = [...files.readText('/proc/meminfo').matchAll(/^(\w+): +(\d+)/gm)].map(([, field, kibibytes]) =>
-    familyText(`node_memory_${field}_bytes`, `Memory information field ${field}_bytes.`, [[Number(kibibytes) * 1024]]),
+    familyText(`node_memory_${field}_bytes`, `${field} from /proc/meminfo.`, [[Number(kibibytes) * 1024]]),
   );
   const sizeBytes = Number(/(\d+) vda1/.exec(files.readText('/proc/partitions'))?.[1]) * 1024;
   const { availableBytes, isReadOnly } = await diskSpace(disk, sizeBytes);
   return [
-    familyText('node_boot_time_seconds', 'Node boot time, in unixtime.', [[Number(/^btime (\d+)/m.exec(stat)?.[1])]]),
-    familyText('node_cpu_seconds_total', 'Seconds the CPUs spent in each mode.', times),
-    familyText('node_filesystem_avail_bytes', 'Filesystem space available to non-root users in bytes.', [[availableBytes, ROOT]]),
-    familyText('node_filesystem_free_bytes', 'Filesystem free space in bytes.', [[availableBytes, ROOT]]),
-    familyText('node_filesystem_readonly', 'Filesystem read-only status.', [[isReadOnly, ROOT]]),
-    familyText('node_filesystem_size_bytes', 'Filesystem size in bytes.', [[sizeBytes, ROOT]]),
+    familyText('node_boot_time_seconds', 'When the node started, as a Unix time.', [[Number(/^btime (\d+)/m.exec(stat)?.[1])]]),
+    familyText('node_cpu_seconds_total', 'CPU time so far, by what it was used for.', times),
+    familyText('node_filesystem_avail_bytes', 'Disk space that any user can still fill.', [[availableBytes, ROOT]]),
+    familyText('node_filesystem_free_bytes', 'Disk space that root can still fill.', [[availableBytes, ROOT]]),
+    familyText('node_filesystem_readonly', '1 if the disk refuses writes.', [[isReadOnly, ROOT]]),
+    familyText('node_filesystem_size_bytes', 'Disk space in total.', [[sizeBytes, ROOT]]),
     ...memory,
-    familyText('node_time_seconds', 'System time in seconds since epoch (1970).', [[clock.wallMs() / 1000]]),
+    familyText('node_time_seconds', 'What the clock shows, as a Unix time.', [[clock.wallMs() / 1000]]),
   ].join('');
 }
 

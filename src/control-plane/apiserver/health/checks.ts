@@ -104,10 +104,10 @@ function outcomesText(checks: readonly CountedCheck[]): string {
       .map(({ status, count }) => `kubernetes_healthchecks_total{${labels.replace(',type', `,status="${status}",type`)}} ${count}\n`),
   );
   return [
-    '# HELP kubernetes_healthcheck [STABLE] This metric records the result of a single healthcheck.\n',
+    '# HELP kubernetes_healthcheck [STABLE] 1 if the check passed the last time.\n',
     '# TYPE kubernetes_healthcheck gauge\n',
     ...all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`),
-    '# HELP kubernetes_healthchecks_total [STABLE] This metric records the results of all healthcheck.\n',
+    '# HELP kubernetes_healthchecks_total [STABLE] How often each check has passed or failed.\n',
     '# TYPE kubernetes_healthchecks_total counter\n',
     ...totals,
   ].join('');

@@ -30,34 +30,26 @@ const clientVerbs: Readonly<Record<string, string>> = {
 /** Registers the metrics. */
 export function createServerMetrics(metrics: Metrics): ServerMetrics {
   const labels = ['verb', 'dry_run', 'group', 'version', 'resource', 'subresource', 'scope', 'component', 'code'];
-  const total = metrics.counter(
-    'apiserver_request_total',
-    'Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.',
-    labels,
-  );
+  const total = metrics.counter('apiserver_request_total', 'Requests that this API server has finished.', labels);
   const duration = metrics.histogram(
     'apiserver_request_duration_seconds',
-    'Response latency distribution in seconds for each verb, dry run value, group, version, resource, subresource, scope and component.',
+    "Seconds from a request's arrival to its response.",
     latencyBuckets,
     labels.slice(0, -1),
   );
-  const etcdDuration = metrics.histogram(
-    'etcd_request_duration_seconds',
-    'Etcd request latency in seconds for each operation and object type.',
-    latencyBuckets,
-    ['operation'],
-  );
-  const etcdTotal = metrics.counter('etcd_requests_total', 'Etcd request counts for each operation and object type.', ['operation']);
-  const inFlight = metrics.gauge(
-    'apiserver_current_inflight_requests',
-    'Maximal number of currently used inflight request limit of this apiserver per request kind in last second.',
-    ['request_kind'],
-  );
-  const longRunning = metrics.gauge(
-    'apiserver_longrunning_requests',
-    'Gauge of all active long-running apiserver requests broken out by verb, group, version, resource, scope and component. Not all requests are tracked this way.',
-    ['verb', 'group', 'version', 'resource'],
-  );
+  const etcdDuration = metrics.histogram('etcd_request_duration_seconds', 'Seconds that this API server waited for etcd.', latencyBuckets, [
+    'operation',
+  ]);
+  const etcdTotal = metrics.counter('etcd_requests_total', 'Calls that this API server has made to etcd.', ['operation']);
+  const inFlight = metrics.gauge('apiserver_current_inflight_requests', 'Requests in progress that count toward the concurrency limits.', [
+    'request_kind',
+  ]);
+  const longRunning = metrics.gauge('apiserver_longrunning_requests', 'Requests that stay open, such as watches.', [
+    'verb',
+    'group',
+    'version',
+    'resource',
+  ]);
   const watches = new Map<Kind, number>();
   const countWatch = (kind: Kind, by: number): void => {
     const count = (watches.get(kind) ?? 0) + by;

@@ -11,17 +11,17 @@ interface GeneralPath {
 const fixed: readonly GeneralPath[] = [
   {
     path: '.well-known/openid-configuration',
-    description: "get service account issuer OpenID configuration, also known as the 'OIDC discovery doc'",
+    description: 'Tells OIDC clients who issues ServiceAccount tokens and where the keys are.',
     operationId: 'getServiceAccountIssuerOpenIDConfiguration',
   },
-  { path: 'api', description: 'get available API versions', operationId: 'getCoreAPIVersions' },
-  { path: 'apis', description: 'get available API versions', operationId: 'getAPIVersions' },
+  { path: 'api', description: "Lists the core group's versions.", operationId: 'getCoreAPIVersions' },
+  { path: 'apis', description: 'Lists the API groups and their versions.', operationId: 'getAPIVersions' },
   {
     path: 'openid/v1/jwks',
-    description: 'get service account issuer OpenID JSON Web Key Set (contains public token verification keys)',
+    description: 'Returns the public keys that verify ServiceAccount tokens.',
     operationId: 'getServiceAccountIssuerOpenIDKeyset',
   },
-  { path: 'version', description: 'get the version information for this server', operationId: 'getCodeVersion' },
+  { path: 'version', description: "Returns the API server's release and build.", operationId: 'getCodeVersion' },
 ];
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -31,7 +31,7 @@ export function generalPaths(kinds: readonly Kind[]): readonly GeneralPath[] {
   const groups = [...new Set(kinds.filter(({ group, ownSchema }) => group && !ownSchema).map(({ group }) => group))];
   const ofGroups = groups.map((group) => ({
     path: `apis/${group}`,
-    description: 'get information of a group',
+    description: "Lists this group's versions.",
     operationId: `get${capital(group.split('.')[0] ?? '')}APIGroup`,
   }));
   return [...fixed, ...ofGroups];

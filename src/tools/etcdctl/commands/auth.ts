@@ -13,7 +13,7 @@ const hasMessage = (error: unknown, message: string): boolean => error instanceo
 const enable: Command = {
   name: 'auth enable',
   usage: '',
-  summary: 'Enables authentication',
+  summary: 'Require clients to log in (create the root user first)',
   async run(context) {
     nothingGiven(context, 'enable');
     const { client, timeoutMs, print } = context;
@@ -36,7 +36,7 @@ const enable: Command = {
 const disable: Command = {
   name: 'auth disable',
   usage: '',
-  summary: 'Disables authentication',
+  summary: 'Let every client read and write without logging in',
   async run(context) {
     nothingGiven(context, 'disable');
     await context.client().auth('AuthDisable', {}, { timeoutMs: context.timeoutMs });
@@ -47,7 +47,7 @@ const disable: Command = {
 const status: Command = {
   name: 'auth status',
   usage: '',
-  summary: 'Returns authentication status',
+  summary: 'Show whether clients have to log in',
   async run(context) {
     nothingGiven(context, 'status');
     const { client, timeoutMs, printer, process } = context;

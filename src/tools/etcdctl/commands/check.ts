@@ -36,17 +36,17 @@ function verdictsOn({ perSecond, slowest, deviation, errors }: Stats, limit: num
 const perf: Command = {
   name: 'check perf',
   usage: '[options]',
-  summary: 'Check the performance of the etcd cluster',
+  summary: 'Put the cluster under write load, and grade its throughput and latency',
   flags: [
     {
       name: 'load',
       type: 'string',
       initial: 's',
-      usage: "The performance check's workload model. Accepted workloads: s(small), m(medium), l(large), xl(xLarge)",
+      usage: 'how heavy the load is: s, m, l or xl',
     },
-    { name: 'prefix', type: 'string', initial: '/etcdctl-check-perf/', usage: "The prefix for writing the performance check's keys." },
-    { name: 'auto-compact', initial: 'false', type: 'bool', usage: 'Compact storage with last revision after test is finished.' },
-    { name: 'auto-defrag', initial: 'false', type: 'bool', usage: 'Defragment storage after test is finished.' },
+    { name: 'prefix', type: 'string', initial: '/etcdctl-check-perf/', usage: 'where in the key space to write the test keys' },
+    { name: 'auto-compact', initial: 'false', type: 'bool', usage: "afterward, discard all history, including the test's" },
+    { name: 'auto-defrag', initial: 'false', type: 'bool', usage: 'afterward, reclaim the free space' },
   ],
   async run({ flags, client, process, print, interrupted, timeoutMs, endpoints }) {
     const { clock } = process;

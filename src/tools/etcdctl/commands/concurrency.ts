@@ -68,8 +68,8 @@ const untilInterrupted = ({ interrupted }: Context, keeper: LeaseKeeper): Promis
 const lock: Command = {
   name: 'lock',
   usage: '<lockname> [exec-command arg1 arg2 ...]',
-  summary: 'Acquires a named lock',
-  flags: [{ name: 'ttl', initial: '10', type: 'int', usage: 'timeout for session' }],
+  summary: 'Wait for a lock, and hold it until Ctrl+C or while a command runs',
+  flags: [{ name: 'ttl', initial: '10', type: 'int', usage: 'seconds until the lock is released if this client dies' }],
   async run(context) {
     const { args, flags, client, printer, process, run, timeoutMs } = context;
     const [name, ...positionals] = args;
@@ -119,8 +119,8 @@ async function observe(context: Context, prefix: string): Promise<void> {
 const elect: Command = {
   name: 'elect',
   usage: '<election-name> [proposal]',
-  summary: 'Observes and participates in leader election',
-  flags: [{ name: 'listen', short: 'l', initial: 'false', type: 'bool', usage: 'observation mode' }],
+  summary: 'Run for leader among clients (unrelated to the Raft leader)',
+  flags: [{ name: 'listen', short: 'l', initial: 'false', type: 'bool', usage: 'print each new leader instead of running' }],
   async run(context) {
     const { args, flags, client, printer, process, timeoutMs } = context;
     const [name, proposal] = args;

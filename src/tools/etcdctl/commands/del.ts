@@ -11,11 +11,11 @@ export const DEL_FLAGS: readonly FlagSpec[] = Object.freeze([
     name: 'from-key',
     initial: 'false',
     type: 'bool',
-    usage: 'delete keys that are greater than or equal to the given key using byte compare',
+    usage: 'delete this key and all that sort after it',
   },
-  { name: 'prefix', initial: 'false', type: 'bool', usage: 'delete keys with matching prefix' },
-  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'return deleted key-value pairs' },
-  { name: 'range', initial: 'false', type: 'bool', usage: 'delete range of keys' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'delete every key that starts with this one' },
+  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'also print what was deleted' },
+  { name: 'range', initial: 'false', type: 'bool', usage: 'confirm that two arguments mean a whole range' },
 ] as const);
 
 /** The request a command line means. */
@@ -30,7 +30,7 @@ const RANGE_DELAY_MS = 2_000;
 export const del: Command = {
   name: 'del',
   usage: '[options] <key> [range_end]',
-  summary: 'Removes the specified key or range of keys [key, range_end)',
+  summary: 'Delete one key, or all from key up to but not including range_end',
   flags: DEL_FLAGS,
   async run({ flags, args, printer, client, timeoutMs, process, release, interrupted }) {
     const request = delRequest(args, flags);

@@ -11,7 +11,7 @@ const CLUSTER_FLAG: FlagSpec = {
   name: 'cluster',
   initial: 'false',
   type: 'bool',
-  usage: 'use all endpoints from the cluster member list',
+  usage: 'contact every member, not just those in --endpoints',
 };
 
 /** The endpoints to ask. Rejects where the member list cannot be had. */
@@ -61,7 +61,7 @@ async function healthOf({ client, timeoutMs, process }: Context, endpoint: strin
 const health: Command = {
   name: 'endpoint health',
   usage: '[options]',
-  summary: 'Checks the healthiness of endpoints specified in `--endpoints` flag',
+  summary: 'Test whether each endpoint can serve a request that needs a quorum',
   flags: [CLUSTER_FLAG],
   async run(context) {
     const { process, printer } = context;
@@ -99,7 +99,7 @@ async function queryEach<Answer>(
 const status: Command = {
   name: 'endpoint status',
   usage: '[options]',
-  summary: 'Prints out the status of endpoints specified in `--endpoints` flag',
+  summary: "Show each endpoint's database size, Raft term and index, and whether it leads",
   flags: [CLUSTER_FLAG],
   async run(context) {
     const { process, printer, client, timeoutMs } = context;
@@ -115,8 +115,8 @@ const status: Command = {
 const hashKv: Command = {
   name: 'endpoint hashkv',
   usage: '[options]',
-  summary: 'Prints the KV history hash for each endpoint in --endpoints',
-  flags: [CLUSTER_FLAG, { name: 'rev', initial: '0', type: 'int', usage: 'maximum revision to hash (default: latest revision)' }],
+  summary: "Compute a checksum of each endpoint's data, to see whether the members agree",
+  flags: [CLUSTER_FLAG, { name: 'rev', initial: '0', type: 'int', usage: 'stop at this revision instead of the latest' }],
   async run(context) {
     const { process, printer, client, timeoutMs, flags } = context;
     const revision = flags.number('rev');

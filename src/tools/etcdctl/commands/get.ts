@@ -6,25 +6,30 @@ import type { FlagSpec } from '../flags.ts';
 
 /** Its flags. */
 export const GET_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' },
-  { name: 'count-only', initial: 'false', type: 'bool', usage: 'Get only the count' },
+  {
+    name: 'consistency',
+    type: 'string',
+    initial: 'l',
+    usage: 'l (linearizable) needs a quorum and is current; s (serializable) asks one member and may be stale',
+  },
+  { name: 'count-only', initial: 'false', type: 'bool', usage: 'count the keys instead of fetching them' },
   {
     name: 'from-key',
     initial: 'false',
     type: 'bool',
-    usage: 'Get keys that are greater than or equal to the given key using byte compare',
+    usage: 'read this key and all that sort after it',
   },
-  { name: 'keys-only', initial: 'false', type: 'bool', usage: 'Get only the keys' },
-  { name: 'limit', initial: '0', type: 'int', usage: 'Maximum number of results' },
-  { name: 'max-create-rev', initial: '0', type: 'int', usage: 'Maximum create revision', since: 'etcdctlRevisionFilters' },
-  { name: 'max-mod-rev', initial: '0', type: 'int', usage: 'Maximum modification revision', since: 'etcdctlRevisionFilters' },
-  { name: 'min-create-rev', initial: '0', type: 'int', usage: 'Minimum create revision', since: 'etcdctlRevisionFilters' },
-  { name: 'min-mod-rev', initial: '0', type: 'int', usage: 'Minimum modification revision', since: 'etcdctlRevisionFilters' },
-  { name: 'order', type: 'string', initial: '', usage: 'Order of results; ASCEND or DESCEND (ASCEND by default)' },
-  { name: 'prefix', initial: 'false', type: 'bool', usage: 'Get keys with matching prefix' },
-  { name: 'print-value-only', initial: 'false', type: 'bool', usage: 'Only write values when using the "simple" output format' },
-  { name: 'rev', initial: '0', type: 'int', usage: 'Specify the kv revision' },
-  { name: 'sort-by', type: 'string', initial: '', usage: 'Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION' },
+  { name: 'keys-only', initial: 'false', type: 'bool', usage: 'leave out the values' },
+  { name: 'limit', initial: '0', type: 'int', usage: 'stop after this many keys, or 0 for all' },
+  { name: 'max-create-rev', initial: '0', type: 'int', usage: 'skip keys created after this revision', since: 'etcdctlRevisionFilters' },
+  { name: 'max-mod-rev', initial: '0', type: 'int', usage: 'skip keys last changed after this revision', since: 'etcdctlRevisionFilters' },
+  { name: 'min-create-rev', initial: '0', type: 'int', usage: 'skip keys created before this revision', since: 'etcdctlRevisionFilters' },
+  { name: 'min-mod-rev', initial: '0', type: 'int', usage: 'skip keys last changed before this revision', since: 'etcdctlRevisionFilters' },
+  { name: 'order', type: 'string', initial: '', usage: 'sort direction: ASCEND (the default) or DESCEND' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'read every key that starts with this one, such as /registry/pods/' },
+  { name: 'print-value-only', initial: 'false', type: 'bool', usage: 'leave out the keys (for -w simple)' },
+  { name: 'rev', initial: '0', type: 'int', usage: 'read the data as it was at this revision' },
+  { name: 'sort-by', type: 'string', initial: '', usage: 'what to sort on: KEY, VALUE, VERSION, CREATE or MODIFY' },
 ] as const);
 
 /** The range that arguments and --prefix or --from-key name. Throws CommandError in etcdctl's words. */
@@ -96,7 +101,7 @@ export function getRequest(args: readonly string[], flags: Flags): etcd.RangeReq
 export const get: Command = {
   name: 'get',
   usage: '[options] <key> [range_end]',
-  summary: 'Gets the key or a range of keys',
+  summary: 'Read keys and their values',
   flags: GET_FLAGS,
   async run({ flags, args, printer, client, timeoutMs, process }) {
     const request = getRequest(args, flags);

@@ -21,7 +21,7 @@ function oneId({ args }: Context, complaint: string): string {
 const grant: Command = {
   name: 'lease grant',
   usage: '<ttl>',
-  summary: 'Creates leases',
+  summary: 'Start a lease, whose keys are deleted when it expires',
   async run(context) {
     const { args, client, printer, process, timeoutMs } = context;
     if (args.length !== 1) throw new CommandError('lease grant command needs TTL argument', EXIT.badArgs);
@@ -36,7 +36,7 @@ const grant: Command = {
 const revoke: Command = {
   name: 'lease revoke',
   usage: '<leaseID>',
-  summary: 'Revokes leases',
+  summary: 'End a lease now, and delete its keys',
   async run(context) {
     const { client, printer, process, timeoutMs } = context;
     const id = oneId(context, 'lease revoke command needs 1 argument');
@@ -47,8 +47,8 @@ const revoke: Command = {
 const timeToLive: Command = {
   name: 'lease timetolive',
   usage: '<leaseID> [options]',
-  summary: 'Get lease information',
-  flags: [{ name: 'keys', initial: 'false', type: 'bool', usage: 'Get keys attached to this lease' }],
+  summary: 'Show how long a lease has left',
+  flags: [{ name: 'keys', initial: 'false', type: 'bool', usage: 'also list the keys that expire with it' }],
   async run(context) {
     const { client, printer, process, timeoutMs, flags } = context;
     const id = oneId(context, 'lease timetolive command needs lease ID as argument');
@@ -61,7 +61,7 @@ const timeToLive: Command = {
 const list: Command = {
   name: 'lease list',
   usage: '',
-  summary: 'List all active leases',
+  summary: "Show the IDs of the leases that haven't expired",
   async run(context) {
     const { client, printer, process, timeoutMs } = context;
     await process.stdout.write(printer.leases(await attempt(context, client().leases({}, { timeoutMs }))));
@@ -71,13 +71,13 @@ const list: Command = {
 const keepAlive: Command = {
   name: 'lease keep-alive',
   usage: '[options] <leaseID>',
-  summary: 'Keeps leases alive (renew)',
+  summary: 'Renew a lease again and again, until Ctrl+C',
   flags: [
     {
       name: 'once',
       initial: 'false',
       type: 'bool',
-      usage: 'Resets the keep-alive time to its original value and cobrautl.Exits immediately',
+      usage: 'renew it one time and exit',
     },
   ],
   async run(context) {

@@ -8,10 +8,8 @@ import { selectedEndpoints } from './endpoint.ts';
 const compaction: Command = {
   name: 'compaction',
   usage: '[options] <revision>',
-  summary: 'Compacts the event history in etcd',
-  flags: [
-    { name: 'physical', initial: 'false', type: 'bool', usage: "'true' to wait for compaction to physically remove all old revisions" },
-  ],
+  summary: 'Discard the history before a revision',
+  flags: [{ name: 'physical', initial: 'false', type: 'bool', usage: 'return only once the history is gone from the database' }],
   async run({ args, client, timeoutMs, flags, print }) {
     if (args.length !== 1) throw new CommandError('compaction command needs 1 argument', EXIT.badArgs);
     const [text = ''] = args;
@@ -24,9 +22,9 @@ const compaction: Command = {
 const defrag: Command = {
   name: 'defrag',
   usage: '',
-  summary: 'Defragments the storage of the etcd members with given endpoints',
+  summary: "Shrink each endpoint's database file by the space that compaction freed",
   flags: [
-    { name: 'cluster', initial: 'false', type: 'bool', usage: 'use all endpoints from the cluster member list' },
+    { name: 'cluster', initial: 'false', type: 'bool', usage: 'contact every member, not just those in --endpoints' },
     {
       name: 'data-dir',
       initial: '',
@@ -63,7 +61,7 @@ const defrag: Command = {
 const alarmList: Command = {
   name: 'alarm list',
   usage: '',
-  summary: 'Lists all alarms',
+  summary: 'Show raised alarms, such as NOSPACE',
   async run({ args, client, printer, process, timeoutMs }) {
     if (args.length > 0) throw new CommandError('alarm list command accepts no arguments', EXIT.badArgs);
     await process.stdout.write(printer.alarm(await client().alarm({ action: 'GET' }, { timeoutMs })));
@@ -73,7 +71,7 @@ const alarmList: Command = {
 const alarmDisarm: Command = {
   name: 'alarm disarm',
   usage: '',
-  summary: 'Disarms all alarms',
+  summary: "Clear the alarms after you've fixed their cause",
   async run({ args, client, printer, process, timeoutMs }) {
     if (args.length > 0) throw new CommandError('alarm disarm command accepts no arguments', EXIT.badArgs);
     await process.stdout.write(printer.alarm(await client().alarm({ action: 'DEACTIVATE' }, { timeoutMs })));
@@ -83,7 +81,7 @@ const alarmDisarm: Command = {
 const moveLeader: Command = {
   name: 'move-leader',
   usage: '<transferee-member-id>',
-  summary: 'Transfers leadership to another etcd cluster member.',
+  summary: 'Ask the leader to hand over to the member with this ID',
   async run({ args, client, endpoints, printer, process, timeoutMs }) {
     if (args.length !== 1) throw new CommandError('move-leader command needs 1 argument', EXIT.badArgs);
     if (!/^[0-9a-fA-F]{1,16}$/.test(args[0]!))
@@ -103,7 +101,7 @@ const moveLeader: Command = {
 const version: Command = {
   name: 'version',
   usage: '',
-  summary: 'Prints the version of etcdctl',
+  summary: 'Show which etcdctl release is installed',
   async run({ print, release }) {
     const { version, minor } = etcdVersionOf(release);
     await print(`etcdctl version: ${version}\nAPI version: ${minor}`);

@@ -9,8 +9,15 @@ function memberId({ args }: Context): string {
 const list: Command = {
   name: 'member list',
   usage: '',
-  summary: 'Lists all members in the cluster',
-  flags: [{ name: 'consistency', type: 'string', initial: 'l', usage: 'Linearizable(l) or Serializable(s)' }],
+  summary: "Show each member's ID, name and URLs",
+  flags: [
+    {
+      name: 'consistency',
+      type: 'string',
+      initial: 'l',
+      usage: 'l (linearizable) needs a quorum and is current; s (serializable) asks one member and may be stale',
+    },
+  ],
   async run({ client, printer, process, timeoutMs, flags }) {
     await process.stdout.write(
       printer.memberList(await client().memberList({ linearizable: flags.text('consistency') !== 's' }, { timeoutMs })),
@@ -21,10 +28,15 @@ const list: Command = {
 const add: Command = {
   name: 'member add',
   usage: '<memberName> [options]',
-  summary: 'Adds a member into the cluster',
+  summary: 'Announce a new member, before you start it',
   flags: [
-    { name: 'learner', initial: 'false', type: 'bool', usage: 'indicates if the new member is raft learner' },
-    { name: 'peer-urls', initial: '', type: 'list', usage: 'comma separated peer URLs for the new member.' },
+    {
+      name: 'learner',
+      initial: 'false',
+      type: 'bool',
+      usage: 'add it without a vote, so that the quorum stays the same while it catches up',
+    },
+    { name: 'peer-urls', initial: '', type: 'list', usage: 'where the other members will reach it, separated by commas' },
   ],
   async run({ args, flags, client, printer, process, timeoutMs, print }) {
     const [name] = args;
@@ -47,7 +59,7 @@ const add: Command = {
 const remove: Command = {
   name: 'member remove',
   usage: '<memberID>',
-  summary: 'Removes a member from the cluster',
+  summary: 'Take a member out, so that it no longer counts toward the quorum',
   async run(context) {
     const id = memberId(context);
     await context.process.stdout.write(
@@ -59,8 +71,8 @@ const remove: Command = {
 const update: Command = {
   name: 'member update',
   usage: '<memberID> [options]',
-  summary: 'Updates a member in the cluster',
-  flags: [{ name: 'peer-urls', initial: '', type: 'list', usage: 'comma separated peer URLs for the updated member.' }],
+  summary: "Change a member's peer URLs",
+  flags: [{ name: 'peer-urls', initial: '', type: 'list', usage: 'where the other members reach it from now on, separated by commas' }],
   async run(context) {
     const id = memberId(context);
     const peerUrls = context.flags.list('peer-urls');
@@ -74,7 +86,7 @@ const update: Command = {
 const promote: Command = {
   name: 'member promote',
   usage: '<memberID>',
-  summary: 'Promotes a non-voting member in the cluster',
+  summary: 'Give a vote to a learner that has caught up',
   async run(context) {
     const id = memberId(context);
     await context.process.stdout.write(

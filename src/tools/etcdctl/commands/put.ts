@@ -7,10 +7,10 @@ import type { FlagSpec } from '../flags.ts';
 
 /** Its flags. */
 export const PUT_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'ignore-lease', initial: 'false', type: 'bool', usage: 'updates the key using its current lease' },
-  { name: 'ignore-value', initial: 'false', type: 'bool', usage: 'updates the key using its current value' },
-  { name: 'lease', type: 'string', initial: '0', usage: 'lease ID (in hexadecimal) to attach to the key' },
-  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'return the previous key-value pair before modification' },
+  { name: 'ignore-lease', initial: 'false', type: 'bool', usage: 'keep the lease that the key already has' },
+  { name: 'ignore-value', initial: 'false', type: 'bool', usage: 'keep the value, for example to change only the lease' },
+  { name: 'lease', type: 'string', initial: '0', usage: 'delete the key when the lease with this hex ID ends' },
+  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'also print what was overwritten' },
 ] as const);
 
 /** The request a command line means; `process` where standard input may hold the value. */
@@ -39,7 +39,7 @@ export async function putRequest(args: readonly string[], flags: Flags, process?
 export const put: Command = {
   name: 'put',
   usage: '[options] <key> <value> (<value> can also be given from stdin)',
-  summary: 'Puts the given key into the store',
+  summary: 'Write a value under a key',
   flags: PUT_FLAGS,
   async run({ flags, args, printer, client, timeoutMs, process }) {
     await process.stdout.write(printer.put(await client().put(await putRequest(args, flags, process), { timeoutMs })));

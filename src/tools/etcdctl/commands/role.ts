@@ -11,9 +11,9 @@ const RANGE_FLAGS: readonly FlagSpec[] = Object.freeze([
     name: 'from-key',
     initial: 'false',
     type: 'bool',
-    usage: 'grant a permission of keys that are greater than or equal to the given key using byte compare',
+    usage: 'cover this key and all that sort after it',
   },
-  { name: 'prefix', initial: 'false', type: 'bool', usage: 'grant a prefix permission' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'cover every key that starts with this one' },
 ] as const);
 
 /** The key or range that words and flags name. Throws CommandError in etcdctl's words. */
@@ -59,7 +59,7 @@ function onlyName({ args }: Context, verb: string): string {
 const add: Command = {
   name: 'role add',
   usage: '<role name>',
-  summary: 'Adds a new role',
+  summary: 'Create a role with no permissions yet',
   async run(context) {
     const name = onlyName(context, 'add');
     await change(context, 'RoleAdd', { name }, `Role ${name} created`);
@@ -69,7 +69,7 @@ const add: Command = {
 const remove: Command = {
   name: 'role delete',
   usage: '<role name>',
-  summary: 'Deletes a role',
+  summary: 'Remove a role, and take it away from its users',
   async run(context) {
     const role = onlyName(context, 'delete');
     await change(context, 'RoleDelete', { role }, `Role ${role} deleted`);
@@ -79,7 +79,7 @@ const remove: Command = {
 const get: Command = {
   name: 'role get',
   usage: '<role name>',
-  summary: 'Gets detailed information of a role',
+  summary: 'Show which keys a role may read and write',
   async run(context) {
     const role = onlyName(context, 'get');
     const { client, timeoutMs, printer, process } = context;
@@ -91,7 +91,7 @@ const get: Command = {
 const list: Command = {
   name: 'role list',
   usage: '',
-  summary: 'Lists all roles',
+  summary: "Show the roles' names",
   async run({ args, client, timeoutMs, printer, process }) {
     if (args.length > 0) throw new CommandError('role list command requires no arguments', EXIT.badArgs);
     const answer = await client().auth<{ roles: readonly string[] }>('RoleList', {}, { timeoutMs });
@@ -102,7 +102,7 @@ const list: Command = {
 const grant: Command = {
   name: 'role grant-permission',
   usage: '[options] <role name> <permission type> <key> [endkey]',
-  summary: 'Grants a key to a role',
+  summary: 'Let a role read or write a key or a range',
   flags: RANGE_FLAGS,
   async run(context) {
     const [name, type = '', key, end] = context.args;
@@ -118,7 +118,7 @@ const grant: Command = {
 const revoke: Command = {
   name: 'role revoke-permission',
   usage: '<role name> <key> [endkey]',
-  summary: 'Revokes a key from a role',
+  summary: "End a role's access to a key or a range",
   flags: RANGE_FLAGS,
   async run(context) {
     const [role, given, end] = context.args;

@@ -9,7 +9,7 @@ import { humanBytes } from '../printers/index.ts';
 const save: Command = {
   name: 'snapshot save',
   usage: '<filename>',
-  summary: 'Stores an etcd node backend snapshot to a given file',
+  summary: "Back up one member's data to a file",
   async run({ args, client, endpoints, process, print, release }) {
     const [path] = args;
     if (path === undefined || args.length > 1) throw new CommandError('snapshot save expects one argument', EXIT.badArgs);
@@ -88,7 +88,7 @@ const RESTORE_FLAGS = [
 const SWITCHES: readonly string[] = ['mark-compacted', 'skip-hash-check'];
 
 const restore: Command = {
-  ...movedToEtcdutl('restore', 'Restores an etcd member snapshot to an etcd directory'),
+  ...movedToEtcdutl('restore', 'Turn a backup into a new data directory'),
   flags: RESTORE_FLAGS.map((name) => ({
     name,
     type: SWITCHES.includes(name) ? 'bool' : 'string',
@@ -104,6 +104,6 @@ const restore: Command = {
 
 export const snapshotCommands: readonly Command[] = [
   save,
-  movedToEtcdutl('status', 'Gets backend snapshot status of a given file'),
+  movedToEtcdutl('status', "Show a backup's hash, revision, key count and size"),
   restore,
 ];

@@ -90,8 +90,8 @@ export async function parseRequest(line: string, release: Release): Promise<etcd
 export const txn: Command = {
   name: 'txn',
   usage: '[options]',
-  summary: 'Txn processes all the requests in one transaction',
-  flags: [{ name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'Input transaction in interactive mode' }],
+  summary: 'Test conditions and run one of two lists of requests, all atomically',
+  flags: [{ name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'prompt for the conditions and the two lists' }],
   async run({ flags, args, printer, client, timeoutMs, process, print, release }) {
     if (args.length > 0) throw new CommandError('txn command does not accept argument', EXIT.badArgs);
     const lines = readLines(process.stdin);

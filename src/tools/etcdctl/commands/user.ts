@@ -8,7 +8,7 @@ const INTERACTIVE: FlagSpec = {
   name: 'interactive',
   initial: 'true',
   type: 'bool',
-  usage: 'Read password from stdin instead of interactive terminal',
+  usage: 'prompt for the password twice; if false, read it once from stdin',
 };
 
 /** Asks for a new password, twice where somebody types it. */
@@ -35,11 +35,11 @@ function onlyName({ args }: Context, verb: string): string {
 const add: Command = {
   name: 'user add',
   usage: '<user name or user:password> [options]',
-  summary: 'Adds a new user',
+  summary: 'Create a user with no roles yet',
   flags: [
     INTERACTIVE,
-    { name: 'new-user-password', type: 'string', initial: '', usage: 'Supply password from the command line flag' },
-    { name: 'no-password', initial: 'false', type: 'bool', usage: 'Create a user without password (CN based auth only)' },
+    { name: 'new-user-password', type: 'string', initial: '', usage: 'use this password instead of prompting' },
+    { name: 'no-password', initial: 'false', type: 'bool', usage: 'the user logs in only with a client certificate in that name' },
   ],
   async run(context) {
     const given = onlyName(context, 'add');
@@ -58,7 +58,7 @@ const add: Command = {
 const remove: Command = {
   name: 'user delete',
   usage: '<user name>',
-  summary: 'Deletes a user',
+  summary: "Remove a user's account",
   async run(context) {
     const name = onlyName(context, 'delete');
     await change(context, 'UserDelete', { name }, `User ${name} deleted`);
@@ -68,8 +68,8 @@ const remove: Command = {
 const get: Command = {
   name: 'user get',
   usage: '<user name> [options]',
-  summary: 'Gets detailed information of a user',
-  flags: [{ name: 'detail', initial: 'false', type: 'bool', usage: 'Show permissions of roles granted to the user' }],
+  summary: "Show a user's roles",
+  flags: [{ name: 'detail', initial: 'false', type: 'bool', usage: 'also show what each role allows' }],
   async run(context) {
     const name = onlyName(context, 'get');
     const { client, timeoutMs, flags, printer, process } = context;
@@ -89,7 +89,7 @@ const get: Command = {
 const list: Command = {
   name: 'user list',
   usage: '',
-  summary: 'Lists all users',
+  summary: "Show the users' names",
   async run({ args, client, timeoutMs, printer, process }) {
     if (args.length > 0) throw new CommandError('user list command requires no arguments', EXIT.badArgs);
     const answer = await client().auth<{ users: readonly string[] }>('UserList', {}, { timeoutMs });
@@ -100,7 +100,7 @@ const list: Command = {
 const passwd: Command = {
   name: 'user passwd',
   usage: '<user name> [options]',
-  summary: 'Changes password of user',
+  summary: 'Set a new password for a user',
   flags: [INTERACTIVE],
   async run(context) {
     const name = onlyName(context, 'passwd');
@@ -111,7 +111,7 @@ const passwd: Command = {
 const grant: Command = {
   name: 'user grant-role',
   usage: '<user name> <role name>',
-  summary: 'Grants a role to a user',
+  summary: "Give a user a role's permissions",
   async run(context) {
     const [user, role] = context.args;
     if (role === undefined || context.args.length > 2)
@@ -123,7 +123,7 @@ const grant: Command = {
 const revoke: Command = {
   name: 'user revoke-role',
   usage: '<user name> <role name>',
-  summary: 'Revokes a role from a user',
+  summary: 'Take a role away from a user',
   async run(context) {
     const [name, role] = context.args;
     if (role === undefined || context.args.length > 2)

@@ -7,11 +7,11 @@ import { readFlags, type FlagSpec } from '../flags.ts';
 import { argify } from './txn.ts';
 
 const WATCH_FLAGS: readonly FlagSpec[] = Object.freeze([
-  { name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'Interactive mode' },
-  { name: 'prefix', initial: 'false', type: 'bool', usage: 'Watch on a prefix if prefix is set' },
-  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'get the previous key-value pair before the event happens' },
-  { name: 'progress-notify', initial: 'false', type: 'bool', usage: 'get periodic watch progress notification from server' },
-  { name: 'rev', initial: '0', type: 'int', usage: 'Revision to start watching' },
+  { name: 'interactive', short: 'i', initial: 'false', type: 'bool', usage: 'read watch and progress commands from stdin' },
+  { name: 'prefix', initial: 'false', type: 'bool', usage: 'watch every key that starts with this one' },
+  { name: 'prev-kv', initial: 'false', type: 'bool', usage: 'also print the value before each change' },
+  { name: 'progress-notify', initial: 'false', type: 'bool', usage: 'report the current revision now and then, even if nothing changes' },
+  { name: 'rev', initial: '0', type: 'int', usage: 'first replay the changes from this revision on' },
 ] as const);
 
 function open({ client, interrupted, process }: Context, keys: readonly string[], flags: Flags): Promise<EtcdWatch> {
@@ -92,7 +92,7 @@ async function interactive(context: Context): Promise<void> {
 export const watch: Command = {
   name: 'watch',
   usage: '[options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
-  summary: 'Watches events stream on keys or prefixes',
+  summary: 'Print each change to a key as it happens',
   flags: WATCH_FLAGS,
   async run(context) {
     const { flags, args, process } = context;

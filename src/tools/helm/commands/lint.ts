@@ -54,7 +54,7 @@ A [WARNING] is something that breaks a convention. The default path is the curre
   flags: [
     ...VALUE_FLAGS,
     KUBE_VERSION_FLAG,
-    defineFlag('quiet', 'bool', 'print only warnings and errors'),
+    defineFlag('quiet', 'bool', 'hide the charts and findings that need no attention'),
     defineFlag('skip-schema-validation', 'bool', "don't check the values against values.schema.json"),
     defineFlag('strict', 'bool', 'fail on warnings too'),
     defineFlag('with-subcharts', 'bool', 'also check the charts in charts/'),

@@ -21,7 +21,7 @@ async function pullOne(invocation: Invocation, reference: string): Promise<void>
 export const pull: HelmCommand = {
   name: 'pull',
   aliases: ['fetch'],
-  short: 'download a chart from a repository',
+  short: "save a chart's archive without installing it",
   long: 'Download a chart as an archive. To read or change its files, add --untar:\n\n  helm pull lab/hello --untar',
   usage: '[chart URL | repo/chartname] [...]',
   argCount: [1, Infinity],

@@ -31,7 +31,7 @@ async function passwordOf({ process, flags }: Invocation): Promise<string> {
 
 const add: HelmCommand = {
   name: 'add',
-  short: 'add a chart repository',
+  short: "register a repository's URL under a short name",
   long: `Save a repository's URL under a name, and download its index. The lab can't reach most repositories, but it has one of its own:\n\n  ${ADD_LAB_REPOSITORY}`,
   usage: '[NAME] [URL]',
   argCount: [2, 2],

@@ -6,7 +6,7 @@ import { planRollback, rollBack } from '../release/rollback.ts';
 
 export const rollback: HelmCommand = {
   name: 'rollback',
-  short: 'roll back a release to a previous revision',
+  short: 'deploy an earlier revision of a release again',
   long: `Deploys an earlier revision again, as a new revision. Without a number, or
 with 0, it uses the revision before the latest. 'helm history' lists the numbers.`,
   usage: '<RELEASE> [REVISION]',

@@ -224,7 +224,7 @@ export const certsCommands: readonly KubeadmCommand[] = [
   },
   ...RENEWABLE.map((item): KubeadmCommand => ({
     name: `certs renew ${item.name}`,
-    about: `Renew the ${item.about}`,
+    about: `Renew only the ${item.name} certificate`,
     flags: 'cert-dir config kubeconfig',
     run: (invocation) => runRenewal(invocation, [item]),
   })),

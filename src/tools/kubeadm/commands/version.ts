@@ -6,7 +6,7 @@ import type { KubeadmCommand } from './command.ts';
 
 export const version: KubeadmCommand = {
   name: 'version',
-  about: 'Print the version of kubeadm',
+  about: 'Show which kubeadm release is installed',
   flags: 'output',
   variable: ['output'],
   run({ flags, process }) {

@@ -170,7 +170,7 @@ export const kubeletStart: InitPhase = {
 
 export const waitControlPlane: InitPhase = {
   name: 'wait-control-plane',
-  about: 'Wait for the control plane to start',
+  about: 'Wait until the static pods are healthy',
   shownSince: 'kubeadmEtcdJoinPhase',
   run: (run) =>
     run.changes.perform("wait for the API Server's /healthz endpoint to return 'ok'", async () => {

@@ -193,7 +193,7 @@ export const controlPlaneJoin: JoinPhase = {
 
 export const waitControlPlane: JoinPhase = {
   name: 'wait-control-plane',
-  about: 'Wait for the control plane to start',
+  about: 'Wait until the static pods are healthy',
   run: ifControlPlane(({ process, changes, node, timeouts }) =>
     changes.perform('wait for the control plane', () => awaitControlPlane(process, node, timeouts.controlPlaneComponentHealthCheck)),
   ),

@@ -88,16 +88,16 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl attach */
 export const attach: Command = {
   name: 'attach',
-  short: 'Attach to a running container',
+  short: "Connect your terminal to a container's main process",
   group: 'Troubleshooting and Debugging Commands',
   usage: '(POD | TYPE/NAME) -c CONTAINER [options]',
   completes: 'pods',
   flags: [
-    defineFlag('container', 'string', 'Container name.', { short: 'c' }),
-    defineFlag('pod-running-timeout', 'duration', 'The length of time to wait until at least one pod is running', { initial: '1m0s' }),
-    defineFlag('quiet', 'bool', 'Only print output from the remote session', { short: 'q' }),
-    defineFlag('stdin', 'bool', 'Pass stdin to the container', { short: 'i' }),
-    defineFlag('tty', 'bool', 'Stdin is a TTY', { short: 't' }),
+    defineFlag('container', 'string', 'The container to use, if the pod has several.', { short: 'c' }),
+    defineFlag('pod-running-timeout', 'duration', "How long to wait if there's no running pod yet.", { initial: '1m0s' }),
+    defineFlag('quiet', 'bool', "Hide kubectl's own notices.", { short: 'q' }),
+    defineFlag('stdin', 'bool', 'Send your input to the process.', { short: 'i' }),
+    defineFlag('tty', 'bool', 'Use a terminal, as an interactive shell needs. Combine it with -i.', { short: 't' }),
   ],
   run,
 };

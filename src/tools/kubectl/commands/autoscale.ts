@@ -66,7 +66,7 @@ async function runAutoscale(invocation: Invocation): Promise<void> {
 /** kubectl autoscale */
 export const autoscale: Command = {
   name: 'autoscale',
-  short: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
+  short: "Create a HorizontalPodAutoscaler that adjusts a workload's replicas to its load",
   group: 'Deploy Commands',
   usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU] [options]',
   changes: {
@@ -77,7 +77,7 @@ export const autoscale: Command = {
   completes: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
   flags: [
     ...derivingFlags('kubectl-autoscale'),
-    defineFlag('cpu-percent', 'int', 'The target average CPU utilization (represented as a percent of requested CPU) over all the pods.', {
+    defineFlag('cpu-percent', 'int', "The average CPU usage to aim for, in percent of the pods' requests.", {
       initial: '-1',
       changes: {
         autoscaleTargets: {
@@ -95,9 +95,9 @@ export const autoscale: Command = {
       "The average memory usage to aim for: a share of the pods' requests (60%), or a quantity (200Mi or 200).",
       { since: 'autoscaleTargets' },
     ),
-    defineFlag('max', 'int', 'The upper limit for the number of pods that can be set by the autoscaler. Required.', { initial: '-1' }),
-    defineFlag('min', 'int', 'The lower limit for the number of pods that can be set by the autoscaler.', { initial: '-1' }),
-    defineFlag('name', 'string', 'The name for the newly created object.'),
+    defineFlag('max', 'int', 'Never scale above this many replicas. Required.', { initial: '-1' }),
+    defineFlag('min', 'int', 'Never scale below this many replicas.', { initial: '-1' }),
+    defineFlag('name', 'string', "A name for the new object. By default, it's named after its target."),
   ],
   run: runAutoscale,
 };

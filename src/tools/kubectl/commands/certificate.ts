@@ -64,19 +64,22 @@ const verb = (decision: Decision, short: string): Command => ({
   short,
   usage: '(-f FILENAME | NAME) [options]',
   completes: 'none',
-  flags: [...filenameFlags, ...outputFlags, defineFlag('force', 'bool', 'Update the CSR even if it is already decided this way.')],
+  flags: [...filenameFlags, ...outputFlags, defineFlag('force', 'bool', 'Write the decision even if the request already has it.')],
   run: decide(decision),
 });
 
 /** kubectl certificate */
 export const certificate: Command = {
   name: 'certificate',
-  short: 'Modify certificate resources',
+  short: 'Approve or deny CertificateSigningRequests',
   group: 'Cluster Management Commands',
   usage: 'SUBCOMMAND [options]',
   alone: { onStdout: true, exitCode: 0 },
   commands: [
-    verb({ verb: 'approve', type: 'Approved', reason: 'KubectlApprove', done: 'approved' }, 'Approve a certificate signing request'),
-    verb({ verb: 'deny', type: 'Denied', reason: 'KubectlDeny', done: 'denied' }, 'Deny a certificate signing request'),
+    verb(
+      { verb: 'approve', type: 'Approved', reason: 'KubectlApprove', done: 'approved' },
+      'Allow the signer to issue the requested certificate',
+    ),
+    verb({ verb: 'deny', type: 'Denied', reason: 'KubectlDeny', done: 'denied' }, 'Refuse a request, so that no certificate is issued'),
   ],
 };

@@ -69,9 +69,9 @@ export async function dumpCluster(invocation: Invocation): Promise<void> {
 export const dumpFlags: readonly FlagSpec[] = [
   ...outputFlags,
   allNamespacesFlag,
-  defineFlag('namespaces', 'list', 'A comma separated list of namespaces to dump.'),
-  defineFlag('output-directory', 'string', "Where to output the files. If empty or '-' uses stdout."),
-  defineFlag('pod-running-timeout', 'duration', 'The length of time to wait until at least one pod is running', {
+  defineFlag('namespaces', 'list', 'Dump these namespaces, separated by commas.'),
+  defineFlag('output-directory', 'string', 'Write files into this directory instead of printing everything.'),
+  defineFlag('pod-running-timeout', 'duration', "How long to wait if there's no running pod yet.", {
     initial: '20s',
     ineffective: 'the dump waits for no pod',
   }),

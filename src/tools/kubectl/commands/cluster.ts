@@ -187,21 +187,21 @@ async function runWhoami({ session, flags }: Invocation): Promise<void> {
 /** kubectl api-resources */
 export const apiResources: Command = {
   name: 'api-resources',
-  short: 'Print the supported API resources on the server',
+  short: 'List the resource types that the cluster serves, with their short names',
   completes: 'none',
   flags: [
-    defineFlag('namespaced', 'bool', 'If false, non-namespaced resources will be returned', { initial: 'true' }),
-    defineFlag('api-group', 'string', 'Limit to resources in the specified API group.'),
-    defineFlag('verbs', 'list', 'Limit to resources that support the specified verbs.'),
-    defineFlag('categories', 'list', 'Limit to resources that belong to the specified categories.'),
+    defineFlag('namespaced', 'bool', 'Pass true for only namespaced types, or false for only cluster-scoped ones.', { initial: 'true' }),
+    defineFlag('api-group', 'string', 'Show only this API group, such as apps.'),
+    defineFlag('verbs', 'list', 'Show only types that allow all these verbs, such as list,delete.'),
+    defineFlag('categories', 'list', 'Show only types in these categories, such as all.'),
     defineFlag('output', 'string', 'Output format. One of: (wide, name).', {
       short: 'o',
       changes: { apiResourcesAsObject: { help: 'Output format. One of: (json, yaml, name, wide).' } },
     }),
     { ...outputFlags.find(({ name }) => name === 'show-managed-fields')!, since: 'apiResourcesAsObject' },
-    defineFlag('no-headers', 'bool', "don't print headers"),
-    defineFlag('sort-by', 'string', 'If non-empty, sort list of resources using specified field. One of (name, kind).'),
-    defineFlag('cached', 'bool', 'Use the cached list of resources if available.'),
+    defineFlag('no-headers', 'bool', 'Leave out the row of column names.'),
+    defineFlag('sort-by', 'string', 'Order the rows by name or by kind.'),
+    defineFlag('cached', 'bool', "Reuse kubectl's discovery cache instead of asking the API server again."),
   ],
   async run(invocation) {
     await runApiResources(invocation);
@@ -211,7 +211,7 @@ export const apiResources: Command = {
 /** kubectl api-versions */
 export const apiVersions: Command = {
   name: 'api-versions',
-  short: 'Print the supported API versions on the server, in the form of "group/version"',
+  short: "List the values that a manifest's apiVersion can have in this cluster",
   completes: 'none',
   run: async ({ session }) =>
     session.out(
@@ -224,13 +224,13 @@ export const apiVersions: Command = {
 /** kubectl cluster-info */
 export const clusterInfo: Command = {
   name: 'cluster-info',
-  short: 'Display cluster information',
+  short: "Show the URLs of the control plane and the cluster's services",
   group: 'Cluster Management Commands',
   completes: 'none',
   commands: [
     {
       name: 'dump',
-      short: 'Dump relevant information for debugging and diagnosis',
+      short: 'Print nodes, workloads, events and logs in one go',
       usage: '[flags] [options]',
       completes: 'none',
       flags: dumpFlags,
@@ -242,32 +242,38 @@ export const clusterInfo: Command = {
 /** kubectl auth */
 export const auth: Command = {
   name: 'auth',
-  short: 'Inspect authorization',
+  short: "Find out who you are and what you're allowed to do",
   group: 'Troubleshooting and Debugging Commands',
   usage: '[flags] [options]',
   commands: [
     {
       name: 'can-i',
-      short: 'Check whether an action is allowed',
+      short: 'Ask the API server whether you have a permission',
       usage: 'VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]',
       completes: 'none',
       flags: [
         allNamespacesFlag,
-        defineFlag('quiet', 'bool', 'If true, suppress output and just return the exit code.', { short: 'q' }),
-        defineFlag('subresource', 'string', 'SubResource such as pod/log or deployment/scale'),
-        defineFlag('list', 'bool', 'If true, prints all allowed actions.'),
-        defineFlag('no-headers', 'bool', 'If true, prints allowed actions without headers'),
+        defineFlag('quiet', 'bool', 'Print nothing. The exit code is 0 for yes and 1 for no.', { short: 'q' }),
+        defineFlag('subresource', 'string', 'Ask about this subresource, such as log for pods.'),
+        defineFlag('list', 'bool', 'Show all your permissions in the namespace.'),
+        defineFlag('no-headers', 'bool', 'With --list, leave out the row of column names.'),
       ],
       run: runCanI,
     },
     {
       name: 'reconcile',
-      short: 'Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects',
+      short: "Add the rules and subjects of RBAC manifests to the cluster's roles and bindings",
       usage: '-f FILENAME [options]',
       completes: 'none',
       flags: reconcileFlags,
       run: runReconcile,
     },
-    { name: 'whoami', short: 'Experimental: Check self subject attributes', completes: 'none', flags: outputFlags, run: runWhoami },
+    {
+      name: 'whoami',
+      short: 'Show the user name and groups that the API server sees for you',
+      completes: 'none',
+      flags: outputFlags,
+      run: runWhoami,
+    },
   ],
 };

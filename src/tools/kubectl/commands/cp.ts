@@ -150,14 +150,14 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl cp */
 export const cp: Command = {
   name: 'cp',
-  short: 'Copy files and directories to and from containers',
+  short: 'Transfer files between this machine and a container that has tar',
   group: 'Troubleshooting and Debugging Commands',
   usage: '<file-spec-src> <file-spec-dest> [options]',
   completes: 'files',
   flags: [
-    defineFlag('container', 'string', 'Container name.', { short: 'c' }),
-    defineFlag('no-preserve', 'bool', "The copied file/directory's ownership and permissions will not be preserved in the container"),
-    defineFlag('retries', 'int', 'Set number of retries to complete a copy operation from a container.', { initial: '0' }),
+    defineFlag('container', 'string', 'The container to use, if the pod has several.', { short: 'c' }),
+    defineFlag('no-preserve', 'bool', 'Give the copies in the container the default owner and mode.'),
+    defineFlag('retries', 'int', 'How often to try again if a download from the container fails.', { initial: '0' }),
   ],
   run,
 };

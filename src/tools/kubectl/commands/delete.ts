@@ -131,7 +131,7 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl delete */
 export const deleteCommand: Command = {
   name: 'delete',
-  short: 'Delete resources by file names, stdin, resources and names, or by resources and label selector',
+  short: 'Delete objects and, by default, the objects that they own',
   group: 'Basic Commands (Intermediate)',
   usage: '([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
   completes: 'resources',
@@ -140,24 +140,21 @@ export const deleteCommand: Command = {
     ...selectorFlags,
     allNamespacesFlag,
     dryRunFlag,
-    defineFlag('all', 'bool', 'Delete all resources, in the namespace of the specified resource types.'),
+    defineFlag('all', 'bool', 'Delete every object of this type in the namespace.'),
     cascadeFlag,
-    defineFlag('force', 'bool', 'If true, immediately remove resources from API and bypass graceful deletion.'),
-    defineFlag('grace-period', 'int', 'Period of time in seconds given to the resource to terminate gracefully. Ignored if negative.', {
+    defineFlag('force', 'bool', "Remove a pod's object without waiting for the kubelet. Its containers may keep running for a while."),
+    defineFlag('grace-period', 'int', "The seconds that a pod gets between SIGTERM and SIGKILL. -1 uses the pod's own setting.", {
       initial: '-1',
     }),
-    defineFlag('ignore-not-found', 'bool', 'Treat "resource not found" as a successful delete.'),
-    defineFlag('interactive', 'bool', 'If true, delete resource only when user confirms.', { short: 'i' }),
-    defineFlag('now', 'bool', 'If true, resources are signaled for immediate shutdown (same as --grace-period=1).'),
-    defineFlag('output', 'string', 'Output mode. Use "-o name" for shorter output (resource/name).', { short: 'o' }),
-    defineFlag(
-      'timeout',
-      'duration',
-      'The length of time to wait before giving up on a delete, zero means determine a timeout from the size of the object',
-      { initial: '0s' },
-    ),
-    defineFlag('raw', 'string', 'Raw URI to DELETE to the server.'),
-    defineFlag('wait', 'bool', 'If true, wait for resources to be gone before returning. This waits for finalizers.', { initial: 'true' }),
+    defineFlag('ignore-not-found', 'bool', "Don't fail if the object is already gone."),
+    defineFlag('interactive', 'bool', 'List the objects and ask before deleting them.', { short: 'i' }),
+    defineFlag('now', 'bool', 'Give pods only one second to shut down.'),
+    defineFlag('output', 'string', 'With -o name, print only what was deleted, as in pod/web.', { short: 'o' }),
+    defineFlag('timeout', 'duration', 'How long to wait for the objects to disappear. 0 keeps waiting.', { initial: '0s' }),
+    defineFlag('raw', 'string', 'Send a DELETE request to this API path.'),
+    defineFlag('wait', 'bool', 'If false, return as soon as the deletion has begun, even if finalizers still hold the object.', {
+      initial: 'true',
+    }),
   ],
   run,
 };

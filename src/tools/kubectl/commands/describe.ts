@@ -75,7 +75,7 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl describe */
 export const describe: Command = {
   name: 'describe',
-  short: 'Show details of a specific resource or group of resources',
+  short: "Summarize an object's settings, state and recent events",
   group: 'Troubleshooting and Debugging Commands',
   usage: '(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
   completes: 'resources',
@@ -83,8 +83,8 @@ export const describe: Command = {
     ...filenameFlags,
     selectorFlags[0]!,
     allNamespacesFlag,
-    defineFlag('show-events', 'bool', 'If true, display events related to the described object.', { initial: 'true' }),
-    defineFlag('chunk-size', 'int', 'Return large lists in chunks rather than all at once.', { initial: '500' }),
+    defineFlag('show-events', 'bool', 'If false, leave out the Events section.', { initial: 'true' }),
+    defineFlag('chunk-size', 'int', 'How many objects to fetch per request. 0 fetches all at once.', { initial: '500' }),
   ],
   run,
 };

@@ -135,7 +135,7 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl diff */
 export const diff: Command = {
   name: 'diff',
-  short: 'Diff the live version against a would-be applied version',
+  short: 'Preview what apply would change',
   group: 'Advanced Commands',
   usage: '-f FILENAME [options]',
   completes: 'none',
@@ -143,14 +143,18 @@ export const diff: Command = {
     ...filenameFlags,
     selectorFlags[0]!,
     fieldManagerFlag('kubectl-client-side-apply'),
-    defineFlag('force-conflicts', 'bool', 'If true, server-side apply will force the changes against conflicts.'),
+    defineFlag('force-conflicts', 'bool', 'With --server-side, take over the fields that other managers own.'),
     defineFlag('concurrency', 'int', 'The most objects to compare at the same time. The lab compares one after the other.', {
       initial: '1',
     }),
     defineFlag('prune', 'bool', 'If true, include the resources that apply --prune would delete.'),
     pruneAllowlistFlag,
-    defineFlag('server-side', 'bool', 'If true, apply runs in the server instead of the client.'),
-    defineFlag('show-managed-fields', 'bool', 'If true, include managed fields in the diff.'),
+    defineFlag(
+      'server-side',
+      'bool',
+      'Let the API server merge the manifest, and report a conflict if you change a field that another manager owns.',
+    ),
+    defineFlag('show-managed-fields', 'bool', 'Compare metadata.managedFields too.'),
     defineFlag('show-secrets', 'bool', 'If true, show the values of Secrets instead of masking them.', { since: 'diffShowsSecrets' }),
   ],
   run: (invocation) =>

@@ -241,32 +241,31 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl drain */
 export const drain: Command = {
   name: 'drain',
-  short: 'Drain node in preparation for maintenance',
+  short: 'Cordon a node and evict its pods',
   group: 'Cluster Management Commands',
   usage: 'NODE [options]',
   completes: 'nodes',
   flags: [
     dryRunFlag,
     selectorFlags[0]!,
-    defineFlag('chunk-size', 'int', 'Return large lists in chunks rather than all at once.', { initial: '500' }),
-    defineFlag(
-      'delete-emptydir-data',
-      'bool',
-      'Continue even if there are pods using emptyDir (local data that will be deleted when the node is drained).',
-    ),
-    defineFlag(
-      'disable-eviction',
-      'bool',
-      'Force drain to use delete, even if eviction is supported. This will bypass checking PodDisruptionBudgets, use with caution.',
-    ),
-    defineFlag('force', 'bool', 'Continue even if there are pods that do not declare a controller.'),
-    defineFlag('grace-period', 'int', 'Period of time in seconds given to each pod to terminate gracefully.', { initial: '-1' }),
-    defineFlag('ignore-daemonsets', 'bool', 'Ignore DaemonSet-managed pods.'),
-    defineFlag('pod-selector', 'string', 'Label selector to filter pods on the node'),
-    defineFlag('skip-wait-for-delete-timeout', 'int', 'If pod DeletionTimestamp older than N seconds, skip waiting for the pod.', {
-      initial: '0',
+    defineFlag('chunk-size', 'int', 'How many objects to fetch per request. 0 fetches all at once.', { initial: '500' }),
+    defineFlag('delete-emptydir-data', 'bool', 'Also evict pods with emptyDir volumes, whose files are then lost.'),
+    defineFlag('disable-eviction', 'bool', 'Delete the pods directly, so that no PodDisruptionBudget can protect them.'),
+    defineFlag('force', 'bool', 'Also evict pods that have no controller. Nothing will recreate them.'),
+    defineFlag('grace-period', 'int', "The seconds that a pod gets between SIGTERM and SIGKILL. -1 uses the pod's own setting.", {
+      initial: '-1',
     }),
-    defineFlag('timeout', 'duration', 'The length of time to wait before giving up, zero means infinite', { initial: '0s' }),
+    defineFlag('ignore-daemonsets', 'bool', 'Leave the pods of DaemonSets running instead of refusing to drain.'),
+    defineFlag('pod-selector', 'string', 'Evict only pods with these labels.'),
+    defineFlag(
+      'skip-wait-for-delete-timeout',
+      'int',
+      "Don't wait for pods that have been terminating for more than this many seconds, as on an unreachable node.",
+      {
+        initial: '0',
+      },
+    ),
+    defineFlag('timeout', 'duration', "Fail if the node isn't drained after this long. 0 keeps trying.", { initial: '0s' }),
   ],
   run,
 };

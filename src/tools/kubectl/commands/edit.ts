@@ -127,7 +127,7 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl edit */
 export const edit: Command = {
   name: 'edit',
-  short: 'Edit a resource on the server',
+  short: 'Open an object in your editor, and save your changes to the cluster',
   group: 'Basic Commands (Intermediate)',
   usage: '(RESOURCE/NAME | -f FILENAME) [options]',
   completes: 'resources',
@@ -137,10 +137,10 @@ export const edit: Command = {
     recordFlag,
     validateFlag,
     fieldManagerFlag('kubectl-edit'),
-    defineFlag('output-patch', 'bool', 'Output the patch if the resource is edited.'),
-    defineFlag('save-config', 'bool', 'If true, the configuration of current object will be saved in its annotation.'),
-    defineFlag('subresource', 'string', 'If specified, edit will operate on the subresource of the requested object.'),
-    defineFlag('windows-line-endings', 'bool', 'Defaults to the line ending native to your platform.'),
+    defineFlag('output-patch', 'bool', 'Also print the patch that kubectl computes from your changes.'),
+    defineFlag('save-config', 'bool', 'Also write the last-applied-configuration annotation, which a later kubectl apply compares with.'),
+    defineFlag('subresource', 'string', 'Edit this subresource, such as status.'),
+    defineFlag('windows-line-endings', 'bool', "End the lines in the editor's file with CRLF."),
   ],
   run,
 };

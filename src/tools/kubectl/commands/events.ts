@@ -86,18 +86,18 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl events */
 export const events: Command = {
   name: 'events',
-  short: 'List events',
+  short: "Show what the cluster's components have reported recently",
   group: 'Troubleshooting and Debugging Commands',
   usage: '[(-o|--output=)json|yaml|name|go-template|…] [--for TYPE/NAME] [--watch] [--types=Normal,Warning] [options]',
   completes: 'none',
   flags: [
     ...outputFlags,
     allNamespacesFlag,
-    defineFlag('for', 'string', 'Filter events to only those pertaining to the specified resource.'),
-    defineFlag('watch', 'bool', 'After listing the requested events, watch for more events.', { short: 'w' }),
-    defineFlag('types', 'list', 'Output only events of given types.'),
-    defineFlag('no-headers', 'bool', "When using the default output format, don't print headers."),
-    defineFlag('chunk-size', 'int', 'Return large lists in chunks rather than all at once.', { initial: '500' }),
+    defineFlag('for', 'string', 'Show only events about one object, such as pod/web.'),
+    defineFlag('watch', 'bool', 'Keep running, and print new events as they arrive.', { short: 'w' }),
+    defineFlag('types', 'list', 'Show only Normal or only Warning events.'),
+    defineFlag('no-headers', 'bool', 'Leave out the row of column names.'),
+    defineFlag('chunk-size', 'int', 'How many objects to fetch per request. 0 fetches all at once.', { initial: '500' }),
   ],
   run,
 };

@@ -129,17 +129,17 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl exec */
 export const exec: Command = {
   name: 'exec',
-  short: 'Execute a command in a container',
+  short: 'Start another process, such as a shell, in a running container',
   group: 'Troubleshooting and Debugging Commands',
   usage: '(POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]',
   completes: 'pods',
   flags: [
     ...filenameFlags.slice(0, 1),
-    defineFlag('container', 'string', 'Container name.', { short: 'c' }),
-    defineFlag('pod-running-timeout', 'duration', 'The length of time to wait until at least one pod is running', { initial: '1m0s' }),
-    defineFlag('quiet', 'bool', 'Only print output from the remote session', { short: 'q' }),
-    defineFlag('stdin', 'bool', 'Pass stdin to the container', { short: 'i' }),
-    defineFlag('tty', 'bool', 'Stdin is a TTY', { short: 't' }),
+    defineFlag('container', 'string', 'The container to use, if the pod has several.', { short: 'c' }),
+    defineFlag('pod-running-timeout', 'duration', "How long to wait if there's no running pod yet.", { initial: '1m0s' }),
+    defineFlag('quiet', 'bool', "Hide kubectl's own notices.", { short: 'q' }),
+    defineFlag('stdin', 'bool', 'Send your input to the process.', { short: 'i' }),
+    defineFlag('tty', 'bool', 'Use a terminal, as an interactive shell needs. Combine it with -i.', { short: 't' }),
   ],
   run,
 };

@@ -66,17 +66,17 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl explain */
 export const explain: Command = {
   name: 'explain',
-  short: 'Get documentation for a resource',
+  short: "Look up a type's fields, as in pod.spec.containers",
   group: 'Basic Commands (Intermediate)',
   usage: 'TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext|plaintext-openapiv2] [options]',
   completes: 'types',
   flags: [
-    defineFlag('api-version', 'string', 'Use given api-version (group/version) of the resource.'),
-    defineFlag('output', 'string', 'Format in which to render the schema. Valid values are: (plaintext, plaintext-openapiv2).', {
+    defineFlag('api-version', 'string', 'Explain this version, such as autoscaling/v1, instead of the preferred one.'),
+    defineFlag('output', 'string', 'The layout: plaintext, or the older plaintext-openapiv2.', {
       short: 'o',
       initial: 'plaintext',
     }),
-    defineFlag('recursive', 'bool', 'When true, print the name of all the fields recursively.', {
+    defineFlag('recursive', 'bool', 'Show the whole tree of fields, without descriptions.', {
       changes: { explainShorthand: { short: 'R' } },
     }),
   ],

@@ -126,7 +126,7 @@ async function runExpose(invocation: Invocation): Promise<void> {
 /** kubectl expose */
 export const expose: Command = {
   name: 'expose',
-  short: 'Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service',
+  short: "Create a Service that routes traffic to a workload's pods",
   group: 'Basic Commands (Beginner)',
   usage:
     '(-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
@@ -134,29 +134,25 @@ export const expose: Command = {
   flags: [
     ...derivingFlags('kubectl-expose'),
     ...overrideFlags,
+    defineFlag('cluster-ip', 'string', "A fixed cluster IP. None makes the Service headless, so that DNS returns the pods' IP addresses."),
+    defineFlag('external-ip', 'string', 'Also handle traffic that reaches a node for this IP address. Routing it there is up to you.'),
+    defineFlag('labels', 'string', "The Service's own labels, such as tier=frontend.", { short: 'l' }),
+    defineFlag('load-balancer-ip', 'string', "The IP address to request from the load balancer's provider."),
+    defineFlag('name', 'string', "A name for the new object. By default, it's named after its target."),
+    defineFlag('port', 'string', 'The port that clients connect to. By default, the Service gets the ports that its target declares.'),
+    defineFlag('protocol', 'string', 'TCP (the default), UDP or SCTP.'),
     defineFlag(
-      'cluster-ip',
+      'selector',
       'string',
-      "ClusterIP to be assigned to the service. Leave empty to auto-allocate, or set to 'None' to create a headless service.",
+      'The labels of the pods that get the traffic, such as app=web. By default, they come from the target.',
     ),
-    defineFlag('external-ip', 'string', 'Additional external IP address (not managed by Kubernetes) to accept for the service.'),
-    defineFlag('labels', 'string', 'Labels to apply to the service created by this call.', { short: 'l' }),
-    defineFlag('load-balancer-ip', 'string', 'IP to assign to the LoadBalancer.'),
-    defineFlag('name', 'string', 'The name for the newly created object.'),
-    defineFlag('port', 'string', 'The port that the service should serve on. Copied from the resource being exposed, if unspecified'),
-    defineFlag('protocol', 'string', "The network protocol for the service to be created. Default is 'TCP'."),
-    defineFlag('selector', 'string', 'A label selector to use for this service. Only equality-based selector requirements are supported.'),
+    defineFlag('session-affinity', 'string', "ClientIP sends each client to the same pod every time. None doesn't."),
+    defineFlag('target-port', 'string', "The pods' port, by number or name, if it differs from --port."),
     defineFlag(
-      'session-affinity',
+      'type',
       'string',
-      "If non-empty, set the session affinity for the service to this; legal values: 'None', 'ClientIP'",
+      'How clients reach it: ClusterIP (inside the cluster, the default), NodePort, LoadBalancer or ExternalName.',
     ),
-    defineFlag(
-      'target-port',
-      'string',
-      'Name or number for the port on the container that the service should direct traffic to. Optional.',
-    ),
-    defineFlag('type', 'string', 'Type for this service: ClusterIP, NodePort, LoadBalancer, or ExternalName.'),
   ],
   run: runExpose,
 };

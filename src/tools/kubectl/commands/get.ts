@@ -270,34 +270,36 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl get */
 export const get: Command = {
   name: 'get',
-  short: 'Display one or many resources',
-  long: "Display one or many resources.\n\n Prints a table of the most important information about the specified resources. You can filter the list using a label selector and the --selector flag. If the desired resource type is namespaced you will only see results in the current namespace if you don't specify any namespace.\n\n By specifying the output as 'template' and providing a Go template as the value of the --template flag, you can filter the attributes of the fetched resources.\n\nUse \"kubectl api-resources\" for a complete list of supported resources.",
+  short: 'List objects, or print them in full',
+  long: "List objects, or print them in full.\n\n Give a type to list its objects, and add names or -l to pick some. kubectl looks in your context's namespace unless you pass -n or -A. 'kubectl api-resources' lists the types.\n\n The table is only a summary. '-o yaml' shows the whole object, and '-o jsonpath' picks single fields for a script.",
   group: 'Basic Commands (Intermediate)',
   usage:
     '[(-o|--output=)json|yaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
   examples:
-    '  # List all pods in ps output format\n  kubectl get pods\n\n  # List all pods in ps output format with more information (such as node name)\n  kubectl get pods -o wide',
+    "  # See which node each pod runs on\n  kubectl get pods -o wide\n\n  # Follow one application's pods as they change\n  kubectl get pods -l app=web --watch\n\n  # Compare a Deployment's spec with its status\n  kubectl get deployment web -o yaml",
   completes: 'resources',
   flags: [
     ...filenameFlags,
     ...outputFlags,
     ...selectorFlags,
     allNamespacesFlag,
-    defineFlag('chunk-size', 'int', 'Return large lists in chunks rather than all at once. Pass 0 to disable.', { initial: '500' }),
-    defineFlag('ignore-not-found', 'bool', 'If set to true, suppresses NotFound error for specific objects that do not exist.'),
-    defineFlag('label-columns', 'list', 'Accepts a comma separated list of labels that are going to be presented as columns.', {
+    defineFlag('chunk-size', 'int', 'How many objects to fetch per request. 0 fetches all at once.', { initial: '500' }),
+    defineFlag('ignore-not-found', 'bool', "Print nothing and succeed if the object doesn't exist."),
+    defineFlag('label-columns', 'list', 'Add a column for each of these label keys, such as app,tier.', {
       short: 'L',
     }),
-    defineFlag('no-headers', 'bool', "When using the default or custom-column output format, don't print headers (default print headers)."),
-    defineFlag('output-watch-events', 'bool', 'Output watch event objects when --watch or --watch-only is used.'),
-    defineFlag('raw', 'string', 'Raw URI to request from the server.'),
-    defineFlag('server-print', 'bool', 'If true, have the server return the appropriate table output.', { initial: 'true' }),
-    defineFlag('show-kind', 'bool', 'If present, list the resource type for the requested object(s).'),
-    defineFlag('show-labels', 'bool', 'When printing, show all labels as the last column (default hide labels column)'),
-    defineFlag('sort-by', 'string', 'If non-empty, sort list types using this field specification.'),
-    defineFlag('subresource', 'string', 'If specified, gets the subresource of the requested object.'),
-    defineFlag('watch', 'bool', 'After listing/getting the requested object, watch for changes.', { short: 'w' }),
-    defineFlag('watch-only', 'bool', 'Watch for changes to the requested object(s), without listing/getting first.'),
+    defineFlag('no-headers', 'bool', 'Leave out the row of column names.'),
+    defineFlag('output-watch-events', 'bool', 'While watching, mark each change as ADDED, MODIFIED or DELETED.'),
+    defineFlag('raw', 'string', 'Send a GET request to this API path, such as /readyz, and print the response.'),
+    defineFlag('server-print', 'bool', "If false, don't ask the API server for the type's columns, and show only name and age.", {
+      initial: 'true',
+    }),
+    defineFlag('show-kind', 'bool', 'Put the type before each name, as in pod/web.'),
+    defineFlag('show-labels', 'bool', 'Add a LABELS column.'),
+    defineFlag('sort-by', 'string', 'Order the objects by a JSONPath, such as .metadata.creationTimestamp.'),
+    defineFlag('subresource', 'string', 'Read this subresource, such as status or scale.'),
+    defineFlag('watch', 'bool', 'Keep running, and print an object again whenever it changes.', { short: 'w' }),
+    defineFlag('watch-only', 'bool', 'Like --watch, but skip the current state.'),
   ],
   run,
 };

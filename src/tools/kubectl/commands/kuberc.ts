@@ -93,12 +93,12 @@ const fileFlag = defineFlag('kuberc', 'string', 'The kuberc file to use instead 
 export const kuberc: Command = {
   name: 'kuberc',
   since: 'kubercLeavesAlpha',
-  short: 'Manage kuberc configuration files',
+  short: 'View or change your aliases and default flags',
   usage: 'SUBCOMMAND [options]',
   commands: [
     {
       name: 'set',
-      short: 'Set values in the kuberc configuration',
+      short: 'Save an alias, or default flags for a command',
       usage: '--section (defaults|aliases) --command COMMAND [options]',
       flags: [
         fileFlag,
@@ -112,13 +112,13 @@ export const kuberc: Command = {
       ],
       run: set,
     },
-    { name: 'view', short: 'Display the current kuberc configuration', flags: [fileFlag, ...outputFlags], run: view },
+    { name: 'view', short: 'Print your aliases and default flags', flags: [fileFlag, ...outputFlags], run: view },
   ],
 };
 
 export const alpha: Command = {
   name: 'alpha',
-  short: 'Commands for features in alpha',
+  short: 'Try experimental commands, which may still change',
   since: 'kubercCommand',
   until: 'kubercLeavesAlpha',
   alone: { onStdout: true, exitCode: 0 },

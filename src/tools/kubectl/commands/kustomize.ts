@@ -24,20 +24,20 @@ const NO_PLUGINS = { ineffective: 'its kustomize runs no plugins or functions' }
 /** kubectl kustomize */
 export const kustomize: Command = {
   name: 'kustomize',
-  short: 'Build a kustomization target from a directory or URL',
-  long: "Build a set of KRM resources using a 'kustomization.yaml' file. The DIR argument must be a path to a directory containing 'kustomization.yaml', or a git repository URL with a path suffix specifying same with respect to the repository root. If DIR is omitted, '.' is assumed.",
+  short: 'Print the manifests that a kustomization.yaml produces',
+  long: "Print the manifests that a kustomization.yaml produces: its resources, with its patches and other changes applied. kubectl looks for the file in DIR, or else in the current directory.\n\n Nothing is sent to the cluster. To apply the result, use 'kubectl apply -k DIR'.",
   group: 'Advanced Commands',
   usage: 'DIR [flags] [options]',
   examples:
-    '  # Build the current working directory\n  kubectl kustomize\n\n  # Build some shared configuration directory\n  kubectl kustomize /home/config/production',
+    '  # Preview an overlay\n  kubectl kustomize overlays/staging\n\n  # Save the result as one file\n  kubectl kustomize overlays/staging -o staging.yaml',
   completes: 'files',
   flags: [
-    defineFlag('enable-helm', 'bool', 'Enable use of the Helm chart inflator generator.', NO_CHARTS),
+    defineFlag('enable-helm', 'bool', 'Render the charts that are listed under helmCharts.', NO_CHARTS),
     defineFlag('helm-api-versions', 'array', 'The API versions that Helm charts see as available.', NO_CHARTS),
     defineFlag('helm-command', 'string', 'The Helm program to run.', { ...NO_CHARTS, initial: 'helm' }),
     defineFlag('helm-debug', 'bool', 'Print debug output from Helm.', NO_CHARTS),
     defineFlag('helm-kube-version', 'string', 'The Kubernetes version that Helm charts see.', NO_CHARTS),
-    defineFlag('enable-alpha-plugins', 'bool', 'Enable kustomize plugins.', NO_PLUGINS),
+    defineFlag('enable-alpha-plugins', 'bool', 'Allow external generators and transformers.', NO_PLUGINS),
     defineFlag('as-current-user', 'bool', 'Run functions in containers as the current user.', NO_PLUGINS),
     defineFlag('env', 'array', 'Environment variables for functions.', { ...NO_PLUGINS, short: 'e' }),
     defineFlag('mount', 'array', 'Storage to mount into the containers of functions.', NO_PLUGINS),
@@ -58,13 +58,13 @@ export const kustomize: Command = {
     defineFlag(
       'load-restrictor',
       'string',
-      "if set to 'LoadRestrictionsNone', local kustomizations may load files from outside their root. This does, however, break the relocatability of the kustomization.",
+      'A kustomization can read only files in or below its directory, unless you pass LoadRestrictionsNone.',
       {
         initial: 'LoadRestrictionsRootOnly',
         ineffective: 'files outside the root are never loaded',
       },
     ),
-    defineFlag('output', 'string', 'If specified, write output to this path.', { short: 'o' }),
+    defineFlag('output', 'string', 'Save the result here instead of printing it.', { short: 'o' }),
   ],
   run,
 };

@@ -183,20 +183,24 @@ const command = (name: string, short: string, kind: Kind): Command => ({
     allNamespacesFlag,
     dryRunFlag,
     fieldManagerFlag(`kubectl-${name}`),
-    defineFlag('all', 'bool', 'Select all resources, in the namespace of the specified resource types'),
-    defineFlag('list', 'bool', `If true, display the ${kind.field} for a given resource.`),
+    defineFlag('all', 'bool', 'Act on every object of this type in the namespace.'),
+    defineFlag('list', 'bool', `Print the object's ${kind.field}.`),
     localFlag,
     recordFlag,
     defineFlag('resource-version', 'string', 'If non-empty, the update is done only where the object has this version.'),
-    defineFlag('overwrite', 'bool', `If true, allow ${kind.field} to be overwritten`),
+    defineFlag('overwrite', 'bool', `Replace the values of existing ${kind.field} instead of failing.`),
   ],
   run: run(kind),
 });
 
 /** kubectl label */
-export const label = command('label', 'Update the labels on a resource', { field: 'labels', noun: 'label', done: 'labeled' });
+export const label = command('label', 'Add, change or remove labels, which selectors match', {
+  field: 'labels',
+  noun: 'label',
+  done: 'labeled',
+});
 /** kubectl annotate */
-export const annotate = command('annotate', 'Update the annotations on a resource', {
+export const annotate = command('annotate', 'Add, change or remove annotations, which hold notes for tools and people', {
   field: 'annotations',
   noun: 'annotation',
   done: 'annotated',

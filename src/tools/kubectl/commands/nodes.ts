@@ -97,7 +97,7 @@ async function runTaint(invocation: Invocation): Promise<void> {
 /** kubectl cordon */
 export const cordon: Command = {
   name: 'cordon',
-  short: 'Mark node as unschedulable',
+  short: 'Keep new pods off a node, and leave its current pods running',
   group: 'Cluster Management Commands',
   usage: 'NODE [options]',
   completes: 'nodes',
@@ -107,7 +107,7 @@ export const cordon: Command = {
 /** kubectl uncordon */
 export const uncordon: Command = {
   name: 'uncordon',
-  short: 'Mark node as schedulable',
+  short: 'Let the scheduler use a cordoned node again',
   group: 'Cluster Management Commands',
   usage: 'NODE [options]',
   completes: 'nodes',
@@ -117,7 +117,7 @@ export const uncordon: Command = {
 /** kubectl taint */
 export const taint: Command = {
   name: 'taint',
-  short: 'Update the taints on one or more nodes',
+  short: "Add or remove a node's taints, which repel pods that don't tolerate them",
   group: 'Cluster Management Commands',
   usage: 'NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]',
   completes: ['node'],
@@ -127,8 +127,8 @@ export const taint: Command = {
     dryRunFlag,
     validateFlag,
     fieldManagerFlag('kubectl-taint'),
-    defineFlag('all', 'bool', 'Select all nodes in the cluster'),
-    defineFlag('overwrite', 'bool', 'If true, allow taints to be overwritten'),
+    defineFlag('all', 'bool', 'Act on every node.'),
+    defineFlag('overwrite', 'bool', 'Replace a taint with the same key and effect instead of failing.'),
   ],
   run: runTaint,
 };

@@ -157,7 +157,7 @@ async function runScale(invocation: Invocation): Promise<void> {
 /** kubectl patch */
 export const patch: Command = {
   name: 'patch',
-  short: 'Update fields of a resource',
+  short: 'Change part of an object without sending the whole manifest',
   group: 'Advanced Commands',
   usage: '(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
   completes: 'resources',
@@ -168,27 +168,32 @@ export const patch: Command = {
     fieldManagerFlag('kubectl-patch'),
     localFlag,
     recordFlag,
-    defineFlag('patch', 'string', 'The patch to be applied to the resource JSON file.', { short: 'p' }),
-    defineFlag('patch-file', 'string', 'A file containing a patch to be applied to the resource.'),
-    defineFlag('type', 'string', 'The type of patch being provided; one of [json merge strategic]', { initial: 'strategic' }),
-    defineFlag('subresource', 'string', 'If specified, patch will operate on the subresource of the requested object.'),
+    defineFlag('patch', 'string', 'The change, in JSON or YAML, such as \'{"spec":{"replicas":3}}\'.', { short: 'p' }),
+    defineFlag('patch-file', 'string', 'Read the change from this file instead of -p.'),
+    defineFlag(
+      'type',
+      'string',
+      'How to read the patch: strategic merges lists such as containers by key, merge replaces whole lists, and json is a list of operations.',
+      { initial: 'strategic' },
+    ),
+    defineFlag('subresource', 'string', 'Patch this subresource, such as status or scale.'),
   ],
   run: runPatch,
 };
 /** kubectl scale */
 export const scale: Command = {
   name: 'scale',
-  short: 'Set a new size for a deployment, replica set, or replication controller',
+  short: 'Change how many replicas a workload runs',
   group: 'Deploy Commands',
   usage: '[--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME) [options]',
   completes: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
   flags: [
     ...flagsExcept(patchFlags(''), 'field-manager'),
     recordFlag,
-    defineFlag('replicas', 'int', 'The new desired number of replicas. Required.'),
-    defineFlag('current-replicas', 'int', 'Precondition for current size.', { initial: '-1' }),
-    defineFlag('resource-version', 'string', 'Precondition for resource version.'),
-    defineFlag('timeout', 'duration', 'The length of time to wait before giving up on a scale operation', { initial: '0s' }),
+    defineFlag('replicas', 'int', 'How many pods you want. Required.'),
+    defineFlag('current-replicas', 'int', 'Scale only if the workload has this many replicas now.', { initial: '-1' }),
+    defineFlag('resource-version', 'string', 'Scale only if the object still has this resourceVersion.'),
+    defineFlag('timeout', 'duration', 'Wait this long for the new replica count. 0 returns at once.', { initial: '0s' }),
   ],
   run: runScale,
 };

@@ -159,13 +159,15 @@ async function run(invocation: Invocation): Promise<number> {
 /** kubectl port-forward */
 export const portForward: Command = {
   name: 'port-forward',
-  short: 'Forward one or more local ports to a pod',
+  short: 'Reach a pod through a port on this machine',
   group: 'Troubleshooting and Debugging Commands',
   usage: 'TYPE/NAME [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N] [options]',
   completes: 'pod-ports',
   flags: [
-    defineFlag('address', 'list', 'Addresses to listen on (comma separated).', { initial: 'localhost' }),
-    defineFlag('pod-running-timeout', 'duration', 'The length of time to wait until at least one pod is running', { initial: '1m0s' }),
+    defineFlag('address', 'list', 'The local IP addresses that accept connections. 0.0.0.0 lets other machines in.', {
+      initial: 'localhost',
+    }),
+    defineFlag('pod-running-timeout', 'duration', "How long to wait if there's no running pod yet.", { initial: '1m0s' }),
   ],
   run,
 };

@@ -82,12 +82,12 @@ async function run(invocation: Invocation): Promise<number> {
 /** kubectl proxy */
 export const proxy: Command = {
   name: 'proxy',
-  short: 'Run a proxy to the Kubernetes API server',
+  short: 'Serve the API on a local port, with your credentials added to each request',
   group: 'Troubleshooting and Debugging Commands',
   usage: '[--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix] [options]',
   completes: 'none',
   flags: [
-    defineFlag('accept-hosts', 'string', 'Regular expression for hosts that the proxy should accept.', {
+    defineFlag('accept-hosts', 'string', 'Forward a request only if its Host header matches one of these patterns.', {
       initial: '^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$',
     }),
     defineFlag(
@@ -98,23 +98,25 @@ export const proxy: Command = {
     defineFlag('keepalive', 'duration', 'The period of TCP keep-alive probes.', {
       ineffective: 'its connections need no keep-alive probes',
     }),
-    defineFlag('unix-socket', 'string', 'Unix socket on which to run the proxy.', {
+    defineFlag('unix-socket', 'string', 'Listen on this socket file instead of a port.', {
       short: 'u',
       unsupported: 'its proxy listens only on TCP ports',
     }),
-    defineFlag('www', 'string', 'Also serve static files from this directory.', { short: 'w', unsupported: 'its proxy serves no files' }),
-    defineFlag('www-prefix', 'string', 'Prefix to serve static files under.', {
+    defineFlag('www', 'string', 'A directory to publish next to the API.', { short: 'w', unsupported: 'its proxy serves no files' }),
+    defineFlag('www-prefix', 'string', 'The URL path for the files of --www.', {
       short: 'P',
       initial: '/static/',
       ineffective: 'its proxy serves no files',
     }),
-    defineFlag('accept-paths', 'string', 'Regular expression for paths that the proxy should accept.', { initial: '^.*' }),
-    defineFlag('address', 'string', 'The IP address on which to serve on.', { initial: '127.0.0.1' }),
-    defineFlag('api-prefix', 'string', 'Prefix to serve the proxied API under.', { initial: '/' }),
-    defineFlag('disable-filter', 'bool', 'If true, disable request filtering in the proxy.'),
-    defineFlag('port', 'int', 'The port on which to run the proxy. Set to 0 to pick a random port.', { short: 'p', initial: '8001' }),
-    defineFlag('reject-methods', 'string', 'Regular expression for HTTP methods that the proxy should reject.', { initial: '^$' }),
-    defineFlag('reject-paths', 'string', 'Regular expression for paths that the proxy should reject.', {
+    defineFlag('accept-paths', 'string', 'Forward a request only if its path matches one of these patterns.', { initial: '^.*' }),
+    defineFlag('address', 'string', 'The local IP address to listen on. Whoever can use the proxy acts as you.', { initial: '127.0.0.1' }),
+    defineFlag('api-prefix', 'string', 'The URL path at which the API appears.', { initial: '/' }),
+    defineFlag('disable-filter', 'bool', 'Forward every request, whatever the accept and reject flags say.'),
+    defineFlag('port', 'int', 'The local port. With 0, kubectl finds a free one.', { short: 'p', initial: '8001' }),
+    defineFlag('reject-methods', 'string', "Refuse methods that match these patterns. 'POST,PUT,PATCH,DELETE' blocks writes.", {
+      initial: '^$',
+    }),
+    defineFlag('reject-paths', 'string', 'Refuse paths that match these patterns.', {
       initial: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
     }),
   ],

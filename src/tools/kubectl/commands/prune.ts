@@ -99,5 +99,5 @@ export async function prune(invocation: Invocation, applied: readonly KubeObject
 export const pruneAllowlistFlag = defineFlag(
   'prune-allowlist',
   'list',
-  'Overwrite the default allowlist with <group/version/kind> for --prune',
+  'Let --prune delete only this type, such as core/v1/ConfigMap. You can repeat this flag.',
 );

@@ -104,7 +104,7 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl replace */
 export const replace: Command = {
   name: 'replace',
-  short: 'Replace a resource by file name or stdin',
+  short: 'Overwrite an existing object with a complete manifest',
   group: 'Advanced Commands',
   usage: '-f FILENAME [options]',
   completes: 'none',
@@ -115,13 +115,15 @@ export const replace: Command = {
     validateFlag,
     cascadeFlag,
     fieldManagerFlag('kubectl-replace'),
-    defineFlag('raw', 'string', 'Raw URI to PUT to the server.'),
-    defineFlag('force', 'bool', 'If true, immediately remove resources from API and bypass graceful deletion.'),
-    defineFlag('grace-period', 'int', 'Period of time in seconds given to the resource to terminate gracefully.', { initial: '-1' }),
-    defineFlag('wait', 'bool', 'If true, wait for resources to be gone before creating them again. --force always does that.'),
-    defineFlag('save-config', 'bool', 'If true, the configuration of current object will be saved in its annotation.'),
-    defineFlag('subresource', 'string', 'If specified, replace will operate on the subresource of the requested object.'),
-    defineFlag('timeout', 'duration', 'The length of time to wait before giving up on a delete', { initial: '0s' }),
+    defineFlag('raw', 'string', 'Send the file unchanged in a PUT request to this API path.'),
+    defineFlag('force', 'bool', 'Delete the object and create it again, which lets you change immutable fields.'),
+    defineFlag('grace-period', 'int', "With --force, the seconds that the old pod gets to shut down. -1 uses the pod's own setting.", {
+      initial: '-1',
+    }),
+    defineFlag('wait', 'bool', 'Let the old object disappear before creating the new one. --force always does that.'),
+    defineFlag('save-config', 'bool', 'Also write the last-applied-configuration annotation, which a later kubectl apply compares with.'),
+    defineFlag('subresource', 'string', 'Overwrite this subresource, such as status or scale.'),
+    defineFlag('timeout', 'duration', 'With --force, how long to wait for the old object to disappear.', { initial: '0s' }),
   ],
   run,
 };

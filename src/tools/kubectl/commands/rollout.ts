@@ -189,46 +189,46 @@ const changeFlags = flagsExcept(patchFlags('kubectl-rollout'), 'all', 'dry-run')
 /** kubectl rollout */
 export const rollout: Command = {
   name: 'rollout',
-  short: 'Manage the rollout of a resource',
-  long: 'Manage the rollout of one or many resources.\n        \n Valid resource types include:\n\n  *  deployments\n  *  daemonsets\n  *  statefulsets',
+  short: "Follow, pause or undo a workload's update",
+  long: "Follow, pause or undo a workload's update.\n\n When you change the pod template of a Deployment, DaemonSet or StatefulSet, its controller records a new revision and replaces the pods. That's a rollout. Only Deployments can be paused.",
   group: 'Deploy Commands',
   alone: { onStdout: true, exitCode: 1 },
   usage: 'SUBCOMMAND [options]',
   commands: [
     verb(
       'history',
-      'View rollout history',
+      'List the revisions that you can go back to',
       [
         ...filenameFlags,
         ...outputFlags,
         selectorFlags[0]!,
-        defineFlag('revision', 'int', 'See the details, including podTemplate of the revision specified', { initial: '0' }),
+        defineFlag('revision', 'int', "Print this revision's pod template.", { initial: '0' }),
       ],
       runHistory,
     ),
-    verb('pause', 'Mark the provided resource as paused', changeFlags, forEach(pausing(true))),
-    verb('restart', 'Restart a resource', changeFlags, forEach(restart)),
-    verb('resume', 'Resume a paused resource', changeFlags, forEach(pausing(false))),
+    verb('pause', "Hold back changes to a Deployment's pod template", changeFlags, forEach(pausing(true))),
+    verb('restart', 'Replace all pods by starting a new rollout', changeFlags, forEach(restart)),
+    verb('resume', 'Roll out the changes that pause held back', changeFlags, forEach(pausing(false))),
     verb(
       'status',
-      'Show the status of the rollout',
+      'Report progress until the new pods are available',
       [
         ...filenameFlags,
         selectorFlags[0]!,
-        defineFlag('revision', 'int', 'Pin to a specific revision for showing its status. Defaults to 0 (last revision).', {
+        defineFlag('revision', 'int', "Fail if the rollout isn't for this revision. 0 follows the newest.", {
           initial: '0',
         }),
-        defineFlag('timeout', 'duration', 'The length of time to wait before ending watch, zero means never.', { initial: '0s' }),
-        defineFlag('watch', 'bool', "Watch the status of the rollout until it's done.", { short: 'w', initial: 'true' }),
+        defineFlag('timeout', 'duration', "Fail if the rollout isn't complete after this long. 0 keeps waiting.", { initial: '0s' }),
+        defineFlag('watch', 'bool', 'If false, report once and exit.', { short: 'w', initial: 'true' }),
       ],
       runStatus,
     ),
     verb(
       'undo',
-      'Undo a previous rollout',
+      "Go back to an earlier revision's pod template",
       [
         ...flagsExcept(patchFlags(''), 'all', 'field-manager'),
-        defineFlag('to-revision', 'int', 'The revision to rollback to. Default to 0 (last revision).', { initial: '0' }),
+        defineFlag('to-revision', 'int', "A number from 'kubectl rollout history'. 0 goes back one step.", { initial: '0' }),
       ],
       forEach(undo),
     ),

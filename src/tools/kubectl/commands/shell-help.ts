@@ -12,7 +12,7 @@ const SHELLS = ['bash', 'zsh', 'fish', 'powershell'];
 /** kubectl options */
 export const options: Command = {
   name: 'options',
-  short: 'Print the list of flags inherited by all commands',
+  short: 'Show the global flags',
   group: 'Told by every help',
   completes: 'none',
   run: ({ session }) =>
@@ -27,7 +27,7 @@ export const options: Command = {
 /** kubectl completion */
 export const completion: Command = {
   name: 'completion',
-  short: 'Output shell completion code for the specified shell (bash, zsh, fish, or powershell)',
+  short: 'Print the script that lets your shell complete kubectl commands with Tab',
   group: 'Settings Commands',
   usage: 'SHELL [options]',
   completes: 'shells',
@@ -44,12 +44,12 @@ export const completion: Command = {
 /** kubectl plugin */
 export const plugin = (allCommands: () => readonly Command[]): Command => ({
   name: 'plugin',
-  short: 'Provides utilities for interacting with plugins',
+  short: 'Find the programs that add commands to kubectl',
   usage: '[flags] [options]',
   commands: [
     {
       name: 'list',
-      short: "List all visible plugin executables on a user's PATH",
+      short: 'Search $PATH for programs named kubectl-*',
       completes: 'none',
       flags: [defineFlag('name-only', 'bool', 'If true, list the name of each plugin instead of its path.')],
       run: (invocation) => listPlugins(invocation, commandsIn(invocation.session.release, allCommands())),

@@ -144,41 +144,41 @@ const flags = [
   selectorFlags[0]!,
   defineFlag('use-protocol-buffers', 'bool', 'Accepted; the Metrics API is asked in JSON.'),
   defineFlag('show-swap', 'bool', 'If present, also print the usage of swap space.', { since: 'topShowsSwap' }),
-  defineFlag('no-headers', 'bool', 'If present, print output without headers'),
-  defineFlag('sort-by', 'string', "If non-empty, sort list using specified field. The field can be either 'cpu' or 'memory'."),
+  defineFlag('no-headers', 'bool', 'Leave out the row of column names.'),
+  defineFlag('sort-by', 'string', 'Put the heaviest users of cpu or memory first.'),
 ];
 
 /** kubectl top */
 export const top: Command = {
   name: 'top',
-  short: 'Display resource (CPU/memory) usage',
+  short: 'Show current CPU and memory usage, as metrics-server measures it',
   group: 'Cluster Management Commands',
   usage: '[options]',
   commands: [
     {
       name: 'node',
       aliases: ['nodes', 'no'],
-      short: 'Display resource (CPU/memory) usage of nodes',
+      short: 'Show how much CPU and memory each node is using',
       usage: '[NAME | -l label] [options]',
       completes: 'nodes',
       flags: [
         ...flags,
-        defineFlag('show-capacity', 'bool', 'Print node resources based on Capacity instead of Allocatable (default) of the nodes.'),
+        defineFlag('show-capacity', 'bool', "Compute percentages from the whole node, including what's reserved for the system."),
       ],
       run: runNodes,
     },
     {
       name: 'pod',
       aliases: ['pods', 'po'],
-      short: 'Display resource (CPU/memory) usage of pods',
+      short: 'Show how much CPU and memory each pod is using',
       usage: '[NAME | -l label] [options]',
       completes: 'pods',
       flags: [
         ...flags,
         allNamespacesFlag,
-        defineFlag('containers', 'bool', 'If present, print usage of containers within a pod.'),
-        defineFlag('field-selector', 'string', 'Selector (field query) to filter on.'),
-        defineFlag('sum', 'bool', 'Print the sum of the resource usage'),
+        defineFlag('containers', 'bool', 'Print a row for each container.'),
+        defineFlag('field-selector', 'string', 'Show only pods with these field values, such as metadata.name=web.'),
+        defineFlag('sum', 'bool', 'Add a row with the totals.'),
       ],
       run: runPods,
     },

@@ -27,12 +27,12 @@ function reportSkew({ session, flags }: Invocation, message: string): Promise<vo
 /** kubectl version */
 export const version: Command = {
   name: 'version',
-  short: 'Print the client and server version information',
+  short: "Show kubectl's version and the API server's",
   group: 'Settings Commands',
   completes: 'none',
   flags: [
-    defineFlag('client', 'bool', 'If true, shows client version only (no server required).'),
-    defineFlag('output', 'string', "One of 'yaml' or 'json'.", { short: 'o' }),
+    defineFlag('client', 'bool', "Don't contact the API server."),
+    defineFlag('output', 'string', 'Print all build details, as yaml or json.', { short: 'o' }),
   ],
   async run(invocation) {
     const { session, flags } = invocation;

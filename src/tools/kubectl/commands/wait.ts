@@ -91,8 +91,8 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl wait */
 export const wait: Command = {
   name: 'wait',
-  short: 'Experimental: Wait for a specific condition on one or many resources',
-  changes: { waitIsStable: { short: 'Wait for a specific condition on one or many resources' } },
+  short: 'Block until objects reach a state, such as Ready (experimental)',
+  changes: { waitIsStable: { short: 'Block until objects reach a state, such as Ready' } },
   group: 'Advanced Commands',
   usage:
     "([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",
@@ -103,13 +103,13 @@ export const wait: Command = {
     ...outputFlags,
     ...selectorFlags,
     allNamespacesFlag,
-    defineFlag('all', 'bool', 'Select all resources in the namespace of the specified resource types'),
+    defineFlag('all', 'bool', 'Act on every object of this type in the namespace.'),
     defineFlag(
       'for',
       'string',
-      "The condition to wait on: [create|delete|condition=condition-name[=condition-value]|jsonpath='{JSONPath expression}'=[JSONPath value]].",
+      "The state to reach: create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]. For example, condition=Ready.",
     ),
-    defineFlag('timeout', 'duration', 'The length of time to wait before giving up.', { initial: '30s' }),
+    defineFlag('timeout', 'duration', 'Fail after this long. 0 checks once, and a negative value waits a week.', { initial: '30s' }),
   ],
   run,
 };

@@ -23,8 +23,8 @@ beforeEach(async () => {
 
 describe('kubectl __complete', () => {
   it.each([
-    ['cre', 'create\tCreate a resource from a file or from stdin\n:4\n'],
-    ['rollout st', 'status\tShow the status of the rollout\n:4\n'],
+    ['cre', 'create\tCreate new objects from manifests or from flags\n:4\n'],
+    ['rollout st', 'status\tReport progress until the new pods are available\n:4\n'],
     ['get nod', 'nodes\n:4\n'],
     ['get pods,no', 'pods,nodes\n:4\n'],
     ['get pods web-1 ""', 'web-2\n:4\n'],

@@ -4,12 +4,12 @@ import { CommandError } from '../../errors.ts';
 import type { Flags, FlagSpec } from '../../flags.ts';
 
 export const credentialPluginFlags: readonly FlagSpec[] = [
-  defineFlag('auth-provider', 'string', 'Auth provider for the user entry in kubeconfig'),
-  defineFlag('auth-provider-arg', 'list', "'key=value' arguments for the auth provider. 'key-' removes one."),
-  defineFlag('exec-api-version', 'string', 'API version of the exec credential plugin'),
-  defineFlag('exec-arg', 'list', 'New arguments for the exec credential plugin'),
-  defineFlag('exec-command', 'string', 'Command of the exec credential plugin'),
-  defineFlag('exec-env', 'array', "'key=value' environment variables for the exec credential plugin. 'key-' removes one."),
+  defineFlag('auth-provider', 'string', 'The legacy authentication plugin that the user logs in with.'),
+  defineFlag('auth-provider-arg', 'list', 'A setting for --auth-provider, as key=value. Remove one with key-.'),
+  defineFlag('exec-api-version', 'string', 'The ExecCredential version that --exec-command prints.'),
+  defineFlag('exec-arg', 'list', 'An argument for --exec-command. The ones you give replace the saved ones.'),
+  defineFlag('exec-command', 'string', 'A program that kubectl runs to get credentials.'),
+  defineFlag('exec-env', 'array', 'A variable for --exec-command, as key=value. Remove one with key-.'),
   defineFlag('exec-interactive-mode', 'string', 'Whether the exec credential plugin may read stdin: Never, IfAvailable or Always'),
   defineFlag('exec-provide-cluster-info', 'bool', 'Whether the exec credential plugin gets information about the cluster'),
 ];

@@ -132,7 +132,7 @@ async function setContext(invocation: Invocation): Promise<void> {
 
 const lister = (name: string, header: string, of: (config: Kubeconfig) => readonly { name: string }[]): Command => ({
   name,
-  short: `Display ${name.slice(4)} defined in the kubeconfig`,
+  short: `List the names of your ${name.slice(4)}`,
   completes: 'none',
   run: ({ session, flags }) =>
     session.out(
@@ -149,52 +149,52 @@ const lister = (name: string, header: string, of: (config: Kubeconfig) => readon
 
 const verbs: readonly Command[] = [
   ...entryCommands,
-  { name: 'current-context', short: 'Display the current-context', completes: 'none', run: currentContext },
+  { name: 'current-context', short: 'Show which context kubectl is using', completes: 'none', run: currentContext },
   lister('get-clusters', 'NAME', (kubeconfig) => kubeconfig.clusters ?? []),
   {
     name: 'get-contexts',
-    short: 'Describe one or many contexts',
+    short: 'List your contexts, with a star at the current one',
     completes: 'contexts',
     flags: [
       defineFlag('output', 'string', 'Output format. One of: (name).', { short: 'o' }),
-      defineFlag('no-headers', 'bool', "When using the default or custom-column output format, don't print headers"),
+      defineFlag('no-headers', 'bool', 'Leave out the row of column names.'),
     ],
     run: getContexts,
   },
   lister('get-users', 'NAME', (kubeconfig) => kubeconfig.users ?? []),
   {
     name: 'set-context',
-    short: 'Set a context entry in kubeconfig',
+    short: 'Save a combination of cluster, user and namespace',
     usage: '[NAME | --current] [--cluster=cluster_nickname] [--user=user_nickname] [--namespace=namespace] [options]',
     completes: 'contexts',
     flags: [
-      defineFlag('cluster', 'string', 'cluster for the context entry in kubeconfig'),
-      defineFlag('current', 'bool', 'Modify the current context'),
-      defineFlag('namespace', 'string', 'namespace for the context entry in kubeconfig', {
+      defineFlag('cluster', 'string', 'The cluster entry to connect to.'),
+      defineFlag('current', 'bool', 'Change the context in use instead of naming one.'),
+      defineFlag('namespace', 'string', 'The namespace for commands without -n.', {
         changes: { setContextShorthand: { short: 'n' } },
       }),
-      defineFlag('user', 'string', 'user for the context entry in kubeconfig'),
+      defineFlag('user', 'string', 'The user entry to log in with.'),
     ],
     run: setContext,
   },
   {
     name: 'use-context',
     aliases: ['use'],
-    short: 'Set the current-context in a kubeconfig file',
+    short: 'Switch to another context for all later commands',
     usage: 'CONTEXT_NAME [options]',
     completes: 'contexts',
     run: useContext,
   },
   {
     name: 'view',
-    short: 'Display merged kubeconfig settings or a specified kubeconfig file',
+    short: 'Print your kubeconfig, with the secrets hidden',
     completes: 'none',
     flags: [
       ...outputFlags,
-      defineFlag('flatten', 'bool', 'Flatten the resulting kubeconfig file into self-contained output'),
-      defineFlag('merge', 'bool', 'Merge the full hierarchy of kubeconfig files', { initial: 'true' }),
-      defineFlag('minify', 'bool', 'Remove all information not used by current-context from the output'),
-      defineFlag('raw', 'bool', 'Display raw byte data and sensitive data'),
+      defineFlag('flatten', 'bool', 'Embed the certificate and key files, so that the result works on another machine.'),
+      defineFlag('merge', 'bool', 'Combine all files in $KUBECONFIG. If false, name one with --kubeconfig.', { initial: 'true' }),
+      defineFlag('minify', 'bool', 'Show only the current context, with its cluster and user.'),
+      defineFlag('raw', 'bool', 'Reveal certificates, keys and tokens.'),
     ],
     run: view,
   },
@@ -203,7 +203,7 @@ const verbs: readonly Command[] = [
 /** kubectl config */
 export const config: Command = {
   name: 'config',
-  short: 'Modify kubeconfig files',
+  short: 'View or change the clusters, users and contexts in your kubeconfig',
   group: 'Settings Commands',
   usage: 'SUBCOMMAND [options]',
   commands: [...verbs].sort((a, b) => (a.name < b.name ? -1 : 1)),

@@ -9,16 +9,16 @@ import { CommandError } from '../../errors.ts';
 import { shortHash } from '../../kustomize/hash.ts';
 import { generatedMetadata, generator, nameArgument } from './generate.ts';
 
-const hashFlag = defineFlag('append-hash', 'bool', 'Append a hash of the resource to its name.');
+const hashFlag = defineFlag('append-hash', 'bool', 'End the name with a hash of the data, so that new data gets a new name.');
 
 const dataFlags = [
-  defineFlag('from-literal', 'array', 'Specify a key and literal value to insert in configmap (i.e. mykey=somevalue)'),
+  defineFlag('from-literal', 'array', 'Add one entry, as key=value. You can repeat this flag.'),
   defineFlag(
     'from-file',
     'list',
-    'Key file can be specified using its file path, in which case file basename will be used as configmap key.',
+    "Add a file's content under its file name, or under another key with key=path. A directory adds each file in it.",
   ),
-  defineFlag('from-env-file', 'list', 'Specify the path to a file to read lines of key=val pairs.'),
+  defineFlag('from-env-file', 'list', 'Add an entry for each KEY=value line in this file.'),
   hashFlag,
 ];
 
@@ -201,7 +201,7 @@ function buildTlsSecret(invocation: Invocation): KubeObject {
 export const createConfigMap = generator({
   name: 'configmap',
   aliases: ['cm'],
-  short: 'Create a config map from a local file, directory or literal value',
+  short: 'Create a ConfigMap, which holds settings for pods',
   usage: 'NAME [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
   flags: dataFlags,
   what: 'configmap',
@@ -211,43 +211,43 @@ export const createConfigMap = generator({
 /** kubectl create secret */
 export const createSecret: Command = {
   name: 'secret',
-  short: 'Create a secret using a specified subcommand',
-  long: 'Create a secret with specified type.\n\n A docker-registry type secret is for accessing a container registry.\n\n A generic type secret indicate an Opaque secret type.\n\n A tls type secret holds TLS certificate and its associated key.',
+  short: 'Create a Secret, which holds passwords, tokens or keys',
+  long: 'Create a Secret, which holds passwords, tokens or keys.\n\n The values are only encoded in base64, so anyone who is allowed to read the Secret can decode them.',
   usage: '(docker-registry | generic | tls) [options]',
   commands: [
     generator({
       name: 'docker-registry',
-      short: 'Create a secret for use with a Docker registry',
+      short: "Store a registry login for a pod's imagePullSecrets",
       usage:
         'NAME --docker-username=user --docker-password=password --docker-email=email [--docker-server=string] [--from-file=[key=]source] [--dry-run=server|client|none] [options]',
       what: 'secret',
       build: (invocation) => withHash(invocation, buildRegistrySecret(invocation)),
       flags: [
         ...flagsExcept(dataFlags, 'from-literal', 'from-env-file'),
-        defineFlag('docker-username', 'string', 'Username for Docker registry authentication'),
-        defineFlag('docker-password', 'string', 'Password for Docker registry authentication'),
-        defineFlag('docker-email', 'string', 'Email for Docker registry'),
-        defineFlag('docker-server', 'string', 'Server location for Docker registry', { initial: 'https://index.docker.io/v1/' }),
+        defineFlag('docker-username', 'string', 'The account that pulls the images.'),
+        defineFlag('docker-password', 'string', "The account's password or access token."),
+        defineFlag('docker-email', 'string', "The account's email address, which is optional."),
+        defineFlag('docker-server', 'string', 'The registry that the login is for.', { initial: 'https://index.docker.io/v1/' }),
       ],
     }),
     generator({
       name: 'generic',
-      short: 'Create a secret from a local file, directory, or literal value',
+      short: 'Store any keys and values',
       usage: 'NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
       what: 'secret',
-      flags: [...dataFlags, defineFlag('type', 'string', 'The type of secret to create')],
+      flags: [...dataFlags, defineFlag('type', 'string', "The Secret's type field. Without it, the type is Opaque.")],
       build: (invocation) =>
         withHash(invocation, secret(nameArgument(invocation), collectData(invocation, 'Secret'), invocation.flags.text('type'))),
     }),
     generator({
       name: 'tls',
-      short: 'Create a TLS secret',
+      short: 'Store a certificate and its key, for example for an Ingress',
       usage: 'NAME --cert=path/to/cert/file --key=path/to/key/file [--dry-run=server|client|none] [options]',
       what: 'secret',
       flags: [
         hashFlag,
-        defineFlag('cert', 'string', 'Path to PEM encoded public key certificate.'),
-        defineFlag('key', 'string', 'Path to private key associated with given certificate.'),
+        defineFlag('cert', 'string', 'The PEM file to store as tls.crt.'),
+        defineFlag('key', 'string', 'The PEM file to store as tls.key.'),
       ],
       build: (invocation) => withHash(invocation, buildTlsSecret(invocation)),
     }),

@@ -18,7 +18,7 @@ export const generatorFlags: readonly FlagSpec[] = [
   dryRunFlag,
   validateFlag,
   fieldManagerFlag('kubectl-create'),
-  defineFlag('save-config', 'bool', 'If true, the configuration of current object will be saved in its annotation.'),
+  defineFlag('save-config', 'bool', 'Also write the last-applied-configuration annotation, which a later kubectl apply compares with.'),
 ];
 
 /** `expose` and `autoscale` take these flags, because they generate an object from one that exists. */

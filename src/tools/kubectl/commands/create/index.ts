@@ -104,8 +104,8 @@ async function run(invocation: Invocation): Promise<void> {
 /** kubectl create */
 export const create: Command = {
   name: 'create',
-  short: 'Create a resource from a file or from stdin',
-  long: 'Create a resource from a file or from stdin.\n\n JSON and YAML formats are accepted.',
+  short: 'Create new objects from manifests or from flags',
+  long: "Create new objects from YAML or JSON manifests. Unlike apply, it fails if an object already exists.\n\n The subcommands build common objects from flags. Add '--dry-run=client -o yaml' to get a manifest to start from.",
   group: 'Basic Commands (Beginner)',
   usage: '-f FILENAME [options]',
   completes: 'none',
@@ -120,10 +120,10 @@ export const create: Command = {
     validateFlag,
     recordFlag,
     fieldManagerFlag('kubectl-create'),
-    defineFlag('save-config', 'bool', 'If true, the configuration of current object will be saved in its annotation.'),
-    defineFlag('edit', 'bool', 'Edit the API resource before creating'),
-    defineFlag('raw', 'string', 'Raw URI to POST to the server.'),
-    defineFlag('windows-line-endings', 'bool', 'Only relevant if --edit=true. Defaults to the line ending native to your platform.'),
+    defineFlag('save-config', 'bool', 'Also write the last-applied-configuration annotation, which a later kubectl apply compares with.'),
+    defineFlag('edit', 'bool', 'Open each manifest in your editor first.'),
+    defineFlag('raw', 'string', 'Send the file unchanged in a POST request to this API path.'),
+    defineFlag('windows-line-endings', 'bool', "With --edit, end the lines in the editor's file with CRLF."),
   ],
   run,
 };

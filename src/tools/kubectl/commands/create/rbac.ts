@@ -57,15 +57,15 @@ async function rulesOf(invocation: Invocation): Promise<object[]> {
 }
 
 const ruleFlags = [
-  defineFlag('verb', 'list', 'Verb that applies to the resources contained in the rule'),
-  defineFlag('resource', 'list', 'Resource that the rule applies to'),
-  defineFlag('resource-name', 'array', 'Resource in the white list that the rule applies to, repeat this flag for multiple items'),
+  defineFlag('verb', 'list', 'The actions to allow, such as get,list,watch.'),
+  defineFlag('resource', 'list', 'The types to allow them on, such as pods or deployments.apps.'),
+  defineFlag('resource-name', 'array', 'Allow them only on the object with this name. You can repeat this flag.'),
 ];
-const clusterRoleFlag = defineFlag('clusterrole', 'string', 'ClusterRole this RoleBinding should reference');
+const clusterRoleFlag = defineFlag('clusterrole', 'string', 'The ClusterRole whose permissions to grant.');
 const subjectFlags = [
-  defineFlag('user', 'array', 'Usernames to bind to the role.'),
-  defineFlag('group', 'array', 'Groups to bind to the role.'),
-  defineFlag('serviceaccount', 'array', 'Service accounts to bind to the role, in the format <namespace>:<name>.'),
+  defineFlag('user', 'array', 'A user who gets the permissions. You can repeat this flag.'),
+  defineFlag('group', 'array', 'A group that gets the permissions. You can repeat this flag.'),
+  defineFlag('serviceaccount', 'array', 'A ServiceAccount that gets the permissions, as namespace:name. You can repeat this flag.'),
 ];
 
 function bindingOf(invocation: Invocation, kind: string): KubeObject {
@@ -115,7 +115,7 @@ const roleOf =
 export const rbacGenerators = [
   generator({
     name: 'role',
-    short: 'Create a role with single rule',
+    short: 'Create a Role, a set of permissions in one namespace',
     usage: 'NAME --verb=verb --resource=resource.group/subresource [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
     flags: ruleFlags,
     what: 'role',
@@ -123,21 +123,25 @@ export const rbacGenerators = [
   }),
   generator({
     name: 'rolebinding',
-    short: 'Create a role binding for a particular role or cluster role',
+    short: 'Grant a Role or ClusterRole in one namespace',
     usage:
       'NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
-    flags: [clusterRoleFlag, ...subjectFlags, defineFlag('role', 'string', 'Role this RoleBinding should reference')],
+    flags: [
+      clusterRoleFlag,
+      ...subjectFlags,
+      defineFlag('role', 'string', 'The Role whose permissions to grant. It has to be in the same namespace.'),
+    ],
     what: 'rolebinding',
     build: (invocation) => bindingOf(invocation, 'RoleBinding'),
   }),
   generator({
     name: 'clusterrole',
-    short: 'Create a cluster role',
+    short: 'Create a ClusterRole, a set of permissions with no namespace',
     usage: 'NAME --verb=verb --resource=resource.group [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
     flags: [
       ...ruleFlags,
-      defineFlag('non-resource-url', 'list', 'A partial url that user should have access to.'),
-      defineFlag('aggregation-rule', 'string', 'An aggregation label selector for combining ClusterRoles.'),
+      defineFlag('non-resource-url', 'list', "Allow a path that isn't an object, such as /healthz."),
+      defineFlag('aggregation-rule', 'string', 'Collect the rules of all ClusterRoles with these labels.'),
     ],
     what: 'clusterrole',
     clusterScoped: true,
@@ -145,7 +149,7 @@ export const rbacGenerators = [
   }),
   generator({
     name: 'clusterrolebinding',
-    short: 'Create a cluster role binding for a particular cluster role',
+    short: 'Grant a ClusterRole in the whole cluster',
     usage:
       'NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
     flags: [{ ...clusterRoleFlag, required: true }, ...subjectFlags],

@@ -26,16 +26,18 @@ function checkFlags(flags: Flags): void {
 /** kubectl create token */
 export const createToken: Command = {
   name: 'token',
-  short: 'Request a service account token',
+  short: 'Print a short-lived token that logs in as a ServiceAccount',
   usage: 'SERVICE_ACCOUNT_NAME [options]',
   completes: 'none',
   flags: [
     ...outputFlags,
-    defineFlag('audience', 'array', 'Audience of the requested token. May be repeated to request a token valid for multiple audiences.'),
-    defineFlag('duration', 'duration', 'Requested lifetime of the issued token.', { initial: '0s' }),
-    defineFlag('bound-object-kind', 'string', 'Kind of an object to bind the token to.'),
-    defineFlag('bound-object-name', 'string', 'Name of an object to bind the token to.'),
-    defineFlag('bound-object-uid', 'string', 'UID of an object to bind the token to.'),
+    defineFlag('audience', 'array', 'Who should accept the token, by default the API server. You can repeat this flag.'),
+    defineFlag('duration', 'duration', 'How long the token should be valid, such as 30m. The API server has the last word.', {
+      initial: '0s',
+    }),
+    defineFlag('bound-object-kind', 'string', 'Make the token valid only while a Pod, Secret or Node exists. Give the kind here.'),
+    defineFlag('bound-object-name', 'string', 'The object that --bound-object-kind refers to.'),
+    defineFlag('bound-object-uid', 'string', 'Fail unless the bound object has this UID.'),
   ],
   async run({ session, flags, args, path }) {
     const [name] = args;

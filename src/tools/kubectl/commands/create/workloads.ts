@@ -7,7 +7,7 @@ import { CommandError } from '../../errors.ts';
 import { SLASH_INCOMPLETE } from '../../targets.ts';
 import { commandArgument, generatedMetadata, generator, nameArgument } from './generate.ts';
 
-const imageFlags = [defineFlag('image', 'list', 'Image names to run. A deployment can have multiple images set for multi-container pod.')];
+const imageFlags = [defineFlag('image', 'list', 'The image to run. Each further image adds a container to the pods.')];
 
 /** The container name an image gives: its last part without tag or digest. */
 function containerName(image: string): string {
@@ -143,27 +143,37 @@ function portsOf(invocation: Invocation): object[] {
   });
 }
 
-const SERVICE_TYPES: Readonly<Record<string, string>> = {
-  clusterip: 'ClusterIP',
-  externalname: 'ExternalName',
-  loadbalancer: 'LoadBalancer',
-  nodeport: 'NodePort',
+const SERVICE_TYPES: Readonly<Record<string, readonly [type: string, short: string]>> = {
+  clusterip: ['ClusterIP', 'Reach pods from inside the cluster'],
+  externalname: ['ExternalName', 'Give an outside host a DNS name in the cluster'],
+  loadbalancer: ['LoadBalancer', 'Reach pods through an external load balancer'],
+  nodeport: ['NodePort', 'Reach pods through a port on every node'],
 };
 
 function serviceGenerator(name: string): Command {
-  const type = SERVICE_TYPES[name]!;
+  const [type, short] = SERVICE_TYPES[name]!;
   return generator({
     name,
-    short: `Create ${type === 'ExternalName' ? 'an' : 'a'} ${type} service`,
+    short,
     usage: 'NAME [--tcp=<port>:<targetPort>] [--dry-run=server|client|none] [options]',
     what: `${type} service`,
     flags: [
-      defineFlag('tcp', 'list', "Port pairs can be specified as '<port>:<targetPort>'."),
+      defineFlag('tcp', 'list', "The Service's port and the pods' port, such as 80:8080."),
       ...(name === 'clusterip'
-        ? [defineFlag('clusterip', 'string', "Assign your own ClusterIP or set to 'None' for a 'headless' service (no loadbalancing).")]
+        ? [
+            defineFlag(
+              'clusterip',
+              'string',
+              "A fixed cluster IP. None makes the Service headless, so that DNS returns the pods' IP addresses.",
+            ),
+          ]
         : []),
-      ...(name === 'nodeport' ? [defineFlag('node-port', 'int', 'Port used to expose the service on each node in a cluster.')] : []),
-      ...(name === 'externalname' ? [defineFlag('external-name', 'string', 'External name of service', { required: true })] : []),
+      ...(name === 'nodeport'
+        ? [defineFlag('node-port', 'int', 'The port to open on every node. By default, the API server picks a free one.')]
+        : []),
+      ...(name === 'externalname'
+        ? [defineFlag('external-name', 'string', 'The DNS name that the Service is an alias for.', { required: true })]
+        : []),
     ],
     build(invocation) {
       const serviceName = nameArgument(invocation);
@@ -196,7 +206,7 @@ export const workloadGenerators: readonly Command[] = [
   generator({
     name: 'namespace',
     aliases: ['ns'],
-    short: 'Create a namespace with the specified name',
+    short: 'Create a Namespace, a scope for names, permissions and quotas',
     usage: 'NAME [--dry-run=server|client|none] [options]',
     clusterScoped: true,
     build: (invocation) =>
@@ -211,7 +221,7 @@ export const workloadGenerators: readonly Command[] = [
   generator({
     name: 'serviceaccount',
     aliases: ['sa'],
-    short: 'Create a service account with the specified name',
+    short: 'Create a ServiceAccount, an identity for pods',
     usage: 'NAME [--dry-run=server|client|none] [options]',
     what: 'serviceaccount',
     build: (invocation) =>
@@ -220,44 +230,48 @@ export const workloadGenerators: readonly Command[] = [
   generator({
     name: 'deployment',
     aliases: ['deploy'],
-    short: 'Create a deployment with the specified name',
+    short: 'Create a Deployment, which keeps identical pods running',
     usage: 'NAME --image=image -- [COMMAND] [args...] [options]',
     what: 'deployment',
     flags: [
       ...imageFlags,
-      defineFlag('port', 'int', 'The containerPort that this deployment exposes.', { initial: '-1' }),
-      defineFlag('replicas', 'int', 'Number of replicas to create. Default is 1.', { short: 'r', initial: '1' }),
+      defineFlag('port', 'int', "The port that the application listens on. It doesn't create a Service.", { initial: '-1' }),
+      defineFlag('replicas', 'int', 'How many pods to keep running.', { short: 'r', initial: '1' }),
     ],
     build: buildDeployment,
   }),
   generator({
     name: 'job',
-    short: 'Create a job with the specified name',
+    short: 'Create a Job, which runs a pod to completion',
     usage: 'NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...] [options]',
     what: 'job',
     flags: [
-      defineFlag('image', 'string', 'Image name to run.'),
-      defineFlag('from', 'string', 'The name of the resource to create a Job from (only cronjob is supported).'),
+      defineFlag('image', 'string', "The image for the Job's pods."),
+      defineFlag('from', 'string', "Run a CronJob's template now, as cronjob/NAME."),
     ],
     build: buildJob,
   }),
   generator({
     name: 'cronjob',
     aliases: ['cj'],
-    short: 'Create a cron job with the specified name',
+    short: 'Create a CronJob, which starts Jobs on a schedule',
     usage: "NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [options]",
     what: 'cronjob',
     flags: [
-      defineFlag('image', 'string', 'Image name to run.'),
-      defineFlag('schedule', 'string', 'A schedule in the Cron format the job should be run with.'),
-      defineFlag('restart', 'string', "job's restart policy. supported values: OnFailure, Never"),
+      defineFlag('image', 'string', "The image for the Job's pods."),
+      defineFlag('schedule', 'string', "When to run, as minute, hour, day, month and weekday. '*/5 * * * *' means every five minutes."),
+      defineFlag(
+        'restart',
+        'string',
+        'After a failure, OnFailure restarts the container, and Never leaves it to the Job to create another pod.',
+      ),
     ],
     build: buildCronJob,
   }),
   {
     name: 'service',
     aliases: ['svc'],
-    short: 'Create a service using a specified subcommand',
+    short: 'Create a Service, a stable name and IP address for pods',
     usage: '[flags] [options]',
     commands: Object.keys(SERVICE_TYPES).map(serviceGenerator),
   },

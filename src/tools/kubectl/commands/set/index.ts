@@ -107,44 +107,42 @@ async function setSelector(invocation: Invocation): Promise<void> {
   throwCollected(errors);
 }
 
-const containersFlag = defineFlag(
-  'containers',
-  'string',
-  'The names of containers in the selected pod templates to change, all containers are selected by default - may use wildcards',
-  { short: 'c', initial: '*' },
-);
+const containersFlag = defineFlag('containers', 'string', 'Change only containers whose name matches. * stands for any text.', {
+  short: 'c',
+  initial: '*',
+});
 
 const setFlags = [...patchFlags('kubectl-set'), localFlag];
 
 /** kubectl set */
 export const set: Command = {
   name: 'set',
-  short: 'Set specific features on objects',
-  long: 'Configure application resources.\n\n These commands help you make changes to existing application resources.',
+  short: 'Change a common setting, such as an image, without an editor',
+  long: "Change a common setting, such as an image, without an editor.\n\n Changing a Deployment's pod template starts a rollout. Your manifest files stay as they are, so the next 'kubectl apply' may undo the change.",
   group: 'Basic Commands (Beginner)',
   usage: 'SUBCOMMAND [options]',
   commands: [
     {
       name: 'env',
-      short: 'Update environment variables on a pod template',
+      short: "Add, change or remove containers' environment variables",
       usage: 'RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N [options]',
       completes: 'resources',
       flags: [
         ...setFlags,
         containersFlag,
-        defineFlag('env', 'array', 'Specify a key-value pair for an environment variable to set into each container.', { short: 'e' }),
-        defineFlag('from', 'string', 'The name of a resource from which to inject environment variables'),
-        defineFlag('keys', 'list', 'Comma-separated list of keys to import from specified resource'),
-        defineFlag('prefix', 'string', 'Prefix to append to variable names'),
-        defineFlag('list', 'bool', 'If true, display the environment and any changes in the standard format.'),
+        defineFlag('env', 'array', 'A variable for the container, as NAME=value.', { short: 'e' }),
+        defineFlag('from', 'string', 'Add a variable for each key of configmap/NAME or secret/NAME.'),
+        defineFlag('keys', 'list', 'With --from, take only these keys.'),
+        defineFlag('prefix', 'string', "Start each new variable's name with this text."),
+        defineFlag('list', 'bool', 'Print the variables as NAME=value instead of saving anything.'),
         defineFlag('resolve', 'bool', 'If true, --list shows the values that come from secrets and config maps.'),
-        defineFlag('overwrite', 'bool', 'If true, allow environment to be overwritten', { initial: 'true' }),
+        defineFlag('overwrite', 'bool', "If false, fail instead of changing a variable that's already set.", { initial: 'true' }),
       ],
       run: setEnvironment,
     },
     {
       name: 'image',
-      short: 'Update the image of a pod template',
+      short: 'Switch containers to another image',
       usage: '(-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N [options]',
       completes: ['daemonsets', 'deployments', 'pods', 'cronjobs', 'replicasets', 'replicationcontrollers', 'statefulsets'],
       flags: [...setFlags, recordFlag],
@@ -152,21 +150,21 @@ export const set: Command = {
     },
     {
       name: 'resources',
-      short: 'Update resource requests/limits on objects with pod templates',
+      short: "Change containers' CPU and memory requests and limits",
       usage: '(-f FILENAME | TYPE NAME) ([--limits=LIMITS & --requests=REQUESTS] [options]',
       completes: 'resources',
       flags: [
         ...setFlags,
         containersFlag,
         recordFlag,
-        defineFlag('limits', 'string', "The resource requirement requests for this container.  For example, 'cpu=100m,memory=256Mi'."),
-        defineFlag('requests', 'string', "The resource requirement requests for this container.  For example, 'cpu=100m,memory=256Mi'."),
+        defineFlag('limits', 'string', 'The most that a container may use, such as cpu=500m,memory=128Mi.'),
+        defineFlag('requests', 'string', 'What the scheduler reserves for a container, such as cpu=250m,memory=64Mi.'),
       ],
       run: setResources,
     },
     {
       name: 'selector',
-      short: 'Set the selector on a resource',
+      short: 'Change which pods a Service routes traffic to',
       usage: '(-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version] [options]',
       completes: 'resources',
       flags: [
@@ -179,7 +177,7 @@ export const set: Command = {
     {
       name: 'serviceaccount',
       aliases: ['sa'],
-      short: 'Update the service account of a resource',
+      short: "Change the identity that a workload's pods run with",
       usage: '(-f FILENAME | TYPE NAME) SERVICE_ACCOUNT [options]',
       completes: 'resources',
       flags: [...flagsExcept(setFlags, 'selector'), recordFlag],
@@ -187,15 +185,15 @@ export const set: Command = {
     },
     {
       name: 'subject',
-      short: 'Update the user, group, or service account in a role binding or cluster role binding',
+      short: 'Add users, groups or ServiceAccounts to an RBAC binding',
       usage:
         '(-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
       completes: 'resources',
       flags: [
         ...setFlags,
-        defineFlag('user', 'array', 'Usernames to bind to the role.'),
-        defineFlag('group', 'array', 'Groups to bind to the role.'),
-        defineFlag('serviceaccount', 'array', 'Service accounts to bind to the role, in the format <namespace>:<name>.'),
+        defineFlag('user', 'array', 'A user who gets the permissions. You can repeat this flag.'),
+        defineFlag('group', 'array', 'A group that gets the permissions. You can repeat this flag.'),
+        defineFlag('serviceaccount', 'array', 'A ServiceAccount that gets the permissions, as namespace:name. You can repeat this flag.'),
       ],
       run: setSubject,
     },
