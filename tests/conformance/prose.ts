@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 
 /** Matches the indented lines below DESCRIPTION or below a field. A field's own line has a tab before its type. */
-const DESCRIPTION = /(?<=^DESCRIPTION:\n|\t<.*\n)(?! +<)(?:\n* {4}(?!.*\t<).*\n)+/gm;
+const DESCRIPTION = /(?<=^DESCRIPTION:\n|^ +enum: .*\n|\t<.*\n)(?! +<)(?:\n* {4}(?!.*\t<).*\n)+/gm;
 
 /** Replaces each description with a hash, so that its words and line breaks still count. The text about quantities is the lab's own. */
 const hashDescriptions = (text: string): string =>
