@@ -6,12 +6,17 @@ import { root } from './paths.mjs';
 
 const opening = `# Licences of what is bundled
 
-The descriptions of the API's fields and the help texts of kubectl are those of Kubernetes: Copyright The Kubernetes Authors, under the
-Apache License 2.0, whose text is that of Tabernetes' own licence.
+Tabernetes has its own code. It reproduces the formats, flags and messages of the programs that it simulates, and includes this material:
 
-Under the same license, parts of the code, texts and manifests follow etcd (Copyright The etcd Authors), Kubernetes and metrics-server
-(The Kubernetes Authors), Helm (The Helm Authors), flannel and Prometheus. Others follow Go and go-cmp (Copyright The Go Authors,
-BSD-3-Clause), jq and Sprig (MIT), and Vim (Vim license). The built-in examples are adapted from kubernetes.io, under CC BY 4.0.
+- The descriptions of Kubernetes 1.33's API fields, which the build takes from the kubernetes-models packages, and the schemas of the
+  Kubernetes API, the Gateway API and volume snapshots: Copyright The Kubernetes Authors, Apache-2.0.
+- The objects and settings in the manifests of metrics-server (Copyright The Kubernetes Authors) and flannel (Copyright The flannel
+  Authors), and the file names, values and objects of the chart that helm create makes (Copyright The Helm Authors): Apache-2.0.
+- The names, labels, images, ports and values of the examples at kubernetes.io, from which the lab builds its own manifests: Copyright
+  The Kubernetes Authors, CC BY 4.0 (creativecommons.org/licenses/by/4.0).
+- Time zone rules from the IANA database, which is in the public domain.
+
+The text of Apache-2.0 is that of Tabernetes' own licence.
 `;
 
 function section(folder) {
