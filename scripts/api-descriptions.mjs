@@ -3,9 +3,8 @@
  * Collects the descriptions that OpenAPI serves and `kubectl explain` prints. Kubernetes' texts are comments in the type declarations of
  * kubernetes-models, and own-descriptions.json fills the gaps. The labs load the result as an asset.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { root } from './paths.mjs';
 import { writeAtomically } from './whole-build.mjs';
 
@@ -66,18 +65,17 @@ export function collectDescriptions() {
 }
 
 /**
- * Writes the asset before Vite reads any source, unless it's up to date.
+ * Writes the asset before Vite reads any source. An unchanged file is left alone, because another run may be reading it.
  * @returns {import('vite').Plugin}
  */
 export function apiDescriptions() {
   return {
     name: 'api-descriptions',
     config() {
-      const writtenMs = statSync(TARGET, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-      const inputs = [fileURLToPath(import.meta.url), FACTS, OWN, ...DESCRIPTION_PACKAGES];
-      if (inputs.every((path) => statSync(path).mtimeMs < writtenMs)) return;
+      const text = JSON.stringify(collectDescriptions());
+      if (existsSync(TARGET) && readFileSync(TARGET, 'utf8') === text) return;
       mkdirSync(dirname(TARGET), { recursive: true });
-      writeAtomically(TARGET, JSON.stringify(collectDescriptions()));
+      writeAtomically(TARGET, text);
     },
   };
 }
