@@ -39,7 +39,7 @@ export function createMemberMetrics(metrics: Metrics): MemberMetrics {
     hasLeader: metrics.gauge('etcd_server_has_leader', '1 while this member knows a leader.'),
     isLeader: metrics.gauge('etcd_server_is_leader', '1 while this member leads.'),
     isLearner: metrics.gauge('etcd_server_is_learner', '1 while this member has no vote.'),
-    leaderChanges: metrics.counter('etcd_server_leader_changes_seen_total', 'How often this member has learned of a new leader.'),
+    leaderChanges: metrics.counter('etcd_server_leader_changes_seen_total', 'How many times this member has learned of a new leader.'),
     proposalsCommitted: metrics.gauge('etcd_server_proposals_committed_total', 'Log entries that a quorum has stored.'),
     proposalsApplied: metrics.gauge('etcd_server_proposals_applied_total', 'Log entries that this member has applied.'),
     proposalsPending: metrics.gauge('etcd_server_proposals_pending', 'Writes that are waiting for a quorum.'),

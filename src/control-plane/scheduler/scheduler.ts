@@ -119,19 +119,19 @@ function watchNodes(informers: InformerFactory, cache: SchedulerCache, queue: Sc
 
 function metricsOf({ metrics }: Telemetry): SchedulerState['metrics'] {
   return {
-    attempts: metrics.counter('scheduler_schedule_attempts_total', 'How often the scheduler has tried to place a pod.', [
+    attempts: metrics.counter('scheduler_schedule_attempts_total', 'How many times the scheduler has tried to place a pod.', [
       'result',
       'profile',
     ]),
     duration: metrics.histogram(
       'scheduler_scheduling_attempt_duration_seconds',
-      'Seconds that one try to place a pod took.',
+      'Seconds that one attempt to place a pod took.',
       SECONDS_BUCKETS,
       ['result', 'profile'],
     ),
     e2e: metrics.histogram(
       'scheduler_pod_scheduling_sli_duration_seconds',
-      'Seconds until a pod got a node, over all tries.',
+      'Seconds until a pod got a node, over all attempts.',
       SECONDS_BUCKETS,
       ['attempts'],
     ),

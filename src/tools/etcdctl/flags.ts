@@ -13,14 +13,14 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   { name: 'cacert', type: 'string', initial: '', usage: "CA file that the server's certificate must be signed by" },
   { name: 'cert', type: 'string', initial: '', usage: 'client certificate file to log in with' },
   { name: 'command-timeout', initial: '5s', type: 'duration', usage: 'how long to wait for a response once connected' },
-  { name: 'debug', initial: 'false', type: 'bool', usage: 'log what the client is doing' },
+  { name: 'debug', initial: 'false', type: 'bool', usage: 'log what the client is doing (no effect in the lab)' },
   { name: 'dial-timeout', initial: '2s', type: 'duration', usage: 'how long to try to connect' },
   {
     name: 'discovery-srv',
     short: 'd',
     type: 'string',
     initial: '',
-    usage: "look up the endpoints in this domain's DNS SRV records",
+    usage: "look up the endpoints in this domain's DNS SRV records (no effect in the lab)",
   },
   { name: 'discovery-srv-name', type: 'string', initial: '', usage: 'suffix of the SRV service name, for a domain with several clusters' },
   { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'client URLs of the members to contact, separated by commas' },
@@ -55,7 +55,7 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
     short: 'w',
     type: 'string',
     initial: 'simple',
-    usage: 'print as simple, table, json, fields or protobuf',
+    usage: 'print as simple, table, json or fields (the lab has no protobuf)',
   },
 ] as const);
 

@@ -107,7 +107,7 @@ function outcomesText(checks: readonly CountedCheck[]): string {
     '# HELP kubernetes_healthcheck [STABLE] 1 if the check passed the last time.\n',
     '# TYPE kubernetes_healthcheck gauge\n',
     ...all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`),
-    '# HELP kubernetes_healthchecks_total [STABLE] How often each check has passed or failed.\n',
+    '# HELP kubernetes_healthchecks_total [STABLE] How many times each check has passed or failed.\n',
     '# TYPE kubernetes_healthchecks_total counter\n',
     ...totals,
   ].join('');

@@ -119,8 +119,8 @@ async function observe(context: Context, prefix: string): Promise<void> {
 const elect: Command = {
   name: 'elect',
   usage: '<election-name> [proposal]',
-  summary: 'Run for leader among clients (unrelated to the Raft leader)',
-  flags: [{ name: 'listen', short: 'l', initial: 'false', type: 'bool', usage: 'print each new leader instead of running' }],
+  summary: 'Take part in an election among clients (unrelated to the Raft leader)',
+  flags: [{ name: 'listen', short: 'l', initial: 'false', type: 'bool', usage: 'print each new leader without becoming a candidate' }],
   async run(context) {
     const { args, flags, client, printer, process, timeoutMs } = context;
     const [name, proposal] = args;

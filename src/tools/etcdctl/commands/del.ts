@@ -30,7 +30,7 @@ const RANGE_DELAY_MS = 2_000;
 export const del: Command = {
   name: 'del',
   usage: '[options] <key> [range_end]',
-  summary: 'Delete one key, or all from key up to but not including range_end',
+  summary: 'Delete one key, or the range from key up to but not including range_end',
   flags: DEL_FLAGS,
   async run({ flags, args, printer, client, timeoutMs, process, release, interrupted }) {
     const request = delRequest(args, flags);

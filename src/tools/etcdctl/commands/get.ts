@@ -12,7 +12,7 @@ export const GET_FLAGS: readonly FlagSpec[] = Object.freeze([
     initial: 'l',
     usage: 'l (linearizable) needs a quorum and is current; s (serializable) asks one member and may be stale',
   },
-  { name: 'count-only', initial: 'false', type: 'bool', usage: 'count the keys instead of fetching them' },
+  { name: 'count-only', initial: 'false', type: 'bool', usage: 'count the keys instead of fetching them (needs -w fields)' },
   {
     name: 'from-key',
     initial: 'false',

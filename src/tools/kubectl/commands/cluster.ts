@@ -193,7 +193,7 @@ export const apiResources: Command = {
     defineFlag('namespaced', 'bool', 'Pass true for only namespaced types, or false for only cluster-scoped ones.', { initial: 'true' }),
     defineFlag('api-group', 'string', 'Show only this API group, such as apps.'),
     defineFlag('verbs', 'list', 'Show only types that allow all these verbs, such as list,delete.'),
-    defineFlag('categories', 'list', 'Show only types in these categories, such as all.'),
+    defineFlag('categories', 'list', 'Show only types that are in all these categories, such as all.'),
     defineFlag('output', 'string', 'Output format. One of: (wide, name).', {
       short: 'o',
       changes: { apiResourcesAsObject: { help: 'Output format. One of: (json, yaml, name, wide).' } },
@@ -230,7 +230,7 @@ export const clusterInfo: Command = {
   commands: [
     {
       name: 'dump',
-      short: 'Print nodes, workloads, events and logs in one go',
+      short: 'Print nodes, workloads, events and logs together',
       usage: '[flags] [options]',
       completes: 'none',
       flags: dumpFlags,

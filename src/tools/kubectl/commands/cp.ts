@@ -157,7 +157,7 @@ export const cp: Command = {
   flags: [
     defineFlag('container', 'string', 'The container to use, if the pod has several.', { short: 'c' }),
     defineFlag('no-preserve', 'bool', 'Give the copies in the container the default owner and mode.'),
-    defineFlag('retries', 'int', 'How often to try again if a download from the container fails.', { initial: '0' }),
+    defineFlag('retries', 'int', 'How many times to try again if a download from the container fails.', { initial: '0' }),
   ],
   run,
 };

@@ -143,7 +143,7 @@ export const deleteCommand: Command = {
     defineFlag('all', 'bool', 'Delete every object of this type in the namespace.'),
     cascadeFlag,
     defineFlag('force', 'bool', "Remove a pod's object without waiting for the kubelet. Its containers may keep running for a while."),
-    defineFlag('grace-period', 'int', "The seconds that a pod gets between SIGTERM and SIGKILL. -1 uses the pod's own setting.", {
+    defineFlag('grace-period', 'int', "The seconds that a pod gets to shut down before it's killed. -1 uses its own setting.", {
       initial: '-1',
     }),
     defineFlag('ignore-not-found', 'bool', "Don't fail if the object is already gone."),

@@ -252,7 +252,7 @@ export const drain: Command = {
     defineFlag('delete-emptydir-data', 'bool', 'Also evict pods with emptyDir volumes, whose files are then lost.'),
     defineFlag('disable-eviction', 'bool', 'Delete the pods directly, so that no PodDisruptionBudget can protect them.'),
     defineFlag('force', 'bool', 'Also evict pods that have no controller. Nothing will recreate them.'),
-    defineFlag('grace-period', 'int', "The seconds that a pod gets between SIGTERM and SIGKILL. -1 uses the pod's own setting.", {
+    defineFlag('grace-period', 'int', "The seconds that a pod gets to shut down before it's killed. -1 uses its own setting.", {
       initial: '-1',
     }),
     defineFlag('ignore-daemonsets', 'bool', 'Leave the pods of DaemonSets running instead of refusing to drain.'),

@@ -27,7 +27,7 @@ export const options: Command = {
 /** kubectl completion */
 export const completion: Command = {
   name: 'completion',
-  short: 'Print the script that lets your shell complete kubectl commands with Tab',
+  short: 'Print the script that lets a shell, such as bash, complete commands with Tab',
   group: 'Settings Commands',
   usage: 'SHELL [options]',
   completes: 'shells',

@@ -32,7 +32,7 @@ export const createToken: Command = {
   flags: [
     ...outputFlags,
     defineFlag('audience', 'array', 'Who should accept the token, by default the API server. You can repeat this flag.'),
-    defineFlag('duration', 'duration', 'How long the token should be valid, such as 30m. The API server has the last word.', {
+    defineFlag('duration', 'duration', 'How long the token should be valid, such as 30m. The API server may choose another lifetime.', {
       initial: '0s',
     }),
     defineFlag('bound-object-kind', 'string', 'Make the token valid only while a Pod, Secret or Node exists. Give the kind here.'),

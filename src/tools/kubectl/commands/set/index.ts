@@ -133,7 +133,7 @@ export const set: Command = {
         defineFlag('env', 'array', 'A variable for the container, as NAME=value.', { short: 'e' }),
         defineFlag('from', 'string', 'Add a variable for each key of configmap/NAME or secret/NAME.'),
         defineFlag('keys', 'list', 'With --from, take only these keys.'),
-        defineFlag('prefix', 'string', "Start each new variable's name with this text."),
+        defineFlag('prefix', 'string', "With --from, start each variable's name with this text."),
         defineFlag('list', 'bool', 'Print the variables as NAME=value instead of saving anything.'),
         defineFlag('resolve', 'bool', 'If true, --list shows the values that come from secrets and config maps.'),
         defineFlag('overwrite', 'bool', "If false, fail instead of changing a variable that's already set.", { initial: 'true' }),
