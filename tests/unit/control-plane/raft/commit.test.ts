@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, change, entries, heartbeat, Host, leader } from './cluster.ts';
+import { ack, append, change, entries, heartbeat, heartbeatReply, Host, leader, sent } from './cluster.ts';
 
 test("a leader counts its own copy once it's written, and never a learner's", () => {
   const host = leader({ learners: [4] })
@@ -52,4 +52,12 @@ test("the callback may propose, but a change isn't applied until the callback re
 
 test("a pending change doesn't delay the commit of the entries before it", () => {
   expect(leader().propose().propose('', 'conf').write().receive(2, ack(2)).raft.commit).toBe(2);
+});
+
+test("appends, heartbeats and reads carry a commit index that's ahead of the leader's disk", () => {
+  const host = leader().propose().flush().receive(2, ack(2)).receive(3, ack(2));
+  expect(host.tick().take(2)).toEqual([sent(2, 2, append(2, 2, [], 2)), sent(2, 2, heartbeat(2))]);
+  host.read('a').receive(2, { type: 'readIndex', ctx: 'b' }, 0).flush().receive(3, heartbeatReply(1));
+  expect(host.take()).toEqual([sent(2, 2, { type: 'readIndexReply', index: 2, ctx: 'b' })]);
+  expect([host.raft.takeReads(), host.raft.durableIndex]).toEqual([[{ ctx: 'a', index: 2 }], 1]);
 });

@@ -133,3 +133,8 @@ test.each([vote(9, 2), preVote(9, 2)])('with check-quorum, a working leader make
 test.each([append(0, 0), snapshot(5, 1)])("the leader's $type protects it from campaigns, as a heartbeat does", (body) => {
   expect(new Host({ checkQuorum: true }).receive(2, body).receive(3, vote(9, 1), 2).raft).toMatchObject({ term: 1, leader: 2 });
 });
+
+test("a granted pre-vote replaces that voter's delayed refusal of an earlier campaign", () => {
+  const host = new Host({ hasPreVote: true }).campaign().flush().campaign().flush().receive(2, preVoteReply(false));
+  expect(host.receive(2, preVoteReply(true), 2).raft.role).toBe('candidate');
+});

@@ -143,3 +143,13 @@ test.each([snapshot(1, 1), snapshot(3, 1), snapshot(3, 2), snapshot(4, 1, [2, 3]
     expect([host.terms, host.raft.commit, host.take()]).toEqual([[1, 1], 3, [sent(2, 1, ack(3))]]);
   },
 );
+
+test('each write is acknowledged even if the next one starts before the messages leave', () => {
+  const host = new Host().receive(2, append(0, 0, [1])).startWrite();
+  host
+    .receive(2, append(1, 1, [1]))
+    .write()
+    .startWrite();
+  host.receive(2, append(2, 1, [1]));
+  expect([host.take(), host.write().take(), host.write().take()]).toEqual([1, 2, 3].map((index) => [sent(2, 1, ack(index))]));
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, append, heartbeatReply, Host, leader, refusal, sent, snapshot } from './cluster.ts';
+import { ack, append, entries, heartbeatReply, Host, leader, refusal, sent, snapshot } from './cluster.ts';
 
 /** What member 2 is sent. An append is written as the index before it, plus the number of its entries. */
 const traffic = (host: Host) =>
@@ -180,4 +180,16 @@ test("a refusal that answers no outstanding append doesn't stop the pipeline", (
     .flush()
     .receive(2, refusal(2, 1, 2));
   expect(host.propose().take(2)).toEqual([sent(2, 2, append(3, 2, [2], 1))]);
+});
+
+test.each([
+  { last: 'append', hint: refusal(4, 2, 1), check: append(3, 2, [], 5) },
+  { last: 'snapshot', hint: refusal(4, 0, 0), check: append(2, 1, [], 5) },
+])('a check names the older term that the last $last ended in, even after compaction', ({ hint, check }) => {
+  const host = new Host({ base: [2, 1], term: 2, maxAppendLength: 1 });
+  const stored = entries(2, [2, 2]).map((entry) => ({ ...entry, data: 'a' }));
+  host.receive(3, { ...append(2, 1), entries: stored }).elect();
+  host.flush().receive(2, hint).replicateTo(3).compact(5);
+  const nextCheck = () => host.receive(2, heartbeatReply()).take(2);
+  expect([nextCheck(), nextCheck()]).toEqual([[sent(2, 3, check)], [sent(2, 3, check)]]);
 });

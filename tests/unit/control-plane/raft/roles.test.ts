@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, append, heartbeat, heartbeatReply, Host, leader, preVoteReply, sent, vote, voteReply } from './cluster.ts';
+import { ack, append, heartbeat, heartbeatReply, Host, leader, preVote, preVoteReply, sent, snapshot, vote, voteReply } from './cluster.ts';
 
 const starts = {
   follower: () => new Host({ vote: 2 }).receive(2, heartbeat()),
@@ -88,4 +88,18 @@ test('replies that wait for the disk end with their term', () => {
   expect(waiting().receive(3, heartbeatReply(), 2).write().write().take()).toEqual([]);
   expect(waiting().campaign().write().write().take()).toEqual([2, 3].map((id) => sent(id, 2, vote(1, 1))));
   expect(waiting().receive(3, append(0, 0), 2).write().write().take()).toEqual([sent(3, 2, ack(0))]);
+});
+
+test.each<[string, (host: Host) => Host]>([
+  ['a heartbeat', (host) => host.receive(2, heartbeat())],
+  ['a refused append', (host) => host.receive(2, append(5, 2))],
+  ['an ignored snapshot', (host) => host.receive(2, snapshot(5, 2, [2, 3]))],
+  ['an outdated append', (host) => host.receive(3, append(0, 0), 1)],
+  ['a refused vote', (host) => host.receive(3, vote())],
+  ['a granted pre-vote', (host) => host.receive(3, preVote(1, 2), 3)],
+  ['becoming a pre-candidate', (host) => host.campaign()],
+  ['becoming a follower again', (host) => host.campaign().receive(2, heartbeat())],
+])('replies that wait for the disk still leave after %s', (_, interrupt) => {
+  const host = new Host({ hasPreVote: true, term: 2 }).receive(2, vote()).receive(2, append(0, 0, [2]));
+  expect(interrupt(host.startWrite()).flush().write().take()).toEqual([sent(2, 2, voteReply(true)), sent(2, 2, ack(1))]);
 });
