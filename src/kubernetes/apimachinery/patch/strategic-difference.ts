@@ -10,6 +10,7 @@ interface Versions<T> {
   readonly applied: unknown;
   readonly wanted: T;
   readonly live: unknown;
+  readonly isThreeWay: boolean;
 }
 
 /** Fields of a patch. Some directives depend on whether they remove something, at any depth. */
@@ -32,7 +33,7 @@ function objectFragment(versions: Versions<JsonObject>, schema: FieldSchema, str
   for (const name of Object.keys({ ...wanted, ...applied })) {
     const part = fieldFragment(
       name,
-      { applied: applied[name], wanted: wanted[name], live: live[name] },
+      { ...versions, applied: applied[name], wanted: wanted[name], live: live[name] },
       schema.field(name) ?? untypedSchema,
     );
     Object.assign(fields, part?.fields);
@@ -48,12 +49,13 @@ function objectFragment(versions: Versions<JsonObject>, schema: FieldSchema, str
 }
 
 /** What one field adds to the patch of its object. A list's directives are siblings of the list. */
-function fieldFragment(name: string, { applied, wanted, live }: Versions<unknown>, schema: FieldSchema): Fragment | undefined {
+function fieldFragment(name: string, versions: Versions<unknown>, schema: FieldSchema): Fragment | undefined {
+  const { applied, wanted, live } = versions;
   const strategies = schema.patchStrategies;
   if (wanted === undefined) return applied === undefined ? undefined : { fields: { [name]: null }, removes: true };
-  if (Array.isArray(wanted) && strategies.includes('merge')) return listFragment(name, { applied, wanted, live }, schema);
+  if (Array.isArray(wanted) && strategies.includes('merge')) return listFragment(name, { ...versions, wanted }, schema);
   if (isObject(wanted) && !strategies.includes('replace')) {
-    const inner = objectFragment({ applied, wanted, live }, schema, strategies);
+    const inner = objectFragment({ ...versions, wanted }, schema, strategies);
     return inner && { ...inner, fields: { [name]: inner.fields } };
   }
   return deepEqual(wanted, live) ? undefined : { fields: { [name]: wanted }, removes: false };
@@ -71,9 +73,9 @@ function listFragment(name: string, versions: Versions<unknown[]>, schema: Field
     removes = dropped.length > 0;
     if (removes) fields[`$deleteFromPrimitiveList/${name}`] = dropped;
   } else if (applied.length > 0 || live.length > 0) {
-    const items = itemFragments(applied, wanted, live, schema);
-    entries = items.map((item) => item.fields);
+    const items = itemFragments(versions, schema);
     removes = items.some((item) => item.removes);
+    entries = removes && versions.isThreeWay ? poolByKey(items, mergeKey) : items.map((item) => item.fields);
   }
   if (entries.length > 0 || !Array.isArray(versions.live)) fields[name] = entries;
   const orderOf = (list: unknown[]): unknown[] => (mergeKey ? list.map((item) => ({ [mergeKey]: asObject(item)[mergeKey] })) : list);
@@ -94,7 +96,8 @@ function groupByKey(list: readonly unknown[], mergeKey: string): Map<string, Jso
 }
 
 /** The entries for a list of objects: new and changed items, then deletions. */
-function itemFragments(applied: unknown[], wanted: unknown[], live: unknown[], schema: FieldSchema): Fragment[] {
+function itemFragments(versions: Versions<unknown[]>, schema: FieldSchema): Fragment[] {
+  const [applied, wanted, live] = [asList(versions.applied), versions.wanted, asList(versions.live)];
   const { mergeKey, items = untypedSchema, patchStrategies } = schema;
   const [liveGroups, wantedGroups, appliedGroups] = [
     groupByKey(live, mergeKey),
@@ -107,12 +110,34 @@ function itemFragments(applied: unknown[], wanted: unknown[], live: unknown[], s
   // Without live items, the entries become the list, so they must keep their exact order.
   if (live.length === 0) paired.sort((a, b) => wanted.indexOf(a.wanted) - wanted.indexOf(b.wanted));
   const changes = paired.flatMap((item) => {
-    const change = objectFragment(item, items, patchStrategies);
+    const change = objectFragment({ ...versions, ...item }, items, patchStrategies);
     return change ? { ...change, fields: { ...change.fields, [mergeKey]: item.wanted[mergeKey] } } : [];
   });
   const unpaired = [...appliedGroups.keys()].sort().flatMap((key) => appliedGroups.get(key)!);
   return [...changes, ...unpaired.map((item) => ({ fields: { [mergeKey]: item[mergeKey], $patch: 'delete' }, removes: true }))];
 }
+
+/**
+ * When `kubectl apply` removes anything from a list, it sends all new values for a key in one entry, preferably one that removes.
+ * That's why dropping one of two environment variables with the same name deletes both.
+ */
+function poolByKey(items: readonly Fragment[], mergeKey: string): JsonObject[] {
+  const entries = new Map<Fragment, JsonObject>();
+  for (const item of items) {
+    const sameKey = items.filter(({ fields }) => fields[mergeKey] === item.fields[mergeKey]);
+    const pool = sameKey.find(({ removes }) => removes) ?? sameKey[0]!;
+    for (const [name, value] of Object.entries(item.fields)) {
+      const stays = item.removes && (value === null || name === mergeKey || name === '$patch');
+      const target = stays ? item : pool;
+      const entry = entries.get(target) ?? {};
+      entries.set(target, { ...entry, [name]: value ?? entry[name] ?? null });
+    }
+  }
+  return items.map((item) => entries.get(item)).filter((entry) => entry !== undefined);
+}
+
+const patchOf = (versions: Versions<JsonObject>, schema: FieldSchema): JsonObject =>
+  deepCopy(objectFragment(versions, schema, [])?.fields ?? {});
 
 /** The patch of `kubectl apply`, or {} if there's nothing to do. Throws a ListMergeError for a list item without its merge key. */
 export function createThreeWayStrategicPatch(
@@ -121,10 +146,10 @@ export function createThreeWayStrategicPatch(
   live: JsonObject,
   schema: FieldSchema,
 ): JsonObject {
-  return deepCopy(objectFragment({ applied: lastApplied, wanted, live }, schema, [])?.fields ?? {});
+  return patchOf({ applied: lastApplied, wanted, live, isThreeWay: true }, schema);
 }
 
 /** The strategic merge patch that turns `before` into `wanted`. */
 export function createTwoWayMergePatch(before: JsonObject, wanted: JsonObject, schema: FieldSchema): JsonObject {
-  return createThreeWayStrategicPatch(before, wanted, before, schema);
+  return patchOf({ applied: before, wanted, live: before, isThreeWay: false }, schema);
 }

@@ -44,6 +44,13 @@ describe('lists whose merge key is not unique', () => {
     });
     expect(applyStrategicMergePatch(old, patch, schema)).toEqual(next);
   });
+  test.each([
+    ['a deletion', [dns, dnsTcp], [dns], [{ ...dns, $patch: 'delete' }]],
+    ['the first entry', [metrics], [dns, dnsTcp], [dns, { containerPort: 9153, $patch: 'delete' }]],
+  ])('have their new values in %s when apply removes an item', (_name, before, after, ports) => {
+    const old = deployment('x', ...before);
+    expect(containerOf(createThreeWayStrategicPatch(old, deployment('x', ...after), old, schema))).toHaveProperty('ports', ports);
+  });
   test('that were empty are sent whole, without an order', () => {
     expect(containerOf(createTwoWayMergePatch(deployment('x'), deployment('x', dns, dnsTcp), schema))).toEqual({
       name: 'coredns',
