@@ -76,13 +76,13 @@ const FAULTS = {
   startup: { reason: 'StartupProbe', applies: ({ status }, { probes }) => probes.startup(status!.id) === false },
 } satisfies Record<string, { reason: string; applies(slot: Slot, signals: Signals): boolean }>;
 
-/** The faults that the kubelet looks for, each with the end of its Killing event. The first one that applies counts. */
+/** The faults that the kubelet looks for, each with its text for the Killing event. The first one that applies counts. */
 const WATCHED = {
   app: [
     [FAULTS.resize, 'resize requires restart'],
     [FAULTS.image, 'definition changed, will be restarted'],
-    [FAULTS.liveness, 'failed liveness probe, will be restarted'],
-    [FAULTS.startup, 'failed startup probe, will be restarted'],
+    [FAULTS.liveness, 'failed liveness probe'],
+    [FAULTS.startup, 'failed startup probe'],
   ],
   sidecar: [
     [FAULTS.image, 'definition changed'],
@@ -105,9 +105,9 @@ function stepFor(pod: Pod, slot: Slot, signals: Signals): ContainerStep {
   if (status?.state !== 'CONTAINER_RUNNING') return { container, role, starts: true };
   for (const [{ reason, applies }, text] of WATCHED[role === 'sidecar' && isBlocking(slot, signals) ? 'startingSidecar' : role]) {
     if (!applies(slot, signals)) continue;
-    const message = `${role === 'app' ? 'Container' : 'Init container'} ${container.name} ${text}`;
     // A sidecar that failed a probe restarts in the sync that its exit triggers.
     const starts = !reason || (role === 'app' && restartPolicyOf(pod, container) !== 'Never');
+    const message = `${role === 'app' ? 'Container' : 'Init container'} ${container.name} ${text}${reason && starts ? ', will be restarted' : ''}`;
     return { container, role, kill: { status, message, reason }, starts };
   }
   return { container, role, starts: false };
@@ -131,7 +131,9 @@ export function planPod(pod: Pod, runtime: RuntimePod | undefined, signals: Sign
 
   const apps = containers.map((container) => slotOf(container, 'app'));
   const inits = (initContainers ?? []).map((container) => slotOf(container, isRestartable(container) ? 'sidecar' : 'init'));
-  const blocker = apps.some(({ status }) => status) ? undefined : inits.find((slot) => isBlocking(slot, signals));
+  // Initialization never goes back: once a container exists, those before it block nothing, even if they crash or are removed.
+  const reached = [...inits, ...apps].findLastIndex(({ status }) => status);
+  const blocker = inits.find((slot, at) => at >= reached && isBlocking(slot, signals));
   const awaited = (blocker ? [blocker] : apps).filter(hasWorkLeft);
   if (awaited.length === 0 || (!usable && !apps.some(hasWorkLeft))) return { sandbox: 'stop', steps: [] };
 

@@ -157,9 +157,28 @@ describe('what is to be done for a pod', () => {
       ]),
       'kill j, init i, init j',
     ],
+    [
+      "a sidecar that crashes after its turn doesn't hold up the app",
+      pod({ initContainers: [...sidecar.initContainers, inits.initContainers[1]] }),
+      runtime(ready, [
+        { name: 'j', state: 'EXITED', exitCode: 0 },
+        { name: 'i', state: 'EXITED', exitCode: 1 },
+      ]),
+      'init i, start a',
+    ],
+    ["a removed init container doesn't run again beside the next one", pod(inits), runtime(ready, [{ name: 'j', state: 'RUNNING' }]), ''],
     ['a running init container keeps its old image', pod(inits), runtime(ready, [{ name: 'i', state: 'RUNNING', image: 'old' }]), ''],
   ])('%s', (_name, given, known, expected) => {
     expect(summary(given, known)).toBe(expected);
+  });
+
+  it.each([
+    ['Always', 'Container a failed liveness probe, will be restarted'],
+    ['Never', 'Container a failed liveness probe'],
+  ])('with the restart policy %s, reports "%s"', (restartPolicy, message) => {
+    const signals = { probes: { ...noProbes, liveness: () => false }, resized: [] };
+    const { steps } = planPod(pod({ restartPolicy }), runtime(ready, [{ name: 'a', state: 'RUNNING' }]), signals);
+    expect(steps).toMatchObject([{ kill: { message } }]);
   });
 
   it('ends what fails its liveness or startup probe', () => {
