@@ -1,4 +1,4 @@
-// The schedules that a CronJob accepts: five fields, names of months and days, @daily and friends, @every.
+// The schedules that a CronJob accepts: five fields, names of months and days, shorthands such as @daily, and @every.
 import { parseDuration, type TimeZone } from '#stdlib';
 
 /** One field: which values it allows; `isStar` when it was given as * or ?. */
@@ -33,18 +33,18 @@ const notANumber = (word = ''): string => `failed to parse int from ${word}: str
 /** Splits any text as `FROM[-TO][/STEP]`. Surplus hyphens end up in TO, and surplus slashes in STEP. */
 const ITEM = /^([^-/]*)(?:-([^/]*))?(?:\/(.*))?$/;
 
-/** Reads a comma-separated field. `names` stand for the values from `min` up. */
+/** Reads a comma-separated field, and skips empty items. `names` stand for the values from `min` up. */
 function readField(text: string, min: number, max: number, names: readonly string[] = []): Field {
   const valueOf = (word: string): number => (names.includes(word.toLowerCase()) ? min + names.indexOf(word.toLowerCase()) : digitsOf(word));
-  const items = text.split(',').map((item) => {
+  const items = (text.match(/[^,]+/g) ?? []).map((item) => {
     const [, from = '', to, every] = ITEM.exec(item)!;
     const isWildcard = from === '*' || from === '?';
     const [first, last] = isWildcard ? [min, max] : [valueOf(from), to === undefined && every !== undefined ? max : valueOf(to ?? from)];
     const step = digitsOf(every ?? '1');
     // An item can have several faults, and the API server reports the first of these.
     const fault = [
-      !isWildcard && to?.includes('-') && `too many hyphens: ${item}`,
       Number.isNaN(first) && notANumber(from),
+      !isWildcard && to?.includes('-') && `too many hyphens: ${item}`,
       Number.isNaN(last) && notANumber(to),
       every?.includes('/') && `too many slashes: ${item}`,
       Number.isNaN(step) && notANumber(every),

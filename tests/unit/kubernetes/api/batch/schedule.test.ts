@@ -4,6 +4,7 @@ import { parseSchedule } from '#api';
 it.each([
   ['*/5', [1, 6, 11]],
   ['FEB-apr,12', [2, 3, 4, 12]],
+  ['1,,3,', [1, 3]],
   ['8/2', [8, 10, 12]],
   ['?--/6', [1, 7]],
 ])('reads the months %s', (text, months) => {
@@ -11,7 +12,8 @@ it.each([
 });
 
 it.each([
-  ['x-2-3', 'too many hyphens'],
+  ['x-2-3', 'failed to parse int from x'],
+  ['1-x-3', 'too many hyphens'],
   ['1-x//', 'failed to parse int from x'],
   ['0//', 'too many slashes'],
   ['*/jan', 'failed to parse int from jan'],
