@@ -112,6 +112,6 @@ function resourceInfo(plain: RequestInfo, group: string, version: string, segmen
     namespace: hasNamespace ? (segments[start + 1] ?? '') : '',
     resource,
     subresource,
-    name: onCollection ? nameOfFieldSelector(plain.query.get('fieldSelector')) : name,
+    name: onCollection && onObject === 'get' ? nameOfFieldSelector(plain.query.get('fieldSelector')) : name,
   };
 }

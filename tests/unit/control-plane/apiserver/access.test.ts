@@ -20,6 +20,7 @@ describe('what a request is about', () => {
     ['GET', '/api/v1/namespaces/default/pods/web/log?follow=true', 'get', 'default', 'pods', 'web', 'log'],
     ['PUT', '/api/v1/namespaces/default/finalize', 'update', 'default', 'namespaces', 'default', 'finalize'],
     ['DELETE', '/apis/apps/v1/namespaces/x/deployments', 'deletecollection', 'x', 'deployments', '', ''],
+    ['DELETE', '/apis/apps/v1/namespaces/x/deployments?fieldSelector=metadata.name%3Dweb', 'deletecollection', 'x', 'deployments', '', ''],
     ['GET', '/api/v1/nodes?fieldSelector=metadata.name%3Dworker-1', 'list', '', 'nodes', 'worker-1', ''],
     ['GET', '/api/v1/namespaces/default', 'get', 'default', 'namespaces', 'default', ''],
   ])('%s %s', (method, path, verb, namespace, resource, name, subresource) => {
