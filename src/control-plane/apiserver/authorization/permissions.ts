@@ -1,4 +1,4 @@
-/** Compares sets of RBAC rules. Each thing that a wanted rule grants is put to the held rules as if it were a request. */
+/** Compares sets of RBAC rules. Each permission of a wanted rule is checked against the held rules as if it were a request. */
 import type { PolicyRule } from '#api';
 import { ruleAllows, type Access } from './rules.ts';
 

@@ -34,7 +34,7 @@ export function finding(reason: keyof typeof REASONS, message: string): Finding 
   return { type, status, reason, message };
 }
 
-/** Adds a finding to the conditions if it's news. Every advance of a rollout is news, because the deadline counts from the latest. */
+/** Adds a finding to the conditions unless they already have it. An advance of a rollout is always recorded, because the deadline counts from the latest. */
 export function withFinding(conditions: Conditions, found: Finding, nowMs: number): Conditions {
   const isAdvance = found.reason === 'ReplicaSetUpdated';
   const isKnown = conditions.some(({ type, status, reason }) => type === found.type && status === found.status && reason === found.reason);

@@ -69,10 +69,9 @@ const BATCH_MAX = 64;
  */
 export async function createInWaves(count: number, create: (index: number) => Promise<void>): Promise<unknown> {
   let wave: Promise<void>[] = [];
-  const start = async (index: number): Promise<void> => await create(index);
   for (let index = 0; index < count; index++) {
     const succeeded = index - wave.length;
-    wave.push(start(index));
+    wave.push(create(index));
     // A wave may risk one more request than have succeeded so far.
     if (wave.length <= succeeded && wave.length < BATCH_MAX && index < count - 1) continue;
     for (const result of await Promise.allSettled(wave)) if (result.status === 'rejected') return result.reason;
