@@ -1,37 +1,38 @@
 /** Ages as kubectl and kubeadm print them, such as `3d4h`. */
 
-const withRest = (count: number, unit: string, rest: number, restUnit: string): string =>
-  rest === 0 ? `${count}${unit}` : `${count}${unit}${rest}${restUnit}`;
+const UNIT_MS = { y: 365 * 86_400_000, d: 86_400_000, h: 3_600_000, m: 60_000, s: 1_000 };
+type Unit = keyof typeof UNIT_MS;
 
-/** Formats milliseconds as kubectl prints an age: 5s, 2m30s, 3h5m, 4d2h, 400d, 2y30d; anything below -1 s is "<invalid>". */
-export function humanDuration(ms: number): string {
-  const seconds = Math.trunc(ms / 1000);
-  if (seconds < -1) return '<invalid>';
-  if (seconds < 0) return '0s';
-  if (seconds < 120) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return withRest(minutes, 'm', seconds % 60, 's');
-  if (minutes < 180) return `${minutes}m`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 8) return withRest(hours, 'h', minutes % 60, 'm');
-  if (hours < 48) return `${hours}h`;
-  const days = Math.floor(hours / 24);
-  if (hours < 192) return withRest(days, 'd', hours % 24, 'h');
-  if (days < 365 * 2) return `${days}d`;
-  const years = Math.floor(days / 365);
-  return days < 365 * 8 ? withRest(years, 'y', days % 365, 'd') : `${years}y`;
+/** A format applies from `count` of its unit on. What's left over is shown in the `detail` unit, if there is one. */
+type Format = readonly [count: number, unit: Unit, detail?: Unit];
+
+const DETAILED: readonly Format[] = [
+  [8, 'y'],
+  [2, 'y', 'd'],
+  [8, 'd'],
+  [2, 'd', 'h'],
+  [8, 'h'],
+  [3, 'h', 'm'],
+  [10, 'm'],
+  [2, 'm', 's'],
+];
+const SHORT: readonly Format[] = [
+  [1, 'y'],
+  [1, 'd'],
+  [1, 'h'],
+  [1, 'm'],
+];
+
+function formatAge(ms: number, formats: readonly Format[]): string {
+  if (ms <= -2_000) return '<invalid>';
+  const [, unit = 's', detail] = formats.find(([count, unit]) => ms >= count * UNIT_MS[unit]) ?? [];
+  const whole = Math.max(0, Math.floor(ms / UNIT_MS[unit]));
+  const rest = detail && Math.floor((ms % UNIT_MS[unit]) / UNIT_MS[detail]);
+  return rest ? `${whole}${unit}${rest}${detail}` : `${whole}${unit}`;
 }
 
-/** Formats milliseconds as an age with a single unit: 5s, 2m, 3h, 4d, 2y. */
-export function shortHumanDuration(ms: number): string {
-  const seconds = Math.trunc(ms / 1000);
-  if (seconds < -1) return '<invalid>';
-  if (seconds < 0) return '0s';
-  if (seconds < 60) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes}m`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 24) return `${hours}h`;
-  const days = Math.floor(hours / 24);
-  return days < 365 ? `${days}d` : `${Math.floor(days / 365)}y`;
-}
+/** Formats an age with up to two units, such as `90s` or `3d4h`. */
+export const humanDuration = (ms: number): string => formatAge(ms, DETAILED);
+
+/** Formats an age in the largest unit that fits, such as `1m` or `3d`. */
+export const shortHumanDuration = (ms: number): string => formatAge(ms, SHORT);
