@@ -121,23 +121,28 @@ function scalar(value: unknown, indent: string, column: number, isPretty: boolea
   return typeof value === 'object' ? '{}' : String(value as boolean | bigint);
 }
 
-/** Keys in the order Go's yaml library sorts them: digits by value, letters after other characters. */
+const LETTER = /\p{L}/u;
+
+/** Returns the number that a key has at a position, with its digits on both sides. A letter outranks every number. */
+function rankAt(key: string, at: number): { readonly value: bigint | number; readonly width: number } {
+  if (LETTER.test(key[at]!)) return { value: Infinity, width: 0 };
+  const around = /(?<=(\d*))\d*/y;
+  around.lastIndex = at;
+  const [after, before] = around.exec(key)!;
+  const digits = before! + after;
+  return { value: BigInt(digits), width: digits.length };
+}
+
+/** Orders keys by their first difference: `a_`, `a1`, `a01`, `a2`, `a10`, `aB`, `ab`. */
 function compareKeys(a: string, b: string): number {
-  const digit = (char: string | undefined): boolean => char !== undefined && char >= '0' && char <= '9';
-  const letter = (char: string): boolean => /\p{L}/u.test(char);
-  for (let at = 0; at < Math.min(a.length, b.length); at++) {
-    if (a[at] === b[at]) continue;
-    const [left, right] = [a[at]!, b[at]!];
-    if (letter(left) && letter(right)) return left < right ? -1 : 1;
-    if (letter(left) || letter(right)) return letter(left) ? 1 : -1;
-    const [x, y] = [/^\d*/.exec(a.slice(at))![0], /^\d*/.exec(b.slice(at))![0]];
-    // A zero isn't a leading zero if another digit comes before it.
-    let start = at;
-    while (a[start - 1] === '0') start--;
-    const carry = (left === '0' || right === '0') && digit(a[start - 1]) ? '1' : '';
-    return Number(BigInt(carry + x) - BigInt(carry + y)) || x.length - y.length || (left < right ? -1 : 1);
-  }
-  return a.length - b.length;
+  const shared = Math.min(a.length, b.length);
+  let at = 0;
+  while (at < shared && a[at] === b[at]) at++;
+  if (at === shared) return a.length - b.length;
+  const left = rankAt(a, at);
+  const right = rankAt(b, at);
+  if (left.value !== right.value) return left.value < right.value ? -1 : 1;
+  return left.width - right.width || a.charCodeAt(at) - b.charCodeAt(at);
 }
 
 function lines(value: unknown, indent: string, into: string[], lead: string, isPretty: boolean): void {
