@@ -57,21 +57,6 @@ export interface Window {
   endMs: number;
 }
 
-/** The growth, stretched to the window's edges, unless the series begins or ends in it, or a counter would start below zero. */
-function extrapolated({ times, values, first, last, rangeMs, endMs }: Window, isCounter: boolean, perSeconds = 1): number {
-  if (first === last) return STALE;
-  let growth = values[last]! - values[first]!;
-  if (isCounter) for (let at = first; at < last; at++) if (values[at + 1]! < values[at]!) growth += values[at]!;
-  const sampled = (times[last]! - times[first]!) / 1_000;
-  const gap = sampled / (last - first);
-  let toStart = (times[first]! - endMs + rangeMs) / 1_000;
-  let toEnd = (endMs - times[last]!) / 1_000;
-  if (toStart >= gap * 1.1) toStart = gap / 2;
-  if (isCounter && growth > 0 && values[first]! >= 0) toStart = Math.min(toStart, sampled * (values[first]! / growth));
-  if (toEnd >= gap * 1.1) toEnd = gap / 2;
-  return growth * ((sampled + toStart + toEnd) / sampled / perSeconds);
-}
-
 /** The values in a window. */
 export const valuesIn = ({ values, first, last }: Window): Numbers => values.slice(first, last + 1);
 
@@ -85,11 +70,36 @@ function regression(window: Window, read: (slope: number, intercept: number) => 
   return read(slope, y - slope * x);
 }
 
+const spanMsOf = ({ times, first, last }: Window): number => times[last]! - times[first]!;
+
+/** Estimates how long a series existed in the range. It began at most `leadMaxMs` before its first sample. */
+function lifetimeMs(window: Window, leadMaxMs: number): number {
+  const { times, first, last, endMs, rangeMs } = window;
+  const spanMs = spanMsOf(window);
+  const intervalMs = spanMs / (last - first);
+  // A gap with room for another sample means that the series began or ended in it.
+  const covered = (gapMs: number): number => (gapMs / intervalMs < 1.1 ? gapMs : intervalMs / 2);
+  return Math.min(covered(times[first]! - endMs + rangeMs), leadMaxMs) + spanMs + covered(endMs - times[last]!);
+}
+
+/** Scales the change between a window's outer samples to the series' lifetime. */
+const changeOverRange = (window: Window, change: number, leadMaxMs = Infinity): number =>
+  window.first === window.last ? STALE : (change * lifetimeMs(window, leadMaxMs)) / spanMsOf(window);
+
+/** A counter starts at 0, and does so again whenever it drops. */
+function counterGrowth(window: Window): number {
+  const { values, first, last } = window;
+  const initial = values[first]!;
+  let growth = values[last]! - initial;
+  for (let at = first; at < last; at++) if (values[at]! > values[at + 1]!) growth += values[at]!;
+  return changeOverRange(window, growth, growth > 0 && initial >= 0 ? (initial * spanMsOf(window)) / growth : Infinity);
+}
+
 /** STALE where a window has too few samples. */
 export const OVER_WINDOW: Table<(window: Window, parameter: number) => number> = {
-  rate: (window) => extrapolated(window, true, window.rangeMs / 1_000),
-  increase: (window) => extrapolated(window, true),
-  delta: (window) => extrapolated(window, false),
+  delta: (window) => changeOverRange(window, window.values[window.last]! - window.values[window.first]!),
+  increase: counterGrowth,
+  rate: (window) => (window.first === window.last ? STALE : counterGrowth(window) / (window.rangeMs / 1_000)),
   irate({ times, values, first, last }) {
     if (first === last) return STALE;
     const [before, now] = [values[last - 1]!, values[last]!];
