@@ -19,36 +19,65 @@ export function shiftedWidth(line: string, levels: number, options: Options, isR
   return Math.max(0, (isRounded ? (levels > 0 ? Math.floor : Math.ceil)(width / step) * step : width) + levels * step);
 }
 
-const isComment = (line: string): boolean => /^\s*#/.test(line);
-const isItem = (line: string): boolean => /^\s*-( |$)/.test(line);
-const hasKey = (line: string): boolean => !isComment(line) && /:( |$)/.test(line);
-const dashWidth = (line: string): number => (/^\s*- /.test(line) ? 2 : 0);
+/** A line, split into the width of its indentation and the rest. */
+interface Line {
+  readonly width: number;
+  readonly text: string;
+}
+type LineTest = (line: Line) => boolean;
 
-/** Returns the indentation that Vim 9.0 gives a line of YAML. */
-export function yamlIndent({ buffer, options }: Editor, row: number): number {
+const isComment: LineTest = ({ text }) => text.startsWith('#');
+const isItem: LineTest = ({ text }) => text === '-' || text.startsWith('- ');
+const isEntry: LineTest = (line) => !isComment(line) && `${line.text} `.includes(': ');
+const dashWidth = ({ text }: Line): number => (text.startsWith('- ') ? 2 : 0);
+
+/** Matches the end of a line that opens a collection or a block scalar, and captures the scalar's indentation indicator. */
+const BLOCK_START = /[:[{]$|[:-] [|>][+-]?(\d)?[+-]?(?:[ \t]*$|[ \t]+#)/;
+
+function lineAt({ buffer, options }: Editor, row: number): Line {
   const line = buffer.line(row);
-  /** Without a line to follow, the line keeps its own indentation. */
-  const widthOf = (text: string | undefined): number => indentWidth(text ?? line, options);
-  const above = (test: (text: string) => boolean): string | undefined => {
-    for (let at = row - 1; at >= 0; at--) if (withoutIndent(buffer.line(at)) && test(buffer.line(at))) return buffer.line(at);
-    return undefined;
-  };
-  /** Finds a sibling or an ancestor of the line. */
-  const outward = (test: (text: string) => boolean, limit = widthOf(line) + 1): string | undefined =>
-    above((text) => {
-      if (widthOf(text) >= limit && !isComment(text)) return false;
-      limit = widthOf(text);
-      return test(text);
-    });
-  const nearest = above(() => true);
-  if (nearest === undefined) return 0;
-  if (/^\s*[\]}]/.test(line)) return widthOf(outward(() => true, widthOf(line)));
-  const previous = above((text) => !isComment(text));
-  if (previous === undefined || (isComment(line) && isComment(buffer.line(row - 1)))) return widthOf(nearest);
-  const opener = /[:[{]$|[-:] [>|][-+]?(\d?)[-+]?(?:\s*$|\s+#)/.exec(previous);
-  if (opener) return widthOf(previous) + (Number(opener[1]) || shiftWidth(options));
-  if (isItem(line)) return widthOf(outward(isItem));
-  if (!hasKey(line)) return widthOf(previous) + (dashWidth(previous) || (hasKey(previous) ? shiftWidth(options) : 0));
-  const sibling = outward(hasKey);
-  return widthOf(sibling) + dashWidth(sibling ?? '');
+  return { width: indentWidth(line, options), text: withoutIndent(line) };
+}
+
+/** Returns the nearest line above a row that isn't blank and passes the test. */
+function findAbove(editor: Editor, row: number, test: LineTest): Line | undefined {
+  for (let at = row - 1; at >= 0; at--) {
+    const line = lineAt(editor, at);
+    if (line.text && test(line)) return line;
+  }
+  return undefined;
+}
+
+/** Searches only the row's previous sibling and its ancestors. A comment moves the search to its own level. */
+function findInOutline(editor: Editor, row: number, test: LineTest): Line | undefined {
+  let widthMax = lineAt(editor, row).width;
+  return findAbove(editor, row, (line) => {
+    if (line.width > widthMax && !isComment(line)) return false;
+    widthMax = line.width - 1;
+    return test(line);
+  });
+}
+
+/** Returns undefined if there's no line to align with. */
+function alignedWidth(editor: Editor, row: number, line: Line): number | undefined {
+  const nearest = findAbove(editor, row, () => true);
+  if (!nearest) return 0;
+  if (/^[\]}]/.test(line.text)) return findAbove(editor, row, (above) => above.width < line.width || isComment(above))?.width;
+  const continuesComment = isComment(line) && isComment(lineAt(editor, row - 1));
+  const content = continuesComment ? undefined : findAbove(editor, row, (above) => !isComment(above));
+  if (!content) return nearest.width;
+
+  const step = shiftWidth(editor.options);
+  const block = BLOCK_START.exec(content.text);
+  if (block) return content.width + (Number(block[1]) || step);
+  const kind = [isItem, isEntry].find((test) => test(line));
+  if (!kind) return content.width + (dashWidth(content) || (isEntry(content) ? step : 0));
+  const sibling = findInOutline(editor, row, kind);
+  return sibling && sibling.width + (kind === isEntry ? dashWidth(sibling) : 0);
+}
+
+/** Returns the indentation that a row of YAML should have, in cells. */
+export function yamlIndent(editor: Editor, row: number): number {
+  const line = lineAt(editor, row);
+  return alignedWidth(editor, row, line) ?? line.width;
 }
