@@ -18,8 +18,8 @@ export interface TaintChanges {
   readonly removed: readonly TypedTaint[];
 }
 
-const isSame = (a: Pick<TypedTaint, 'key' | 'effect'>, b: Pick<TypedTaint, 'key' | 'effect'>): boolean =>
-  a.key === b.key && a.effect === b.effect;
+const matches = ({ key, effect }: TypedTaint, taint: Pick<TypedTaint, 'key' | 'effect'>): boolean =>
+  key === taint.key && (effect === '' || effect === taint.effect);
 const textOf = ({ key, effect }: TypedTaint): string => (effect ? `${key}:${effect}` : key);
 
 /** `key=value:Effect`, `key:Effect` or `key`. Throws CommandError. */
@@ -49,7 +49,7 @@ export function readTaintChanges(texts: readonly string[]): TaintChanges {
     }
     const taint = readTaint(text);
     if (taint.effect === '') throw new CommandError(`invalid taint spec: ${text}`);
-    if (added.some((one) => isSame(one, taint)))
+    if (added.some((one) => matches(one, taint)))
       throw new CommandError(`duplicated taints with the same key and effect: {${taint.key} ${taint.value ?? ''} ${taint.effect} <nil>}`);
     added.push(taint);
   }
@@ -58,35 +58,29 @@ export function readTaintChanges(texts: readonly string[]): TaintChanges {
 
 /** Taints that would be put on and taken away at once. */
 export function conflictsOf({ added, removed }: TaintChanges): string[] {
-  return added.flatMap((taint) =>
-    removed
-      .filter(({ key, effect }) => key === taint.key && (effect === '' || effect === taint.effect))
-      .map(({ key, effect }) => `{"${key}":"${effect}"}`),
-  );
+  return added.flatMap((taint) => removed.filter((removal) => matches(removal, taint)).map(({ key, effect }) => `{"${key}":"${effect}"}`));
 }
 
-/** A node's taints after the changes, and the word for what was done. Throws CommandError where one is there already, or is not there. */
+/** Returns a node's new taints, and the word that kubectl reports. Throws CommandError or ErrorList. */
 export function changeTaints(
   name: string,
   old: readonly Taint[],
   { added, removed }: TaintChanges,
   overwrite: boolean,
 ): { taints: Taint[]; done: 'tainted' | 'untainted' | 'modified' } {
-  const existing = added.filter((taint) => old.some((one) => isSame(one, taint)));
-  if (!overwrite && existing.length > 0)
-    throw new CommandError(
-      `node ${name} already has ${existing.map(({ key }) => key).join(',')} taint(s) with same effect(s) and --overwrite is false`,
-    );
-  let taints = [...added.map((taint) => taint as Taint), ...old.filter((taint) => !added.some((one) => isSame(one, taint)))];
-  const hasMore = taints.length !== old.length;
-  const missing: CommandError[] = [];
-  let hasRemoved = false;
-  for (const taint of removed) {
-    const left = taints.filter((one) => (taint.effect ? !isSame(one, taint) : one.key !== taint.key));
-    hasRemoved = left.length < taints.length;
-    if (!hasRemoved) missing.push(new CommandError(`taint "${textOf(taint)}" not found`));
-    taints = left;
-  }
-  if (missing.length > 0) throw missing.length === 1 ? missing[0]! : new ErrorList(missing);
-  return { taints, done: overwrite || (hasMore && hasRemoved) ? 'modified' : hasMore ? 'tainted' : 'untainted' };
+  // The first change that matches an old taint displaces it.
+  const changes = [...added, ...removed];
+  const displacedBy = old.map((taint) => changes.find((change) => matches(change, taint)));
+
+  const keys = added.filter((change) => displacedBy.includes(change)).map(({ key }) => key);
+  if (keys.length > 0 && !overwrite)
+    throw new CommandError(`node ${name} already has ${keys.join(',')} taint(s) with same effect(s) and --overwrite is false`);
+  const errors = removed
+    .filter((change) => !displacedBy.includes(change))
+    .map((change) => new CommandError(`taint "${textOf(change)}" not found`));
+  if (errors.length > 0) throw errors.length === 1 ? errors[0]! : new ErrorList(errors);
+
+  const taints = [...(added as readonly Taint[]), ...old.filter((_, at) => !displacedBy[at])];
+  if (overwrite || (added.length > 0 && removed.length > 0)) return { taints, done: 'modified' };
+  return { taints, done: added.length > 0 ? 'tainted' : 'untainted' };
 }
