@@ -5,34 +5,25 @@ const WIDTH = 80;
 const DESCRIPTION_INDENT = 5;
 const FIELD_INDENT = 3;
 
-/** Whether a line stands for itself: after a colon, or as an entry of a list. */
-const startsAnew = (lastWord: string, line: string): boolean => lastWord.endsWith(':') || /^\s*(\d+\.?|-|\*)\s/.test(line);
+const LIST_ITEM = /^\s*(?:[-*]|\d+\.?)\s/;
+const isVerbatim = (line: string): boolean => line.startsWith('    ');
+const isProse = (line: string): boolean => !isVerbatim(line) && line.trim() !== '';
 
-/** Fills lines of a width; empty lines and indented ones stay. */
+/** Joins the lines that continue each other. */
+function paragraphsOf(text: string): string[] {
+  const joined = text.split('\n').map((line, at, lines) => {
+    const above = lines[at - 1] ?? '';
+    const continues = isProse(above) && isProse(line) && !above.trimEnd().endsWith(':') && !LIST_ITEM.test(line);
+    return (continues ? ' ' : '\n') + (isVerbatim(line) ? line : line.trim().replace(/\s+/g, ' '));
+  });
+  const body = joined.join('').replace(/^\n+/, '');
+  return body ? body.split('\n') : [];
+}
+
+/** Reflows a description. A word that's longer than the width gets its own line. */
 function filled(text: string, width: number): string[] {
-  const lines: string[] = [];
-  let line = '';
-  let lastWord = '';
-  const flush = (): void => {
-    if (line !== '') lines.push(line);
-    line = '';
-  };
-  for (const source of text.split('\n')) {
-    const isKept = source.startsWith('    ');
-    if (isKept || (lines.length + (line === '' ? 0 : 1) > 0 && source.trim() === '')) {
-      flush();
-      lines.push(isKept ? source : '');
-      continue;
-    }
-    if (startsAnew(lastWord, source)) flush();
-    for (const word of source.split(/\s+/).filter((one) => one !== '')) {
-      lastWord = word;
-      if (line !== '' && line.length + 1 + word.length > width) flush();
-      line += line === '' ? word : ` ${word}`;
-    }
-  }
-  flush();
-  return lines;
+  const line = new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, 'g');
+  return paragraphsOf(text).flatMap((paragraph) => (isProse(paragraph) ? paragraph.match(line)! : [paragraph]));
 }
 
 function indented(text: string, by: number): string {
