@@ -1,4 +1,4 @@
-/** A kustomization's build: resources and bases accumulated, generators, components and transformers run, names and references fixed. */
+/** Builds a kustomization with its bases and components, then adds the hashes to generated names and updates the references to them. */
 import type { JsonObject, KubeObject } from '#apimachinery';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
@@ -17,8 +17,19 @@ import { runReplacements } from './replacements.ts';
 import { identityOf, identityText, isSameIdentity, rememberIdentity, resourceOf, type Resource } from './resource.ts';
 import { affixNames, setAnnotations, setImages, setLabels, setNamespace, setReplicas } from './transformers.ts';
 
-const withPrefix = (words: string, error: unknown): unknown =>
-  error instanceof CommandError ? new CommandError(`${words}: ${error.message}`) : error;
+/** Returns the message of a CommandError, and throws any other error again. */
+function reasonOf(error: unknown): string {
+  if (error instanceof CommandError) return error.message;
+  throw error;
+}
+
+async function withPrefix<Result>(prefix: string, task: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await task();
+  } catch (error) {
+    throw new CommandError(`${prefix}: ${reasonOf(error)}`);
+  }
+}
 
 /** Adds what another kustomization or file gave. Throws CommandError for what is there already. */
 function append(into: Resource[], added: readonly Resource[]): void {
@@ -50,14 +61,18 @@ function checked(value: unknown): JsonObject[] {
 const loadKustomization = async (process: Process, root: string): Promise<Kustomization> =>
   parseKustomization(process, root, isUrl(root) ? await downloadKustomization(process, root) : readKustomization(process, root));
 
-/** One build: what it reads with, and the directories it is in the middle of. */
-interface Build {
+/** One kustomization's place in the tree, and the resources that it works on. */
+interface Layer {
   readonly process: Process;
-  readonly visiting: readonly string[];
+  /** An absolute path or a URL. */
+  readonly directory: string;
+  /** The directories that include this one, from the top down. */
+  readonly ancestors: readonly string[];
+  readonly resources: Resource[];
 }
 
 /** The resources of a file. Throws CommandError; `malformed` where the file is there and is no YAML. */
-async function resourcesOfFile({ process }: Build, root: string, path: string): Promise<Resource[]> {
+async function resourcesOfFile(process: Process, root: string, path: string): Promise<Resource[]> {
   const url = fileUrl(root, path);
   const text = url ? await readUrl(process, url) : process.files.readText(rootFile(process, root, path));
   try {
@@ -69,95 +84,75 @@ async function resourcesOfFile({ process }: Build, root: string, path: string): 
   }
 }
 
-async function accumulateDirectory(build: Build, resources: Resource[], directory: string, isComponent: boolean): Promise<void> {
-  const { process, visiting } = build;
-  const visited = visiting.find((one) => one === directory || one.startsWith(`${directory === '/' ? '' : directory}/`));
-  if (visited !== undefined) throw new CommandError(`cycle detected: candidate root '${directory}' contains visited root '${visited}'`);
-  let kustomization: Kustomization;
+/** Follows a layer's reference to another directory. A component works on its parent's list of resources, and a base on a new one. */
+async function include(parent: Layer, directory: string, role: 'base' | 'component'): Promise<void> {
+  const { process } = parent;
+  const ancestors = [...parent.ancestors, parent.directory];
+  const inside = ancestors.find((ancestor) => (directory === '/' ? ancestor.startsWith('/') : `${ancestor}/`.startsWith(`${directory}/`)));
+  if (inside) throw new CommandError(`cycle detected: candidate root '${directory}' contains visited root '${inside}'`);
+
+  const where = `path '${directory}'`;
+  const kustomization = await withPrefix(`couldn't make target for ${where}`, () => loadKustomization(process, directory));
+  const kind = kustomization.kind || 'Kustomization';
+  const isBase = role === 'base';
+  if (isBase === (kind === 'Component'))
+    throw new CommandError(
+      isBase ? `expected kind != 'Component' for ${where}` : `expected kind 'Component' for ${where} but got '${kind}'`,
+    );
+
+  const resources = isBase ? [] : parent.resources;
+  await withPrefix(`recursed accumulation of ${where}`, () => applyFields({ process, directory, ancestors, resources }, kustomization));
+  if (isBase) await withPrefix(`recursed merging from ${where}`, () => append(parent.resources, resources));
+}
+
+/** Adds an entry of `resources`. If a local entry works neither as a file nor as a base, the error has both reasons. */
+async function addResource(layer: Layer, entry: string): Promise<void> {
+  const { process, directory } = layer;
+  const url = directoryUrl(directory, entry);
+  if (url) return include(layer, url, 'base');
   try {
-    kustomization = await loadKustomization(process, directory);
+    append(layer.resources, await resourcesOfFile(process, directory, entry));
   } catch (error) {
-    throw withPrefix(`couldn't make target for path '${directory}'`, error);
-  }
-  const kind = kustomization.kind ?? 'Kustomization';
-  if (isComponent && kind !== 'Component') throw new CommandError(`expected kind 'Component' for path '${directory}' but got '${kind}'`);
-  if (!isComponent && kind === 'Component') throw new CommandError(`expected kind != 'Component' for path '${directory}'`);
-  const inner: Build = { process, visiting: [...visiting, directory] };
-  try {
-    // A component works on what its parent has so far; a base stands on its own.
-    if (isComponent) return await accumulate(inner, directory, kustomization, resources);
-  } catch (error) {
-    throw withPrefix(`recursed accumulation of path '${directory}'`, error);
-  }
-  const own: Resource[] = [];
-  try {
-    await accumulate(inner, directory, kustomization, own);
-  } catch (error) {
-    throw withPrefix(`recursed accumulation of path '${directory}'`, error);
-  }
-  try {
-    append(resources, own);
-  } catch (error) {
-    throw withPrefix(`recursed merging from path '${directory}'`, error);
+    const reason = reasonOf(error);
+    const asFile = `accumulating resources from '${entry}': ${reason}`;
+    if (isUrl(entry) || isUrl(directory) || reason.startsWith('MalformedYAMLError')) throw new CommandError(asFile);
+    await withPrefix(`accumulation err='${asFile}'`, () => {
+      refuseOtherRepository(entry);
+      return include(layer, rootDirectory(process, directory, resolvePath(directory, entry)), 'base');
+    });
   }
 }
 
-async function accumulateResource(build: Build, root: string, path: string, resources: Resource[]): Promise<void> {
-  const remote = directoryUrl(root, path);
-  if (remote) return accumulateDirectory(build, resources, remote, false);
-  let refusal: CommandError;
-  try {
-    return append(resources, await resourcesOfFile(build, root, path));
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    refusal = new CommandError(`accumulating resources from '${path}': ${error.message}`);
-    if (error.message.startsWith('MalformedYAMLError') || isUrl(root) || isUrl(path)) throw refusal;
-  }
-  try {
-    const absolute = resolvePath(root, path);
-    refuseOtherRepository(path);
-    await accumulateDirectory(build, resources, rootDirectory(build.process, root, absolute), false);
-  } catch (error) {
-    throw withPrefix(`accumulation err='${refusal.message}'`, error);
-  }
+function locateComponent({ process, directory }: Layer, entry: string): string {
+  const url = directoryUrl(directory, entry);
+  if (url) return url;
+  refuseOtherRepository(entry);
+  const path = resolvePath(directory, entry);
+  if (!isUrl(directory) && process.files.stat(path)) return path;
+  const reason = `must build at directory: not a valid directory: ${missingText(process, path, path)}`;
+  throw new CommandError(`accumulating components: loader.New "${reason}"`);
 }
 
-/** Runs a kustomization over `resources`. */
-async function accumulate(build: Build, root: string, kustomization: Kustomization, resources: Resource[]): Promise<void> {
-  const { process } = build;
-  for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])]) {
-    try {
-      await accumulateResource(build, root, path, resources);
-    } catch (error) {
-      throw withPrefix('accumulating resources', error);
-    }
-  }
-  const files = await withDownloads(process, root, kustomization);
-  runGenerators(process, files, kustomization, resources);
-  for (const path of kustomization.components ?? []) {
-    const remote = directoryUrl(root, path);
-    if (!remote) refuseOtherRepository(path);
-    const absolute = remote ?? resolvePath(root, path);
-    if (!remote && (isUrl(root) || !process.files.stat(absolute)))
-      throw new CommandError(
-        `accumulating components: loader.New "must build at directory: not a valid directory: ${missingText(process, absolute, absolute)}"`,
-      );
-    try {
-      await accumulateDirectory(build, resources, absolute, true);
-    } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      throw new CommandError(`accumulating components: accumulateDirectory: ${JSON.stringify(error.message)}`);
-    }
-  }
-  await runPatches(process, files, kustomization, resources);
+/** Applies a kustomization to its layer's resources. The order matters: for example, `patches` see names without their prefix. */
+async function applyFields(layer: Layer, kustomization: Kustomization): Promise<void> {
+  const { process, resources } = layer;
+  for (const entry of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])
+    await withPrefix('accumulating resources', () => addResource(layer, entry));
+  const root = await withDownloads(process, layer.directory, kustomization);
+  runGenerators(process, root, kustomization, resources);
+  for (const entry of kustomization.components ?? [])
+    await include(layer, locateComponent(layer, entry), 'component').catch((error: unknown) => {
+      throw new CommandError(`accumulating components: accumulateDirectory: ${JSON.stringify(reasonOf(error))}`);
+    });
+  await runPatches(process, root, kustomization, resources);
   setNamespace(resources, kustomization.namespace);
   affixNames(resources, kustomization);
   setLabels(resources, kustomization);
   setAnnotations(resources, kustomization);
-  await runJsonPatches(process, files, kustomization, resources);
+  await runJsonPatches(process, root, kustomization, resources);
   setReplicas(resources, kustomization);
   setImages(resources, kustomization);
-  await runReplacements(process, files, kustomization, resources);
+  await runReplacements(process, root, kustomization, resources);
 }
 
 const LOCAL = 'config.kubernetes.io/local-config';
@@ -172,7 +167,7 @@ export async function buildKustomization(process: Process, path: string): Promis
   const root = remote ?? rootDirectory(process, process.cwd, path);
   const kustomization = await loadKustomization(process, root);
   const resources: Resource[] = [];
-  await accumulate({ process, visiting: [root] }, root, kustomization, resources);
+  await applyFields({ process, directory: root, ancestors: [], resources }, kustomization);
   for (const resource of resources) {
     if (!resource.needsHash) continue;
     rememberIdentity(resource);
