@@ -8,7 +8,7 @@ const mapCharacters = (text: string, map: (char: string) => string): string =>
 const upper = (text: string): string => mapCharacters(text, (part) => part.toUpperCase());
 const lower = (text: string): string => mapCharacters(text, (part) => part.toLowerCase());
 
-/** Digits belong to the word before them, unless lowercase letters follow: `Bld4Floor` has two words, and so has `HTTP2xx`. */
+/** Digits belong to the word before them, unless lowercase letters follow: `Web7Zone` has two words, and so has `GPU8gb`. */
 const WORD = /(?:\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll}))(?:\d+(?![\p{Ll}\d]))?|\d[\p{Ll}\d]*|\p{S}+/gu;
 
 const connected = (text: string, connector: string): string =>
@@ -22,32 +22,36 @@ const pascalCase = (text: string): string =>
     return (kept ?? '') + upper(first) + lower(others.join(''));
   });
 
-/** Shortens a text to `width` bytes with ellipses, and keeps the byte at `offset` visible. */
-function abbreviate(text: string, offset: number, width: number): string {
-  const length = byteCount(text);
-  if (length <= width) return text;
-  const from = Math.min(offset, length - (width - 3));
-  if (from <= 4) return `${sliceBytes(text, 0, width - 3)}...`;
-  return `...${from + width - 3 < length ? abbreviate(sliceBytes(text, from), 0, width - 3) : sliceBytes(text, from)}`;
+/** Takes `width` bytes from around `offset`, and overwrites each end that was cut with three dots. */
+function excerpt(offset: number, width: number, text: string): string {
+  const excess = byteCount(text) - width;
+  if (excess <= 0 || width < (offset > 0 ? 7 : 4)) return text;
+  const wanted = Math.min(offset - 3, excess);
+  const start = wanted > 1 ? wanted : 0;
+  const [before, after] = [start > 0 ? '...' : '', start < excess ? '...' : ''];
+  return before + sliceBytes(text, start + before.length, start + width - after.length) + after;
 }
 
-function wrap(text: string, columns: number, lineBreak: string, breaksWords: boolean): string {
-  const width = Math.max(columns, 1);
+/** Breaks a text at spaces. The last line keeps as many of its leading spaces as fit. */
+function splitLines(text: string, width: number, longWords: 'keep' | 'cut'): string[] {
+  const fitsFrom = text.length - width;
+  if (fitsFrom <= 0) return [text];
+  // A line is the longest stretch that fits and ends before a space, or else a long word.
+  const line = new RegExp(`([^ ].{0,${width - 1}}(?= )|[^ ]{1,${longWords === 'cut' ? width : ''}}) ?`, 'gs');
   const lines: string[] = [];
-  let at = 0;
-  while (text.length - at > width) {
-    if (text[at] === ' ') {
-      at++;
-      continue;
-    }
-    const last = text.slice(at, at + width + 1).lastIndexOf(' ');
-    const end = last >= 0 ? at + last : breaksWords ? at + width : text.indexOf(' ', at + width);
-    if (end < 0) break;
-    lines.push(text.slice(at, end));
-    at = last < 0 && breaksWords ? end : end + 1;
+  let end = 0;
+  for (const match of text.matchAll(line)) {
+    if (match.index >= fitsFrom) break;
+    lines.push(match[1]!);
+    end = match.index + match[0].length;
   }
-  checkStringLength(lines.length * lineBreak.length);
-  return [...lines, text.slice(at)].join(lineBreak);
+  if (end < text.length || text.endsWith(' ')) lines.push(text.slice(Math.max(end, fitsFrom)));
+  return lines;
+}
+
+function joinLines(lines: readonly string[], separator: string): string {
+  checkStringLength((lines.length - 1) * separator.length);
+  return lines.join(separator);
 }
 
 export const CASE_FUNCTIONS: GoFunctions = {
@@ -60,10 +64,10 @@ export const CASE_FUNCTIONS: GoFunctions = {
   kebabcase: ofString((text) => connected(text, '-')),
   camelcase: ofString(pascalCase),
   initials: ofString((text) => (text.match(/(?<!\S)\S/gu) ?? []).join('')),
-  abbrev: goFunction(['int', 'string'], (width, text) => (width < 4 ? text : abbreviate(text, 0, width))),
-  abbrevboth: goFunction(['int', 'int', 'string'], (offset, width, text) =>
-    width < (offset > 0 ? 7 : 4) ? text : abbreviate(text, offset, width),
+  abbrev: goFunction(['int', 'string'], (width, text) => excerpt(0, width, text)),
+  abbrevboth: goFunction(['int', 'int', 'string'], excerpt),
+  wrap: goFunction(['int', 'string'], (width, text) => joinLines(splitLines(text, Math.max(1, width), 'keep'), '\n')),
+  wrapWith: goFunction(['int', 'string', 'string'], (width, separator, text) =>
+    joinLines(splitLines(text, Math.max(1, width), 'cut'), separator || '\n'),
   ),
-  wrap: goFunction(['int', 'string'], (width, text) => wrap(text, width, '\n', false)),
-  wrapWith: goFunction(['int', 'string', 'string'], (width, lineBreak, text) => wrap(text, width, lineBreak || '\n', true)),
 };
