@@ -1,4 +1,4 @@
-/** Runs a release's hooks for one event, in the order of their weights and with their delete policies (pkg/action/hooks.go). */
+/** Runs a release's hooks for one event, in the order of their weights and with their delete policies. */
 import type { Pod } from '#api';
 import type { Session } from '#kubectl';
 import type { Hook, HookEvent } from '../chart/manifests.ts';
@@ -11,8 +11,6 @@ import { waitForHook, waitUntilDeleted } from '../kube/wait.ts';
 import type { Release } from './record.ts';
 import { recordRevision } from './storage.ts';
 import { storedTime } from './time.ts';
-
-type Outcome = 'hook-succeeded' | 'hook-failed';
 
 /** The options that every operation with hooks has. */
 export interface HookOptions {
@@ -34,73 +32,104 @@ export async function readLogs(session: Session, namespace: string, pod: string,
   return (await session.send({ method: 'GET', path, query: { container }, accept: 'application/json, */*' })).text();
 }
 
-/** Deleting a CustomResourceDefinition would delete all of its objects too, so no policy does that. */
-async function deleteByPolicy(session: Session, hook: Hook, policy: Outcome | 'before-hook-creation', timeoutMs: number): Promise<void> {
-  if (hook.kind === 'CustomResourceDefinition' || !hook.delete_policies?.includes(policy)) return;
-  const context = `unable to build kubernetes object for deleting hook ${hook.path}`;
-  const resources = await withContext(context, () => buildResources(session, hook.manifest));
-  const messages = await deleteResources(session, resources);
-  if (messages.length > 0) throw new HelmError(messages.join('; '));
-  await waitUntilDeleted(session, resources, timeoutMs);
-}
+type Policy = 'before-hook-creation' | 'hook-succeeded' | 'hook-failed';
 
-async function printLogsByPolicy(session: Session, hook: Hook, resources: readonly Resource[], policy: Outcome): Promise<void> {
-  if (!hook.output_log_policies?.includes(policy) || (hook.kind !== 'Job' && hook.kind !== 'Pod')) return;
-  for (const { name, namespace = session.namespace } of resources.map(({ object }) => object.metadata)) {
-    const query = hook.kind === 'Job' ? { labelSelector: `job-name=${name}` } : { fieldSelector: `metadata.name=${name}` };
+/** One hook's objects, from their creation to their deletion. It keeps the hook's entry in the release up to date. */
+class HookRun {
+  private created: readonly Resource[] = [];
+
+  constructor(
+    private readonly session: Session,
+    private readonly release: Release,
+    private hook: Hook,
+    private readonly timeoutMs: number,
+  ) {}
+
+  async start(event: HookEvent): Promise<void> {
+    const { session, hook } = this;
+    if (!hook.delete_policies?.length) this.record({ delete_policies: ['before-hook-creation'] });
+    await this.deleteOn('before-hook-creation');
+    const resources = await this.build(event);
+    this.record({ last_run: { started_at: storedTime(session.nowMs()), completed_at: '', phase: 'Running' } });
+    await recordRevision(session, this.release);
+    this.created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () => createResources(session, resources)).catch(
+      (error: unknown) => this.fail(error),
+    );
+  }
+
+  finished(): Promise<void> {
+    return waitForHook(this.session, this.created, this.timeoutMs).then(
+      () => this.end('Succeeded'),
+      (error: unknown) => this.fail(error),
+    );
+  }
+
+  async printLogsOn(policy: Policy): Promise<void> {
+    const { session } = this;
+    const { kind, name, output_log_policies: policies } = this.hook;
+    if (!policies?.includes(policy) || (kind !== 'Job' && kind !== 'Pod')) return;
+    const namespace = this.created[0]?.object.metadata.namespace ?? session.namespace;
+    const query = kind === 'Job' ? { labelSelector: `job-name=${name}` } : { fieldSelector: `metadata.name=${name}` };
     const { items } = await session.json<{ items: Pod[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/pods`, query });
-    for (const { metadata, spec } of items) {
-      for (const container of spec?.containers ?? []) await session.err(await readLogs(session, namespace, metadata.name, container.name));
-    }
+    for (const { metadata, spec } of items)
+      for (const container of spec!.containers) await session.err(await readLogs(session, namespace, metadata.name, container.name));
+  }
+
+  async deleteOn(policy: Policy): Promise<void> {
+    // A definition would take the user's custom resources with it.
+    if (!this.hook.delete_policies?.includes(policy) || this.hook.kind === 'CustomResourceDefinition') return;
+    const resources = await this.build('deleting');
+    const messages = await deleteResources(this.session, resources);
+    if (messages.length > 0) throw new HelmError(messages.join('; '));
+    await waitUntilDeleted(this.session, resources, this.timeoutMs);
+  }
+
+  private build(purpose: HookEvent | 'deleting'): Promise<Resource[]> {
+    const { path, manifest } = this.hook;
+    return withContext(`unable to build kubernetes object for ${purpose} hook ${path}`, () => buildResources(this.session, manifest));
+  }
+
+  /** Copies the hook and its list, because another revision may share them. */
+  private record(fields: Partial<Hook>): void {
+    const at = this.release.hooks.indexOf(this.hook);
+    this.hook = { ...this.hook, ...fields };
+    this.release.hooks = this.release.hooks.with(at, this.hook);
+  }
+
+  private end(phase: 'Succeeded' | 'Failed'): void {
+    this.record({ last_run: { ...this.hook.last_run, completed_at: storedTime(this.session.nowMs()), phase } });
+  }
+
+  private fail(error: unknown): never {
+    this.end('Failed');
+    throw error;
   }
 }
 
-/** A failure here mustn't hide the hook's own result, so it's only printed. */
-const reportOnly = (session: Session, context: string, task: Promise<void>): Promise<void> =>
-  task.catch((error: unknown) => (error instanceof AbortError ? Promise.reject(error) : session.err(`${context}: ${messageOf(error)}\n`)));
-
-/** Runs one hook after another, and stops at the first that fails. Each hook's run is noted in the release. */
+/** Runs an event's hooks one at a time until one fails. `release.hooks` has their results afterward, even if it rejects. */
 export async function runHooks(session: Session, release: Release, event: HookEvent, options: HookOptions): Promise<void> {
   const { skipsHooks, timeoutMs, isSelected = () => true } = options;
   if (skipsHooks) return;
-  const now = (): string => storedTime(session.nowMs());
-  const succeeded: { hook: Hook; created: readonly Resource[] }[] = [];
-  for (let hook of hooksFor(release, event).filter(isSelected)) {
-    const index = release.hooks.indexOf(hook);
-    const change = (fields: Partial<Hook>): void => {
-      hook = { ...hook, ...fields };
-      release.hooks = release.hooks.with(index, hook);
-    };
-    const finish = (phase: 'Succeeded' | 'Failed'): void => change({ last_run: { ...hook.last_run, completed_at: now(), phase } });
-
-    if (!hook.delete_policies?.length) change({ delete_policies: ['before-hook-creation'] });
-    await deleteByPolicy(session, hook, 'before-hook-creation', timeoutMs);
-    const context = `unable to build kubernetes object for ${event} hook ${hook.path}`;
-    const resources = await withContext(context, () => buildResources(session, hook.manifest));
-    change({ last_run: { started_at: now(), completed_at: '', phase: 'Running' } });
-    await recordRevision(session, release);
-
-    let created: readonly Resource[] | undefined;
+  const warn = (context: string) => async (error: unknown) => {
+    if (error instanceof AbortError) throw error;
+    await session.err(`${context}: ${messageOf(error)}\n`);
+  };
+  const succeeded: HookRun[] = [];
+  for (const hook of hooksFor(release, event).filter(isSelected)) {
+    const run = new HookRun(session, release, hook, timeoutMs);
+    await run.start(event);
     try {
-      created = await withContext(`warning: Hook ${event} ${hook.path} failed`, () => createResources(session, resources));
-      await waitForHook(session, created, timeoutMs);
+      await run.finished();
+      succeeded.push(run);
     } catch (error) {
-      finish('Failed');
-      if (!created) throw error;
-      await reportOnly(session, 'error outputting logs for hook failure', printLogsByPolicy(session, hook, created, 'hook-failed'));
-      await reportOnly(
-        session,
-        'error deleting the hook resource on hook failure',
-        deleteByPolicy(session, hook, 'hook-failed', timeoutMs),
-      );
-      for (const earlier of succeeded) await deleteByPolicy(session, earlier.hook, 'hook-succeeded', timeoutMs);
+      await run.printLogsOn('hook-failed').catch(warn('error outputting logs for hook failure'));
+      await run.deleteOn('hook-failed').catch(warn('error deleting the hook resource on hook failure'));
+      for (const earlier of succeeded) await earlier.deleteOn('hook-succeeded');
       throw error;
     }
-    finish('Succeeded');
-    succeeded.push({ hook, created });
   }
-  for (const { hook, created } of succeeded.reverse()) {
-    await reportOnly(session, 'error outputting logs for hook', printLogsByPolicy(session, hook, created, 'hook-succeeded'));
-    await deleteByPolicy(session, hook, 'hook-succeeded', timeoutMs);
+  for (const run of succeeded.reverse()) {
+    await run.printLogsOn('hook-succeeded').catch(warn('error outputting logs for hook'));
+    await run.deleteOn('hook-succeeded');
   }
 }
