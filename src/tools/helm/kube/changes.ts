@@ -1,4 +1,4 @@
-/** Creates, patches and deletes a release's objects (pkg/kube/client.go). Unlike Helm, it sends one request at a time. */
+/** Creates, patches and deletes a release's objects. Unlike Helm, it sends one request at a time. */
 import { fieldSchemaOf, kindOf } from '#api';
 import {
   createMergePatch,
@@ -64,41 +64,48 @@ export async function deleteResources(
   return messages;
 }
 
-function createPatch(original: KubeObject, target: KubeObject, live: KubeObject, isThreeWay = false): { patch: unknown; type: string } {
-  const kind = kindOf(target.apiVersion, target.kind);
-  if (!kind) {
-    const patch = isThreeWay ? createThreeWayMergePatch(original, target, live) : createMergePatch(original, target);
-    return { patch, type: PATCH_TYPES.merge };
+/** The three versions of an object that exists: in the old manifest, in the new one, and in the cluster. */
+type Versions = readonly [original: KubeObject, target: KubeObject, live: KubeObject];
+
+/** A request that changes an object, with the words that go in front of its error. */
+interface Edit {
+  readonly method: 'PUT' | 'PATCH';
+  readonly body: unknown;
+  readonly contentType?: string;
+  readonly context: string;
+}
+
+function planEdit(versions: Versions, { isForced, isThreeWay }: UpdateOptions): Edit {
+  const [original, target, live] = versions;
+  if (isForced) {
+    const metadata = { ...target.metadata, resourceVersion: target.metadata.resourceVersion || live.metadata.resourceVersion };
+    return { method: 'PUT', body: { ...target, metadata }, context: 'failed to replace object' };
   }
+  const context = `cannot patch "${target.metadata.name}" with kind ${target.kind}`;
+  const patch = (contentType: string, body: unknown): Edit => ({ method: 'PATCH', body, contentType, context });
+  const kind = kindOf(target.apiVersion, target.kind);
+  if (!kind) return patch(PATCH_TYPES.merge, isThreeWay ? createThreeWayMergePatch(...versions) : createMergePatch(original, target));
   try {
-    const versions = [original, target, live] as unknown as [JsonObject, JsonObject, JsonObject];
-    return { patch: createThreeWayStrategicPatch(...versions, fieldSchemaOf(kind)), type: PATCH_TYPES.strategic };
+    const documents = versions as unknown as [JsonObject, JsonObject, JsonObject];
+    return patch(PATCH_TYPES.strategic, createThreeWayStrategicPatch(...documents, fieldSchemaOf(kind)));
   } catch (error) {
     throw new HelmError(`failed to create patch: ${errorMessage(error)}`, { cause: error });
   }
 }
 
-async function updateResource(
-  session: Session,
-  original: Resource,
-  target: Resource,
-  live: KubeObject,
-  options: UpdateOptions,
-): Promise<void> {
-  const { object } = target;
-  if (options.isForced) {
-    const body = { ...object, metadata: { resourceVersion: live.metadata.resourceVersion, ...object.metadata } };
-    await withContext('failed to replace object', () => write(session, 'PUT', objectPath(target), body));
-    return;
+/** Returns the message of a failure in a list, as `deleteResources` does. */
+async function editResource(session: Session, path: string, versions: Versions, options: UpdateOptions): Promise<string[]> {
+  try {
+    const { method, body, contentType, context } = planEdit(versions, options);
+    if (!deepEqual(body, {})) await withContext(context, () => write(session, method, path, body, contentType));
+    return [];
+  } catch (error) {
+    return [messageOf(error)];
   }
-  const { patch, type } = createPatch(original.object, object, live, options.isThreeWay);
-  if (deepEqual(patch, {})) return;
-  const context = `cannot patch "${object.metadata.name}" with kind ${object.kind}`;
-  await withContext(context, () => write(session, 'PATCH', objectPath(target), patch, type));
 }
 
-/** An object that can't be deleted doesn't fail the update. Helm only logs that with --debug, while the lab always warns. */
-async function prune(session: Session, resource: Resource): Promise<void> {
+/** Deletes an object that the release no longer has, unless it's marked to be kept. A failure is only a warning. */
+async function pruneResource(session: Session, resource: Resource): Promise<void> {
   const messages = await getLive(session, resource).then(
     (live) => (live && live.metadata.annotations?.[RESOURCE_POLICY] !== 'keep' ? deleteResources(session, [resource]) : []),
     (error: unknown) => [messageOf(error)],
@@ -106,27 +113,26 @@ async function prune(session: Session, resource: Resource): Promise<void> {
   for (const message of messages) await session.err(`WARNING: failed to delete "${resource.object.metadata.name}": ${message}\n`);
 }
 
-/** Moves the cluster from one manifest to another: it creates what's missing, patches what exists, and deletes what was removed. */
+/** Moves the cluster from one manifest to another. A rejected edit doesn't stop the others, but then nothing is deleted. Throws HelmError. */
 export async function updateResources(
   session: Session,
   originals: readonly Resource[],
   targets: readonly Resource[],
   options: UpdateOptions,
 ): Promise<void> {
-  const originalByKey = new Map(originals.map((resource) => [resourceKey(resource), resource]));
-  const messages: string[] = [];
+  const owned = new Map(originals.map((resource) => [resourceKey(resource), resource.object]));
+  const rejections: string[] = [];
   for (const target of targets) {
+    const original = owned.get(resourceKey(target));
     const live = await withContext('could not get information about the resource', () => getLive(session, target));
-    if (!live) {
+    if (live && original) rejections.push(...(await editResource(session, objectPath(target), [original, target.object, live], options)));
+    else if (live) throw new HelmError(`no ${target.api.kind} with the name "${target.object.metadata.name}" found`);
+    else {
       options.created?.push(target);
       await withContext('failed to create resource', () => createResource(session, target));
-      continue;
     }
-    const original = originalByKey.get(resourceKey(target));
-    if (!original) throw new HelmError(`no ${target.api.kind} with the name "${target.object.metadata.name}" found`);
-    await updateResource(session, original, target, live, options).catch((error: unknown) => messages.push(messageOf(error)));
   }
-  if (messages.length > 0) throw new HelmError(messages.join(' && '));
-  const kept = new Set(targets.map(resourceKey));
-  for (const original of originals) if (!kept.has(resourceKey(original))) await prune(session, original);
+  if (rejections.length > 0) throw new HelmError(rejections.join(' && '));
+  const wanted = new Set(targets.map(resourceKey));
+  for (const resource of originals) if (!wanted.has(resourceKey(resource))) await pruneResource(session, resource);
 }
