@@ -1,4 +1,4 @@
-/** Applies `dependencies` in Chart.yaml: aliases, tags, conditions and import-values, as Helm's `chartutil/dependencies.go` does. */
+/** Applies `dependencies` in Chart.yaml: aliases, tags, conditions and import-values. */
 import { quoteGo } from '#stdlib';
 import { satisfies } from '../engine/semver.ts';
 import { coalesceValues, mergeDefaults, mergeTables } from '../values/coalesce.ts';
@@ -6,84 +6,105 @@ import { formatValue, getKey, isTable, tableAt } from '../values/tables.ts';
 import type { Chart, Dependency, Values } from './chart.ts';
 import type { Warn } from './warnings.ts';
 
-const provides = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
-  metadata.name === name && version !== undefined && satisfies(metadata.version, version);
+/** An item of `import-values`, with the start of its warning. Both paths are dotted, and the parent `.` is the top. */
+interface Import {
+  readonly child: string;
+  readonly parent: string;
+  readonly warning: string;
+}
 
-/** A subchart is enabled if any of its tags is true, or if none is false. */
-function isEnabledByTags({ name, tags = [] }: Dependency, values: Values, warn: Warn): boolean {
-  const table = values['tags'];
-  if (!isTable(table)) return true;
-  const settings = tags.map((tag) => {
-    const setting = getKey(table, tag);
-    if (setting !== undefined && typeof setting !== 'boolean')
-      warn(`dependencies.go:95: Warning: Tag '${tag}' for chart ${name} returned non-bool value`);
-    return setting;
+const installedName = ({ alias, name }: Dependency): string => alias || name;
+const fits = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
+  metadata.name === name && !!version && satisfies(metadata.version, version);
+
+function valueAt(values: Values, keys: readonly string[]): unknown {
+  return keys.reduce<unknown>((value, key) => (isTable(value) ? getKey(value, key) : undefined), values);
+}
+
+/** Returns the subcharts that no entry mentions, and then one for each entry, under its alias. */
+function namedSubcharts(subcharts: readonly Chart[], entries: readonly Dependency[]): Chart[] {
+  const listed = entries.flatMap((entry) => {
+    const found = subcharts.find((subchart) => fits(subchart, entry));
+    return found ? [{ ...found, metadata: { ...found.metadata, name: installedName(entry) } }] : [];
   });
-  return settings.includes(true) || !settings.includes(false);
+  return [...subcharts.filter((subchart) => !entries.some((entry) => fits(subchart, entry))), ...listed];
 }
 
-/** Returns the first boolean that a path of the condition leads to. */
-function conditionValue({ name, condition = '' }: Dependency, values: Values, prefix: string, warn: Warn): boolean | undefined {
-  for (const path of condition.trim().split(',').filter(Boolean)) {
-    const keys = (prefix + path).split('.');
-    const table = tableAt(values, keys.slice(0, -1));
-    const value = isTable(table) ? getKey(table, keys.at(-1)!) : undefined;
-    if (typeof value === 'boolean') return value;
-    if (value !== undefined && !isTable(value))
-      warn(`dependencies.go:64: Warning: Condition path '${path}' for chart ${name} returned non-bool value`);
-  }
-  return undefined;
+/** Returns the names of the entries that the values switch off. `section` is where the conditions' paths start. */
+function switchedOff(entries: readonly Dependency[], values: Values, section: string, warn: Warn): Set<string> {
+  const asSwitch = (value: unknown, source: string, entry: Dependency): boolean | undefined => {
+    if (value === undefined || typeof value === 'boolean') return value;
+    warn(`${source} for chart ${installedName(entry)} returned non-bool value`);
+    return undefined;
+  };
+  const tagsOf = (entry: Dependency): (boolean | undefined)[] =>
+    (entry.tags ?? []).map((tag) => asSwitch(valueAt(values, ['tags', tag]), `dependencies.go:95: Warning: Tag '${tag}'`, entry));
+  const conditionAt = (path: string, entry: Dependency): boolean | undefined => {
+    const value = valueAt(values, (section + path).split('.'));
+    return isTable(value) ? undefined : asSwitch(value, `dependencies.go:64: Warning: Condition path '${path}'`, entry);
+  };
+  const byTags = entries.map(tagsOf).map((tags) => tags.includes(true) || !tags.includes(false));
+  const off = entries.filter((entry, at) => {
+    let isOn: boolean | undefined;
+    for (const path of entry.condition?.trim().match(/[^,]+/g) ?? []) isOn ??= conditionAt(path, entry);
+    return !(isOn ?? byTags[at]);
+  });
+  return new Set(off.map(installedName));
 }
 
-/** Gives subcharts their aliases and removes the disabled ones. `prefix` leads from the top of `values` to this chart's section. */
-function selectSubcharts(chart: Chart, values: Values, prefix: string, warn: Warn): Chart {
-  const { dependencies: declared, ...metadata } = chart.metadata;
-  if (!declared) return chart;
-  const subcharts = chart.dependencies.filter((subchart) => !declared.some((dependency) => provides(subchart, dependency)));
-  for (const dependency of declared) {
-    const found = chart.dependencies.find((subchart) => provides(subchart, dependency));
-    if (found) subcharts.push({ ...found, metadata: { ...found.metadata, name: dependency.alias ?? dependency.name } });
-  }
-  const coalesced = coalesceValues({ ...chart, dependencies: subcharts }, values, warn);
-  const renamed = declared.map((dependency) => ({ ...dependency, name: dependency.alias ?? dependency.name, enabled: true }));
-  const disabled = new Set<string>();
-  const byTags = renamed.map((dependency) => isEnabledByTags(dependency, coalesced, warn));
-  for (const [index, dependency] of renamed.entries())
-    if (!(conditionValue(dependency, coalesced, prefix, warn) ?? byTags[index])) disabled.add(dependency.name);
-  const enabled = renamed.filter(({ name }) => !disabled.has(name));
+/** Returns the tree of the charts that are switched on. Each level adds its defaults to the values that the levels below it see. */
+function selectCharts(chart: Chart, inherited: Values, section: string, warn: Warn): Chart {
+  const { dependencies: entries, ...bare } = chart.metadata;
+  if (!entries) return chart;
+  const subcharts = namedSubcharts(chart.dependencies, entries);
+  const values = coalesceValues({ ...chart, dependencies: subcharts }, inherited, warn);
+  const off = switchedOff(entries, values, section, warn);
+  const kept = entries.map((entry) => ({ ...entry, name: installedName(entry), enabled: true })).filter(({ name }) => !off.has(name));
   return {
     ...chart,
-    metadata: enabled.length > 0 ? { ...chart.metadata, dependencies: enabled } : metadata,
+    metadata: kept.length > 0 ? { ...chart.metadata, dependencies: kept } : bare,
     dependencies: subcharts
-      .filter((subchart) => !disabled.has(subchart.metadata.name))
-      .map((subchart) => selectSubcharts(subchart, coalesced, `${prefix}${subchart.metadata.name}.`, warn)),
+      .filter(({ metadata }) => !off.has(metadata.name))
+      .map((subchart) => selectCharts(subchart, values, `${section}${subchart.metadata.name}.`, warn)),
   };
 }
 
-/** Copies what subcharts export into their parent's defaults, from the innermost chart outward. The parent's own defaults win. */
-function importValues(given: Chart, warn: Warn): Chart {
-  const chart = { ...given, dependencies: given.dependencies.map((subchart) => importValues(subchart, warn)) };
-  if (!chart.metadata.dependencies) return chart;
+function importsOf(entry: Dependency): Import[] {
+  const missing = 'Warning: ImportValues missing table';
+  return (entry['import-values'] ?? []).flatMap((item) => {
+    if (typeof item === 'string') return { child: `exports.${item}`, parent: '.', warning: `dependencies.go:287: ${missing}` };
+    if (!isTable(item)) return [];
+    const warning = `dependencies.go:270: ${missing} from chart ${entry.name}`;
+    return { child: formatValue(item['child']), parent: formatValue(item['parent']), warning };
+  });
+}
+
+/** A release records every import in its long form. */
+const withLongImports = (entry: Dependency): Dependency =>
+  entry['import-values'] ? { ...entry, 'import-values': importsOf(entry).map(({ child, parent }) => ({ child, parent })) } : entry;
+
+/** Returns what one import adds to the parent's values. */
+function importedValues(defaults: Values, subchart: string, { child, parent, warning }: Import, warn: Warn): Values {
+  const found = tableAt(defaults, `${subchart}.${child}`.split('.'));
+  if (typeof found !== 'string') return parent === '.' ? found : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), found);
+  warn(`${warning}: ${quoteGo(found)} is not a table`);
+  return {};
+}
+
+/** Fills in the imports from the bottom up, so that a value can rise through several charts. */
+function withImports(selected: Chart, warn: Warn): Chart {
+  const chart = { ...selected, dependencies: selected.dependencies.map((subchart) => withImports(subchart, warn)) };
+  const entries = chart.metadata.dependencies;
+  if (!entries) return chart;
   const defaults = mergeDefaults(chart, warn);
   let imported: Values = {};
-  const importOne = (name: string, entry: string | Values): Values => {
-    const isExport = typeof entry === 'string';
-    const [child, parent] = isExport ? [`exports.${entry}`, '.'] : [formatValue(entry['child']), formatValue(entry['parent'])];
-    const table = tableAt(defaults, `${name}.${child}`.split('.'));
-    if (isTable(table)) {
-      const placed = parent === '.' ? table : parent.split('.').reduceRight((inner: Values, key) => ({ [key]: inner }), table);
-      imported = mergeTables(imported, placed, warn);
-    } else if (isExport) warn(`dependencies.go:287: Warning: ImportValues missing table: ${quoteGo(table)} is not a table`);
-    else warn(`dependencies.go:270: Warning: ImportValues missing table from chart ${name}: ${quoteGo(table)} is not a table`);
-    return { child, parent };
-  };
-  const dependencies = chart.metadata.dependencies.map((dependency) => {
-    const entries = dependency['import-values']?.filter((entry) => typeof entry === 'string' || isTable(entry));
-    return entries ? { ...dependency, 'import-values': entries.map((entry) => importOne(dependency.name, entry)) } : dependency;
-  });
-  return { ...chart, metadata: { ...chart.metadata, dependencies }, values: mergeTables(defaults, imported, warn) };
+  for (const entry of entries)
+    for (const item of importsOf(entry)) imported = mergeTables(imported, importedValues(defaults, entry.name, item, warn), warn);
+  const metadata = { ...chart.metadata, dependencies: entries.map(withLongImports) };
+  return { ...chart, metadata, values: mergeTables(defaults, imported, warn) };
 }
 
-/** Returns the chart as it is installed with the user's values. Apply it only once to a chart. Throws HelmError. */
-export const resolveDependencies = (chart: Chart, config: Values, warn: Warn): Chart =>
-  importValues(selectSubcharts(chart, config, '', warn), warn);
+/** Returns the chart tree as it's installed with the user's values. It doesn't change its arguments. Throws HelmError. */
+export function resolveDependencies(chart: Chart, config: Values, warn: Warn): Chart {
+  return withImports(selectCharts(chart, config, '', warn), warn);
+}
