@@ -1,9 +1,11 @@
-/** The functions of jq that are not written in its own language. */
-import { pathsOf, results, run, step, type Builtin, type Item, type Scope } from './evaluate.ts';
+/** The table of jq's functions. */
+import { COLLECTION_FUNCTIONS, keysOf } from './collections.ts';
+import { operands, pathsOf, results, run, step, type Builtin, type Item, type Scope } from './evaluate.ts';
 import { changeAt, deletePaths, valueAt, type Path } from './paths.ts';
 import type { Filter } from './syntax.ts';
 import { bounded, compare, format, isFields, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
 import { regularFunctions } from './regular.ts';
+import { selected, SELECTION_FUNCTIONS } from './selection.ts';
 
 /** How deep recurse, repeat, while and until may go. */
 const RECURSION_MAX = 100_000;
@@ -32,12 +34,6 @@ function lengthOf(value: unknown): number {
   throw new JqError(`${shown(value)} has no length`);
 }
 
-function keysOf(value: unknown): unknown[] {
-  if (Array.isArray(value)) return value.map((_, at) => at);
-  if (isFields(value)) return Object.keys(value);
-  throw new JqError(`${shown(value)} has no keys`);
-}
-
 function listOf(value: unknown, what: string): unknown[] {
   if (!Array.isArray(value)) throw new JqError(`${shown(value)} cannot be ${what}, as it is not an array`);
   return value as unknown[];
@@ -63,6 +59,17 @@ function fromJson(value: unknown): unknown {
   }
 }
 
+function absolute(item: Item): Item[] {
+  const { value } = item;
+  if (['null', 'boolean'].includes(typeOf(value))) throw new JqError(`${shown(value)} cannot be negated`);
+  return [typeof value === 'number' && value < 0 ? { value: -value } : item];
+}
+
+const has = (value: unknown, key: unknown): boolean =>
+  Array.isArray(value)
+    ? typeof key === 'number' && key >= 0 && key < value.length
+    : isFields(value) && Object.hasOwn(value, String(key as string));
+
 function contains(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string') return a.includes(b);
   if (Array.isArray(a) && Array.isArray(b))
@@ -79,6 +86,7 @@ function flatten(value: unknown, depth: number): unknown[] {
 function indices(value: unknown, of: unknown): unknown {
   if (value === null) return null;
   if (typeof value === 'string' && typeof of === 'string') {
+    if (of === '') return [];
     const found: number[] = [];
     for (let at = value.indexOf(of); at >= 0; at = value.indexOf(of, at + 1)) found.push(at);
     return found;
@@ -103,6 +111,18 @@ function groups(value: unknown, filter: Filter, scope: Scope): unknown[][] {
   }
   return all.map(({ items }) => items);
 }
+
+/** Finds an array's least or greatest element. Of equal ones, the first is the least and the last is the greatest. */
+const extreme =
+  (end: 'least' | 'greatest'): Builtin =>
+  ({ value }, [filter], scope) => {
+    let best: { readonly element: unknown; readonly key: unknown } | undefined;
+    for (const element of listOf(value, 'sorted')) {
+      const key = filter ? [...results(filter, element, scope)] : element;
+      if (!best || (compare(key, best.key) < 0 ? 'least' : 'greatest') === end) best = { element, key };
+    }
+    return [{ value: best?.element ?? null }];
+  };
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
@@ -129,6 +149,8 @@ function strftime(value: unknown, layout: unknown): string {
   return stringOf(layout, 'strftime/1').replace(/%(.)/g, (all, letter: string) => parts[letter] ?? all);
 }
 
+const toDate = (value: unknown): string => strftime(value, '%Y-%m-%dT%H:%M:%SZ');
+
 function fromDate(value: unknown): number {
   const text = stringOf(value, 'fromdate');
   const ms = Date.parse(text);
@@ -136,18 +158,19 @@ function fromDate(value: unknown): number {
   return Math.floor(ms / 1000);
 }
 
+function* numbersBetween(start: number, end: number, stride: number, scope: Scope): Generator<Item> {
+  for (let at = start; stride > 0 ? at < end : at > end; at += stride) {
+    step(scope);
+    yield { value: at };
+  }
+}
+
 /** Numbers from, to, by: all combinations of what the arguments give, one after the other. */
 const range: Builtin = function* ({ value }, [first, second, third], scope) {
   const steps = third ? results(third, value, scope) : [1];
   for (const by of steps)
     for (const to of results(second!, value, scope))
-      for (const from of results(first!, value, scope)) {
-        const [start, end, stride] = [numberFrom(from), numberFrom(to), numberFrom(by)];
-        for (let at = start; stride > 0 ? at < end : at > end; at += stride) {
-          step(scope);
-          yield { value: at };
-        }
-      }
+      for (const from of results(first!, value, scope)) yield* numbersBetween(numberFrom(from), numberFrom(to), numberFrom(by), scope);
 };
 
 const first: Builtin = function* (item, [filter], scope) {
@@ -169,6 +192,13 @@ function* descend(item: Item, next: (item: Item) => Iterator<Item>): Generator<I
     }
   }
 }
+
+const repeat: Builtin = (item, [filter], scope) => descend(item, (from) => run(filter!, from, scope));
+
+const repeatWhile: Builtin = function* (item, [condition, filter], scope) {
+  const passing = (items: Iterable<Item>): Generator<Item> => selected(items, condition!, scope);
+  for (const start of passing([item])) yield* descend(start, (from) => passing(run(filter!, from, scope)));
+};
 
 const until: Builtin = function* (item, [condition, update], scope) {
   const isDone = ({ value }: Item): boolean => isTrue(results(condition!, value, scope).next().value);
@@ -211,20 +241,18 @@ const valueFunctions: readonly (readonly [string, (value: unknown) => unknown])[
   ['rtrim', (value) => stringOf(value, 'trim').trimEnd()],
   ['explode', (value) => [...stringOf(value, 'explode')].map((char) => char.codePointAt(0))],
   ['implode', (value) => String.fromCodePoint(...(value as number[]))],
+  ['ascii', (value) => String.fromCodePoint(value as number)],
   ['fromdate', fromDate],
   ['fromdateiso8601', fromDate],
-  ['todateiso8601', (value) => strftime(value, '%Y-%m-%dT%H:%M:%SZ')],
+  ['todate', toDate],
+  ['todateiso8601', toDate],
   ['debug', (value) => value],
 ];
 
 const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: never[]) => unknown])[] = [
-  [
-    'has/1',
-    (value, key: unknown) =>
-      Array.isArray(value)
-        ? typeof key === 'number' && key >= 0 && key < value.length
-        : isFields(value) && Object.hasOwn(value, String(key as string)),
-  ],
+  ['has/1', has],
+  ['in/1', (key, collection: unknown) => has(collection, key)],
+  ['inside/1', (part, whole: unknown) => contains(whole, part)],
   ['contains/1', contains],
   ['startswith/1', (value, text: unknown) => stringOf(value, 'startswith()').startsWith(stringOf(text, 'startswith()'))],
   ['endswith/1', (value, text: unknown) => stringOf(value, 'endswith()').endsWith(stringOf(text, 'endswith()'))],
@@ -248,6 +276,8 @@ const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: n
   ],
   ['flatten/1', (value, depth: unknown) => flatten(bounded(value), numberFrom(depth))],
   ['indices/1', indices],
+  ['index/1', (value, of: unknown) => valueAt(indices(value, of), 0)],
+  ['rindex/1', (value, of: unknown) => valueAt(indices(value, of), -1)],
   [
     'getpath/1',
     (value, path: Path) => path.reduce<unknown>((of, key) => (of === null || of === undefined ? null : valueAt(of, key)), value),
@@ -256,6 +286,7 @@ const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: n
   ['delpaths/1', deletePaths as (value: unknown, paths: Path[]) => unknown],
   ['pow/2', (_, base: number, exponent: number) => base ** exponent],
   ['strftime/1', strftime],
+  ['todate/1', strftime],
   ['splits/0', (value) => value],
 ];
 
@@ -267,6 +298,11 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     over(compute as (value: unknown, ...args: unknown[]) => unknown),
   ]),
   ...regularFunctions(over),
+  ...Object.entries(COLLECTION_FUNCTIONS),
+  ...Object.entries(SELECTION_FUNCTIONS),
+  ['debug/1', (item) => [item]],
+  ['ascii_only/0', (item) => [item]],
+  ['abs/0', absolute],
   ['empty/0', () => []],
   [
     'error/0',
@@ -274,11 +310,32 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       throw new JqError(value);
     },
   ],
+  [
+    'error/1',
+    (item, [messages], scope) => {
+      const [message] = operands(messages!, item, scope);
+      if (message) throw new JqError(message.value);
+      return [];
+    },
+  ],
   ['path/1', ({ value }, [filter], scope) => [...pathsOf(filter!, value, scope)].map((path) => ({ value: path }))],
   ['sort_by/1', ({ value }, [filter], scope) => [{ value: keyed(value, filter!, scope, 'sorted').map(({ item }) => item) }]],
   ['group_by/1', ({ value }, [filter], scope) => [{ value: groups(value, filter!, scope) }]],
-  ['recurse/1', (item, [filter], scope) => descend(item, (from) => run(filter!, from, scope))],
+  ['unique_by/1', ({ value }, [filter], scope) => [{ value: groups(value, filter!, scope).map(([element]) => element) }]],
+  ['min/0', extreme('least')],
+  ['min_by/1', extreme('least')],
+  ['max/0', extreme('greatest')],
+  ['max_by/1', extreme('greatest')],
+  ['recurse/1', repeat],
+  ['repeat/1', repeat],
+  ['while/2', repeatWhile],
   ['until/2', until],
+  [
+    'range/1',
+    function* (item, [ends], scope) {
+      for (const { value } of operands(ends!, item, scope)) yield* numbersBetween(0, numberFrom(value), 1, scope);
+    },
+  ],
   ['range/2', range],
   ['range/3', range],
   ['infinite/0', () => [{ value: Infinity }]],

@@ -68,7 +68,7 @@ const withClosure = (scope: Scope, signature: string, closure: Closure): Scope =
 });
 
 /** Runs a filter whose results need no paths. */
-const operands = (filter: Filter, item: Item, scope: Scope): Generator<Item> =>
+export const operands = (filter: Filter, item: Item, scope: Scope): Generator<Item> =>
   run(filter, item.path ? { value: item.value } : item, scope);
 
 /** All results of a filter on a value, without paths. */
@@ -96,7 +96,8 @@ function* iterate(item: Item): Generator<Item> {
   else throw new JqError(`Cannot iterate over ${value === null || value === undefined ? 'null' : shown(value)}`);
 }
 
-function* recurse(item: Item, scope: Scope): Generator<Item> {
+/** Yields an item and everything in it, parents first. */
+export function* recurse(item: Item, scope: Scope): Generator<Item> {
   step(scope);
   yield item;
   if (typeof item.value === 'object' && item.value !== null) for (const child of iterate(item)) yield* recurse(child, scope);
@@ -330,31 +331,6 @@ function* runNamed(filter: Filter, item: Item, scope: Scope): Generator<Item> {
   }
 }
 
-/** Functions that jq defines in its own language. */
-const PRELUDE = `
-def map(f): [.[] | f]; def select(f): if f then . else empty end; def recurse: recurse(.[]?);
-def values: select(. != null); def nulls: select(. == null); def strings: select(type == "string"); def numbers: select(type == "number");
-def arrays: select(type == "array"); def objects: select(type == "object"); def booleans: select(type == "boolean");
-def scalars: select(type != "array" and type != "object"); def iterables: select(type == "array" or type == "object");
-def to_entries: [keys_unsorted[] as $k | {key: $k, value: .[$k]}];
-def from_entries: reduce .[] as $x ({}; . + {($x | (if .key == null then .name // .k // .K // .Name // .Key else .key end) | if type == "string" then . else tojson end): ($x | if has("value") then .value elif has("v") then .v else .Value end)});
-def with_entries(f): to_entries | map(f) | from_entries; def map_values(f): .[] |= f; def del(f): delpaths([path(f)]);
-def paths: path(..) | select(length > 0); def paths(f): path(.. | select(f)) | select(length > 0); def leaf_paths: paths(scalars);
-def any: reduce .[] as $x (false; . or $x); def all: reduce .[] as $x (true; . and $x);
-def any(f): reduce (.[] | f) as $x (false; . or $x); def all(f): reduce (.[] | f) as $x (true; . and $x);
-def any(g; f): first((g | select(f) | true), false); def all(g; f): any(g; f | not) | not;
-def IN(s): . as $x | any(s; . == $x); def IN(g; s): any(g; IN(s));
-def in(xs): . as $x | xs | has($x); def inside(xs): . as $x | xs | contains($x); def add(f): reduce f as $x (null; . + $x);
-def range($n): range(0; $n); def while(c; u): select(c) | recurse(u | select(c));
-def repeat(f): recurse(f); def first: .[0]; def last: .[-1]; def nth($n): .[$n]; def finites: select(isinfinite or isnan | not);
-def walk(f): def w: if type == "object" then map_values(w) elif type == "array" then map(w) else . end | f; w;
-def todate: strftime("%Y-%m-%dT%H:%M:%SZ"); def ascii_only: .; def combinations: if length == 0 then [] else .[0][] as $x | (.[1:] | combinations) as $w | [$x] + $w end;
-def min_by(f): sort_by(f) | first; def max_by(f): sort_by(f) | last; def min: sort | first; def max: sort | last; def unique_by(f): [group_by(f)[] | .[0]];
-def pick(f): . as $top | reduce path(f) as $p (null; setpath($p; $top | getpath($p))); def todate(f): strftime(f); def error(m): m | error;
-def index($s): indices($s) | .[0]; def rindex($s): indices($s) | .[-1]; def ascii: [.] | implode; def debug(f): .; def abs: if . < 0 then -. else . end;
-def splits($re): splits($re; ""); def splits($re; $flags): split($re; $flags) | .[]; def isvalid(f): try (f | true) catch false; def objects_or_arrays: iterables;
-`;
-
 /** What a language adds to the engine. The definitions in `prelude` may call each other in any order. */
 type Dialect = Partial<Pick<Scope, 'model' | 'meter' | 'regexps'>> & { readonly prelude?: string };
 
@@ -368,7 +344,7 @@ export function baseScope(
   const functions = new Map<string, Closure>();
   const variables = new Map([...values].map(([name, value]) => [name, { value }]));
   const scope: Scope = { builtins, variables, findFunction: (signature) => functions.get(signature), model, inputs, meter, regexps };
-  for (let filter = parseFilter(PRELUDE + prelude); filter.type === 'define'; filter = filter.rest)
+  for (let filter = parseFilter(prelude); filter.type === 'define'; filter = filter.rest)
     functions.set(`${filter.name}/${filter.parameters.length}`, { parameters: filter.parameters, body: filter.body, scope });
   return scope;
 }

@@ -1,4 +1,4 @@
-/** jq's functions with regular expressions: test, match, capture, scan, split/2, sub, gsub. */
+/** jq's functions with regular expressions: test, match, capture, scan, split/2, splits, sub, gsub. */
 import { PatternError, type Match, type Pattern } from '#stdlib';
 import { results, type Builtin, type Scope } from './evaluate.ts';
 import { JqError, shown, type Fields } from './values.ts';
@@ -104,6 +104,8 @@ export function regularFunctions(over: Over): readonly (readonly [string, Builti
     ['scan/1', scan],
     ['scan/2', scan],
     ['split/2', each((found) => [gapsOf(found)], 'g')],
+    ['splits/1', each(gapsOf, 'g')],
+    ['splits/2', each(gapsOf, 'g')],
     ['sub/2', substitution('')],
     ['sub/3', substitution('')],
     ['gsub/2', substitution('g')],

@@ -15,6 +15,8 @@ export type Fields = Record<string, unknown>;
 
 export const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
+export const isCollection = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
 /** null, boolean, number, string, array, object. */
 export function typeOf(value: unknown): string {
   if (value === null || value === undefined) return 'null';
