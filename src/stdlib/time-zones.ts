@@ -1,6 +1,6 @@
 /**
  * Time zones by their IANA names, as the rules stand today: an offset, and of many a second one between two days of the year. What held in
- * earlier years is left out.
+ * earlier years is left out. The rules are those of the IANA Time Zone Database.
  */
 import rules from './time-zones.json' with { type: 'json' };
 

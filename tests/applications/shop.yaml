@@ -1,4 +1,5 @@
 # A shop with ten services, Redis and simulated customers. Each service is a stand-in that calls the addresses in its environment variables.
+# The names, images, ports and variables are those of Google's Online Boutique demo.
 #   curl worker-1:30081
 #   kubectl scale deploy/cartservice --replicas=0
 #   kubectl logs deploy/frontend

@@ -92,8 +92,8 @@ class Server {
     gauge('config_last_reload_successful', '0 if the newest configuration was rejected.', +this.isLoaded);
     gauge('tsdb_head_series', 'Time series held in memory.', storage.seriesCount);
     gauge('tsdb_head_chunks_storage_size_bytes', 'Estimated size of series and samples in memory.', storage.bytes);
-    gauge('tsdb_retention_limit_bytes', 'Max number of bytes to be retained.', storage.bytesMax);
-    gauge('tsdb_retention_limit_seconds', 'How long to retain samples in storage.', storage.retentionMs / 1_000);
+    gauge('tsdb_retention_limit_bytes', 'The size limit for stored samples.', storage.bytesMax);
+    gauge('tsdb_retention_limit_seconds', 'The age at which samples are dropped.', storage.retentionMs / 1_000);
     return metrics.text().trim();
   }
 

@@ -89,8 +89,8 @@ export const welcomePage = `<!DOCTYPE html>
 <head>
 <title>Welcome to nginx!</title>
 <style>
-html { color-scheme: light dark; }
-body { width: 35em; margin: 0 auto; font-family: Tahoma, Verdana, Arial, sans-serif; }
+body { max-width: 640px; padding: 1rem 2rem; font: 16px/1.5 system-ui, sans-serif; }
+h1 { color: green; font-size: 2em; }
 </style>
 </head>
 <body>
@@ -107,7 +107,7 @@ export const errorPage50x = `<!DOCTYPE html>
 <head><title>Error</title></head>
 <body>
 <h1>An error occurred.</h1>
-<p>The page you are looking for is currently unavailable.</p>
+<p>The server failed to answer this request. Retry later.</p>
 </body>
 </html>
 `;

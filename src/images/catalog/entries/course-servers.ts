@@ -30,7 +30,7 @@ const webappColor: Program = withFlags({ string: 'color' }, { keepsUnknown: true
     const time = new Date(process.clock.wallMs()).toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) ([\d:]+) GMT$/, '$1/$2/$3 $4');
     await stdout.write(`${request.peer.address} - - [${time}] "${request.method} ${request.path} HTTP/1.1" 200 -\n`);
     return html(
-      `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${color};"></body>\n<div style="color: #e4e4e4;\n    text-align:  center;\n    height: 90px;\n    vertical-align:  middle;">\n\n  <h1>Hello from ${hostname}!</h1>\n\n</div>\n`,
+      `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${color};">\n<main style="padding: 2rem; color: white;">\n  <h1>Hello from ${hostname}!</h1>\n</main>\n</body>\n`,
     );
   });
 });

@@ -29,7 +29,7 @@ export const containerd: Program = async (process) => {
   if (command !== 'config') return itself(process);
   if (verb !== 'default' && verb !== 'dump') {
     await process.stderr.write(
-      'USAGE:\n   containerd config command [command options]\n\nCOMMANDS:\n   default  See the output of the default config\n   dump     See the output of the final main config with imported in subconfig files\n',
+      'USAGE:\n   containerd config command [command options]\n\nCOMMANDS:\n   default  Print the built-in settings\n   dump     Print the settings that apply on this machine\n',
     );
     return verb === undefined ? 0 : 1;
   }
