@@ -1,42 +1,34 @@
-/** The check that etcd answers, as the API server makes it: with a time limit, and so seldom that many who ask cost one look. */
+/** The API server's etcd health check. It reuses recent results, so that frequent health requests don't overload etcd. */
 import type { Clock } from '#host';
 import { withTimeout } from '../limits.ts';
 import type { Check } from './checks.ts';
 
-/** Default of the storage's HealthcheckTimeout and ReadycheckTimeout. */
-const ETCD_CHECK_MS = 2_000;
+const PROBE_INTERVAL_MS = 1_000;
+const PROBE_TIMEOUT_MS = 2_000;
 
-/**
- * A check that rejects when `probe` does, or has not answered within the time limit. At most one look is begun per half of that limit; who
- * asks in between is told what the last one that was begun found (newETCD3Check's rate limiter, with a burst of one).
- */
+/** At most one call per second probes etcd and waits. The others repeat the result of the newest finished probe, or succeed without one. */
 export function etcdCheck(clock: Clock, probe: () => Promise<unknown>): Check {
-  let lastProbeMs = -Infinity;
-  let lastError: unknown;
-  /** When the look was begun that the last error is from. */
-  let foundAtMs = -Infinity;
-  return async () => {
-    const nowMs = clock.monotonicMs();
-    // Whole milliseconds: who asks each second must not be a rounding too early.
-    if (Math.round(nowMs - lastProbeMs) < ETCD_CHECK_MS / 2) {
-      if (lastError !== undefined) throw lastError;
-      return;
-    }
-    lastProbeMs = nowMs;
-    const found = (error?: unknown): void => {
-      // A look that was begun earlier and took longer is no news.
-      if (nowMs < foundAtMs) return;
-      foundAtMs = nowMs;
-      lastError = error;
-    };
+  // Newest first. The last entry is the only finished one, because a probe that finishes drops all older ones.
+  const probes: Promise<unknown>[] = [Promise.resolve()];
+  let probedAtMs = -Infinity;
+
+  async function runProbe(): Promise<void> {
+    probedAtMs = clock.monotonicMs();
+    const result = withTimeout(clock, PROBE_TIMEOUT_MS, probe());
+    probes.unshift(result);
     try {
-      await withTimeout(clock, ETCD_CHECK_MS, probe());
-      found();
-    } catch (error) {
-      found(error);
-      throw error;
+      await result;
+    } finally {
+      if (probes.includes(result)) probes.length = probes.indexOf(result) + 1;
     }
-  };
+  }
+
+  async function repeatResult(): Promise<void> {
+    await probes.at(-1);
+  }
+
+  // Without rounding, a caller that comes every second could be a fraction of a millisecond early.
+  return () => (Math.round(clock.monotonicMs() - probedAtMs) >= PROBE_INTERVAL_MS ? runProbe() : repeatResult());
 }
 
 /** `probe`, once for all who ask in one instant: /readyz has two checks of etcd, and each read is a round among the members. */

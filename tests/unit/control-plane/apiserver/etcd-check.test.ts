@@ -71,6 +71,16 @@ describe('the check of etcd', () => {
     await check();
   });
 
+  it("doesn't wait for another caller's probe, and rounds the interval", async () => {
+    const { check, answers, looks, pass } = bench();
+    answers(() => new Promise(() => undefined));
+    void check();
+    await expect(check()).resolves.toBeUndefined();
+    pass(999.6);
+    void check();
+    expect(looks()).toBe(2);
+  });
+
   it('fails when there is no answer within two seconds', async () => {
     const { check, answers, pass } = bench();
     answers(() => new Promise(() => undefined));
