@@ -22,6 +22,8 @@ interface UndoStep {
 const UNDO_STEPS_MAX = 1_000;
 const UNDO_CHARACTERS_MAX = 32_000_000;
 const SPREAD_MAX = 10_000;
+/** Undo and redo put these marks back. The others only move with their lines. */
+const RESTORED_MARKS = /^[a-z<>]$/;
 
 const sizeOf = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length + 1, 0);
 
@@ -152,25 +154,31 @@ export class Buffer {
   /** Returns false if there is nothing to undo or redo. */
   travel(direction: 'undo' | 'redo'): boolean {
     this.endStep();
-    const [from, to] = direction === 'undo' ? [this.#undoSteps, this.#redoSteps] : [this.#redoSteps, this.#undoSteps];
-    const step = from.pop();
+    const step = (direction === 'undo' ? this.#undoSteps : this.#redoSteps).pop();
     if (!step) return false;
-    const marks = new Map(this.marks);
-    let top = Infinity;
-    const edits = step.edits.toReversed().map(({ row, count, removed, wasEmpty }) => {
-      const hasCursor = step.cursor.row >= row - 1 && step.cursor.row <= row + removed.length;
-      if (row < top && (hasCursor || removed.length > 0)) top = hasCursor ? step.cursor.row : row;
-      return this.#apply(row, count, removed, wasEmpty);
-    });
-    to.push({ ...step, edits, marks, version: this.version });
-    this.version = step.version;
-    for (const [name, position] of step.marks) if (/[a-z<>]/.test(name)) this.marks.set(name, position);
-    const firstRow = step.edits[0]?.row ?? step.cursor.row;
-    if (top === Infinity) top = firstRow;
-    if (top === step.cursor.row + 1) top--;
-    this.cursor = top > this.lastRow ? { row: this.lastRow, column: 0 } : top === step.cursor.row ? step.cursor : this.firstNonBlank(top);
-    this.marks.set('.', { row: firstRow, column: 0 });
+    (direction === 'undo' ? this.#redoSteps : this.#undoSteps).push(this.#revert(step));
+    this.marks.set('.', { row: (step.edits[0] ?? step.cursor).row, column: 0 });
+    this.cursor = this.#cursorAfterReverting(step);
     return true;
+  }
+
+  /** Restores the state before a step. That is a change too, and reverting the returned step cancels it. */
+  #revert(step: UndoStep): UndoStep {
+    const present = this.#newStep();
+    const edits = step.edits.toReversed().map(({ row, count, removed, wasEmpty }) => this.#apply(row, count, removed, wasEmpty));
+    for (const [name, position] of step.marks) if (RESTORED_MARKS.test(name)) this.marks.set(name, position);
+    this.version = step.version;
+    // Only the sizes of undo steps count, so the size is kept for when the step becomes one again.
+    return { ...present, edits, cursor: step.cursor, size: step.size };
+  }
+
+  /** Each edit suggests a row: the step's cursor row if it's at most one row away, or else its first restored row. The topmost wins. */
+  #cursorAfterReverting({ edits, cursor }: UndoStep): Position {
+    const touchesCursor = ({ row, removed }: Edit): boolean => cursor.row >= row - 1 && cursor.row <= row + removed.length;
+    const rows = edits.flatMap((edit) => (touchesCursor(edit) ? [cursor.row] : edit.removed.length > 0 ? [edit.row] : []));
+    const row = rows.length > 0 ? rows.reduce((a, b) => Math.min(a, b)) : (edits[0] ?? cursor).row;
+    if (row > this.lastRow) return { row: this.lastRow, column: 0 };
+    return row === cursor.row ? cursor : this.firstNonBlank(row);
   }
 
   #newStep(): UndoStep {
