@@ -1,8 +1,8 @@
 /** Converts a parsed YAML document to JSON values as sigs.k8s.io/yaml does: `yes` is true, `08:30` and dates are text, and keys are strings. */
-import { isAlias, isMap, isNode, isScalar, Scalar, type Alias, type Node, type Pair } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, Scalar, type LineCounter, type ParsedNode, type YAMLMap } from 'yaml';
 import { Base64Error, decodeBase64Text } from '../base64.ts';
 import { int64Of, type Int64 } from '../int64.ts';
-import { NESTING_MAX } from '../nesting.ts';
+import { Anchors } from './anchors.ts';
 import { YamlError } from './error.ts';
 import type { ParsedYaml } from './parse.ts';
 
@@ -92,106 +92,64 @@ function goKey(value: unknown): string {
   return `map[interface {}]interface {}{${pairs.join(', ')}}`;
 }
 
+interface Context {
+  readonly anchors: Anchors;
+  readonly lines: LineCounter;
+  readonly duplicates: string[];
+}
+
+/** Converts each node exactly once, in text order, so errors and duplicates come in that order too. `convertItem` reads a list's items. */
+function convert(node: ParsedNode | null, context: Context, convertItem = convert): unknown {
+  if (!node) return null;
+  const { anchors } = context;
+  if (isAlias(node)) return anchors.copy(node.source);
+  return anchors.record(node, () => {
+    if (isScalar(node)) return scalarValue(node);
+    return isMap(node) ? convertMap(node, context) : node.items.map((item) => convertItem(item, context));
+  });
+}
+
+const refuseMerge = (): never => fail('yaml: map merge requires map or sequence of maps as the value');
+const requireMap = (value: unknown): object => (value && typeof value === 'object' && !Array.isArray(value) ? value : refuseMerge());
+
+/** Returns the entries that the value of a `<<` key contributes. Of equal keys, the last entry wins. */
+function inheritedEntries(node: ParsedNode | null, context: Context): [string, unknown][] {
+  // Inline items are checked one by one, so that a later mistake doesn't hide a wrong item.
+  const value = convert(node, context, (item) => (isSeq(item) ? refuseMerge() : requireMap(convert(item, context))));
+  return [value].flat().reverse().map(requireMap).flatMap(Object.entries);
+}
+
+function convertMap(map: YAMLMap.Parsed, context: Context): object {
+  const inherited: [string, unknown][][] = [];
+  const own = new Map<string, unknown>();
+  for (const pair of map.items) {
+    if (isScalar(pair.key) && pair.key.type === Scalar.PLAIN && pair.key.source === '<<') {
+      if (pair.key.anchor) context.anchors.record(pair.key, () => '<<');
+      inherited.push(inheritedEntries(pair.value, context));
+      continue;
+    }
+    const key = convert(pair.key, context);
+    if (key === null) fail(`unsupported map key of type: %!s(<nil>), key: <nil>, value: ${goKey(convert(pair.value, context))}`);
+    if (typeof key === 'object') fail(`yaml: invalid map key: ${goKey(key)}`);
+    const name = String(key);
+    if (own.has(name)) {
+      const { line } = context.lines.linePos(pair.key.range[0]);
+      context.duplicates.push(`line ${line}: key ${JSON.stringify(name)} already set in map`);
+    }
+    own.set(name, convert(pair.value, context));
+  }
+  // Unlike an assignment, fromEntries treats `__proto__` as an ordinary key.
+  return Object.fromEntries(inherited.length > 0 ? [...inherited.flat(), ...own] : own);
+}
+
 /** The value of a document, and a message for each key that appears twice in its map. */
 export interface YamlValue {
   readonly value: unknown;
   readonly duplicates: readonly string[];
 }
 
-/** Go refuses a document of more than 1,000 nodes if more than 99 % of them come from aliases. */
-const ALIASED_SHARE_MAX = 0.99;
-const NODES_UNCHECKED = 1_000;
-/** Go lowers that share for larger documents. The lab caps the copied nodes, and the copied text too, which Go doesn't count. */
-const ALIASED_NODES_MAX = 400_000;
-const ALIASED_CHARACTERS_MAX = 16 * 1024 * 1024;
-
-/** Reads the nodes of one document. Each alias becomes a copy, so the result is a tree. */
-class Reader {
-  readonly duplicates: string[] = [];
-  readonly #parsed: ParsedYaml;
-  /** The latest node for each anchor name, and the node that each alias meant where it was written. */
-  readonly #anchors = new Map<string, Node>();
-  readonly #targets = new Map<Alias, Node>();
-  /** The collections that are being read, from the root down. */
-  readonly #open = new Set<Node>();
-  #aliasDepth = 0;
-  #nodes = 0;
-  #aliasedNodes = 0;
-  #aliasedCharacters = 0;
-
-  constructor(parsed: ParsedYaml) {
-    this.#parsed = parsed;
-  }
-
-  value(node: unknown): unknown {
-    if (!isNode(node)) return null;
-    this.#count(node);
-    if (isAlias(node)) return this.#alias(node);
-    if (node.anchor && this.#aliasDepth === 0) this.#anchors.set(node.anchor, node);
-    if (isScalar(node)) return scalarValue(node);
-    if (this.#open.add(node).size > NESTING_MAX) fail(`yaml: exceeded max depth of ${NESTING_MAX}`);
-    const value = isMap(node) ? this.#mapping(node.items) : node.items.map((item) => this.value(item));
-    this.#open.delete(node);
-    return value;
-  }
-
-  #count(node: Node): void {
-    this.#nodes++;
-    if (this.#aliasDepth === 0) return;
-    this.#aliasedNodes++;
-    if (isScalar(node)) this.#aliasedCharacters += String(node.value).length;
-    const isMostlyAliases = this.#nodes > NODES_UNCHECKED && this.#aliasedNodes / this.#nodes > ALIASED_SHARE_MAX;
-    if (isMostlyAliases || this.#aliasedNodes > ALIASED_NODES_MAX || this.#aliasedCharacters > ALIASED_CHARACTERS_MAX)
-      fail('yaml: document contains excessive aliasing');
-  }
-
-  #alias(alias: Alias): unknown {
-    const target = this.#targets.get(alias) ?? this.#anchors.get(alias.source) ?? fail(`yaml: unknown anchor '${alias.source}' referenced`);
-    if (this.#open.has(target)) fail(`yaml: anchor '${alias.source}' value contains itself`);
-    this.#targets.set(alias, target);
-    this.#aliasDepth++;
-    const value = this.value(target);
-    this.#aliasDepth--;
-    return value;
-  }
-
-  #key(pair: Pair): string {
-    const value = this.value(pair.key);
-    if (typeof value === 'object' && value !== null) return fail(`yaml: invalid map key: ${goKey(value)}`);
-    if (value === null) return fail(`unsupported map key of type: %!s(<nil>), key: <nil>, value: ${goKey(this.value(pair.value))}`);
-    return String(value as string);
-  }
-
-  #mapping(pairs: readonly Pair[]): Record<string, unknown> {
-    const own = new Map<string, unknown>();
-    const merged = new Map<string, unknown>();
-    for (const pair of pairs) {
-      if (isScalar(pair.key) && pair.key.value === '<<' && pair.key.type === Scalar.PLAIN) {
-        this.#merge(this.value(pair.value), merged);
-        continue;
-      }
-      const key = this.#key(pair);
-      if (own.has(key) && this.#aliasDepth === 0) {
-        const { line } = this.#parsed.lines.linePos((pair.key as Node).range?.[0] ?? 0);
-        this.duplicates.push(`line ${line}: key ${JSON.stringify(key)} already set in map`);
-      }
-      own.set(key, this.value(pair.value));
-    }
-    // Unlike an assignment, this keeps `__proto__` as an ordinary key.
-    return Object.fromEntries([...merged, ...own]);
-  }
-
-  #merge(sources: unknown, into: Map<string, unknown>): void {
-    for (const source of Array.isArray(sources) ? (sources as unknown[]).toReversed() : [sources]) {
-      if (typeof source !== 'object' || source === null || Array.isArray(source))
-        return fail('yaml: map merge requires map or sequence of maps as the value');
-      for (const [key, value] of Object.entries(source)) into.set(key, value);
-    }
-  }
-}
-
 /** Returns the value of a document that has no syntax errors. Throws a YamlError for anything that can't become JSON. */
 export function documentValue(parsed: ParsedYaml): YamlValue {
-  const reader = new Reader(parsed);
-  return { value: reader.value(parsed.document.contents), duplicates: reader.duplicates };
+  const context: Context = { anchors: new Anchors(), lines: parsed.lines, duplicates: [] };
+  return { value: convert(parsed.document.contents, context), duplicates: context.duplicates };
 }
