@@ -39,7 +39,7 @@ class LongFirst extends BaseSequencer {
   }
 }
 
-/** The projects share this, because a second compilation would empty the folder that the first one's tests import from. */
+/** The projects share this, so that a run compiles the sources at most once. */
 const compiled = compiledSources();
 
 /** The lazy modules that every boot loads. A group also takes what they import. */
