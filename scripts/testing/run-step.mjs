@@ -81,7 +81,7 @@ export class StepRun {
    * @returns {Promise<boolean>} Whether the program has succeeded.
    */
   #node(args) {
-    const env = { ...process.env, NO_COLOR: '1', ...this.step.env };
+    const env = { ...process.env, NO_COLOR: '1', SAMPLED: this.step.isSampled ? '1' : '', ...this.step.env };
     const child = spawn(process.execPath, [...STARTUP_FLAGS, ...args], { cwd: root, env });
     // A cluster in a browser uses the CPU for as long as its test lasts, so browsers go first and simulations fill the gaps.
     const low = constants.priority.PRIORITY_BELOW_NORMAL;

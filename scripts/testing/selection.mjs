@@ -54,3 +54,6 @@ export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog')
 
 /** In the long run, these repeat for all lessons what the full suite checks for some. */
 export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('practice', 'omissions')], page: named('page', 'learn-path') };
+
+/** The long run repeats these with all of their seeds and actions. */
+export const SEEDED = { simulation: named('simulation', 'seeds'), page: named('page', 'random-user') };

@@ -4,7 +4,7 @@ import { relative, resolve } from 'node:path';
 import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
-import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE } from './selection.mjs';
+import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED, SMOKE } from './selection.mjs';
 
 /**
  * A step runs either `commands`, which count as one test, or the `files` of a Vitest `project`.
@@ -19,6 +19,7 @@ import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE 
  * @property {import('./programs.mjs').Program[]} [needs]
  * @property {Record<string, string>} [env]
  * @property {string} [deletes] This folder is deleted first.
+ * @property {boolean} [isSampled] Its generators run only a few of their cases.
  * @property {boolean} [runsAlone]
  * @property {boolean} [showsOutput]
  */
@@ -65,8 +66,8 @@ const STEPS = [
   { name: 'vectors', suite: 'test', ...restOf('vectors') },
   { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
-  { name: 'page', suite: 'full', ...restOf('page', ...JOURNEY, ...REAL_TIME), needs: FULL_SUITE_PROGRAMS },
-  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE) },
+  { name: 'page', suite: 'full', ...restOf('page', ...JOURNEY, ...REAL_TIME), needs: FULL_SUITE_PROGRAMS, isSampled: true },
+  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE), isSampled: true },
   { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
   { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
   { name: 'real-time', suite: 'full', project: 'page', files: REAL_TIME, partOf: 'page', needs: [CHROMIUM], runsAlone: true },
@@ -84,6 +85,8 @@ const STEPS = [
       ]),
   },
   { name: 'lessons', suite: 'long', project: 'simulation', files: EVERY_LESSON.simulation, env: { EVERY_LESSON: '1' } },
+  { name: 'seeds', suite: 'long', project: 'simulation', files: SEEDED.simulation },
+  { name: 'page-seeds', suite: 'long', project: 'page', files: SEEDED.page, needs: [CHROMIUM] },
   { name: 'page-lessons', suite: 'long', project: 'page', files: EVERY_LESSON.page, env: { DEEPER: '1' }, needs: [CHROMIUM] },
   {
     name: 'older-builds',
@@ -116,7 +119,7 @@ function stepsWithFiles(paths) {
     if (files.length === 0) throw new Error(`There is no test file at ${path}.`);
     return files;
   });
-  return stepsOf('test', 'full').map((step) => ({ ...step, files: step.files?.filter((file) => wanted.includes(file)) ?? [] }));
+  return stepsOf('test', 'full').map((step) => ({ ...step, isSampled: false, files: step.files?.filter((file) => wanted.includes(file)) ?? [] }));
 }
 
 /**

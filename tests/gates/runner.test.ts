@@ -1,4 +1,5 @@
 /** The test runner runs every file once, and whatever goes wrong reaches its last lines. */
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { installMissing, resultOfMissing } from '../../scripts/testing/programs.mjs';
@@ -17,6 +18,13 @@ describe('the selection', () => {
     expect(filesOf({ full: true }).sort()).toEqual(filesIn('.'));
     expect(shards.flatMap((shard) => filesOf(shard)).sort()).toEqual(filesIn('.'));
     expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
+  });
+
+  test('samples generated cases only in the full suite, and the long run has every file that does so', () => {
+    const isSampled = (...choice: Choice) => chooseSteps(...choice).some((step) => step.isSampled);
+    expect([isSampled({ full: true }), isSampled({ long: true }), isSampled({}, ['tests/lessons'])]).toEqual([true, false, false]);
+    const sampling = filesIn('.').filter((file) => /^import .*\b(isSampled|isInSample)\b/m.test(readFileSync(file, 'utf8')));
+    expect(filesOf({ long: true })).toEqual(expect.arrayContaining(sampling));
   });
 
   test('of npm test needs one browser', () => {

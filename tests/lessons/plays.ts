@@ -2,10 +2,11 @@
 import { lessonOf, type Lesson } from '#lessons';
 import { afterAll, describe, expect, it } from 'vitest';
 import { allSteps } from '../../src/lessons/engine/file/lesson.ts';
+import { isSampled } from '../simulation/sample.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 import { beginLesson, leave, passedChecks, solveUntil, type Learner } from './player.ts';
 import { testMistakes } from './mistakes.ts';
-import { followText } from './run-buttons.ts';
+import { followText, markedCommands, type Ran } from './run-buttons.ts';
 
 /** Lab time in which a check that is true by itself would tick. */
 const LOOK_MS = 5_000;
@@ -40,16 +41,18 @@ async function solveYourTurn(learner: Learner, way = 0): Promise<void> {
 }
 
 /** Clicks every Run button. Each command must do what the lesson says, and the coach must have nothing to object to. */
-async function followLesson(learner: Learner): Promise<void> {
+async function clickThrough(learner: Learner): Promise<Ran[]> {
   const { session } = learner;
+  const runs: Ran[] = [];
   const problems: string[] = [];
   const noteAdvice = (): void => {
     const { advice, step } = session.state;
     if (advice && advice.kind !== 'idle') problems.push(`step ${step + 1}: the coach says ${JSON.stringify(advice)}`);
   };
   while (session.state.phase === 'working') {
-    await followText(learner, ({ line, output, problem }) => {
-      if (problem) problems.push(`${line}: ${problem}\n${output}`);
+    await followText(learner, (ran) => {
+      runs.push(ran);
+      if (ran.problem) problems.push(`${ran.line}: ${ran.problem}\n${ran.output}`);
       noteAdvice();
     });
     noteAdvice();
@@ -57,13 +60,16 @@ async function followLesson(learner: Learner): Promise<void> {
   expect(problems).toEqual([]);
   expect(session.state.passed.filter(({ isDisturbed }) => isDisturbed)).toEqual([]);
   await solveYourTurn(learner);
+  return runs;
 }
 
-async function withLearner(lesson: Lesson, step: number, play: (learner: Learner) => Promise<void>): Promise<void> {
+export const followLesson = (lesson: Lesson): Promise<Ran[]> => withLearner(lesson, 0, clickThrough);
+
+async function withLearner<T>(lesson: Lesson, step: number, play: (learner: Learner) => Promise<T>): Promise<T> {
   const learner = await beginLesson(lesson);
   try {
     await solveUntil(learner, step);
-    await play(learner);
+    return await play(learner);
   } finally {
     leave(learner);
   }
@@ -112,8 +118,10 @@ function testSolutionAndTricks(lesson: Lesson): void {
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   describe('on one cluster', () => testSolutionAndTricks(lesson));
+  // In the full suite, `tests/page/evidence.test.ts` follows these lessons, because it needs their output.
+  const isFollowedThere = isSampled && markedCommands(lesson).length > 0;
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
-  if (!lesson.variant) it('shows each proof line to a learner who follows its text', () => withLearner(lesson, 0, followLesson));
+  if (!lesson.variant && !isFollowedThere) it('shows each proof line to a learner who follows its text', () => followLesson(lesson));
   testMistakes(lesson);
   // One cluster for the second ways of all steps, one for their third.
   for (let way = 1; allSteps(lesson).some(({ solutions }) => solutions[way]); way++) {

@@ -1,5 +1,5 @@
 /** Plays a step as a learner who follows its text: clicks each Run button in order, and the step's button where it stands. */
-import { commandsIn, markedLines, stepAt, type Command, type Step } from '#lessons';
+import { commandsIn, markedLines, stepAt, type Command, type Lesson, type Step } from '#lessons';
 import type { Learner } from './player.ts';
 
 /** Lab time that a command may wait or run, that a watch stays open at the end, and that the checks get after the last command. */
@@ -17,6 +17,10 @@ export interface Ran {
   readonly marked: readonly number[];
   readonly problem: string;
 }
+
+/** Returns the commands whose output has a proof line. */
+export const markedCommands = ({ steps }: Lesson): Command[] =>
+  steps.flatMap(({ text }) => commandsIn(text)).filter(({ output }) => output?.mark);
 
 async function start({ session, student }: Learner, command: Command, at: number): Promise<() => Promise<Ran>> {
   const { output: expected } = command;

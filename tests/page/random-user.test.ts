@@ -1,11 +1,12 @@
 /** `SEEDS=a,b` and `ACTIONS=500` choose other runs, and `REPLAY=FILE` repeats one that failed. */
 import { readFileSync } from 'node:fs';
 import { expect, test, onTestFinished } from 'vitest';
+import { isSampled } from '../simulation/sample.ts';
 import { useAtRandom, type Action } from './random-user/random-user.ts';
 import { pageProblem } from './random-user/in-page.ts';
 import { openLab } from './lab-page.ts';
 
-const { SEEDS = 'suite', ACTIONS = '150', REPLAY } = process.env;
+const { SEEDS = 'suite', ACTIONS = isSampled ? '40' : '150', REPLAY } = process.env;
 const script = REPLAY ? (JSON.parse(readFileSync(REPLAY, 'utf8')) as Action[]) : undefined;
 const count = script?.length ?? Number(ACTIONS);
 

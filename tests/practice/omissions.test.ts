@@ -1,6 +1,7 @@
 /** Each change in a model solution must matter to the grade. `EVERY_LESSON=1` adds the other faults of the troubleshooting tasks. */
 import { taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
+import { isInSample } from '../simulation/sample.ts';
 import { changesIn, unnoticedOmissions, without } from './omissions.ts';
 
 const RESTARTS_ITSELF = 'The kubelet keeps exiting, so systemd restarts it anyway.';
@@ -53,7 +54,7 @@ const known: string[] = [];
 for (const { id, domain } of await taskHeads()) {
   const variants = (await taskOf(id))!.variant!.ids;
   known.push(id, ...variants.map((variant) => `${id}/${variant}`));
-  if (id === SLOW_TASK && !process.env['EVERY_LESSON']) continue;
+  if ((id === SLOW_TASK && !process.env['EVERY_LESSON']) || !isInSample(id, 10)) continue;
   for (const seed of process.env['EVERY_LESSON'] && domain === 'troubleshooting' ? variants.keys() : [0]) {
     const task = (await taskOf(id, 'en', seed))!;
     const name = `${id}/${task.variant!.id}`;

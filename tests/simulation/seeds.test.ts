@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runCluster } from './cluster-run.ts';
 import { runEtcd } from './etcd-run.ts';
+import { isSampled } from './sample.ts';
 
 /** Real time that one seed may take on a busy machine. */
 const SEED_LIMIT_MS = 300_000;
@@ -12,7 +13,7 @@ describe('whole clusters under faults keep their promises and converge', () => {
     external: { topology: 'external', controlPlanes: 2, etcdMembers: 3, workers: 2 },
   } as const;
 
-  it.each([1, 2, 3, 4, 5, 6])(
+  it.each(isSampled ? [1, 2] : [1, 2, 3, 4, 5, 6])(
     'seed %i',
     async (seed) => {
       const topology = seed % 2 === 1 ? 'stacked' : 'external';
@@ -24,7 +25,7 @@ describe('whole clusters under faults keep their promises and converge', () => {
 });
 
 describe('etcd as a program, on machines with real wires', () => {
-  it.each([1, 2, 3, 10])(
+  it.each(isSampled ? [1, 10] : [1, 2, 3, 10])(
     'keeps its promises under faults, seed %i',
     async (seed) => {
       const report = await runEtcd(`etcd ${seed}`);
