@@ -31,7 +31,8 @@ const inNode = { environment: 'node', isolate: true, execArgv: STARTUP_FLAGS } a
 const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].map((folder) => `tests/${folder}/**/*.test.ts`);
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
-const LONG = /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|learn-path|evidence|random-user|package|one-file|failover|crashes)\.test\.ts$/;
+const LONG =
+  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

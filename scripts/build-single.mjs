@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, resolve } from 'node:path';
 import { build } from 'vite';
+import { disableInlining } from './engine-flags.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
 import { graphOf } from './worker-entries.mjs';
@@ -59,6 +60,7 @@ function policyFor(script) {
   return `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; worker-src blob:; img-src data:; connect-src 'self' data:; base-uri 'none'; form-action 'none'`;
 }
 
+disableInlining();
 const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
 const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
 const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;

@@ -3,6 +3,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build } from 'vite';
 import { BUNDLER_CHECKS } from '../bundler-checks.mjs';
+import { disableInlining } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { collectLicences } from '../licences.mjs';
@@ -49,6 +50,7 @@ function bundle(entry, outDir, plugins, target = 'node') {
 
 /** Builds all of it into `folder`. */
 export async function buildPackage(folder) {
+  disableInlining();
   rmSync(folder, { recursive: true, force: true });
   const site = join(folder, 'site');
   const licences = collectLicences();

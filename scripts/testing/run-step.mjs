@@ -55,13 +55,13 @@ export class StepRun {
 
   /** @returns {Promise<Result>} */
   async #vitest() {
-    const { name, project, files = [], runsAlone, env } = this.step;
+    const { name, project, files = [], env } = this.step;
     const file = join(RESULTS_FOLDER, `${name}.json`);
     rmSync(file, { force: true });
     const hasSucceeded = await this.#node([
       ...['node_modules/vitest/vitest.mjs', 'run', `--project=${project}`, ...files],
       ...['--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
-      ...(runsAlone ? ['--no-file-parallelism'] : []),
+      ...(project === 'browser' ? ['--no-file-parallelism'] : []),
       ...(this.namePattern === undefined ? [] : ['-t', this.namePattern]),
     ]);
     const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;

@@ -49,7 +49,7 @@ export const SMOKE = Object.values({
 
 export const JOURNEY = named('page', 'journey');
 
-/** These compare the lab with the real clock, so nothing else may run beside them. */
+/** These compare the lab with the real clock, so no other step runs beside them. They mostly wait, so they can share the cores. */
 export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog');
 
 /** In the long run, these repeat for all lessons what the full suite checks for some. */

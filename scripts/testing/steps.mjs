@@ -119,7 +119,11 @@ function stepsWithFiles(paths) {
     if (files.length === 0) throw new Error(`There is no test file at ${path}.`);
     return files;
   });
-  return stepsOf('test', 'full').map((step) => ({ ...step, isSampled: false, files: step.files?.filter((file) => wanted.includes(file)) ?? [] }));
+  return stepsOf('test', 'full').map((step) => ({
+    ...step,
+    isSampled: false,
+    files: step.files?.filter((file) => wanted.includes(file)) ?? [],
+  }));
 }
 
 /**

@@ -16,9 +16,8 @@ const isTest = process.env['VITEST'] !== undefined;
 const lightPath = (isTest && findHeadlessShell()) || browserPath;
 
 /** A test's workers live for seconds, so most optimizing and many garbage collections wouldn't pay off. */
-const ENGINE_ARGS = isTest
-  ? ['--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16']
-  : [];
+const ENGINE_FLAGS = '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16';
+const LARGE_HEAP_FLAGS = '--single-threaded-gc --initial-old-space-size=256 --no-memory-reducer --no-flush-bytecode';
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;
@@ -31,6 +30,10 @@ export interface LaunchOptions {
   wholeBrowser?: boolean;
   /** Animations, which cost much without a graphics card; in tests only where asked for. */
   motion?: boolean;
+  /** Without this, a test's browser doesn't report its memory, like Firefox. The page then starts no cluster for the next lesson. */
+  reportsMemory?: boolean;
+  /** Collects garbage as usual, for tests with many workers or long-lived ones. All workers of a page share 4 GiB. */
+  smallHeaps?: boolean;
   viewport?: { width: number; height: number } | null;
   colorScheme?: 'dark' | 'light';
   /** What the browser's user reads: `de-AT`. */
@@ -56,14 +59,17 @@ export async function createProfile(): Promise<Profile> {
       withoutDefaults = false,
       wholeBrowser = false,
       motion = !isTest,
+      reportsMemory = !isTest,
+      smallHeaps = false,
       viewport = { width: 1280, height: 800 },
       colorScheme,
       locale = 'en-US',
       serviceWorkers = 'block',
     }: LaunchOptions = {}) {
+      const engineArgs = isTest ? [`--js-flags=${ENGINE_FLAGS} ${smallHeaps ? '' : LARGE_HEAP_FLAGS}`.trim()] : [];
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: wholeBrowser ? browserPath : lightPath,
-        args: [...chromiumArgs, ...ENGINE_ARGS, ...args],
+        args: [...chromiumArgs, ...engineArgs, ...args],
         ignoreDefaultArgs: withoutDefaults
           ? ['--disable-background-timer-throttling', '--disable-backgrounding-occluded-windows', '--disable-renderer-backgrounding']
           : [],
@@ -73,6 +79,7 @@ export async function createProfile(): Promise<Profile> {
         serviceWorkers,
         reducedMotion: motion ? 'no-preference' : 'reduce',
       });
+      if (!reportsMemory) await context.addInitScript('delete Navigator.prototype.deviceMemory');
       context.setDefaultTimeout(ACTION_LIMIT_MS);
       return { context, page: context.pages()[0] ?? (await context.newPage()) };
     },

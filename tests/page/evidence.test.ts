@@ -26,34 +26,37 @@ function blocksOf({ command, output, marked }: Ran, file: string): string {
 }
 
 for (const lesson of lessons)
-test(`${lesson.id} shows each proof line to a learner who follows its text`, async () => {
-const runs = await followLesson(lesson);
-recorded.set(lesson.id, runs.filter(({ command }) => command.output?.mark));
-});
+  test(`${lesson.id} shows each proof line to a learner who follows its text`, async () => {
+    const runs = await followLesson(lesson);
+    recorded.set(
+      lesson.id,
+      runs.filter(({ command }) => command.output?.mark),
+    );
+  });
 
 describe('in the page', () => {
-beforeAll(async () => {
-  const steps = [...recorded].map(([id, runs]) => `## ${id}\n${runs.map((ran, at) => blocksOf(ran, `${id}-${at}`)).join('')}`);
-  const body = `---\nid: evidence\ntitle: Evidence\nminutes: 5\ncluster: { controlPlanes: 1, workers: 1 }\n---\n${steps.join('')}`;
-  tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
-  await tab.page.emulateMedia({ reducedMotion: 'reduce' });
-  await tab.page.route(`${tab.url}evidence.md`, (route) => route.fulfill({ body }));
-  await tab.open('?lesson=evidence.md');
-});
-afterAll(() => tab?.close());
+  beforeAll(async () => {
+    const steps = [...recorded].map(([id, runs]) => `## ${id}\n${runs.map((ran, at) => blocksOf(ran, `${id}-${at}`)).join('')}`);
+    const body = `---\nid: evidence\ntitle: Evidence\nminutes: 5\ncluster: { controlPlanes: 1, workers: 1 }\n---\n${steps.join('')}`;
+    tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
+    await tab.page.emulateMedia({ reducedMotion: 'reduce' });
+    await tab.page.route(`${tab.url}evidence.md`, (route) => route.fulfill({ body }));
+    await tab.open('?lesson=evidence.md');
+  });
+  afterAll(() => tab?.close());
 
-test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s shows all of its evidence', async (id, lesson) => {
-  expect(recorded.get(id) ?? []).toHaveLength(markedCommands(lesson).length);
-  const step = [...recorded.keys()].indexOf(id);
-  const shown = new LessonPage(tab.page);
-  if (step > 0) await shown.button('continue').click();
-  await shown.atStep(step + 1);
-  for (const [at, { line, output, marked }] of recorded.get(id)!.entries()) {
-    const command = shown.commands.nth(at);
-    await tab.page.evaluate(([file, text]) => lab.files.write(file, text), [`${id}-${at}`, output] as const);
-    await shown.run(command);
-    expect(await command.locator('mark').count(), line).toBe(marked.length);
-    await expect.poll(() => clippedEvidence(command), { message: line }).toEqual([]);
-  }
-});
+  test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s shows all of its evidence', async (id, lesson) => {
+    expect(recorded.get(id) ?? []).toHaveLength(markedCommands(lesson).length);
+    const step = [...recorded.keys()].indexOf(id);
+    const shown = new LessonPage(tab.page);
+    if (step > 0) await shown.button('continue').click();
+    await shown.atStep(step + 1);
+    for (const [at, { line, output, marked }] of recorded.get(id)!.entries()) {
+      const command = shown.commands.nth(at);
+      await tab.page.evaluate(([file, text]) => lab.files.write(file, text), [`${id}-${at}`, output] as const);
+      await shown.run(command);
+      expect(await command.locator('mark').count(), line).toBe(marked.length);
+      await expect.poll(() => clippedEvidence(command), { message: line }).toEqual([]);
+    }
+  });
 });

@@ -5,7 +5,7 @@ import { LessonPage } from './lesson-page.ts';
 import { openTab } from './dock.ts';
 
 test('a learner deploys, scales, breaks and undoes, reloads, and passes the first step of a lesson', async () => {
-  const tab = await openLab('', { viewport: { width: 1280, height: 720 } });
+  const tab = await openLab('', { viewport: { width: 1280, height: 720 }, reportsMemory: true });
   onTestFinished(() => tab.close());
   const { page } = tab;
   const lesson = new LessonPage(page);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { STARTUP_FLAGS } from '../../scripts/engine-flags.mjs';
 import { collectErrors, createProfile } from './chromium.ts';
 import { firefoxPath, launchFirefox } from './firefox.ts';
 import { PATIENCE_MS, until } from './lab-page.ts';
@@ -14,7 +15,9 @@ const folder = mkdtempSync(join(tmpdir(), 'tabernetes stick '));
 const file = join(folder, 'lab.html');
 
 beforeAll(async () => {
-  await promisify(execFile)(process.execPath, ['scripts/build-single.mjs', file], { env: { ...process.env, NODE_ENV: 'production' } });
+  await promisify(execFile)(process.execPath, [...STARTUP_FLAGS, 'scripts/build-single.mjs', file], {
+    env: { ...process.env, NODE_ENV: 'production' },
+  });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

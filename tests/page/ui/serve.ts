@@ -26,7 +26,12 @@ async function builtWith(additions: readonly Plugin[]): Promise<string> {
     base: './',
     plugins: [...additions, svelte()],
     logLevel: 'error',
-    build: { outDir: folder, emptyOutDir: true, rolldownOptions: { input } },
+    build: {
+      outDir: folder,
+      emptyOutDir: true,
+      reportCompressedSize: false,
+      rolldownOptions: { input, experimental: { lazyBarrel: true } },
+    },
   });
   mkdirSync(join(folder, DONE));
   return folder;
