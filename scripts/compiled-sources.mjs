@@ -12,7 +12,7 @@ const sources = normalizePath(join(root, 'src'));
 const OF_THE_PAGE = /^(main\.ts|(start|ui|lab\/(browser|bridge|embedding|library)|os\/host\/browser)\/)|\.d\.ts$/;
 const CACHE = normalizePath(join(root, 'node_modules/.cache/tabernetes/sources'));
 /** Besides the sources, these files decide what the compiler writes. */
-const SETTINGS = ['package.json', 'package-lock.json', 'scripts/compiled-sources.mjs'];
+const SETTINGS = ['package.json', 'package-lock.json', 'scripts/compiled-sources.mjs', 'scripts/api-descriptions.mjs'];
 /** Another run may still be importing from an outdated folder, but no step takes this long. */
 const KEEP_MS = 2 * 60 * 60_000;
 
