@@ -1,7 +1,8 @@
 /** The arithmetic of ReplicaSets and ReplicationControllers: which pods to make, which to delete, and the status. Pure. */
 import type { Pod, ReplicaSet, ReplicationController } from '#api';
 import { formatTime, setCondition, type Condition } from '#apimachinery';
-import { BURST_REPLICAS, byDispensability, untilAvailableMs } from '../workloads/pod-control.ts';
+import { BURST_REPLICAS, untilAvailableMs } from '../workloads/pod-control.ts';
+import { inDeletionOrder } from './deletion-order.ts';
 
 /** A ReplicaSet or a ReplicationController: they differ in their selectors only. */
 export type Replicated = ReplicaSet | ReplicationController;
@@ -15,10 +16,7 @@ export function planReplicas(
 ): { create: number; remove: readonly Pod[] } {
   const difference = active.length - (owner.spec?.replicas ?? 1);
   if (difference <= 0) return { create: Math.min(-difference, BURST_REPLICAS), remove: [] };
-  const onNode = new Map<string, number>();
-  for (const { spec } of related()) if (spec?.nodeName) onNode.set(spec.nodeName, (onNode.get(spec.nodeName) ?? 0) + 1);
-  const together = (pod: Pod): number => onNode.get(pod.spec?.nodeName ?? '') ?? 0;
-  return { create: 0, remove: [...active].sort(byDispensability(together)).slice(0, Math.min(difference, BURST_REPLICAS)) };
+  return { create: 0, remove: inDeletionOrder(active, related()).slice(0, Math.min(difference, BURST_REPLICAS)) };
 }
 
 /** The status from the pods. `failure` is what went wrong in this pass. */

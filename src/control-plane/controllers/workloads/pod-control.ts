@@ -1,4 +1,4 @@
-/** How workload controllers make, delete, adopt and release pods (controller.PodControlInterface and PodControllerRefManager). */
+/** Creates, deletes and adopts pods for the workload controllers. */
 import type { Pod, PodTemplateSpec } from '#api';
 import { controllerOf, deepEqual, isNotFound, newControllerRef, objectKey, parseTime, type KubeObject, type Selector } from '#apimachinery';
 import { resources, type EventRecorder, type Informer, type RestClient, type Watch } from '#client';
@@ -105,10 +105,7 @@ export async function deletePods(control: PodControl, owner: KubeObject, pods: r
   return failed?.status === 'rejected' ? failed.reason : undefined;
 }
 
-/**
- * The objects an owner controls: those with its reference and matching labels; matching orphans are adopted, owned ones that
- * no longer match are released. Rejects as the client does.
- */
+/** Makes the owner references agree with the selector, by adopting and releasing objects. Returns the matching ones that `owner` controls. */
 export async function claim<T extends KubeObject>(
   client: RestClient,
   informer: Pick<Informer<T>, 'resource'>,
@@ -116,40 +113,31 @@ export async function claim<T extends KubeObject>(
   selector: Selector,
   candidates: readonly T[],
 ): Promise<T[]> {
+  const setOwners = ({ metadata: { name, namespace, uid } }: T, references: readonly unknown[]): Promise<T | undefined> =>
+    client
+      .patch<T>(informer.resource, name, namespace, 'merge', {
+        metadata: { uid, ownerReferences: references.length > 0 ? references : null },
+      })
+      .catch((error: unknown) => {
+        if (isNotFound(error)) return undefined;
+        throw error;
+      });
   const claimed: T[] = [];
-  for (const candidate of candidates) {
-    const reference = controllerOf(candidate);
-    if (reference && reference.uid !== owner.metadata.uid) continue;
-    const matches = selector.matches(candidate.metadata.labels);
-    if (reference) {
-      if (matches) claimed.push(candidate);
-      else if (!owner.metadata.deletionTimestamp && !candidate.metadata.deletionTimestamp) {
-        const ownerReferences = (candidate.metadata.ownerReferences ?? []).filter(({ uid }) => uid !== owner.metadata.uid);
-        await patchOwners(client, informer, candidate, ownerReferences);
-      }
-    } else if (matches && !owner.metadata.deletionTimestamp && !candidate.metadata.deletionTimestamp) {
-      const ownerReferences = [...(candidate.metadata.ownerReferences ?? []), newControllerRef(owner)];
-      const adopted = await patchOwners(client, informer, candidate, ownerReferences);
-      if (adopted) claimed.push(adopted);
+  for (const object of candidates) {
+    const controller = controllerOf(object);
+    if (controller && controller.uid !== owner.metadata.uid) continue;
+    const { labels, deletionTimestamp, ownerReferences = [] } = object.metadata;
+    const isWanted = selector.matches(labels);
+    let settled: T | undefined = object;
+    if (isWanted !== Boolean(controller)) {
+      const references = isWanted
+        ? [...ownerReferences, newControllerRef(owner)]
+        : ownerReferences.filter(({ uid }) => uid !== owner.metadata.uid);
+      settled = deletionTimestamp || owner.metadata.deletionTimestamp ? undefined : await setOwners(object, references);
     }
+    if (isWanted && settled) claimed.push(settled);
   }
   return claimed;
-}
-
-async function patchOwners<T extends KubeObject>(
-  client: RestClient,
-  informer: Pick<Informer<T>, 'resource'>,
-  object: T,
-  ownerReferences: readonly unknown[],
-): Promise<T | undefined> {
-  try {
-    return await client.patch<T>(informer.resource, object.metadata.name, object.metadata.namespace, 'merge', {
-      metadata: { uid: object.metadata.uid, ownerReferences: ownerReferences.length ? ownerReferences : null },
-    });
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
 }
 
 /**
@@ -215,7 +203,8 @@ export const countsDifferently = (pod: Pod, old: Pod): boolean =>
   !deepEqual(pod.metadata.labels, old.metadata.labels) ||
   !deepEqual(pod.metadata.ownerReferences, old.metadata.ownerReferences);
 
-function readySince(pod: Pod): unknown {
+/** Returns when the pod became ready, or false if it isn't. */
+export function readySince(pod: Pod): unknown {
   const ready = readyCondition(pod);
   return ready?.status === 'True' && ready.lastTransitionTime;
 }
@@ -228,32 +217,4 @@ export function untilAvailableMs(pod: Pod, minReadySeconds: number, nowMs: numbe
   const since = ready.lastTransitionTime as string | undefined;
   if (!since) return undefined;
   return Math.max(0, parseTime(since) + minReadySeconds * 1000 - nowMs);
-}
-
-const phaseRank: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
-const restartsOf = (pod: Pod): number => (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
-const deletionCost = (pod: Pod): number => Number(pod.metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? 0) || 0;
-
-/** Order in which pods go first when there are too many (ActivePodsWithRanks). `together`: related pods on the same node. */
-export function byDispensability(together: (pod: Pod) => number): (a: Pod, b: Pod) => number {
-  const text = (value: unknown): string => (typeof value === 'string' ? value : '');
-  return (a, b) => {
-    const assigned = Number(Boolean(a.spec?.nodeName)) - Number(Boolean(b.spec?.nodeName));
-    if (assigned) return assigned;
-    const phase = (phaseRank[a.status?.phase ?? 'Pending'] ?? 0) - (phaseRank[b.status?.phase ?? 'Pending'] ?? 0);
-    if (phase) return phase;
-    const ready = Number(readyCondition(a)?.status === 'True') - Number(readyCondition(b)?.status === 'True');
-    if (ready) return ready;
-    const cost = deletionCost(a) - deletionCost(b);
-    if (cost) return cost;
-    const doubled = together(b) - together(a);
-    if (doubled) return doubled;
-    // The one that became ready, or was made, later goes first.
-    const [readyA, readyB] = [text(readyCondition(a)?.lastTransitionTime), text(readyCondition(b)?.lastTransitionTime)];
-    if (readyCondition(a)?.status === 'True' && readyA !== readyB) return readyA > readyB ? -1 : 1;
-    const restarts = restartsOf(b) - restartsOf(a);
-    if (restarts) return restarts;
-    const [madeA, madeB] = [text(a.metadata.creationTimestamp), text(b.metadata.creationTimestamp)];
-    return madeA === madeB ? (a.metadata.name < b.metadata.name ? -1 : 1) : madeA > madeB ? -1 : 1;
-  };
 }

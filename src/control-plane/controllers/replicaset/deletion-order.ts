@@ -1,0 +1,36 @@
+/** Chooses the pods that a scale-down deletes first, so that it disturbs as little as possible. */
+import type { Pod } from '#api';
+import { readySince } from '../workloads/pod-control.ts';
+
+/** An older time gives a higher number. A missing one counts as the oldest. */
+const seniority = (time: unknown): number => (typeof time === 'string' ? -Date.parse(time) : Infinity);
+
+/** Returns the reasons to keep a pod, the most important first. A higher value is a better reason. */
+function worthOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | string)[] {
+  const { metadata, spec, status } = pod;
+  const ready = readySince(pod);
+  return [
+    spec?.nodeName ? 1 : 0,
+    ['Unknown', 'Running'].indexOf(status?.phase ?? ''),
+    ready === false ? 0 : 1,
+    Number(metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost']) || 0,
+    -(podsOnNode.get(spec?.nodeName ?? '') ?? 0),
+    seniority(ready),
+    -Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
+    seniority(metadata.creationTimestamp),
+    metadata.name,
+  ];
+}
+
+/** `related` has the pods of all ReplicaSets with the same owner. Nodes that run many of them lose theirs first. */
+export function inDeletionOrder(pods: readonly Pod[], related: readonly Pod[]): Pod[] {
+  const podsOnNode = new Map<string, number>();
+  for (const { spec } of related) if (spec?.nodeName) podsOnNode.set(spec.nodeName, (podsOnNode.get(spec.nodeName) ?? 0) + 1);
+  return pods
+    .map((pod) => ({ pod, worth: worthOf(pod, podsOnNode) }))
+    .sort((one, other) => {
+      const at = one.worth.findIndex((value, index) => value !== other.worth[index]);
+      return one.worth[at]! < other.worth[at]! ? -1 : 1;
+    })
+    .map(({ pod }) => pod);
+}
