@@ -70,36 +70,36 @@ function regression(window: Window, read: (slope: number, intercept: number) => 
   return read(slope, y - slope * x);
 }
 
-const spanMsOf = ({ times, first, last }: Window): number => times[last]! - times[first]!;
+const spanSeconds = ({ times, first, last }: Window): number => (times[last]! - times[first]!) / 1_000;
 
-/** Estimates how long a series existed in the range. It began at most `leadMaxMs` before its first sample. */
-function lifetimeMs(window: Window, leadMaxMs: number): number {
+/** Estimates how long a series existed in the range. It began at most `leadMax` seconds before its first sample. */
+function lifetimeSeconds(window: Window, leadMax: number): number {
   const { times, first, last, endMs, rangeMs } = window;
-  const spanMs = spanMsOf(window);
-  const intervalMs = spanMs / (last - first);
+  const span = spanSeconds(window);
+  const interval = span / (last - first);
   // A gap with room for another sample means that the series began or ended in it.
-  const covered = (gapMs: number): number => (gapMs / intervalMs < 1.1 ? gapMs : intervalMs / 2);
-  return Math.min(covered(times[first]! - endMs + rangeMs), leadMaxMs) + spanMs + covered(endMs - times[last]!);
+  const covered = (gapMs: number): number => (gapMs / 1_000 < interval * 1.1 ? gapMs / 1_000 : interval / 2);
+  return Math.min(covered(times[first]! - endMs + rangeMs), leadMax) + span + covered(endMs - times[last]!);
 }
 
-/** Scales the change between a window's outer samples to the series' lifetime. */
-const changeOverRange = (window: Window, change: number, leadMaxMs = Infinity): number =>
-  window.first === window.last ? STALE : (change * lifetimeMs(window, leadMaxMs)) / spanMsOf(window);
+/** Scales the change between a window's outer samples to the series' lifetime. The grouping gives Prometheus' last digits. */
+const changeOverRange = (window: Window, change: number, perSeconds = 1, leadMax = Infinity): number =>
+  window.first === window.last ? STALE : change * (lifetimeSeconds(window, leadMax) / spanSeconds(window) / perSeconds);
 
 /** A counter starts at 0, and does so again whenever it drops. */
-function counterGrowth(window: Window): number {
+function counterGrowth(window: Window, perSeconds = 1): number {
   const { values, first, last } = window;
   const initial = values[first]!;
   let growth = values[last]! - initial;
   for (let at = first; at < last; at++) if (values[at]! > values[at + 1]!) growth += values[at]!;
-  return changeOverRange(window, growth, growth > 0 && initial >= 0 ? (initial * spanMsOf(window)) / growth : Infinity);
+  return changeOverRange(window, growth, perSeconds, growth > 0 && initial >= 0 ? (initial / growth) * spanSeconds(window) : Infinity);
 }
 
 /** STALE where a window has too few samples. */
 export const OVER_WINDOW: Table<(window: Window, parameter: number) => number> = {
   delta: (window) => changeOverRange(window, window.values[window.last]! - window.values[window.first]!),
-  increase: counterGrowth,
-  rate: (window) => (window.first === window.last ? STALE : counterGrowth(window) / (window.rangeMs / 1_000)),
+  increase: (window) => counterGrowth(window),
+  rate: (window) => counterGrowth(window, window.rangeMs / 1_000),
   irate({ times, values, first, last }) {
     if (first === last) return STALE;
     const [before, now] = [values[last - 1]!, values[last]!];
