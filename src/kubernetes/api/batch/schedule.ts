@@ -122,6 +122,7 @@ export function nextTime({ fields, everyMs }: Schedule, afterMs: number, zone: T
   if (everyMs !== undefined) return Math.floor(afterMs / 1_000) * 1_000 + everyMs;
   if (!fields) return undefined;
   const [minute, hour] = fields;
+  if (minute.values.size === 0 || hour.values.size === 0) return undefined;
   const dayOf = (ms: number): number => Math.floor((ms + zone(ms)) / DAY_MS);
   let at = Math.floor(afterMs / MINUTE_MS) * MINUTE_MS + MINUTE_MS;
   for (const lastDay = dayOf(at) + SEARCH_DAYS; dayOf(at) < lastDay;) {

@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { parseSchedule } from '#api';
+import { expect, it, vi } from 'vitest';
+import { nextTime, parseSchedule } from '#api';
 
 it.each([
   ['*/5', [1, 6, 11]],
@@ -23,4 +23,10 @@ it.each([
   ['*/0,x', 'positive number: */0'],
 ])('refuses the months %s', (text, error) => {
   expect(parseSchedule(`* * * ${text} *`).error).toContain(error);
+});
+
+it.each([', * 1 1 *', '* , 1 1 *'])("doesn't search for the next time of %s", (text) => {
+  const zone = vi.fn(() => 0);
+  expect(nextTime(parseSchedule(text).schedule!, 0, zone)).toBeUndefined();
+  expect(zone.mock.calls.length).toBe(0);
 });
