@@ -1,5 +1,5 @@
 /** Converts a parsed YAML document to JSON values as sigs.k8s.io/yaml does: `yes` is true, `08:30` and dates are text, and keys are strings. */
-import { isAlias, isMap, isScalar, isSeq, Scalar, type LineCounter, type ParsedNode, type YAMLMap } from 'yaml';
+import { isAlias, isMap, isScalar, Scalar, type LineCounter, type ParsedNode, type YAMLMap } from 'yaml';
 import { Base64Error, decodeBase64Text } from '../base64.ts';
 import { int64Of, type Int64 } from '../int64.ts';
 import { Anchors } from './anchors.ts';
@@ -98,26 +98,24 @@ interface Context {
   readonly duplicates: string[];
 }
 
-/** Converts each node exactly once, in text order, so errors and duplicates come in that order too. `convertItem` reads a list's items. */
-function convert(node: ParsedNode | null, context: Context, convertItem = convert): unknown {
+/** Converts each node exactly once, in text order, so errors and duplicates come in that order too. */
+function convert(node: ParsedNode | null, context: Context): unknown {
   if (!node) return null;
   const { anchors } = context;
   if (isAlias(node)) return anchors.copy(node.source);
   return anchors.record(node, () => {
     if (isScalar(node)) return scalarValue(node);
-    return isMap(node) ? convertMap(node, context) : node.items.map((item) => convertItem(item, context));
+    return isMap(node) ? convertMap(node, context) : node.items.map((item) => convert(item, context));
   });
 }
 
-const refuseMerge = (): never => fail('yaml: map merge requires map or sequence of maps as the value');
-const requireMap = (value: unknown): object => (value && typeof value === 'object' && !Array.isArray(value) ? value : refuseMerge());
+const requireMap = (value: unknown): object =>
+  value && typeof value === 'object' && !Array.isArray(value)
+    ? value
+    : fail('yaml: map merge requires map or sequence of maps as the value');
 
 /** Returns the entries that the value of a `<<` key contributes. Of equal keys, the last entry wins. */
-function inheritedEntries(node: ParsedNode | null, context: Context): [string, unknown][] {
-  // Inline items are checked one by one, so that a later mistake doesn't hide a wrong item.
-  const value = convert(node, context, (item) => (isSeq(item) ? refuseMerge() : requireMap(convert(item, context))));
-  return [value].flat().reverse().map(requireMap).flatMap(Object.entries);
-}
+const inheritedEntries = (value: unknown): [string, unknown][] => [value].flat().reverse().map(requireMap).flatMap(Object.entries);
 
 function convertMap(map: YAMLMap.Parsed, context: Context): object {
   const inherited: [string, unknown][][] = [];
@@ -125,7 +123,7 @@ function convertMap(map: YAMLMap.Parsed, context: Context): object {
   for (const pair of map.items) {
     if (isScalar(pair.key) && pair.key.type === Scalar.PLAIN && pair.key.source === '<<') {
       if (pair.key.anchor) context.anchors.record(pair.key, () => '<<');
-      inherited.push(inheritedEntries(pair.value, context));
+      inherited.push(inheritedEntries(convert(pair.value, context)));
       continue;
     }
     const key = convert(pair.key, context);

@@ -18,7 +18,7 @@ test.each([
 
 test.each([
   ['{<<: ~}', 'map merge requires'],
-  ['{<<: [1, *unknown]}', 'map merge requires'],
+  ['{<<: [1, *unknown]}', 'unknown anchor'],
   ['[&l [[{}]], {<<: *l}]', 'map merge requires'],
   ['{[a]: *unknown}', 'invalid map key: []interface {}{"a"}'],
   ['{~: a}', 'key: <nil>, value: "a"'],
