@@ -168,7 +168,7 @@ export class Buffer {
     const edits = step.edits.toReversed().map(({ row, count, removed, wasEmpty }) => this.#apply(row, count, removed, wasEmpty));
     for (const [name, position] of step.marks) if (RESTORED_MARKS.test(name)) this.marks.set(name, position);
     this.version = step.version;
-    // Only the sizes of undo steps count, so the size is kept for when the step becomes one again.
+    // The size counts toward the undo limit again after a redo.
     return { ...present, edits, cursor: step.cursor, size: step.size };
   }
 

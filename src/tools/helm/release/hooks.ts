@@ -76,7 +76,7 @@ class HookRun {
   }
 
   async deleteOn(policy: Policy): Promise<void> {
-    // A definition would take the user's custom resources with it.
+    // Deleting a CustomResourceDefinition would also delete the user's custom resources.
     if (!this.hook.delete_policies?.includes(policy) || this.hook.kind === 'CustomResourceDefinition') return;
     const resources = await this.build('deleting');
     const messages = await deleteResources(this.session, resources);
