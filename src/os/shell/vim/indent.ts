@@ -19,65 +19,41 @@ export function shiftedWidth(line: string, levels: number, options: Options, isR
   return Math.max(0, (isRounded ? (levels > 0 ? Math.floor : Math.ceil)(width / step) * step : width) + levels * step);
 }
 
-/** A line, split into the width of its indentation and the rest. */
-interface Line {
-  readonly width: number;
-  readonly text: string;
-}
-type LineTest = (line: Line) => boolean;
-
-const isComment: LineTest = ({ text }) => text.startsWith('#');
-const isItem: LineTest = ({ text }) => text === '-' || text.startsWith('- ');
-const isEntry: LineTest = (line) => !isComment(line) && `${line.text} `.includes(': ');
-const dashWidth = ({ text }: Line): number => (text.startsWith('- ') ? 2 : 0);
-
-/** Matches the end of a line that opens a collection or a block scalar, and captures the scalar's indentation indicator. */
 const BLOCK_START = /[:[{]$|[:-] [|>][+-]?(\d)?[+-]?(?:[ \t]*$|[ \t]+#)/;
+const ENTRY = /^(?!#).*:( |$)/s;
 
-function lineAt({ buffer, options }: Editor, row: number): Line {
-  const line = buffer.line(row);
-  return { width: indentWidth(line, options), text: withoutIndent(line) };
-}
+/** A line of these kinds lines up with an earlier `sibling`. A key lines up with the key after a dash. */
+const ALIGNED_KINDS = [
+  { pattern: /^[\]}]/, sibling: /./s, closesBlock: true },
+  { pattern: /^-( |$)/, sibling: /^-( |$)/ },
+  { pattern: ENTRY, sibling: ENTRY, skipsDash: true },
+];
 
-/** Returns the nearest line above a row that isn't blank and passes the test. */
-function findAbove(editor: Editor, row: number, test: LineTest): Line | undefined {
+/** Returns the width of a YAML line's indentation. It reads the lines above once, until one of them settles the width. */
+export function yamlIndent({ buffer, options }: Editor, row: number): number {
+  const [own, ownWidth] = [withoutIndent(buffer.lines[row]!), indentWidth(buffer.lines[row]!, options)];
+  const kind = ALIGNED_KINDS.find(({ pattern }) => pattern.test(own));
+  // Lines that are indented further belong to a block that has ended.
+  let deepest = kind?.closesBlock ? ownWidth - 1 : ownWidth;
+  let mayContinueLine = !kind?.closesBlock;
+  let unsettledWidth: number | undefined;
   for (let at = row - 1; at >= 0; at--) {
-    const line = lineAt(editor, at);
-    if (line.text && test(line)) return line;
+    const [text, width] = [withoutIndent(buffer.lines[at]!), indentWidth(buffer.lines[at]!, options)];
+    if (text === '') continue;
+    const dash = text.startsWith('- ') ? 2 : 0;
+    if (text.startsWith('#')) {
+      if (own.startsWith('#') && at === row - 1) return width;
+      unsettledWidth ??= width;
+    } else {
+      const block = mayContinueLine && BLOCK_START.exec(text);
+      if (block) return width + (Number(block[1]) || shiftWidth(options));
+      if (!kind) return width + (dash || (ENTRY.test(text) ? shiftWidth(options) : 0));
+      mayContinueLine = false;
+      unsettledWidth = ownWidth;
+      if (width > deepest) continue;
+    }
+    if (kind?.sibling.test(text)) return width + (kind.skipsDash ? dash : 0);
+    deepest = width - 1;
   }
-  return undefined;
-}
-
-/** Searches only the row's previous sibling and its ancestors. A comment moves the search to its own level. */
-function findInOutline(editor: Editor, row: number, test: LineTest): Line | undefined {
-  let widthMax = lineAt(editor, row).width;
-  return findAbove(editor, row, (line) => {
-    if (line.width > widthMax && !isComment(line)) return false;
-    widthMax = line.width - 1;
-    return test(line);
-  });
-}
-
-/** Returns undefined if there's no line to align with. */
-function alignedWidth(editor: Editor, row: number, line: Line): number | undefined {
-  const nearest = findAbove(editor, row, () => true);
-  if (!nearest) return 0;
-  if (/^[\]}]/.test(line.text)) return findAbove(editor, row, (above) => above.width < line.width || isComment(above))?.width;
-  const continuesComment = isComment(line) && isComment(lineAt(editor, row - 1));
-  const content = continuesComment ? undefined : findAbove(editor, row, (above) => !isComment(above));
-  if (!content) return nearest.width;
-
-  const step = shiftWidth(editor.options);
-  const block = BLOCK_START.exec(content.text);
-  if (block) return content.width + (Number(block[1]) || step);
-  const kind = [isItem, isEntry].find((test) => test(line));
-  if (!kind) return content.width + (dashWidth(content) || (isEntry(content) ? step : 0));
-  const sibling = findInOutline(editor, row, kind);
-  return sibling && sibling.width + (kind === isEntry ? dashWidth(sibling) : 0);
-}
-
-/** Returns the indentation that a row of YAML should have, in cells. */
-export function yamlIndent(editor: Editor, row: number): number {
-  const line = lineAt(editor, row);
-  return alignedWidth(editor, row, line) ?? line.width;
+  return unsettledWidth ?? 0;
 }

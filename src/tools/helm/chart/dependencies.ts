@@ -1,4 +1,4 @@
-/** Applies `dependencies` in Chart.yaml: aliases, tags, conditions and import-values. */
+/** Applies the `dependencies` of Chart.yaml. One walk over the tree builds each chart from its finished subcharts. */
 import { quoteGo } from '#stdlib';
 import { satisfies } from '../engine/semver.ts';
 import { coalesceValues, mergeDefaults, mergeTables } from '../values/coalesce.ts';
@@ -6,105 +6,101 @@ import { formatValue, getKey, isTable, tableAt } from '../values/tables.ts';
 import type { Chart, Dependency, Values } from './chart.ts';
 import type { Warn } from './warnings.ts';
 
-/** An item of `import-values`, with the start of its warning. Both paths are dotted, and the parent `.` is the top. */
-interface Import {
-  readonly child: string;
-  readonly parent: string;
-  readonly warning: string;
+/** Conditions and tags are read from `values`, where the chart's own section is at `keys`. */
+interface Scope {
+  readonly values: Values;
+  readonly keys: readonly string[];
 }
 
-const installedName = ({ alias, name }: Dependency): string => alias || name;
-const fits = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
-  metadata.name === name && !!version && satisfies(metadata.version, version);
+/** Helm prints the warnings about imports after all others. */
+type Warnings = Readonly<Record<'switches' | 'imports', Warn>>;
 
-function valueAt(values: Values, keys: readonly string[]): unknown {
-  return keys.reduce<unknown>((value, key) => (isTable(value) ? getKey(value, key) : undefined), values);
+/** Returns the subcharts under the names that they're installed with. Those that no entry declares come first. */
+function instancesOf({ metadata: { dependencies: entries = [] }, dependencies: subcharts }: Chart): Chart[] {
+  const matches = entries.map(({ name, version }) =>
+    subcharts.filter(({ metadata }) => metadata.name === name && version !== undefined && satisfies(metadata.version, version)),
+  );
+  const declared = entries.flatMap(({ name, alias }, at) =>
+    matches[at]!.slice(0, 1).map((chart) => ({ ...chart, metadata: { ...chart.metadata, name: alias || name } })),
+  );
+  return [...subcharts.filter((chart) => !matches.some((found) => found.includes(chart))), ...declared];
 }
 
-/** Returns the subcharts that no entry mentions, and then one for each entry, under its alias. */
-function namedSubcharts(subcharts: readonly Chart[], entries: readonly Dependency[]): Chart[] {
-  const listed = entries.flatMap((entry) => {
-    const found = subcharts.find((subchart) => fits(subchart, entry));
-    return found ? [{ ...found, metadata: { ...found.metadata, name: installedName(entry) } }] : [];
-  });
-  return [...subcharts.filter((subchart) => !entries.some((entry) => fits(subchart, entry))), ...listed];
+/** Returns the booleans that apply to an entry: that of its first valid condition, or else those of its tags. */
+function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scope, invalid: Record<'tags' | 'paths', string[]>): boolean[] {
+  const read = (keys: readonly string[]): unknown =>
+    keys.reduce<unknown>((at, key) => (isTable(at) ? getKey(at, key) : undefined), scope.values);
+  const found: boolean[] = [];
+  for (const tag of tags) {
+    const value = read(['tags', tag]);
+    if (typeof value === 'boolean') found.push(value);
+    else if (value !== undefined) invalid.tags.push(`95: Warning: Tag '${tag}' for chart ${name}`);
+  }
+  for (const path of condition.trim().split(',').filter(Boolean)) {
+    const value = read([...scope.keys, ...path.split('.')]);
+    if (typeof value === 'boolean') return [value];
+    if (value !== undefined && !isTable(value)) invalid.paths.push(`64: Warning: Condition path '${path}' for chart ${name}`);
+  }
+  return found;
 }
 
-/** Returns the names of the entries that the values switch off. `section` is where the conditions' paths start. */
-function switchedOff(entries: readonly Dependency[], values: Values, section: string, warn: Warn): Set<string> {
-  const asSwitch = (value: unknown, source: string, entry: Dependency): boolean | undefined => {
-    if (value === undefined || typeof value === 'boolean') return value;
-    warn(`${source} for chart ${installedName(entry)} returned non-bool value`);
-    return undefined;
-  };
-  const tagsOf = (entry: Dependency): (boolean | undefined)[] =>
-    (entry.tags ?? []).map((tag) => asSwitch(valueAt(values, ['tags', tag]), `dependencies.go:95: Warning: Tag '${tag}'`, entry));
-  const conditionAt = (path: string, entry: Dependency): boolean | undefined => {
-    const value = valueAt(values, (section + path).split('.'));
-    return isTable(value) ? undefined : asSwitch(value, `dependencies.go:64: Warning: Condition path '${path}'`, entry);
-  };
-  const byTags = entries.map(tagsOf).map((tags) => tags.includes(true) || !tags.includes(false));
-  const off = entries.filter((entry, at) => {
-    let isOn: boolean | undefined;
-    for (const path of entry.condition?.trim().match(/[^,]+/g) ?? []) isOn ??= conditionAt(path, entry);
-    return !(isOn ?? byTags[at]);
-  });
-  return new Set(off.map(installedName));
+/** A string in `import-values` is short for one of the subchart's exports. */
+function longForm(item: unknown): { child: string; parent: string }[] {
+  if (typeof item === 'string') return [{ child: `exports.${item}`, parent: '.' }];
+  return isTable(item) ? [{ child: formatValue(item['child']), parent: formatValue(item['parent']) }] : [];
 }
 
-/** Returns the tree of the charts that are switched on. Each level adds its defaults to the values that the levels below it see. */
-function selectCharts(chart: Chart, inherited: Values, section: string, warn: Warn): Chart {
-  const { dependencies: entries, ...bare } = chart.metadata;
-  if (!entries) return chart;
-  const subcharts = namedSubcharts(chart.dependencies, entries);
-  const values = coalesceValues({ ...chart, dependencies: subcharts }, inherited, warn);
-  const off = switchedOff(entries, values, section, warn);
-  const kept = entries.map((entry) => ({ ...entry, name: installedName(entry), enabled: true })).filter(({ name }) => !off.has(name));
-  return {
-    ...chart,
-    metadata: kept.length > 0 ? { ...chart.metadata, dependencies: kept } : bare,
-    dependencies: subcharts
-      .filter(({ metadata }) => !off.has(metadata.name))
-      .map((subchart) => selectCharts(subchart, values, `${section}${subchart.metadata.name}.`, warn)),
-  };
-}
-
-function importsOf(entry: Dependency): Import[] {
-  const missing = 'Warning: ImportValues missing table';
-  return (entry['import-values'] ?? []).flatMap((item) => {
-    if (typeof item === 'string') return { child: `exports.${item}`, parent: '.', warning: `dependencies.go:287: ${missing}` };
-    if (!isTable(item)) return [];
-    const warning = `dependencies.go:270: ${missing} from chart ${entry.name}`;
-    return { child: formatValue(item['child']), parent: formatValue(item['parent']), warning };
-  });
-}
-
-/** A release records every import in its long form. */
-const withLongImports = (entry: Dependency): Dependency =>
-  entry['import-values'] ? { ...entry, 'import-values': importsOf(entry).map(({ child, parent }) => ({ child, parent })) } : entry;
-
-/** Returns what one import adds to the parent's values. */
-function importedValues(defaults: Values, subchart: string, { child, parent, warning }: Import, warn: Warn): Values {
-  const found = tableAt(defaults, `${subchart}.${child}`.split('.'));
-  if (typeof found !== 'string') return parent === '.' ? found : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), found);
-  warn(`${warning}: ${quoteGo(found)} is not a table`);
-  return {};
-}
-
-/** Fills in the imports from the bottom up, so that a value can rise through several charts. */
-function withImports(selected: Chart, warn: Warn): Chart {
-  const chart = { ...selected, dependencies: selected.dependencies.map((subchart) => withImports(subchart, warn)) };
-  const entries = chart.metadata.dependencies;
-  if (!entries) return chart;
+/** Returns a chart's defaults, filled in from its imports. Earlier imports win. */
+function defaultsWithImports(chart: Chart, entries: readonly Dependency[], warn: Warn): Values {
   const defaults = mergeDefaults(chart, warn);
-  let imported: Values = {};
-  for (const entry of entries)
-    for (const item of importsOf(entry)) imported = mergeTables(imported, importedValues(defaults, entry.name, item, warn), warn);
-  const metadata = { ...chart.metadata, dependencies: entries.map(withLongImports) };
-  return { ...chart, metadata, values: mergeTables(defaults, imported, warn) };
+  const layers = entries.flatMap(({ name, 'import-values': items = [] }) =>
+    items.flatMap((item) =>
+      longForm(item).map(({ child, parent }): Values => {
+        const table = tableAt(defaults, `${name}.${child}`.split('.'));
+        if (isTable(table)) return parent === '.' ? table : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), table);
+        const [line, source] = isTable(item) ? [270, ` from chart ${name}`] : [287, ''];
+        warn(`dependencies.go:${line}: Warning: ImportValues missing table${source}: ${quoteGo(table)} is not a table`);
+        return {};
+      }),
+    ),
+  );
+  return mergeTables(
+    defaults,
+    layers.reduce((above, below) => mergeTables(above, below, warn), {}),
+    warn,
+  );
+}
+
+/** There is no scope below a chart without `dependencies`, where Helm ignores aliases, conditions and tags. */
+function build(chart: Chart, outer: Scope | undefined, warnings: Warnings): Chart {
+  const { dependencies: declared, ...metadata } = chart.metadata;
+  if (!declared) return { ...chart, dependencies: chart.dependencies.map((subchart) => build(subchart, undefined, warnings)) };
+  const instances = outer ? instancesOf(chart) : chart.dependencies;
+  const named = outer ? declared.map((entry) => ({ ...entry, name: entry.alias || entry.name, enabled: true })) : declared;
+  const scope = outer && { ...outer, values: coalesceValues({ ...chart, dependencies: instances }, outer.values, warnings.switches) };
+
+  const invalid = { tags: [] as string[], paths: [] as string[] };
+  const switches = scope ? named.map((entry) => switchesOf(entry, scope, invalid)) : [];
+  for (const text of [...invalid.tags, ...invalid.paths]) warnings.switches(`dependencies.go:${text} returned non-bool value`);
+  const isOn = ({ name }: { name: string }): boolean =>
+    switches.every((found, at) => named[at]!.name !== name || found.length === 0 || found.includes(true));
+
+  const dependencies = instances
+    .filter((subchart) => isOn(subchart.metadata))
+    .map((subchart) => build(subchart, scope && { ...scope, keys: [...scope.keys, ...subchart.metadata.name.split('.')] }, warnings));
+  const entries = named.filter(isOn);
+  if (entries.length === 0) return { ...chart, metadata, dependencies };
+  const listed = entries.map((entry) =>
+    entry['import-values'] ? { ...entry, 'import-values': entry['import-values'].flatMap(longForm) } : entry,
+  );
+  const built = { ...chart, metadata: { ...chart.metadata, dependencies: listed }, dependencies };
+  return { ...built, values: defaultsWithImports(built, entries, warnings.imports) };
 }
 
 /** Returns the chart tree as it's installed with the user's values. It doesn't change its arguments. Throws HelmError. */
 export function resolveDependencies(chart: Chart, config: Values, warn: Warn): Chart {
-  return withImports(selectCharts(chart, config, '', warn), warn);
+  const deferred: string[] = [];
+  const resolved = build(chart, { values: config, keys: [] }, { switches: warn, imports: (line) => deferred.push(line) });
+  for (const line of deferred) warn(line);
+  return resolved;
 }
