@@ -14,6 +14,16 @@ export interface RegExpException {
 
 export const regExpExceptions: readonly RegExpException[] = [
   {
+    file: 'src/tools/helm/engine/functions/letter-case.ts',
+    argument: '`([^ ].{0,${width - 1}}',
+    reason: 'Only a number is inserted: the width of a line.',
+  },
+  {
+    file: 'src/tools/kubectl/explain-openapi-v2.ts',
+    argument: '`\\\\S.{0,${width - 1}}',
+    reason: 'Only a number is inserted: the width of a line.',
+  },
+  {
     file: 'src/kubernetes/apimachinery/cel/syntax.ts',
     argument: 'source',
     reason: "The sources are the constant table of CEL's tokens; each reader needs its own sticky copies.",

@@ -144,8 +144,8 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   {
     what: 'a transaction is done if one of its guards holds',
     file: `${ETCD}/mvcc/apply-kv.ts`,
-    find: 'request.compare.every(',
-    replace: 'request.compare.some(',
+    find: 'compare.every(',
+    replace: 'compare.some(',
   },
   {
     what: 'a key that changes its lease hangs on both',
