@@ -56,4 +56,8 @@ export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog')
 export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('practice', 'omissions')], page: named('page', 'learn-path') };
 
 /** The long run repeats these with all of their seeds and actions. */
-export const SEEDED = { simulation: named('simulation', 'seeds'), page: named('page', 'random-user') };
+export const SEEDED = {
+  node: named('unit/control-plane/raft', 'interleavings'),
+  simulation: named('simulation', 'seeds'),
+  page: named('page', 'random-user'),
+};

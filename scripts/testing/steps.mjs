@@ -86,6 +86,7 @@ const STEPS = [
   },
   { name: 'lessons', suite: 'long', project: 'simulation', files: EVERY_LESSON.simulation, env: { EVERY_LESSON: '1' } },
   { name: 'seeds', suite: 'long', project: 'simulation', files: SEEDED.simulation },
+  { name: 'raft-seeds', suite: 'long', project: 'node', files: SEEDED.node, env: { RAFT_SEEDS: '2000' } },
   { name: 'page-seeds', suite: 'long', project: 'page', files: SEEDED.page, needs: [CHROMIUM] },
   { name: 'page-lessons', suite: 'long', project: 'page', files: EVERY_LESSON.page, env: { DEEPER: '1' }, needs: [CHROMIUM] },
   {

@@ -95,6 +95,10 @@ export class Host {
     return { index: this.raft.applied, term: this.raft.termAt(this.raft.applied)!, conf: this.raft.configuration, data: 'state' };
   }
 
+  get writeInProgress(): Write | undefined {
+    return this.#write;
+  }
+
   get terms(): number[] {
     const { firstIndex, lastIndex } = this.raft;
     return Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) => this.raft.entryAt(firstIndex + offset)!.term);
