@@ -16,8 +16,9 @@ const isTest = process.env['VITEST'] !== undefined;
 const lightPath = (isTest && findHeadlessShell()) || browserPath;
 
 /** A test's workers live for seconds, so most optimizing and many garbage collections wouldn't pay off. */
-const ENGINE_FLAGS = '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16';
-const LARGE_HEAP_FLAGS = '--single-threaded-gc --initial-old-space-size=256 --no-memory-reducer --no-flush-bytecode';
+const ENGINE_ARGS = isTest
+  ? ['--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16']
+  : [];
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;
@@ -32,8 +33,6 @@ export interface LaunchOptions {
   motion?: boolean;
   /** Without this, a test's browser doesn't report its memory, like Firefox. The page then starts no cluster for the next lesson. */
   reportsMemory?: boolean;
-  /** Collects garbage as usual, for tests with many workers or long-lived ones. All workers of a page share 4 GiB. */
-  smallHeaps?: boolean;
   viewport?: { width: number; height: number } | null;
   colorScheme?: 'dark' | 'light';
   /** What the browser's user reads: `de-AT`. */
@@ -60,16 +59,14 @@ export async function createProfile(): Promise<Profile> {
       wholeBrowser = false,
       motion = !isTest,
       reportsMemory = !isTest,
-      smallHeaps = false,
       viewport = { width: 1280, height: 800 },
       colorScheme,
       locale = 'en-US',
       serviceWorkers = 'block',
     }: LaunchOptions = {}) {
-      const engineArgs = isTest ? [`--js-flags=${ENGINE_FLAGS} ${smallHeaps ? '' : LARGE_HEAP_FLAGS}`.trim()] : [];
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: wholeBrowser ? browserPath : lightPath,
-        args: [...chromiumArgs, ...engineArgs, ...args],
+        args: [...chromiumArgs, ...ENGINE_ARGS, ...args],
         ignoreDefaultArgs: withoutDefaults
           ? ['--disable-background-timer-throttling', '--disable-backgrounding-occluded-windows', '--disable-renderer-backgrounding']
           : [],

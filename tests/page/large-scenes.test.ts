@@ -3,10 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openLab, PATIENCE_MS } from './lab-page.ts';
 
 test('each scene sums up a large cluster in at most two screens', { timeout: 5 * PATIENCE_MS }, async () => {
-  const tab = await openLab('?controlPlanes=1&workers=57&ephemeral#map?scene=workloads', {
-    viewport: { width: 1280, height: 720 },
-    smallHeaps: true,
-  });
+  const tab = await openLab('?controlPlanes=1&workers=57&ephemeral#map?scene=workloads', { viewport: { width: 1280, height: 720 } });
   onTestFinished(() => tab.close());
   await tab.page.evaluate(async () => {
     await lab.ready;

@@ -10,7 +10,7 @@ const isAt = (url: string, title: string) =>
   expect.poll(async () => [tab.page.url().replace(tab.url + SMALL, ''), await tab.page.title()]).toEqual([url, `${title} · Tabernetes`]);
 
 beforeAll(async () => {
-  tab = await openLab();
+  tab = await openLab(undefined, { reportsMemory: true });
   await tab.ready();
 });
 afterAll(() => tab?.close());

@@ -239,7 +239,7 @@ function createChooser(seed: string) {
 
 /** Resolves to the URLs that the user saw, and to what they saved. The cluster runs in real time, so only `script` repeats a run exactly. */
 export async function useAtRandom(seed: string, count: number, script: readonly Action[] = []) {
-  const tab = await openLab(null, { viewport: { width: 1280, height: 720 }, reportsMemory: true, smallHeaps: true });
+  const tab = await openLab(null, { viewport: { width: 1280, height: 720 }, reportsMemory: true });
   const ledger = new Ledger(tab);
   const [choose, done, seen] = [createChooser(seed), [] as Action[], new Set<string>()];
   function dismissWindows(page: Page): void {
