@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, append, change, entries, heartbeat, heartbeatReply, Host, leader, sent } from './cluster.ts';
+import { ack, append, change, entries, heartbeat, heartbeatReply, Host, leader, sent, snapshot } from './cluster.ts';
 
 test("a leader counts its own copy once it's written, and never a learner's", () => {
   const host = leader({ learners: [4] })
@@ -60,4 +60,16 @@ test("appends, heartbeats and reads carry a commit index that's ahead of the lea
   host.read('a').receive(2, { type: 'readIndex', ctx: 'b' }, 0).flush().receive(3, heartbeatReply(1));
   expect(host.take()).toEqual([sent(2, 2, { type: 'readIndexReply', index: 2, ctx: 'b' })]);
   expect([host.raft.takeReads(), host.raft.durableIndex]).toEqual([[{ ctx: 'a', index: 2 }], 1]);
+});
+
+test('promoting a learner can commit the entries that it already has', () => {
+  const host = leader({ voters: [1, 2], learners: [3] });
+  host.propose(change([1, 2, 3]), 'conf').propose();
+  host.write().receive(3, ack(3)).receive(2, ack(2));
+  expect([host.raft.commit, host.apply().raft.commit]).toEqual([2, 3]);
+});
+
+test("committed entries aren't applied once a snapshot has replaced them, even before its write starts", () => {
+  const host = new Host({ log: [1], commit: 1 }).receive(2, snapshot(5, 1));
+  expect([host.apply().applied, host.write().raft.applied]).toEqual([[], 5]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, append, entries, heartbeat, Host, leader, sent, snapshot, vote } from './cluster.ts';
+import { ack, append, entries, heartbeat, Host, leader, sent, snapshot, vote, voteReply } from './cluster.ts';
 
 test('one write is in progress at a time, and the next holds everything since', () => {
   const host = new Host({ log: [1] }).receive(2, append(1, 1, [1], 1));
@@ -77,4 +77,14 @@ test('a snapshot is still written after a newer term starts', () => {
 test("a stored entry that's replaced during a write stops counting at once", () => {
   const host = new Host({ log: [1, 1] }).receive(2, append(2, 1, [1])).startWrite();
   expect(host.receive(3, append(1, 1, [2], 2), 2).apply().raft).toMatchObject({ commit: 2, durableIndex: 1, applied: 1 });
+});
+
+test("an acknowledgment doesn't wait for a vote to be written", () => {
+  expect(new Host({ log: [1] }).receive(2, vote(1, 1)).receive(2, append(1, 1)).take()).toEqual([sent(2, 1, ack(1))]);
+});
+
+test("a stored vote doesn't wait for entries to be written", () => {
+  const host = new Host().receive(2, vote()).write();
+  host.receive(2, append(0, 0, [1])).startWrite();
+  expect(host.take()).toEqual([sent(2, 1, voteReply(true))]);
 });

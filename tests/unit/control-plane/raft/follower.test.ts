@@ -153,3 +153,7 @@ test('each write is acknowledged even if the next one starts before the messages
   host.receive(2, append(2, 1, [1]));
   expect([host.take(), host.write().take(), host.write().take()]).toEqual([1, 2, 3].map((index) => [sent(2, 1, ack(index))]));
 });
+
+test('an empty append commits up to its position, even in the middle of the log', () => {
+  expect(new Host({ log: [1, 1, 1] }).receive(2, append(2, 1, [], 3)).raft.commit).toBe(2);
+});

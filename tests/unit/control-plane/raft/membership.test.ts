@@ -41,7 +41,15 @@ test('a removed leader keeps sending, but no longer counts itself', () => {
     .apply()
     .flush();
   expect(host.receive(2, ack(3)).tick().take()).toEqual([sent(2, 2, heartbeat(2)), sent(3, 2, heartbeat(1))]);
+  // Only one of the two voters has answered in this election period.
+  expect([host.tick(8).raft.role, host.tick().raft.role]).toEqual(['leader', 'follower']);
   expect(host.tick(40).raft).toMatchObject({ role: 'follower', term: 2 });
+});
+
+test('a removed leader commits what a majority of the remaining voters has', () => {
+  const host = leader().propose(change([2, 3]), 'conf');
+  host.propose().write().receive(2, ack(2)).apply();
+  expect([2, 3].map((id) => host.receive(id, ack(3)).raft.commit)).toEqual([2, 3]);
 });
 
 test('a new voter has until the end of the next election period to answer', () => {
@@ -56,7 +64,7 @@ test.each([changes(1, change([1, 2])), changes(2, change([1, 2]), ''), changes(2
   'a member campaigns only after applying a committed change or a snapshot (%#)',
   (body) => {
     const host = new Host().receive(2, body).tick(10).startWrite().campaign().receive(2, { type: 'timeoutNow' });
-    expect(host.events).toEqual([]);
+    expect([host.events, host.raft.ticksWaited]).toEqual([[], 0]);
     expect(host.write().apply().campaign().raft.role).toBe('candidate');
   },
 );

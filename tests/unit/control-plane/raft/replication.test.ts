@@ -193,3 +193,11 @@ test.each([
   const nextCheck = () => host.receive(2, heartbeatReply()).take(2);
   expect([nextCheck(), nextCheck()]).toEqual([[sent(2, 3, check)], [sent(2, 3, check)]]);
 });
+
+test("a follower that's behind also gets an empty append when it answers a read's heartbeat", () => {
+  expect(traffic(leader().propose().read('a').flush().receive(2, heartbeatReply(1)))).toEqual(['2+0']);
+});
+
+test("an entry over the size limit doesn't share an append with an empty one", () => {
+  expect(traffic(leader({ maxAppendLength: 2 }).propose().propose('long'))).toEqual(['1+1', '2+1']);
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ack, change, heartbeat, Host, leader, preVote, sent, vote } from './cluster.ts';
+import { ack, append, change, heartbeat, Host, leader, preVote, sent, vote } from './cluster.ts';
 
 const timeoutNow = { type: 'timeoutNow' } as const;
 
@@ -55,4 +55,21 @@ test.each([false, true])('the target skips the pre-vote, and only its first camp
   expect(host.take(2)).toEqual([sent(2, 2, vote(0, 0, true))]);
   expect(host.receive(2, timeoutNow).take()).toEqual([]);
   expect(host.tick(10).take(2)).toEqual([sent(2, 3, hasPreVote ? preVote() : vote())]);
+});
+
+test('the target asks for votes only once its log is on its disk', () => {
+  // The message is left over from a canceled transfer, so newer entries have overtaken it.
+  const host = new Host().receive(2, append(0, 0, [1])).startWrite();
+  expect(host.receive(2, timeoutNow).take()).toEqual([]);
+  expect(host.write().take()).toEqual([2, 3].map((id) => sent(id, 2, vote(1, 1, true))));
+});
+
+test("telling the target to campaign doesn't extend the transfer", () => {
+  const host = leader().propose().transfer(2).tick(9).flush();
+  expect(host.receive(2, ack(2)).take()).toEqual([sent(2, 2, timeoutNow)]);
+  expect(host.tick().raft.transferTarget).toBe(0);
+});
+
+test('with check-quorum, a leader still ignores ordinary campaigns during a transfer', () => {
+  expect(leader({ checkQuorum: true }).transfer(2).receive(3, vote(1, 2), 3).raft).toMatchObject({ role: 'leader', term: 2 });
 });
