@@ -26,7 +26,7 @@ test("a candidate leads only after writing this term's vote, even if all others 
   expect([host.raft.role, host.write().raft.role, host.write().raft.role]).toEqual(['candidate', 'candidate', 'leader']);
 });
 
-test.each([false, true])('a single voter needs only its disk (pre-vote %s)', (hasPreVote) => {
+test.each([false, true])('a single voter leads once its vote is written (pre-vote %s)', (hasPreVote) => {
   const host = new Host({ hasPreVote, voters: [1] }).campaign();
   expect([host.raft.role, host.write().raft.role, host.raft.term]).toEqual(['candidate', 'leader', 2]);
 });
@@ -99,12 +99,12 @@ test.each([0, 3])("a known leader's rival is refused in that term only (vote %i)
   expect(host.take()).toEqual([sent(3, 1, voteReply(false)), sent(3, 1, preVoteReply(false)), sent(3, 2, preVoteReply(true))]);
 });
 
-test("the leader's own delayed request is granted", () => {
+test("the leader's own delayed vote request is granted", () => {
   expect(new Host().receive(2, heartbeat()).flush().receive(2, vote()).write().take()).toEqual([sent(2, 1, voteReply(true))]);
 });
 
 test.each([{ voters: [2], learners: [1] }, { voters: [] }, { voters: [2] }])(
-  'a member of %j never campaigns, but votes for a stranger',
+  'a non-voter never campaigns, but votes even for an unknown candidate (%j)',
   (options) => {
     const host = new Host({ ...options, checkQuorum: true }).campaign().receive(2, { type: 'timeoutNow' });
     expect([host.receive(2, heartbeat()).flush().tick(12).raft.ticksWaited, host.events]).toEqual([2, []]);

@@ -137,7 +137,7 @@ test('a snapshot of an entry in the log only commits it', () => {
 });
 
 test.each([snapshot(1, 1), snapshot(3, 1), snapshot(3, 2), snapshot(4, 1, [2, 3]), snapshot(9, 1, [2, 3])])(
-  'an old or foreign snapshot is answered with the commit index (%#)',
+  'a snapshot that is outdated or omits the member is answered with the commit index (%#)',
   (body) => {
     const host = new Host({ base: [2, 1], log: [1, 1], commit: 3 }).receive(2, body);
     expect([host.terms, host.raft.commit, host.take()]).toEqual([[1, 1], 3, [sent(2, 1, ack(3))]]);

@@ -28,7 +28,7 @@ test.each([heartbeatReply(), ack(1), refusal(1, 0, 0)])('an answer counts for on
   expect([host.tick(19).raft.role, host.tick().raft.role]).toEqual(['leader', 'follower']);
 });
 
-test("a learner's answer or an older term's doesn't keep the leader", () => {
+test("answers from a learner or from an older term don't count for check-quorum", () => {
   const host = leader({ checkQuorum: true, learners: [4] })
     .tick(10)
     .receive(4, heartbeatReply())

@@ -11,7 +11,7 @@ const STEPS_PER_PHASE = 200;
 const MAX_INBOX_LENGTH = 12;
 /** Weights that replace the usual ones. A busy leader and a slow follower together make snapshots overlap with other work. */
 const BUSY: Record<string, number> = { receive: 80, change: 8, compact: 8, apply: 12, tick: 3, transfer: 2 };
-const SLOW: Record<string, number> = { startWrite: 2, finishWrite: 2, apply: 1, lose: 6, replay: 8 };
+const SLOW: Record<string, number> = { startWrite: 2, finishWrite: 2, apply: 1, lose: 6, repeatByType: 8 };
 const OUTPUTS = ['send', 'startWrite', 'apply', 'compact', 'takeReads'];
 
 type Member = ReturnType<typeof createCluster>[number];
@@ -52,7 +52,7 @@ function createCluster(random: Random) {
       check: watch(),
       lastByType: new Map<string, Message>(),
       isSlow: false,
-      drained: new Set<string>(),
+      takenOutputs: new Set<string>(),
       inbox: [] as Message[],
       history: [] as Message[],
     };
@@ -75,13 +75,16 @@ const changeMembers: Action = (member, random) => {
   if ((role !== 'leader' || id === member.id) && random.below(8)) return undefined;
   const voters = configuration.voters.filter((other) => other !== id);
   const learners = configuration.learners.filter((other) => other !== id);
-  if (!configuration.voters.includes(id)) (configuration.learners.includes(id) || random.below(4) === 0 ? voters : learners).push(id);
-  else if (random.below(3) >= voters.length) voters.push(id);
+  if (configuration.voters.includes(id)) {
+    // The fewer voters would remain, the likelier this one is to stay. The last one always stays.
+    if (random.below(3) >= voters.length) voters.push(id);
+  } else if (configuration.learners.includes(id) || random.below(4) === 0) voters.push(id);
+  else learners.push(id);
   return propose(member, 'conf', role === 'leader' ? change(voters.sort(), learners.sort()) : '');
 };
 
 /** Repeats the last message of a random type, so that rare types are repeated as often as heartbeats. */
-const replay: Action = (member, random) => deliver(member, [...member.lastByType.values()][random.below(member.lastByType.size)]);
+const repeatByType: Action = (member, random) => deliver(member, [...member.lastByType.values()][random.below(member.lastByType.size)]);
 
 const read: Action = ({ id, host }, random) => {
   const ctx = String(random.below(1e9));
@@ -106,7 +109,8 @@ const restart: Action = (member, random) => {
   return {};
 };
 
-const plain =
+/** Builds an action whose arguments and results the monitor doesn't need. A falsy result means that it wasn't possible. */
+const hostAction =
   (run: (host: Host, random: Random) => unknown): Action =>
   ({ host }, random) =>
     run(host, random) ? {} : undefined;
@@ -115,15 +119,15 @@ const actions: [name: string, weight: number, run: Action][] = [
   ['receive', 40, (member) => deliver(member, member.inbox.shift())],
   ['reorder', 4, (member) => deliver(member, member.inbox.pop())],
   ['repeat', 2, (member, random) => deliver(member, member.history.at(-1 - random.below(2 << random.below(6))))],
-  ['replay', 3, replay],
+  ['repeatByType', 3, repeatByType],
   ['lose', 2, ({ inbox }) => void inbox.shift()],
   ['send', 20, ({ host }) => ({ sent: host.take() })],
-  ['startWrite', 12, plain((host) => host.startWrite())],
-  ['finishWrite', 14, plain((host) => host.writeInProgress && host.write())],
-  ['apply', 6, plain((host) => host.apply())],
-  ['tick', 4, plain((host) => host.tick())],
-  ['campaign', 1, plain((host, random) => (hasUnappliedChange(host, host.raft.commit) || random.below(5) === 0) && host.campaign())],
-  ['compact', 2, plain((host, random) => host.compact(host.raft.applied - random.below(2)))],
+  ['startWrite', 12, hostAction((host) => host.startWrite())],
+  ['finishWrite', 14, hostAction((host) => host.writeInProgress && host.write())],
+  ['apply', 6, hostAction((host) => host.apply())],
+  ['tick', 4, hostAction((host) => host.tick())],
+  ['campaign', 1, hostAction((host, random) => (hasUnappliedChange(host, host.raft.commit) || random.below(5) === 0) && host.campaign())],
+  ['compact', 2, hostAction((host, random) => host.compact(host.raft.applied - random.below(2)))],
   ['propose', 2, (member, random) => propose(member, 'normal', 'x'.repeat(1 + random.below(3)))],
   ['change', 1, changeMembers],
   ['read', 1, read],
@@ -137,7 +141,8 @@ function drawPhase(members: Member[], random: Random) {
   const choices: { member: Member; name: string; run: Action }[] = [];
   const term = Math.max(...members.map(({ host }) => host.raft.term));
   const hasLeader = members.some(({ host: { raft } }) => raft.role === 'leader' && raft.term === term);
-  const isCalm = random.below(3) < (hasLeader || members.some(({ host }) => host.raft.role === 'candidate') ? 2 : 0);
+  const hasCandidate = members.some(({ host }) => host.raft.role === 'candidate');
+  const isCalm = random.below(3) < 2 && (hasLeader || hasCandidate);
   for (const member of members) {
     if (random.below(8) === 0) member.isSlow = !members.some(({ isSlow }) => isSlow);
     const weights = member.host.raft.role === 'leader' ? BUSY : member.isSlow ? SLOW : {};
@@ -165,13 +170,13 @@ function runSeed(seed: number): Set<string> {
     if (step % STEPS_PER_PHASE === 0) choices = drawPhase(members, random);
     const { member, name, run } = choices[random.below(choices.length)]!;
     // Asking twice for the same output rarely shows anything new.
-    if (member.drained.has(name) && random.below(8)) continue;
+    if (member.takenOutputs.has(name) && random.below(8)) continue;
     try {
       const call = run(member, random);
       if (!call) continue;
       member.check(name, call);
-      if (OUTPUTS.includes(name)) member.drained.add(name);
-      else member.drained.clear();
+      if (OUTPUTS.includes(name)) member.takenOutputs.add(name);
+      else member.takenOutputs.clear();
       for (const entry of member.host.applied.splice(0)) must('apply what the others apply', entry, (applied[entry.index] ??= entry));
       for (const message of call.sent ?? []) {
         if (message.type === 'append') {
@@ -195,10 +200,10 @@ function runSeed(seed: number): Set<string> {
 }
 
 test(
-  'every member does all that it must, and nothing else, in any interleaving',
+  'every member follows the rules of Raft in random interleavings',
   () => {
     const runs = Array.from({ length: SEEDS }, (_, seed) => runSeed(seed));
-    // Clusters that make no progress would break no rule.
+    // A stuck cluster wouldn't break any rule, so enough runs have to reach these rarer messages.
     for (const type of ['snapshot', 'timeoutNow', 'readIndexReply']) {
       expect(runs.filter((types) => types.has(type)).length, type).toBeGreaterThan(SEEDS / 4);
     }

@@ -23,7 +23,7 @@ test.each([
   expect([log.firstIndex, log.termAt(first - 1), log.lastIndex, log.lastTerm]).toEqual([first, term, 7, 6]);
 });
 
-test("an entry replaces the rest of the log, but not of the caller's arrays", () => {
+test("an entry replaces the rest of the log, without changing the caller's arrays", () => {
   const stored = entries(0, [1, 1, 1]);
   const log = new Log({ index: 0, term: 0 }, stored);
   const taken = log.entriesFrom(1);

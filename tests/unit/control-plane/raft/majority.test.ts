@@ -13,6 +13,6 @@ test('a majority reaches the lower median', () => {
   expect([1, 2, 3, 4, 5].map((size) => reachedByMajority(sized(size), (id) => id * 5))).toEqual([5, 5, 10, 10, 15]);
 });
 
-test('an empty configuration decides nothing', () => {
+test('an empty configuration has no majority', () => {
   expect([hasMajority(sized(0), () => true), reachedByMajority(sized(0), () => 7)]).toEqual([false, 0]);
 });

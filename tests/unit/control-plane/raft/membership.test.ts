@@ -21,7 +21,7 @@ test('a refused change leaves the configuration as it was', () => {
   expect(leader().propose('', 'conf').replicateTo(2).raft).toMatchObject({ applied: 2, configuration: { voters: [1, 2, 3] } });
 });
 
-test('a removed member is sent the commit of its removal, and nothing after it', () => {
+test('a leader keeps sending to a member until it applies its removal', () => {
   const host = leader()
     .propose(change([1, 2]), 'conf')
     .flush()
@@ -94,7 +94,7 @@ test('a joining member becomes a learner and then a follower', () => {
   expect([host.events, host.draws]).toEqual([['ADDED_AS_LEARNER 1', 'PROMOTED 1'], 3]);
 });
 
-test('replaying both changes together causes no event', () => {
+test("applying a learner's addition and promotion in one call causes no event", () => {
   expect(
     new Host({ voters: [] })
       .receive(2, changes(2, change([2], [1]), change([1, 2])))

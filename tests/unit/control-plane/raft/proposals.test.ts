@@ -32,7 +32,7 @@ test('the second change in a forwarded batch becomes an empty entry', () => {
   expect([2, 3, 4].map((index) => raft.entryAt(index))).toMatchObject([forwarded.entries[0], ...entries(2, [2]), forwarded.entries[2]]);
 });
 
-test('a change waits until the entries of earlier terms and the previous change are applied, and for nothing else', () => {
+test('a change becomes an empty entry unless the entries of earlier terms and the previous change are applied', () => {
   const attempt = (host: Host) => host.propose('', 'conf').raft.entryAt(host.raft.lastIndex)?.kind;
   const host = new Host({ log: [1], commit: 1 }).elect();
   expect([attempt(host), attempt(host.apply()), attempt(host)]).toEqual(['normal', 'conf', 'normal']);
@@ -53,6 +53,6 @@ test('a transferring or removed leader refuses local and forwarded proposals', (
   }
 });
 
-test('a change is accepted after later commands are applied too', () => {
+test('a leader that has applied entries of its own term accepts a change', () => {
   expect(leader().propose().replicateTo(2).propose('a', 'conf').raft.entryAt(3)?.kind).toBe('conf');
 });

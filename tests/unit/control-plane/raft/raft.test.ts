@@ -50,7 +50,7 @@ test('an isolated leader serves no read, and loses its uncommitted entries witho
   for (const host of [first, second]) expect([host.disk.entries, host.applied]).toEqual([entries(0, [2, 3]), entries(0, [2, 3])]);
 });
 
-test('a stalled disk is sent an entry once, and again after a crash loses it', () => {
+test('a member with a stalled disk is sent an entry once, and again after a crash loses it', () => {
   const cluster = running();
   const [first, second] = cluster.hosts;
   const copies = () =>

@@ -44,10 +44,13 @@ test.each(replies)('the newer term of a $type counts only if a member sent it', 
   expect([host.receive(9, body, 3).raft.term, host.receive(4, body, 3).raft.term]).toEqual([2, 3]);
 });
 
-test.each([append(0, 0), heartbeat(), snapshot(5, 3)])('a leader follows a $type from a newer term, even from a stranger', (body) => {
-  expect(leader({ checkQuorum: true }).receive(9, body, 3).raft).toMatchObject({ role: 'follower', term: 3, leader: 9 });
-});
+test.each([append(0, 0), heartbeat(), snapshot(5, 3)])(
+  'a leader follows a $type from a newer term, even from an unknown sender',
+  (body) => {
+    expect(leader({ checkQuorum: true }).receive(9, body, 3).raft).toMatchObject({ role: 'follower', term: 3, leader: 9 });
+  },
+);
 
-test.each([preVote(9, 9), preVoteReply(true)])("the term in a $type hasn't begun", (body) => {
+test.each([preVote(9, 9), preVoteReply(true)])("a newer term in a $type doesn't depose the leader", (body) => {
   expect(leader().receive(2, body, 9).raft).toMatchObject({ role: 'leader', term: 2 });
 });

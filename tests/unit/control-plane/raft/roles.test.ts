@@ -52,7 +52,7 @@ test.each([false, true])('a campaign forgets the leader, and only a real one cha
   expect([raft.leader, raft.term, raft.vote]).toEqual(hasPreVote ? [0, 1, 2] : [0, 2, 1]);
 });
 
-test('steady traffic causes no event and no draw', () => {
+test('steady traffic causes no event and no new timeout', () => {
   const host = new Host()
     .receive(2, heartbeat())
     .receive(2, append(0, 0, [1], 1))
@@ -73,13 +73,13 @@ test('a reelected leader assumes nothing from its earlier term', () => {
   expect([host.raft.matchIndex(2), host.raft.commit]).toEqual([0, 1]);
 });
 
-test('the core takes no role that the machine withholds', () => {
+test('the role stays the same if the state machine has no transition', () => {
   const follower = new Host({ without: 'ELECTION_TIMEOUT' }).tick(11);
   expect([follower.raft.role, follower.raft.term, follower.take(), follower.events]).toEqual(['follower', 1, [], ['ELECTION_TIMEOUT 1']]);
   expect(new Host({ without: 'MAJORITY_GRANTED' }).elect().propose().raft).toMatchObject({ role: 'candidate', leader: 0, lastIndex: 0 });
 });
 
-test('replies that wait for the disk end with their term', () => {
+test('replies that wait for the disk are dropped when their term ends', () => {
   const waiting = () =>
     new Host()
       .receive(2, vote())

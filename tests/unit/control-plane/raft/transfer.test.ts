@@ -26,7 +26,7 @@ test('another target starts a new transfer', () => {
   expect([host.take(), host.tick(9).raft.transferTarget]).toEqual([[sent(3, 2, timeoutNow)], 3]);
 });
 
-test('learners and strangers are ignored as targets, and naming the leader cancels', () => {
+test('learners and unknown IDs are ignored as targets, and naming the leader cancels the transfer', () => {
   const host = leader({ learners: [4] });
   expect([4, 9, 1, 2, 4, 9, 1].map((id) => host.transfer(id).raft.transferTarget)).toEqual([0, 0, 0, 2, 2, 2, 0]);
   expect(host.take()).toEqual([]);

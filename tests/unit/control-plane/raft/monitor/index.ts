@@ -1,4 +1,4 @@
-/** Watches one member until it crashes. The rules say which messages and reads it owes, and exactly those must leave. */
+/** Watches one member until it crashes. The rules predict which messages and reads it owes, and it must return exactly those. */
 import { NONE, type Message } from '#raft';
 import { preVoteReply, type Host } from '../cluster.ts';
 import { leaderRules } from './leader-rules.ts';
@@ -7,8 +7,10 @@ import { isFromLeader, must, othersOf, viewOf, type Call, type Settings, type St
 
 export { hasUnappliedChange, must, type Call } from './step.ts';
 
-const isEqual = (a: Message, b: Message) =>
-  (Object.keys(a) as (keyof Message)[]).every((key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]));
+const matches = (expected: Message, actual: Message) =>
+  (Object.keys(expected) as (keyof Message)[]).every(
+    (key) => expected[key] === actual[key] || JSON.stringify(expected[key]) === JSON.stringify(actual[key]),
+  );
 
 /** Returns the function to call after each step. */
 export function startMonitor(host: Host, settings: Settings, timeout: () => number) {
@@ -25,7 +27,7 @@ export function startMonitor(host: Host, settings: Settings, timeout: () => numb
   must('start with its stored commit index', before.commit, Math.max(commit, snapshot.index));
 
   /** Returns the message if it may have an effect. An outdated leader or pre-candidate is owed a refusal instead. */
-  function screen(message: Message): Message | undefined {
+  function unlessIgnored(message: Message): Message | undefined {
     const { type, from } = message;
     if (type === 'propose' || type === 'readIndex') return message;
     if (type.endsWith('Reply') && !othersOf(before, id).includes(from)) return undefined;
@@ -40,19 +42,21 @@ export function startMonitor(host: Host, settings: Settings, timeout: () => numb
   return (action: string, call: Call): void => {
     const after = viewOf(host);
     const events = host.events.splice(0).map((event) => event.split(' ')[0]!);
-    const step: Step = { action, call, before, after, heard: call.message && screen(call.message), events };
+    const step: Step = { action, call, before, after, heard: call.message && unlessIgnored(call.message), events };
     silentTicks = isFromLeader(step.heard) ? 0 : silentTicks + Number(action === 'tick');
     for (const check of checks) check(step);
     if (before.role === 'leader' && after.term === before.term) for (const check of leaderChecks) check(step);
     else if (after.role === 'leader') leaderChecks = leaderRules.map((rule) => rule(subject));
     for (const message of call.sent ?? []) {
+      // The leader's rules have already checked its appends and snapshots.
       const isReplication = message.type === 'append' || message.type === 'snapshot';
       if (isReplication && after.role === 'leader' && othersOf(after, id).includes(message.to)) continue;
-      const at = owed.findIndex((expected) => expected.type === message.type && isEqual(expected, message));
-      if (at === -1) must('send only what it owes', message, owed);
+      const at = owed.findIndex((expected) => expected.type === message.type && matches(expected, message));
+      if (at === -1)
+        throw new Error(`A member must send only what it owes: sent ${JSON.stringify(message)}, owed ${JSON.stringify(owed)}.`);
       owed.splice(at, 1);
     }
-    if (call.sent) must('leave no message owed', owed[0] ?? null, null);
+    if (call.sent) must('send every message that it owes', owed[0] ?? null, null);
     if (call.reads) must('answer exactly the confirmed reads', call.reads, subject.owedReads.splice(0));
     before = after;
   };

@@ -1,4 +1,4 @@
-/** The sentences of docs/contribute/RAFT.md about a leader. These rules start again whenever the member wins an election. */
+/** The rules in docs/contribute/RAFT.md about a leader. They start again whenever the member wins an election. */
 import { NONE, type Entry } from '#raft';
 import { heartbeat } from '../cluster.ts';
 import { hasUnappliedChange, isMajority, lastUpTo, must, othersOf, viewOf, type Rule, type Step, type Subject } from './step.ts';
@@ -14,18 +14,19 @@ const proposalsAndCommits: Rule = ({ id, host }) => {
   });
   return ({ call, before, after, heard }) => {
     const outcome = !before.voters.includes(id) ? 'removed' : before.transferTarget === NONE ? 'accepted' : 'transferring';
-    if (call.outcome) must('say what became of a proposal', call.outcome, outcome);
+    if (call.outcome) must("report a proposal's outcome", call.outcome, outcome);
     const proposals = heard?.type === 'propose' && outcome === 'accepted' ? heard.entries : [];
     must('append the accepted proposals', after.lastIndex, before.lastIndex + proposals.length);
     for (const [offset, proposal] of proposals.entries()) {
-      const { index, kind, data } = raft.entryAt(before.lastIndex + offset + 1)!;
+      const { index, term, kind, data } = raft.entryAt(before.lastIndex + offset + 1)!;
+      must('append proposals in its own term', term, after.term);
       const isTooEarly = proposal.kind === 'conf' && (after.applied < inherited || hasUnappliedChange(host, index - 1));
       must('change members one at a time', { kind, data }, isTooEarly ? { kind: 'normal', data: '' } : proposal);
     }
     if (after.role === 'leader') must('count its own copy once written', raft.matchIndex(id), after.durableIndex);
     const isSafe = (index: number) => index > inherited && isMajority(after, (voter) => raft.matchIndex(voter) >= index);
     const stored = after.voters.map((voter) => raft.matchIndex(voter));
-    must('commit what a majority has stored of its term', after.commit, Math.max(before.commit, ...stored.filter(isSafe)));
+    must('commit the entries of its term that a majority has stored', after.commit, Math.max(before.commit, ...stored.filter(isSafe)));
   };
 };
 
@@ -73,8 +74,9 @@ function replicationTo(peer: number, position: number, { host: { raft }, maxAppe
   let unanswered: { start: number; end: number }[] = [];
   let [acknowledged, knownCommit, isProbing, isCheckOwed] = [0, 0, true, true];
   const fits = (entries: readonly Entry[]) => entries.length < 2 || entries.map(({ data }) => data).join('').length <= maxAppendLength;
-  const hasRoom = () => (isProbing ? !unanswered[0] : unanswered.filter(({ start, end }) => end > start).length < maxAppendsInFlight);
-  const needsSnapshot = () => position + 1 < raft.firstIndex && !unanswered[0];
+  const hasRoom = () =>
+    isProbing ? unanswered.length === 0 : unanswered.filter(({ start, end }) => end > start).length < maxAppendsInFlight;
+  const needsSnapshot = () => position + 1 < raft.firstIndex && unanswered.length === 0;
   const needsEntries = () => raft.entryAt(position + 1) !== undefined && hasRoom();
   const needsEmptyAppend = () => isCheckOwed || (!isProbing && knownCommit < Math.min(raft.commit, position));
   return ({ call, after, heard }: Step, isResponding: boolean) => {
@@ -97,8 +99,8 @@ function replicationTo(peer: number, position: number, { host: { raft }, maxAppe
         const { entries, commit } = message;
         must('neither repeat nor skip entries', start, position);
         must('send its commit index', commit, after.commit);
-        must('append only for a cause', entries[0] ? needsEntries() : needsEmptyAppend() && !needsEntries());
-        position += entries.length;
+        must('send an append only when the follower needs one', entries[0] ? needsEntries() : needsEmptyAppend() && !needsEntries());
+        for (const entry of entries) must('send the entries of its log in order', entry, raft.entryAt(++position) ?? null);
         const next = raft.entryAt(position + 1);
         if (entries[0]) must('fill an append up to the limit', fits(entries) && !(next && fits([...entries, next])));
       } else if (message.type === 'snapshot') {
@@ -108,7 +110,7 @@ function replicationTo(peer: number, position: number, { host: { raft }, maxAppe
       if (position > acknowledged) unanswered.push({ start, end: position });
       [knownCommit, isCheckOwed] = [Math.min(after.commit, position), false];
     }
-    must('leave nothing unsent', needsSnapshot() ? !isResponding : !needsEntries() && !needsEmptyAppend());
+    must('send every append or snapshot that is due', needsSnapshot() ? !isResponding : !needsEntries() && !needsEmptyAppend());
   };
 }
 

@@ -1,4 +1,4 @@
-/** The sentences of docs/contribute/RAFT.md that hold from a member's start until it crashes. */
+/** The rules in docs/contribute/RAFT.md that hold from a member's start until it crashes. */
 import { NONE, type Message } from '#raft';
 import { ack, heartbeatReply, preVoteReply, refusal, voteReply } from '../cluster.ts';
 import { hasUnappliedChange, isFromLeader, isMajority, lastUpTo, must, type Rule, type View } from './step.ts';
@@ -15,7 +15,11 @@ const timers: Rule = ({ id, host, timeout, electionTicks }) => {
     const hasChanged = after.term !== before.term || (after.role !== before.role && after.role !== 'pre-candidate');
     must('draw a timeout for a new term or role', after.draws > before.draws, hasChanged);
     const isRestarted = hasChanged || hasExpired || isFromLeader(heard) || deservesVote(before, heard, 'vote');
-    must('restart its wait only for a cause', after.ticksWaited, isRestarted ? 0 : waited);
+    must(
+      'restart its wait exactly on a timeout, a new term or role, a message from its leader or a granted vote',
+      after.ticksWaited,
+      isRestarted ? 0 : waited,
+    );
     limit = timeout();
   };
 };
@@ -23,21 +27,22 @@ const timers: Rule = ({ id, host, timeout, electionTicks }) => {
 function deservesVote({ term, vote, leader, terms, lastIndex }: View, request: Message | undefined, type: 'vote' | 'preVote'): boolean {
   if (request?.type !== type) return false;
   const hasRival = request.term === term && [vote, leader].some((id) => id !== NONE && id !== request.from);
-  return !hasRival && (request.logTerm - terms[lastIndex]! || request.index - lastIndex) >= 0;
+  const lastTerm = terms[lastIndex]!;
+  return !hasRival && (request.logTerm > lastTerm || (request.logTerm === lastTerm && request.index >= lastIndex));
 }
 
 const termsAndVotes: Rule = ({ id, owe }) => {
   let owedInTerm: number | undefined;
   return ({ call, before, after, heard }) => {
-    const isTrial = heard?.type === 'preVote' || (heard?.type === 'preVoteReply' && heard.granted);
-    const newest = Math.max(before.term, heard && !isTrial ? heard.term : 0);
+    const isFutureTerm = heard?.type === 'preVote' || (heard?.type === 'preVoteReply' && heard.granted);
+    const newest = Math.max(before.term, heard && !isFutureTerm ? heard.term : 0);
     const isNewCandidate = after.role === 'candidate' && after.term > before.term;
     must('be in the newest term that has begun', after.term, newest + Number(isNewCandidate));
     const kept = after.term === before.term ? before : { vote: NONE, leader: NONE };
     const isGranted = deservesVote(before, heard, 'vote');
     must('keep one vote per term', after.vote, isNewCandidate ? id : isGranted ? heard!.from : kept.vote);
     if (isFromLeader(heard)) must('follow its leader', after.leader === heard!.from && !after.role.endsWith('candidate'));
-    else if (after.role === 'leader') must('lead only the term that it won', [after.leader, after.term], [id, before.term]);
+    else if (after.role === 'leader') must('lead only in the term that it won', [after.leader, after.term], [id, before.term]);
     else
       must('know its leader until it campaigns', after.leader, kept.leader === id || after.role === 'pre-candidate' ? NONE : kept.leader);
 
@@ -106,7 +111,7 @@ const following: Rule = ({ id, host, owe }) => {
       owe(heard.from, refusal(heard.index, hint, before.terms[hint] ?? 0));
     }
     must('commit what its leader has confirmed', after.commit, Math.max(before.commit, commit));
-    must('change its log only for what it lacks', after.lastIndex === last.index && after.terms.at(-1) === last.term);
+    must("change its log only for entries that it's missing", after.lastIndex === last.index && after.terms.at(-1) === last.term);
     if (call.sent && host.disk.term === after.term && unacknowledged.some((index) => index <= after.durableIndex)) {
       owe(accepted.from, ack(Math.min(accepted.index, after.durableIndex)));
       unacknowledged = accepted.index > after.durableIndex ? [after.durableIndex + 1] : [];

@@ -26,6 +26,7 @@ export interface Step {
   events: string[];
 }
 
+/** The member that a rule checks. */
 export interface Subject extends Settings {
   host: Host;
   /** The election timeout that the member drew last. */
@@ -35,7 +36,7 @@ export interface Subject extends Settings {
   owedReads: ConfirmedRead[];
 }
 
-/** A rule starts with its subject, remembers what it needs, and checks every step. */
+/** A rule returns the function that checks each step of one member. That function may keep state between steps. */
 export type Rule = (subject: Subject) => (step: Step) => void;
 
 export function viewOf({ raft, disk, draws, writeInProgress }: Host) {
@@ -53,6 +54,7 @@ export function viewOf({ raft, disk, draws, writeInProgress }: Host) {
   };
 }
 
+/** Throws unless `actual` equals the expected value, which is `true` if it's omitted. */
 export function must(sentence: string, actual: unknown, expected: unknown = true): void {
   if (actual === expected || JSON.stringify(actual) === JSON.stringify(expected)) return;
   throw new Error(`A member must ${sentence}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}.`);
