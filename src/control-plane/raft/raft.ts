@@ -1,6 +1,7 @@
 /**
  * The core as its host sees it. Inputs only change the member's state. The host then asks for the results with `applyCommitted`,
  * `takeMessages`, `takeWrite` and `takeReads`. Any order is safe, and this one leaves nothing to do until the next input.
+ * A host also takes the messages before it applies, so that a removed member still learns that its removal is committed.
  */
 import { advanceCommit, applyCommitted, matchIndexOf } from './commit.ts';
 import { finishWrite, startWrite } from './durability.ts';

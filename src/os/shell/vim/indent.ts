@@ -31,14 +31,14 @@ const ALIGNED_KINDS = [
 
 /** Returns the width of a YAML line's indentation. It reads the lines above once, until one of them settles the width. */
 export function yamlIndent({ buffer, options }: Editor, row: number): number {
-  const [own, ownWidth] = [withoutIndent(buffer.lines[row]!), indentWidth(buffer.lines[row]!, options)];
+  const [own, ownWidth] = [withoutIndent(buffer.line(row)), indentWidth(buffer.line(row), options)];
   const kind = ALIGNED_KINDS.find(({ pattern }) => pattern.test(own));
   // Lines that are indented further belong to a block that has ended.
   let deepest = kind?.closesBlock ? ownWidth - 1 : ownWidth;
   let mayContinueLine = !kind?.closesBlock;
   let unsettledWidth: number | undefined;
   for (let at = row - 1; at >= 0; at--) {
-    const [text, width] = [withoutIndent(buffer.lines[at]!), indentWidth(buffer.lines[at]!, options)];
+    const [text, width] = [withoutIndent(buffer.line(at)), indentWidth(buffer.line(at), options)];
     if (text === '') continue;
     const dash = text.startsWith('- ') ? 2 : 0;
     if (text.startsWith('#')) {
