@@ -30,6 +30,10 @@ describe('etcd under a swarm of faults keeps every promise and heals', () => {
 });
 
 describe('a seed of etcd', () => {
+  it('keeps a lease that ran out just before its leader was elected again', async () => {
+    await expect(runEtcdCore('etcd 706258')).resolves.toHaveProperty('trace');
+  });
+
   it('lives the same life again, fault by fault', async () => {
     for (const seed of ['etcd 5', 'etcd 11']) {
       const [one, other] = [await runEtcdCore(seed), await runEtcdCore(seed)];

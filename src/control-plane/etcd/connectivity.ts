@@ -40,7 +40,9 @@ export function timeoutCause(
   const { leader } = member.raft;
   // A leader sends a proposal to the voters, and a follower sends it to the leader. Either needs most of its recipients.
   const recipients = leader === raftIdOf(member.settings.memberId) ? raftIdsOf(member.state.membership.voters()) : [leader];
-  return leader === NONE || isMajority(countConnected(member, recipients, sinceMs), recipients.length) ? 'timeout' : 'timeoutConnectionLost';
+  return leader === NONE || isMajority(countConnected(member, recipients, sinceMs), recipients.length)
+    ? 'timeout'
+    : 'timeoutConnectionLost';
 }
 
 /** Implements `--strict-reconfig-check`. Throws `notEnoughStarted` or `unhealthy` if the change could cost the cluster its quorum. */

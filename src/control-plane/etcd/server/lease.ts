@@ -154,7 +154,9 @@ export async function revokeExpired(member: EtcdMember, underWay: Set<string>): 
   const expired = member.leadership.expiry.expired(member.clock.monotonicMs()).filter((id) => !underWay.has(id));
   if (expired.length === 0) return;
   for (const id of expired) underWay.add(id);
-  if (await leadsStill(member)) await Promise.all(expired.map((id) => revoke(member, id)));
+  const { term } = member.raft;
+  // If the member was elected again while it waited, every lease has its full TTL again.
+  if ((await leadsStill(member)) && member.raft.term === term) await Promise.all(expired.map((id) => revoke(member, id)));
   for (const id of expired) underWay.delete(id);
 }
 
