@@ -2,6 +2,7 @@
 import { decodeSnapshot, encodeSnapshot, type Lab } from '#lab';
 import { simulatedLab } from '#lab/simulated';
 import { taskOf, type Grade, type Task } from '#lessons';
+import { isSampled } from '../simulation/sample.ts';
 import type { Play } from '../../src/lessons/engine/file/lesson.ts';
 import { TaskSession } from '../../src/lessons/engine/practice/task-session.ts';
 import { atTheKeyboard, resumedCluster, type Student } from '../simulation/student.ts';
@@ -113,8 +114,10 @@ export async function trialsOf(id: string): Promise<Trial[]> {
     const name = task.variant ? `${what} (${task.variant.id})` : what;
     return { name, isBasic: seed === 0, run: () => play(task) };
   };
+  // Outside troubleshooting, a seed only fills in other names and numbers. The solutions and tricks below still use several seeds.
+  const seeds = isSampled && first.domain !== 'troubleshooting' ? [0] : [...variants.keys()];
   return [
-    ...variants.map((_task, seed) =>
+    ...seeds.map((seed) =>
       trial('no points before any work, and all for the model solution', seed, (task) => problemsOfModelSolution(task, seed === 0)),
     ),
     ...first.solutions
