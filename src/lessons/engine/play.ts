@@ -1,5 +1,5 @@
 /** Does to the cluster what a lesson says: lines, faults, requests, and time that passes fast. */
-import type { Lab } from '#lab';
+import type { Lab, LabFact } from '#lab';
 import type { Play, Template } from './file/lesson.ts';
 import { isTrue, textOf, type Values } from './values.ts';
 
@@ -74,8 +74,11 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
       };
       // A learner may have switched it on already, and the rest of the button's work still has to be done.
       if (play.do === 'end' && play.name === 'power-off' && (await isRunning(lab, place.machine))) return;
-      await (play.do === 'fault' ? lab.faults.begin(play.name, place) : lab.faults.end(play.name, place));
-      return;
+      if (play.do === 'fault') return lab.faults.begin(play.name, place);
+      return lab.faults.end(play.name, place).catch((error: unknown) => {
+        // A component that hasn't started yet, as on a machine that was just powered on, isn't frozen.
+        if (play.name !== 'freeze' || (error as { fact?: LabFact }).fact?.what !== 'no-component') throw error;
+      });
     }
     case 'remove': {
       const machine = filled(play.machine, values);
