@@ -41,6 +41,8 @@ export interface StoredAttempt<State = unknown> {
   readonly head: AttemptHead;
   readonly snapshot: ClusterSnapshot;
   readonly state: State;
+  /** The page checks its format. */
+  readonly picture?: unknown;
 }
 
 export const isExamKey = (key: string): boolean => key.startsWith('exam/');
@@ -90,7 +92,7 @@ export class AttemptStore {
     const body = await this.device.values.read(`body/${key}`);
     if (!isRecord(body) || !isHead(body.head)) return undefined;
     const snapshot = snapshotIn(body);
-    return snapshot && { head: body.head, snapshot, state: body.state };
+    return snapshot && { head: body.head, snapshot, state: body.state, picture: body.picture };
   }
 
   /** Makes way for an attempt that continues `from`, or is new. */
@@ -145,7 +147,7 @@ export class AttemptStore {
     return [...[...this.#unstored.values()].map(({ head }) => head), ...stored.filter(({ key }) => !this.#unstored.has(key))];
   }
 
-  async #store({ head: fields, snapshot, state }: StoredAttempt): Promise<void> {
+  async #store({ head: fields, snapshot, state, picture }: StoredAttempt): Promise<void> {
     const head = { ...fields, format: FORMAT };
     const { key } = head;
     const stored = await this.#storedHead(key);
@@ -153,7 +155,7 @@ export class AttemptStore {
       this.listener.onOvertaken(key);
       return this.recover(head, homeFilesIn(snapshot.machines.workstation));
     }
-    await this.device.values.write({ [`head/${key}`]: head, [`body/${key}`]: { head, state, snapshot: encodeSnapshot(snapshot) } });
+    await this.device.values.write({ [`head/${key}`]: head, [`body/${key}`]: { head, state, picture, snapshot: encodeSnapshot(snapshot) } });
     this.#basedOn.set(key, head.atMs);
   }
 

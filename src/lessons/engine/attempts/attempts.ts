@@ -8,7 +8,8 @@ const RETRY_AFTER_MS = 10_000;
 export class Attempts {
   readonly store: AttemptStore;
   current: OpenAttempt | undefined;
-  #ended: Promise<void> = Promise.resolve();
+  /** The attempts that have been left and still hold their locks, by key. */
+  readonly #ending = new Map<string, { readonly attempt: OpenAttempt; readonly ended: Promise<void> }>();
   /** Says why the latest `find` failed. */
   #readProblem = '';
   #cancelRetry: (() => void) | undefined;
@@ -44,6 +45,7 @@ export class Attempts {
   async find<State>(key: string): Promise<StoredAttempt<State> | undefined> {
     if (!this.host.device.keepsAttempts) return undefined;
     if (this.current?.head.key === key) await this.current.save();
+    this.#ending.get(key)?.attempt.writePostponed();
     const [read] = await Promise.allSettled([this.store.read(key)]);
     this.#readProblem = read.status === 'rejected' ? errorMessage(read.reason) : '';
     const stored = read.status === 'fulfilled' ? read.value : undefined;
@@ -62,20 +64,32 @@ export class Attempts {
 
   open(subject: Subject): OpenAttempt {
     this.end();
+    const previous = this.#ending.get(subject.key);
+    previous?.attempt.writePostponed();
     const device = { ...this.host.device, keepsAttempts: this.host.device.keepsAttempts && !this.#readProblem };
-    this.current = new OpenAttempt(subject, { ...this.host, device, store: this.store }, this.progress.resets, this.#ended);
+    this.current = new OpenAttempt(subject, { ...this.host, device, store: this.store }, this.progress.resets, previous?.ended ?? Promise.resolve());
     this.current.problem = this.#readProblem;
     return this.current;
   }
 
   /** The caller has waited for `current.save()`, unless the cluster is gone already. */
   end(): void {
-    if (this.current) this.#ended = this.current.end();
+    const attempt = this.current;
+    if (!attempt) return;
+    this.#writePostponed();
+    const { key } = attempt.head;
+    const ended = attempt.end().finally(() => this.#ending.get(key)?.attempt === attempt && this.#ending.delete(key));
+    this.#ending.set(key, { attempt, ended });
     this.current = undefined;
+  }
+
+  #writePostponed(): void {
+    for (const { attempt } of this.#ending.values()) attempt.writePostponed();
   }
 
   /** Deletes the attempts from before the latest reset. */
   deleteReset(): Promise<void> {
+    this.#writePostponed();
     return this.store.delete(({ resets }) => resets < this.progress.resets);
   }
 

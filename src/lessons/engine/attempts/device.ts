@@ -32,6 +32,8 @@ export interface Device {
   claim(key: string): Promise<Claim>;
   /** Adds files to Recovered files, which reports its own failures. */
   recover(files: readonly HomeFile[], origin: string): Promise<void>;
+  /** Returns the page's picture of the cluster in front, which it draws while that cluster resumes. */
+  picture?(): string | undefined;
   /** Starts a timer in real time, and returns a function that cancels it. */
   after(ms: number, callback: () => void): () => void;
 }

@@ -2,13 +2,17 @@
 import { internalsOf, type HomeFile, type Lab } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { timeAfter } from '../progress/records.ts';
-import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView } from './attempt-store.ts';
+import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView, type StoredAttempt } from './attempt-store.ts';
 import type { Claim, Device } from './device.ts';
 
-/** The first save leaves the device to the cluster that has just started. */
+/** The first save leaves the device to the cluster that has just started or been restored. */
 const FIRST_SAVE_AFTER_MS = 1_000;
 /** A command that keeps changing things leaves the cluster this long between two snapshots. */
 const SAVE_AGAIN_AFTER_MS = 500;
+/** A command that is still running, such as a port-forward, has had this long to start when its shell is saved once more. */
+const COMMAND_STARTS_WITHIN_MS = 2_000;
+/** An attempt that is left with all of the learner's work stored writes its last snapshot after this time, when the next one is open. */
+const LAST_WRITE_AFTER_MS = 3_000;
 /** The cluster's own progress, such as a rollout, is saved this often and this many times after the learner's last change. */
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
 
@@ -18,6 +22,7 @@ export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'f
   readonly isResumed: boolean;
   /** This is the stored attempt that it continues. */
   readonly from: AttemptHead | undefined;
+  readonly picture?: unknown;
   /** Says why an earlier attempt couldn't be resumed. */
   readonly loss: 'gone' | 'changed' | 'version' | undefined;
   /** It's written for this Kubernetes version, and a URL gave its cluster another one. */
@@ -51,6 +56,12 @@ export class OpenAttempt {
   #savedChanges = 0;
   #idleSaves = 0;
   #summary = '';
+  /** A command has started or ended since the latest snapshot. */
+  #hasNewCommand = false;
+  #savedView = '';
+  /** It's set while a write is postponed. */
+  #writeLast: (() => void) | undefined;
+  #onLastWrite: (() => void) | undefined;
   /** These go to Recovered files if the attempt ends now. */
   #unsavedFiles: readonly HomeFile[] = [];
   #cancelTimer: (() => void) | undefined;
@@ -59,7 +70,7 @@ export class OpenAttempt {
   /** A cluster that is closed in the middle of a call never answers it. */
   #giveUp: (() => void) | undefined;
 
-  /** `previous` resolves when the attempt before it has released its lock. */
+  /** `previous` resolves when an earlier attempt with its key has released its lock. */
   constructor(
     readonly subject: Subject,
     private readonly host: AttemptHost,
@@ -87,6 +98,7 @@ export class OpenAttempt {
     const claim = (this.#claim = await this.host.device.claim(this.head.key));
     if (!claim.isOwner) this.loseLock('elsewhere');
     claim.onTakenOver(async () => {
+      this.writePostponed();
       await this.save();
       this.loseLock('moved');
       await this.host.store.settled;
@@ -116,7 +128,11 @@ export class OpenAttempt {
       this.#noteChange();
       if (!hadWork) this.host.onChange();
     };
-    this.#cleanups.push(lab.on('change', onWork), lab.on('restore', onWork));
+    const onRestore = (): void => {
+      onWork();
+      this.#saveAfter(FIRST_SAVE_AFTER_MS);
+    };
+    this.#cleanups.push(lab.on('change', onWork), lab.on('restore', onRestore));
     cluster.onDiscard = (files) => this.host.store.recover(this.head, files);
     this.#summary = JSON.stringify(this.subject.summary());
     void this.#inTurn(async () => {
@@ -140,6 +156,12 @@ export class OpenAttempt {
     if (!this.isUnsaved && JSON.stringify(view) !== JSON.stringify(this.head.view)) this.#saveAfter(0);
   }
 
+  /** A command has started or ended in a terminal. It may have changed only its shell, which the lab doesn't report. */
+  noteCommand(): void {
+    if (!this.isUnsaved && !this.#hasNewCommand) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
+    this.#hasNewCommand = true;
+  }
+
   #noteChange(): void {
     if (this.#phase !== 'working') return;
     this.#idleSaves = 0;
@@ -154,11 +176,11 @@ export class OpenAttempt {
     );
   }
 
-  /** Resolves when the cluster may be closed without a loss. The store may still be writing. */
-  save(): Promise<void> {
+  /** Resolves when the cluster may be closed without a loss. The store may still be writing. With `leaving`, another attempt is opening. */
+  save(reason?: 'leaving'): Promise<void> {
     return this.#inTurn(async () => {
       const canSave = this.status === 'kept' && this.subject.isAtRest?.() !== false;
-      if (canSave) await this.#takeSnapshot();
+      if (canSave) await this.#takeSnapshot(reason === 'leaving');
       else this.#saveAfter(SAVE_AGAIN_AFTER_MS);
       const isSafe = canSave ? this.problem === '' : this.status !== 'temporary' && !this.isUnsaved;
       this.#unsavedFiles = isSafe ? [] : await internalsOf(this.subject.lab).homeFiles();
@@ -172,21 +194,46 @@ export class OpenAttempt {
     await this.host.store.recover(this.head, this.#unsavedFiles);
   }
 
-  async #takeSnapshot(): Promise<void> {
-    const changes = this.#changes;
+  async #takeSnapshot(isLeaving: boolean): Promise<void> {
+    const { device, store } = this.host;
+    const [changes, hadNewCommand] = [this.#changes, this.#hasNewCommand];
+    this.#hasNewCommand = false;
     try {
       const { snapshot, isBusy } = await internalsOf(this.subject.lab).copy();
       if (this.#phase === 'ended') return;
       this.isBusy = isBusy;
       this.head = { ...this.head, atMs: timeAfter(this.head, this.host.realWallMs()) };
-      void this.host.store.write({ head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs) });
-      [this.#savedChanges, this.problem] = [changes, ''];
+      const attempt = { head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs), picture: device.picture?.() };
+      const view = JSON.stringify(this.head.view);
+      const hasNews = this.isUnsaved || hadNewCommand || view !== this.#savedView;
+      this.writePostponed();
+      // An exam grades what is in the store.
+      if (isLeaving && !hasNews && !isExamKey(this.head.key)) this.#postpone(attempt);
+      else void store.write(attempt);
+      [this.#savedChanges, this.#savedView, this.problem] = [changes, view, ''];
     } catch (error) {
       this.problem = errorMessage(error);
     }
-    if (changes !== this.#changes) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
+    if (changes !== this.#changes || this.#hasNewCommand) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
+    else if (hadNewCommand && this.isBusy) this.#saveAfter(COMMAND_STARTS_WITHIN_MS);
     else if (this.problem || this.#idleSaves++ < IDLE_SAVES.count) this.#saveAfter(IDLE_SAVES.everyMs);
     this.host.onChange();
+  }
+
+  #postpone(attempt: StoredAttempt): void {
+    const { device, store } = this.host;
+    const cancel = device.after(LAST_WRITE_AFTER_MS, () => this.writePostponed());
+    this.#writeLast = () => {
+      cancel();
+      void store.write(attempt);
+    };
+  }
+
+  /** Hands a snapshot whose write is waiting to the store. */
+  writePostponed(): void {
+    this.#writeLast?.();
+    this.#writeLast = undefined;
+    this.#onLastWrite?.();
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
@@ -205,6 +252,7 @@ export class OpenAttempt {
     this.#giveUp?.();
     for (const cleanup of this.#cleanups) cleanup();
     await Promise.all([this.#lastTurn, this.host.store.recover(this.head, this.#unsavedFiles)]);
+    if (this.#writeLast) await new Promise<void>((resolve) => (this.#onLastWrite = resolve));
     await this.host.store.settled;
     await this.#claim?.release();
   }

@@ -308,7 +308,7 @@ export class Course implements Lessons {
     let onWorkersFree = (): void => undefined;
     const mayStart = new Promise<void>((resolve) => (onWorkersFree = resolve));
     const { lab, session } = (await this.#standby?.take(opening)) ?? (await this.#start(opening, mayStart, stored?.snapshot));
-    await this.attempts.current?.save();
+    await this.attempts.current?.save('leaving');
     if (wish !== this.#wishes) {
       session.close();
       return lab.close({ isReplaced: true });

@@ -203,7 +203,7 @@ export class Practice implements Tasks {
     let onWorkersFree = (): void => undefined;
     const lab =
       parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
-    await this.host.attempts.current?.save();
+    await this.host.attempts.current?.save('leaving');
     if (!isLatest()) {
       if (!parked) lab.close({ isReplaced: true });
       throw new TaskLeft();
@@ -246,6 +246,7 @@ export class Practice implements Tasks {
       lab: session.lab,
       neededVersion: neededVersion(task.cluster, session.lab.spec),
       from: from?.head,
+      picture: from?.picture,
       isResumed: from !== undefined,
       loss,
       state,

@@ -63,9 +63,15 @@
         terminals.grow(pagePx()),
       onStart(command) {
         if (!parameters.embed) views.preferences.dismissWelcome();
-        if (!isAside) terminals.listener?.onStart(command);
+        if (isAside) return;
+        views.learning.attempt?.noteCommand();
+        terminals.listener?.onStart(command);
       },
-      onEnd: (command) => isAside || terminals.listener?.onEnd(command),
+      onEnd(command) {
+        if (isAside) return;
+        views.learning.attempt?.noteCommand();
+        terminals.listener?.onEnd(command);
+      },
     });
   };
 
