@@ -5,15 +5,21 @@ import type { PlainTab } from './plain-tab.ts';
 import type { Figures } from './simulation.ts';
 
 const PODS = 20;
+const UNDO_BUTTON = 'button[aria-label=Undo][title*=configmap]';
 const TAKES = 9;
 const SNAPSHOTS_FOR_MEMORY = 100;
 
-type Wait = readonly ['open', string, number?] | readonly ['reset'] | readonly ['restore', string];
+type Wait = readonly ['open', string, number?] | readonly ['reset'] | readonly ['restore' | 'undo', string];
 
 /** In the page. */
 async function secondsOf([action, id = '', step]: Wait): Promise<number> {
   const startMs = performance.now();
-  await (action === 'open' ? lab.lessons.open(id, step) : action === 'reset' ? lab.lessons.reset() : lab.snapshots.restore(id));
+  if (action === 'undo')
+    await new Promise((resolve) => {
+      lab.on('cluster', resolve);
+      document.querySelector<HTMLElement>(id)!.click();
+    });
+  else await (action === 'open' ? lab.lessons.open(id, step) : action === 'reset' ? lab.lessons.reset() : lab.snapshots.restore(id));
   await lab.ready;
   const { exitCode, stderr } = await lab.run('kubectl get nodes');
   if (exitCode !== 0) throw new Error(stderr);
@@ -24,6 +30,12 @@ async function costOf({ page, cpuSeconds }: PlainTab, name: string, afterSeconds
   await sleep(afterSeconds * 1_000);
   const before = cpuSeconds();
   return { [`${name}, s`]: await page.evaluate(secondsOf, wait), [`${name}, CPU s`]: cpuSeconds() - before };
+}
+
+async function typeChange({ page }: PlainTab): Promise<void> {
+  await page.waitForFunction(() => document.querySelector('.shell:not(.hidden) .xterm-rows')?.textContent.includes('$'));
+  await page.type('.shell:not(.hidden) .xterm-helper-textarea', 'kubectl create configmap bench\n');
+  await page.waitForSelector(UNDO_BUTTON);
 }
 
 /** The learner reads for `readSeconds` before each wait. The browser reports `memoryGiB` as the device's memory. */
@@ -37,6 +49,8 @@ export async function lessonFigures(tab: PlainTab, memoryGiB: number, readSecond
     ...(await waitFor('restart it', 'reset')),
     ...(await waitFor('resume another at step 3', 'open', 'three-meanings-of-leader', 3)),
     'memory of the page in that lesson, MiB': await sleep(readSeconds * 1_000).then(() => pageMiB(tab.profile)),
+    ...(await costOf(tab, 'resume a stored attempt', 0, ['open', 'kill-the-etcd-leader'])),
+    ...(await typeChange(tab).then(() => waitFor('Undo', 'undo', UNDO_BUTTON))),
   };
 }
 

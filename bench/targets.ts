@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../tests/page/lab-page.ts';
 import { electionFigures, putFigures } from './etcd.ts';
+import { withFirstScreen } from './first-screen.ts';
 import { corePercent, pageMiB, untilQuiet } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
 import type { Benchmark, Figures } from './simulation.ts';
@@ -17,6 +18,7 @@ const IDLE_SECONDS = 30;
 const SETTLE_MS = 20_000;
 /** The downloads that a page begins once it's idle would otherwise count toward the reload. */
 const BEFORE_RELOAD = 'sleep 6';
+const FIRST_COMMAND = 'kubectl get nodes';
 const FAST_SECONDS = 120;
 /** Three control plane nodes, load balancer and workstation. */
 const BESIDE_WORKERS = 5;
@@ -24,15 +26,18 @@ const MIB = 2 ** 20;
 
 const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${workers}`;
 
+const largeFirstVisit = (tab: PlainTab, site: string): Promise<Figures> => withFirstScreen(tab.page, 6, () => firstVisit(tab, site + withWorkers(3)));
+
 async function largeBoot(tab: PlainTab): Promise<Figures> {
-  const fresh = await firstVisit(tab, withWorkers(3));
+  const fresh = await largeFirstVisit(tab, '');
   await tab.sh(BEFORE_RELOAD);
-  const again = await tab.boot();
+  const again = await tab.boot(undefined, FIRST_COMMAND);
   await tab.sh(BEFORE_RELOAD);
   // From the third load on, the browser has the code compiled.
   const third = await tab.boot();
   return {
     ...fresh,
+    'reload, first answer to kubectl, s': again.answer,
     'reload, ready, s': again.real,
     'reload, CPU s': again.processor,
     'second reload, ready, s': third.real,
@@ -41,7 +46,7 @@ async function largeBoot(tab: PlainTab): Promise<Figures> {
 }
 
 async function firstVisit(tab: PlainTab, address: string): Promise<Figures> {
-  const { answer, real, processor } = await tab.boot(address, 'kubectl get nodes');
+  const { answer, real, processor } = await tab.boot(address, FIRST_COMMAND);
   return { 'fresh, first answer to kubectl, s': answer, 'fresh, ready, s': real, 'fresh, CPU s': processor };
 }
 
@@ -135,7 +140,7 @@ const growth = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Ben
 /** `seconds`: how long an idle or fast cluster is watched, if not as usual. */
 export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
   target('boot 3+3', largeBoot),
-  target('boot 3+3 at 5 Mbit/s and 100 ms', async (tab) => firstVisit(tab, (await behindSlowLink(tab.url)) + withWorkers(3))),
+  target('boot 3+3 at 5 Mbit/s and 100 ms', async (tab) => largeFirstVisit(tab, await behindSlowLink(tab.url))),
   target('boot 1+2', (tab) => firstVisit(tab, '?controlPlanes=1&workers=2')),
   target('boot of an embed without a version', (tab) => firstVisit(tab, '?embed&ephemeral&start=auto&controlPlanes=1&workers=1')),
   target('weight until kubectl answers, 3+3', weight),
