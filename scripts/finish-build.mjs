@@ -19,7 +19,7 @@ import { UNFINISHED } from './whole-build.mjs';
 export function finishBuild(folder, preparation) {
   /** @param {string} name */
   const add = async (name) => writeFileSync(join(folder, 'assets', name), readFileSync(await preparation.file(name)));
-  const clusters = preparation.plan.files.map(({ name }) => ({ name, written: add(name) }));
+  const clusters = preparation.plan.files.map(({ name, picture }) => ({ name, picture, written: Promise.all([name, picture].map(add)) }));
   const finished = Promise.all(clusters.map(({ written }) => written))
     .finally(() => preparation.close())
     .then(async () => {
@@ -30,7 +30,7 @@ export function finishBuild(folder, preparation) {
   return {
     finished,
     whenWritten(path) {
-      const cluster = clusters.find(({ name }) => path === `assets/${name}`);
+      const cluster = clusters.find(({ name, picture }) => path === `assets/${name}` || path === `assets/${picture}`);
       if (!cluster) return Promise.allSettled([SERVICE_WORKER, SCORM_KIT].includes(path) ? [finished] : []);
       preparation.prioritize(cluster.name);
       return Promise.allSettled([Promise.race([cluster.written, finished])]);

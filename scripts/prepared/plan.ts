@@ -24,6 +24,8 @@ export interface PlannedFile {
   readonly key: string;
   readonly spec: ClusterSpec;
   readonly name: string;
+  /** The name of the file with the map's picture of this cluster. */
+  readonly picture: string;
   /** The name of the file that this one builds on. A base has no base itself. */
   readonly base?: string | undefined;
 }
@@ -49,7 +51,7 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
  */
 export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
-  const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin` }));
+  const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin`, picture: `prepared-picture-${at}-${hash}.bin` }));
   const alone = [...commonShapes(CURRENT), commonShapes(UNVERSIONED)[0]!].map(shapeKey);
   const bases = clusters.filter(({ key }) => alone.includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))

@@ -14,14 +14,15 @@ const LIST = /\/src\/lab\/browser\/prepared-addresses\.ts$/;
 
 /** A site needs only the files' names. The lab in one file has to wait for their content. */
 async function addressesModule({ plan, file }: Preparation, isInlined: boolean): Promise<string> {
-  const variable = (name: string): string => `file${plan.files.findIndex((each) => each.name === name)}`;
-  const declarations = plan.files.map(async ({ name }) =>
+  const names = plan.files.flatMap(({ name, picture }) => [name, picture]);
+  const variable = (name: string): string => `file${names.indexOf(name)}`;
+  const declarations = names.map(async (name) =>
     isInlined
       ? `import ${variable(name)} from ${JSON.stringify(`${normalizePath(await file(name))}?url`)};`
       : `const ${variable(name)} = new URL(/* @vite-ignore */ '../assets/${name}', import.meta.url).href;`,
   );
   const entries = plan.files.map(
-    ({ key, name, base }) => `${JSON.stringify(key)}: [${(base ? [base, name] : [name]).map(variable).join()}]`,
+    ({ key, name, picture, base }) => `${JSON.stringify(key)}: { files: [${(base ? [base, name] : [name]).map(variable).join()}], picture: ${variable(picture)} }`,
   );
   return `${(await Promise.all(declarations)).join('\n')}\nexport const addresses = { ${entries.join(', ')} };`;
 }

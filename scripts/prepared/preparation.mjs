@@ -36,11 +36,14 @@ export function createPreparation({ plan, folder, threads, concurrency }) {
   let running = 0;
 
   /** @param {PlannedFile} planned */
-  async function prepare({ name, spec, base }) {
+  async function prepare({ name, picture, spec, base }) {
     running++;
     try {
       const baseFile = base === undefined ? undefined : readFileSync(join(folder, base));
-      writeAtomically(join(folder, name), await threads.run([spec, plan.wallMs, baseFile]));
+      const files = await threads.run([spec, plan.wallMs, baseFile]);
+      // A cluster that is cached therefore always has its picture.
+      writeAtomically(join(folder, picture), files.picture);
+      writeAtomically(join(folder, name), files.cluster);
       return join(folder, name);
     } finally {
       running--;
@@ -59,6 +62,8 @@ export function createPreparation({ plan, folder, threads, concurrency }) {
 
   /** @type {Preparation['file']} */
   function file(name) {
+    const pictured = plan.files.find(({ picture }) => picture === name);
+    if (pictured) return file(pictured.name).then(() => join(folder, name));
     const path =
       requested.get(name) ??
       new Promise((resolve, reject) => {

@@ -12,7 +12,7 @@ const resourceLimits = { maxYoungGenerationSizeMb: 192 };
 
 /**
  * @typedef {object} Threads
- * @property {(request: import('./thread.ts').Request) => Promise<Uint8Array>} run Uses an idle thread, or starts another.
+ * @property {(request: import('./thread.ts').Request) => Promise<import('./clusters.ts').ClusterFiles>} run Uses an idle thread, or starts another.
  * @property {() => Promise<unknown>} close
  */
 

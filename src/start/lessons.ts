@@ -19,6 +19,7 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
     oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },
     claim: (key) => claim(scoped(key)),
     recover: page.recover,
+    picture: page.picture,
   };
 }
 

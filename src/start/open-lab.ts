@@ -1,6 +1,6 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
-import type { Classroom, ClusterSpec, Lab, LabFact, LabOptions, LabStore } from '#lab';
-import { labParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared } from '#lab/browser';
+import type { Classroom, ClusterSpec, Lab, LabFact, LabOptions } from '#lab';
+import { labParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared, preparedPicture, type ClusterStore } from '#lab/browser';
 import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';
@@ -46,7 +46,10 @@ export async function buildLab(
   isStored: boolean,
   course: Pick<LabOptions, 'lessons'> = {},
 ): Promise<Lab> {
-  let store: LabStore | undefined;
+  // A SCORM package brings its own frame, which is never older than its lab.
+  const spec = newClusterSpec(parameters, parent !== window && !platformProgress());
+  const newPicture = ignoreFailure(preparedPicture(spec), 'the map then shows the machines as they start');
+  let store: ClusterStore | undefined;
   if (isStored) {
     try {
       store = await openStore(parameters.cluster, (reason) => page.notify(reason));
@@ -55,11 +58,12 @@ export async function buildLab(
       else page.storesNothing(error);
     }
   }
+  const own = !store || store.isNew ? newPicture : store.loadPicture();
+  page.usePictures({ own, save: store?.savePicture, prepared: preparedPicture }, course.lessons !== undefined && !course.lessons.first);
   return makeLab({
     workers,
     prepared,
-    // A SCORM package brings its own frame, which is never older than its lab.
-    spec: newClusterSpec(parameters, parent !== window && !platformProgress()),
+    spec,
     cluster: parameters.cluster,
     storage: store ? 'indexeddb' : 'memory',
     rate: parameters.speed,

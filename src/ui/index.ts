@@ -32,6 +32,7 @@ import { Workbench } from './state/workbench.svelte.ts';
 import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
+import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
@@ -65,6 +66,10 @@ export interface MountedPage {
   readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
+  /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
+  usePictures(sources: PictureSources, isInFront: boolean): void;
+  /** Returns the encoded picture of the cluster in front. */
+  picture(): string | undefined;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
   attach(lab: Lab, idle?: Promise<void>): void;
   /** Lists these in Settings. */
@@ -139,6 +144,7 @@ export function mountPage(
     panels: PANELS,
     ...(openLab ? { openLab } : {}),
   };
+  const pictures = new Pictures(views);
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
   return {
@@ -154,8 +160,11 @@ export function mountPage(
       startup.chooseCluster(chosen.name);
       return chosen.name;
     },
+    usePictures: (sources, isInFront) => pictures.open(sources, isInFront),
+    picture: () => pictures.encode(),
     attach(attached, idle) {
       ends.push(
+        pictures.attach(attached),
         storage.attach(attached),
         attached.on('show', ({ view, url = '' }) => (view === 'browser' ? router.browse(url) : router.go(view))),
         trace.attach(attached, () => machineOfRole(lab.machines.values(), 'load-balancer')?.name),
@@ -183,7 +192,10 @@ export function mountPage(
       terminals.forgetOwn();
       lab.undo.loaded?.forgetOwn();
     },
-    fail: (error) => lab.boot.fail(error),
+    fail(error) {
+ lab.boot.fail(error);
+ lab.picture.compare();
+},
     notify: (message) => lab.notify(typeof message === 'string' ? message : () => message(labTexts())),
     storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {

@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import type { ClusterSpec } from '#lab';
 import { finishBuild } from '../../scripts/finish-build.mjs';
 import { needsBuild } from '../../scripts/freshness.mjs';
+import type { ClusterFiles } from '../../scripts/prepared/clusters.ts';
 import type { Plan } from '../../scripts/prepared/plan.ts';
 import { createPreparation } from '../../scripts/prepared/preparation.mjs';
 import type { Request } from '../../scripts/prepared/thread.ts';
@@ -20,6 +21,7 @@ const plan: Plan = {
   files: [0, 1, 2, 3].map((at) => ({
     key: `${at}`,
     name: `${at}.bin`,
+    picture: `picture-${at}.bin`,
     spec: { workers: at } as ClusterSpec,
     base: at === 3 ? '2.bin' : undefined,
   })),
@@ -42,9 +44,9 @@ afterEach(() => rmSync(checkout, { recursive: true, force: true }));
 async function start(concurrency: number) {
   const running = new Map<number, (error?: Error) => void>();
   const run = (request: Request) =>
-    new Promise<Uint8Array>((resolve, reject) => {
+    new Promise<ClusterFiles>((resolve, reject) => {
       const [{ workers }, , base] = request;
-      running.set(workers, (error) => (error ? reject(error) : resolve(Buffer.from(`cluster ${workers} on ${base ?? 'nothing'}`))));
+      running.set(workers, (error) => (error ? reject(error) : resolve({ cluster: Buffer.from(`cluster ${workers} on ${base ?? 'nothing'}`), picture: Buffer.from(`picture ${workers}`) })));
     });
   const folder = join(checkout, 'dist');
   const threads = { run, close: () => Promise.resolve() };

@@ -56,7 +56,7 @@ export interface LabPage {
   readonly served: readonly ServedFile[];
   /** Uncaught errors and printed ones of the page that is open now. */
   readonly errors: readonly string[];
-  /** Resolves when `lab.ready` has; rejects with its reason. */
+  /** Resolves when `lab.ready` has and the map is live; rejects with its reason. */
   ready(): Promise<void>;
   run(line: string, options?: { readonly stdin?: string; readonly session?: string; readonly limitMs?: number }): Promise<RunOutput>;
   /** A line that must succeed; gives its standard output. */
@@ -84,6 +84,11 @@ async function waitForLab(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof window.lab?.run === 'function', undefined, { timeout: PATIENCE_MS });
 }
 
+/** While a cluster resumes, the map draws a picture of it. A hidden page draws nothing. */
+export async function untilMapIsLive(page: Page): Promise<void> {
+  await until('the live map', () => page.evaluate(() => document.hidden || !document.querySelector('.map[aria-busy=true]')));
+}
+
 /** Opens the built lab from a sub-path in a new profile. With `query` null only the browser is started. */
 export async function openLab(query: string | null = SMALL, options: LaunchOptions = {}, folder?: string): Promise<LabPage> {
   const server = await serveLab(undefined, folder);
@@ -106,7 +111,7 @@ export async function openLab(query: string | null = SMALL, options: LaunchOptio
     },
     ready: () =>
       within(
-        page.evaluate(() => lab.ready),
+        page.evaluate(() => lab.ready).then(() => untilMapIsLive(page)),
         'lab.ready',
       ),
     run: (line, { limitMs = PATIENCE_MS, ...given } = {}) =>

@@ -1,8 +1,9 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
 import { collectAfterResume } from '#host/browser';
-import { catchUpClock, completeSpec, shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
+import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
 import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
+import { addressesOf } from './prepared-clusters.ts';
 
 /** The checks of a lesson look at the cluster no more often. */
 const CHECKS_EVERY_MS = 25;
@@ -20,7 +21,7 @@ type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<Made
 export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {
   /** The browser's cache keeps the files. */
   async function download(spec: Partial<ClusterSpec>): Promise<void> {
-    const addresses = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
+    const addresses = addressesOf(await prepared(), spec)?.files;
     for (const address of addresses ?? []) await (await fetch(address)).arrayBuffer();
   }
   async function makeRoom(mayStart: Promise<unknown> | undefined): Promise<void> {

@@ -40,6 +40,12 @@ export const labParts = () =>
 /** Returns the addresses of the clusters that the build has prepared. */
 export const preparedAddresses = (): Promise<PreparedAddresses> => import('./prepared-addresses.ts').then(({ addresses }) => addresses);
 
+/** Returns the map's picture of a new cluster, or undefined if that cluster isn't prepared. */
+export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<string | undefined> {
+  const [{ downloadPicture }, addresses] = await Promise.all([import('./prepared-clusters.ts'), preparedAddresses()]);
+  return downloadPicture(addresses, spec);
+}
+
 /** A lab over machines of this browser. */
 export async function makeLab(made: MadeLab): Promise<Lab> {
   const [[{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }, { preparedClustersAt }], addresses] =

@@ -8,8 +8,17 @@ async function peekState(cluster: string): Promise<StoredLab | undefined> {
   return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
 }
 
+/** The map's picture is stored beside the lab's state, so it's deleted with the cluster. */
+export interface ClusterStore extends LabStore {
+  /** Whether the cluster's disks have yet to be filled. */
+  readonly isNew: boolean;
+  /** A cluster that has to boot has no picture. */
+  loadPicture(): Promise<string | undefined>;
+  savePicture(picture: string | undefined): Promise<void>;
+}
+
 /** The store of a cluster in IndexedDB. Rejects where storage is denied, and before any write if the cluster has a newer format. */
-export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<LabStore> {
+export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<ClusterStore> {
   const { DATA_CENTRE, databaseName, openIndexedDbDisk, peekVersion, renameOldDisk, STORAGE_FULL } = await import('#host/browser');
   const { requireKnownFormat, STORED_FORMAT } = await import('#lab');
   const version = await peekVersion(databaseName(cluster, DATA_CENTRE));
@@ -22,6 +31,9 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
   // The version now keeps older builds out. The state keeps its 1 until the lab saves it, so an interrupted visit continues here.
   if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
   return {
+    isNew: !found || found.isUnprepared === true,
+    loadPicture: async () => (found?.isResumable ? records.get('picture') : undefined),
+    savePicture: (picture) => records.put({ picture }),
     async load() {
       const kept = await records.get('state');
       return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);

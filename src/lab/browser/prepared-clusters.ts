@@ -1,9 +1,9 @@
 /** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
-import { decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type PreparedClusters } from '#lab';
+import { completeSpec, decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type ClusterSpec, type PreparedClusters } from '#lab';
 import { fetchFile } from './fetch-file.ts';
 
 /** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */
-export type PreparedAddresses = Readonly<Record<string, readonly string[]>>;
+export type PreparedAddresses = Readonly<Record<string, { readonly files: readonly string[]; readonly picture: string }>>;
 
 async function gunzipped(address: string): Promise<Uint8Array> {
   const { body } = await fetchFile(address);
@@ -16,9 +16,18 @@ async function download(addresses: readonly string[]): Promise<ClusterSnapshot> 
   return decodeSnapshot(JSON.parse(new TextDecoder().decode(json)) as unknown[]);
 }
 
+/** A spec that names a seed boots. */
+export const addressesOf = (addresses: PreparedAddresses, spec: Partial<ClusterSpec>): PreparedAddresses[string] | undefined =>
+  spec.seed === undefined ? addresses[shapeKey(completeSpec(spec))] : undefined;
+
+export async function downloadPicture(addresses: PreparedAddresses, spec: Partial<ClusterSpec>): Promise<string | undefined> {
+  const address = addressesOf(addresses, spec)?.picture;
+  return address && new TextDecoder().decode(await gunzipped(address));
+}
+
 export const preparedClustersAt =
   (addresses: PreparedAddresses): PreparedClusters =>
   (spec) => {
-    const files = addresses[shapeKey(spec)];
+    const files = addresses[shapeKey(spec)]?.files;
     return files === undefined ? undefined : () => download(files);
   };

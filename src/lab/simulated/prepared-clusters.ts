@@ -1,19 +1,20 @@
 /** Boots clusters in the simulator and takes a snapshot of each. The build ships such snapshots, and tests start from them. */
 import { withoutOutageParts } from '#host/simulated';
-import { shapeKey, type ClusterSnapshot, type ClusterSpec, type PreparedClusterCache } from '#lab';
+import { shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab, type PreparedClusterCache } from '#lab';
 import { simulatedLab, SIMULATED_START_MS } from './simulated-lab.ts';
 
 /** The last statuses are written within this time after a cluster is ready. */
 const SETTLE_MS = 5_000;
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
-/** Boots a cluster whose clock starts at `wallMs`, and returns its snapshot. */
-export async function prepareCluster({ keepsRemoved: _, ...spec }: ClusterSpec, wallMs: number): Promise<ClusterSnapshot> {
+/** Boots a cluster whose clock starts at `wallMs`, and returns its snapshot. `inspect` gets the lab right after the snapshot. */
+export async function prepareCluster({ keepsRemoved: _, ...spec }: ClusterSpec, wallMs: number, inspect?: (lab: Lab) => Promise<unknown>): Promise<ClusterSnapshot> {
   const { lab, settle, simulation } = await simulatedLab('prepared', spec, undefined, { wallMs });
   try {
     await settle(lab.ready);
     await simulation.run(SETTLE_MS);
     const snapshot = await lab.snapshots.read((await settle(lab.snapshots.take())).id);
+    if (inspect) await settle(inspect(lab));
     const machines = Object.entries(snapshot.machines).map(
       ([name, image]) => [name, { ...image, memory: withoutOutageParts(image.memory!) }] as const,
     );

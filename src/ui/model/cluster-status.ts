@@ -31,6 +31,7 @@ export interface StatusInput {
   readonly isInMemory: boolean;
   /** The boot failed because a file of the lab is missing, so nothing is wrong with etcd. */
   readonly isFileMissing?: boolean;
+  readonly isResuming?: boolean;
 }
 
 function nodesText(nodes: readonly NodeObject[], isApiReachable: boolean): string[] {
@@ -55,6 +56,7 @@ export function clusterStatus({
   isApiReachable,
   isInMemory,
   isFileMissing,
+  isResuming,
 }: StatusInput): ClusterStatus {
   const texts = statusTexts();
   const all = [...machines.values()];
@@ -81,6 +83,7 @@ export function clusterStatus({
   });
   const stuck = stuckStatus(all);
   if (stuck) return { ...stuck, faults: wrong };
+  if (isResuming) return { light: 'waits', label: texts.resumes, more: kept, faults: wrong };
   const expired = expiredMachines(faults);
   if (expired.length > 0) return statusOf('bad', texts.expired, texts.expiredOn(expired));
   if (phase === 'starting' || phase === 'booting') {

@@ -117,7 +117,7 @@ async function write({ page }: LabPage, kind: string, ledger: Ledger): Promise<v
   const file = ledger.nextFile();
   // After a reload, the cluster takes a while to show its prompt.
   await happens(
-    async () => (await page.locator('.boot p, [data-phase=preparing], .shell:visible > p:not(.hint)').count()) === 0,
+    async () => (await page.locator('.boot p, .map[aria-busy=true], [data-phase=preparing], .shell:visible > p:not(.hint)').count()) === 0,
     SETTLE_MS,
   );
   await happens(async () => (await page.locator('.xterm-rows:visible').allInnerTexts()).every((text) => text.trim().endsWith('$')), 2_000);

@@ -2,15 +2,16 @@
 import { expect, test } from 'vitest';
 import { completeSpec, shapeKey } from '#lab';
 import { CURRENT } from '#releases';
-import { clusterFile } from '../../../scripts/prepared/clusters.ts';
+import { clusterFiles } from '../../../scripts/prepared/clusters.ts';
 import { planClusters } from '../../../scripts/prepared/plan.ts';
 import { FIRST_CLUSTER } from '../../../src/ui/model/first-cluster.ts';
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 
 test('the same shape and clock give the same bytes', async () => {
-  const file = () => clusterFile(completeSpec({ controlPlanes: 1, workers: 0 }), WALL_MS);
-  expect(Buffer.compare(await file(), await file())).toBe(0);
+  const file = () => clusterFiles(completeSpec({ controlPlanes: 1, workers: 0 }), WALL_MS);
+  const [one, other] = [await file(), await file()];
+  expect([Buffer.compare(one.cluster, other.cluster), Buffer.compare(one.picture, other.picture)]).toEqual([0, 0]);
 });
 
 test('other sources or another clock give other names', () => {

@@ -32,9 +32,9 @@
 
 <div class="notices flex-column">
   <div role="status" class="boot">
-    {#if lab.phase === 'starting'}
+    {#if lab.phase === 'starting' && !lab.isResuming}
       <p>{texts.starting}</p>
-    {:else if lab.phase === 'booting'}
+    {:else if lab.phase === 'booting' && !lab.isResuming}
       <p>{texts.boots(waits[0] ?? '', Math.max(0, waits.length - 1))}</p>
     {/if}
   </div>

@@ -17,6 +17,7 @@
     comparing.pair?.status() ??
       clusterStatus({
         isFileMissing: missingFileIn(lab.problem) !== undefined,
+        isResuming: lab.isResuming,
         phase: lab.phase,
         machines: lab.machines,
         faults: lab.faults,

@@ -6,6 +6,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
   headline: {
     neutral: 'Der ganze Cluster',
     starting: 'Der Cluster startet',
+    resuming: 'Der Cluster wird fortgesetzt',
     notStarted: 'Der Cluster konnte nicht starten',
     noLeader: 'etcd hat keinen Leader. Laufende Pods laufen weiter.',
     noApi: 'Kein API-Server ist bereit. Laufende Pods laufen weiter.',

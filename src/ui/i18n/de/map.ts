@@ -3,6 +3,7 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const map: Catalogue['map'] = {
   title: 'Karte des Clusters',
+  resuming: 'Wird fortgesetzt …',
   scenes: {
     label: 'Ansicht',
     more: 'Mehr',

@@ -6,6 +6,7 @@ export const english = {
   headline: {
     neutral: 'The whole cluster',
     starting: 'The cluster is starting',
+    resuming: 'The cluster is resuming',
     notStarted: "The cluster couldn't start",
     noLeader: 'etcd has no leader. Running pods keep running.',
     noApi: 'No API server is ready. Running pods keep running.',

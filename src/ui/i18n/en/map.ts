@@ -3,6 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   title: 'Cluster map',
+  resuming: 'Resuming…',
   scenes: {
     label: 'Scene',
     more: 'More',

@@ -31,6 +31,7 @@ import { captureMoment, restoreLists } from './moments.ts';
 import { Notices, type Notice } from './notices.svelte.ts';
 import { CLOCK_PERIOD_MS, Pace } from '../updates/pace.ts';
 import { Recording, type Moment } from '../undo/recording.svelte.ts';
+import { ShownPicture, type DrawnCluster } from './shown-picture.svelte.ts';
 import { startTicker } from '../updates/ticker.ts';
 import type { Awaitable } from './until-next.svelte.ts';
 import { UPDATE_INTERVAL_MS, UpdateScheduler } from '../updates/update-scheduler.ts';
@@ -40,7 +41,7 @@ export class LabView {
   lab = $state.raw<Lab>();
   /** It's a new object after each reset, load and restore, so whatever reads it starts over with the cluster. */
   spec = $state.raw<ClusterSpec>();
-  /** The view keeps showing the old cluster until the restored one answers. */
+  /** The view keeps the old cluster's state until the restored one answers. */
   isRestoring = $state(false);
   /** The next `cluster` event belongs to the restore of this snapshot. */
   #restored: SnapshotInfo | undefined;
@@ -68,6 +69,7 @@ export class LabView {
   readonly logs = new LogCounts(this.batched);
   readonly recording = new Recording();
   readonly undo = new LazyUndo();
+  readonly picture: ShownPicture = new ShownPicture(this);
   readonly #lists = new ClusterLists(this.batched, this.everySecond);
   readonly #traffic: LazyTraffic = new LazyTraffic(this);
   readonly #subscriptions: (() => void)[] = [];
@@ -77,6 +79,16 @@ export class LabView {
   readonly pods = this.#lists.pods;
   readonly nodes = this.#lists.nodes;
   readonly leases = this.#lists.leases;
+
+  /** The map draws this. Everything that acts on the cluster reads the view itself. */
+  get drawn(): DrawnCluster {
+    return this.picture.cluster ?? this;
+  }
+
+  /** Whether the map shows something other than the live cluster. */
+  get isResuming(): boolean {
+    return this.picture.cluster !== undefined || this.isRestoring;
+  }
 
   get phase(): BootStatus['phase'] {
     return this.boot.phase;
@@ -261,6 +273,7 @@ export class LabView {
 
   #tick(): void {
     this.pace.sample(this.pods.knownCount, this.pods.changes);
+    this.picture.tick();
     this.#recoverBoot();
     this.#markBoot();
     // Without a story or a fault, only a machine's report can begin a failover.

@@ -7,7 +7,7 @@
 
   const { lab } = getViews();
   const now = $derived(
-    clusterHeadline({
+    lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline({
       phase: lab.phase,
       machines: lab.machines,
       faults: lab.faults,

@@ -24,7 +24,7 @@
   const { component: shown, style, acts } = $derived(componentDisplay(machine, name));
   const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
   // The lease is the API's, so it stays on view as last heard when its holder dies: that is what the standbys wait for.
-  const election = $derived(shown.leader === undefined ? undefined : electionLease(lab.leases.items, name, lab.nowMs));
+  const election = $derived(shown.leader === undefined ? undefined : electionLease(lab.drawn.leases.items, name, lab.drawn.nowMs));
   const lease = $derived(election?.machine === machine.name ? election : undefined);
   const isLoop = $derived(name === 'kube-scheduler' || name.endsWith('-controller-manager'));
   const texts = $derived(mapTexts().parts);
@@ -50,7 +50,7 @@
   {:else}
     <span class="name"
       ><span class="truncated"
-        >{hasLongNames && !lab.versions.labels && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span
+        >{hasLongNames && !lab.drawn.versions.labels && name === 'kube-controller-manager' ? texts.controllerManager : shortName(name)}<span
           class="visually-hidden">{texts.on(machine.name)}</span
         ></span
       ><VersionTag machine={machine.name} component={name} /></span

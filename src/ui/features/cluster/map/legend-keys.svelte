@@ -23,7 +23,7 @@
       ><span class="key dot"></span>{texts.message} <span class="key dot ring"></span>{texts.reply}</button
     >
   </li>
-  {#if lab.pods.all.some(podSimulation)}<li><Icon name="EqualApproximately" /> {mapTexts().pods.simulated.checked}</li>{/if}
+  {#if lab.drawn.pods.all.some(podSimulation)}<li><Icon name="EqualApproximately" /> {mapTexts().pods.simulated.checked}</li>{/if}
 </ul>
 
 <style>

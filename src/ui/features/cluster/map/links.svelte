@@ -29,12 +29,12 @@
   const marginPx = $derived(widthPx < 600 ? 9 : 16);
   const names = $derived.by(steady(() => Object.fromEntries(rows.map(({ role, machines }) => [role, machines.map(({ name }) => name)]))));
   const named = (role: string): string[] => names[role] ?? [];
-  const upNames = $derived.by(steady(() => [...lab.machines.values()].filter(isUp).map(({ name }) => name)));
+  const upNames = $derived.by(steady(() => [...lab.drawn.machines.values()].filter(isUp).map(({ name }) => name)));
   const up = $derived(new Set(upNames));
   const ends = $derived.by(
-    steady(() => ({ loadBalancer: balancer, workstation: station, leader: etcdLeader(lab.machines.values())?.machine })),
+    steady(() => ({ loadBalancer: balancer, workstation: station, leader: etcdLeader(lab.drawn.machines.values())?.machine })),
   );
-  const members = $derived(named(lab.spec?.topology === 'external' ? 'etcd' : 'control-plane'));
+  const members = $derived(named(lab.drawn.spec?.topology === 'external' ? 'etcd' : 'control-plane'));
   const paths = $derived(
     linkPaths({
       boxes: boxes.boxes,
@@ -57,7 +57,7 @@
     dense.reduce((sum, { key, at }) => sum + (at.x === x && at.y === y ? messages.dense[key]! : 0), 0);
 
   function faultOf(a: string, b: string): { readonly label: string; readonly isCut: boolean } | undefined {
-    const fault = linkBetween(lab.faults, a, b);
+    const fault = linkBetween(lab.drawn.faults, a, b);
     return fault && { label: linkFaultLabel(fault), isCut: fault.down === true };
   }
 </script>

@@ -12,7 +12,7 @@
 
   const { machine, boxes }: { machine: MachineInfo; boxes: Boxes } = $props();
   const { lab, router, trace } = getViews();
-  const backends = $derived(healthyBackends(lab.machines.values()));
+  const backends = $derived(healthyBackends(lab.drawn.machines.values()));
   const style = $derived(stateStyle(machine.state));
   const texts = $derived(mapTexts().balancer);
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);

@@ -37,8 +37,8 @@
   const isNarrow = $derived(width < WIDE_CARD_PX);
   const { lab } = getViews();
   const style = $derived(stateStyle(machine.state));
-  const node = $derived(lab.nodes.items.get(machine.name));
-  const tag = $derived(machineTag(machine, node, lab.faults, apart, false));
+  const node = $derived(lab.drawn.nodes.items.get(machine.name));
+  const tag = $derived(machineTag(machine, node, lab.drawn.faults, apart, false));
   const texts = $derived(mapTexts());
   const isWorker = $derived(machine.roles.includes('worker'));
   const isReporting = $derived(machine.state !== 'off' && machine.state !== 'down' && machine.state !== 'stuck');

@@ -38,18 +38,18 @@
   let heightPx = $state(0);
   let hasFoot = $state(false);
   const subjects = $derived.by(steady(() => [...(learning.lesson?.lesson.about ?? []), ...(router.scene.pod ? [router.scene.pod] : [])]));
-  const machines = $derived([...lab.machines.values()]);
+  const machines = $derived([...lab.drawn.machines.values()]);
   const rows = $derived(machineRows(machines));
   const balancer = $derived(machineOfRole(machines, 'load-balancer'));
   const station = $derived(machineOfRole(machines, 'workstation'));
   const { pods, groups } = $derived(placed);
   /** Groups of machines that reach each other, the largest first. */
-  const apart = $derived.by(steady(() => partitionGroups([...lab.machines.keys()], lab.faults)));
+  const apart = $derived.by(steady(() => partitionGroups([...lab.drawn.machines.keys()], lab.drawn.faults)));
   const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
   const tagOf = (machine: MachineInfo): MachineTag =>
-    machineTag(machine, lab.nodes.items.get(machine.name), lab.faults, groupOf(machine.name), true);
+    machineTag(machine, lab.drawn.nodes.items.get(machine.name), lab.drawn.faults, groupOf(machine.name), true);
   const countLines = $derived(createLineCounter(groups));
-  const needs = $derived(rowNeeds(rows, lab.spec?.topology, countLines, tagOf, lab.versions.labels !== undefined));
+  const needs = $derived(rowNeeds(rows, lab.drawn.spec?.topology, countLines, tagOf, lab.drawn.versions.labels !== undefined));
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
   const size = $derived({ width: widthPx, height: heightPx, hasFoot });
   const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));
@@ -65,7 +65,7 @@
 {#if !isSmall}
   <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 {/if}
-<section class="map flex-column small-text" aria-label={mapTexts().title} data-pane bind:clientHeight={heightPx}>
+<section class="map flex-column small-text" aria-label={mapTexts().title} aria-busy={lab.isResuming} data-pane bind:clientHeight={heightPx}>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
     {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
@@ -108,6 +108,7 @@
         <TrafficHost {boxes} />
       </div>{/if}
   </div>
+  {#if lab.isResuming}<p class="resuming">{mapTexts().resuming}</p>{/if}
   {#if frame}<MenuHost surface={frame} />{/if}
   {#await import('./legend.svelte') then { default: Legend }}
     <ErrorBoundary
@@ -125,6 +126,7 @@
 
 <style>
   .map {
+    position: relative;
     min-width: 0;
     min-height: 0;
     container: scene / inline-size;
@@ -134,6 +136,17 @@
     overflow: auto;
     user-select: none;
     touch-action: pan-x pan-y;
+  }
+  /* It takes no room, so nothing moves when the live cluster arrives. */
+  .resuming {
+    position: absolute;
+    inset: var(--s1) var(--s2) auto auto;
+    z-index: 2;
+    padding: var(--s1) var(--s2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-small);
+    background: var(--panel);
+    pointer-events: none;
   }
   .empty {
     margin: auto;

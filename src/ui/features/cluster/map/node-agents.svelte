@@ -14,7 +14,7 @@
   const { machine, hasNotes, width }: { machine: MachineInfo; hasNotes: boolean; width: number } = $props();
   const { lab, router, trace } = getViews();
   const texts = $derived(mapTexts());
-  const hasVersions = $derived(lab.versions.labels !== undefined);
+  const hasVersions = $derived(lab.drawn.versions.labels !== undefined);
   const isTight = $derived(hasVersions && agentLines(width) === 3);
   const node = $derived(machine.name);
   const isWorker = $derived(machine.roles.includes('worker'));

@@ -18,7 +18,7 @@ interface PlacedPods {
 export function placePods(view: LabView, subjects: () => readonly string[], textWidth: (text: string) => number): PlacedPods {
   const replicaSets = new WatchedList<KubeObject>('/apis/apps/v1/replicasets', view);
   const revisions = new WatchedList<KubeObject & { readonly revision: number }>('/apis/apps/v1/controllerrevisions', view);
-  const pods = $derived(podsByNode(view.pods.all));
+  const pods = $derived(podsByNode(view.drawn.pods.all));
   const rollouts = $derived(rolloutsOf([...pods.values()].flat(), revisionOf));
   const groups = $derived(groupsByNode(pods, (own) => podGroups(ownersOf(own, rollouts), subjects(), textWidth)));
   const asked = $derived(rollouts.size > 0 ? view.lab : undefined);

@@ -15,7 +15,7 @@
   const texts = $derived(mapTexts().pods);
   const component = $derived(pod.metadata.namespace === 'kube-system' ? tileName(pod) : undefined);
   const isFrozen = $derived(
-    component !== undefined && componentOf(lab.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
+    component !== undefined && componentOf(lab.drawn.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
   );
   const summary = $derived(
     [status, isFrozen && stateStyle('frozen').label, isStale && texts.stale, simulation && texts.simulated[simulation]]

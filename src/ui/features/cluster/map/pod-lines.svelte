@@ -21,7 +21,7 @@
   /** With more pods than this in the cluster, only the cards in or near the view draw theirs. */
   const MANY_PODS = 300;
   let isNearView = $state(false);
-  const isDrawn = $derived(isNearView || lab.pods.items.size <= MANY_PODS);
+  const isDrawn = $derived(isNearView || lab.drawn.pods.items.size <= MANY_PODS);
   const fitted = $derived(fitPods(isDrawn ? groups : [], linePx, lines));
 
   function watchView(element: HTMLElement): () => void {
@@ -40,7 +40,7 @@
   >
 {/snippet}
 
-<div class="pods" class:heard={lab.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
+<div class="pods" class:heard={lab.drawn.pods.state === 'broken'} style:--lines={lines} {@attach watchView}>
   {#each joinLines(fitted.lines) as { runs, breaks }, at (at)}
     <div class="line" class:joined={breaks.size > 0} style:grid-row="span {breaks.size + 1}">
       {#each runs as run (run.group.key)}

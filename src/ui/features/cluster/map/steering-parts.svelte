@@ -24,7 +24,7 @@
   /** In a narrower card the name reaches the middle. */
   const PASSABLE_PX = 244;
   const { lab } = getViews();
-  const names = $derived(expectedComponents(machine.roles, lab.spec?.topology ?? 'stacked'));
+  const names = $derived(expectedComponents(machine.roles, lab.drawn.spec?.topology ?? 'stacked'));
   const notes = $derived(mapTexts().notes);
   const hasPlane = $derived(names.includes('kube-apiserver'));
 </script>

@@ -4,7 +4,7 @@
 
   const { machine, component }: { machine: string; component: string } = $props();
   const { lab } = getViews();
-  const label = $derived(lab.versions.labels?.[`${machine}/${component}`]);
+  const label = $derived(lab.drawn.versions.labels?.[`${machine}/${component}`]);
 </script>
 
 {#if label}<span class="version" class:ahead={label.isAhead} title="{component} {label.version}">{label.text}</span>{/if}

@@ -26,7 +26,7 @@
   {#key selection}<ContainerDetails machine={machine.name} pod={selection.pod} container={selection.container} />{/key}
 {:else if selection?.kind === 'pod' && pod}
   {#key selection.key}<PodDetails {pod} />{/key}
-{:else if selection && (lab.phase === 'ready' || lab.machines.size > 0)}
+{:else if selection && !lab.isResuming && (lab.phase === 'ready' || lab.machines.size > 0)}
   <h2>{panelTexts().gone.title}</h2>
   <p class="soft">
     {selection.kind === 'pod' ? panelTexts().gone.pod(selection.key) : panelTexts().gone.machine(selection.machine)}

@@ -1,0 +1,84 @@
+/**
+ * A picture is what the map draws while a cluster resumes. Picture format 1 is a line with the format and a checksum, followed by JSON.
+ * It holds only what the map reads, so no environment variable, argument, annotation or message of a pod is stored with it.
+ */
+import type { ClusterSpec, ComponentInfo, LabFault, MachineInfo } from '#lab';
+import type { LeaseObject } from './leases.ts';
+import { isMirrorPod, type Condition, type ContainerStatus, type NodeObject, type PodObject } from './objects.ts';
+
+const FORMAT = 1;
+
+export interface MapPicture {
+  readonly wallMs: number;
+  readonly topology: ClusterSpec['topology'];
+  readonly machines: readonly MachineInfo[];
+  readonly faults: readonly LabFault[];
+  readonly pods: readonly PodObject[];
+  readonly nodes: readonly NodeObject[];
+  readonly leases: readonly LeaseObject[];
+}
+
+const pick = <T extends object>(object: T | undefined, ...keys: (keyof T)[]): object | undefined =>
+  object && Object.fromEntries(keys.map((key) => [key, object[key]]));
+
+const trimCondition = (condition: Condition): unknown => pick(condition, 'type', 'status', 'reason');
+
+const trimComponent = (component: ComponentInfo): unknown => ({
+  ...component,
+  facts: pick(component.facts, 'version', 'healthy', 'total', 'isFsyncOff'),
+});
+
+const trimContainer = ({ ready, state }: ContainerStatus): unknown => ({
+  ready,
+  state: {
+    running: state?.running,
+    waiting: pick(state?.waiting, 'reason'),
+    terminated: pick(state?.terminated, 'reason', 'signal', 'exitCode'),
+  },
+});
+
+const trimPod = ({ metadata, spec, status }: PodObject): unknown => ({
+  metadata: {
+    ...pick(metadata, 'name', 'namespace', 'creationTimestamp', 'deletionTimestamp'),
+    labels: pick(metadata.labels, 'k8s-app', 'controller-revision-hash'),
+    ownerReferences: metadata.ownerReferences?.map((owner) => pick(owner, 'kind', 'name')),
+  },
+  spec: { nodeName: spec.nodeName, containers: spec.containers.map((container) => pick(container, 'name', 'image')) },
+  status: {
+    ...pick(status, 'phase', 'reason'),
+    conditions: status?.conditions?.map(trimCondition),
+    containerStatuses: status?.containerStatuses?.map(trimContainer),
+    initContainerStatuses: status?.initContainerStatuses?.map(trimContainer),
+  },
+});
+
+const trimNode = ({ metadata, spec, status }: NodeObject): unknown => ({
+  metadata: pick(metadata, 'name'),
+  spec: pick(spec, 'unschedulable', 'taints'),
+  status: { conditions: status?.conditions?.map(trimCondition) },
+});
+
+const trimLease = ({ metadata, spec }: LeaseObject): unknown => ({ metadata: pick(metadata, 'name', 'namespace'), spec });
+
+function headerOf(json: string): string {
+  let checksum = 0;
+  for (let at = 0; at < json.length; at++) checksum = (Math.imul(checksum, 31) + json.charCodeAt(at)) >>> 0;
+  return `${FORMAT} ${checksum}`;
+}
+
+export function encodePicture({ machines, pods, nodes, leases, ...rest }: MapPicture): string {
+  const json = JSON.stringify({
+    ...rest,
+    machines: machines.map((machine) => ({ ...machine, components: machine.components.map(trimComponent) })),
+    pods: pods.filter((pod) => !isMirrorPod(pod)).map(trimPod),
+    nodes: nodes.map(trimNode),
+    leases: leases.filter(({ metadata }) => metadata.namespace === 'kube-system').map(trimLease),
+  });
+  return `${headerOf(json)}\n${json}`;
+}
+
+/** Returns undefined if the picture is missing or damaged, or has another format. */
+export function decodePicture(text: unknown): MapPicture | undefined {
+  const [header, json] = typeof text === 'string' ? text.split('\n') : [];
+  return json && header === headerOf(json) ? (JSON.parse(json) as MapPicture) : undefined;
+}

@@ -1,0 +1,117 @@
+/** Holds the picture that the map draws while a cluster resumes, and decides when the live cluster takes its place. */
+import type { ClusterSpec, LabFault, MachineInfo } from '#lab';
+import { componentOf, healthyBackends } from '../../model/cluster-summary.ts';
+import type { LeaseObject } from '../../model/leases.ts';
+import type { MapPicture } from '../../model/map-picture.ts';
+import { keyOf, type KubeObject, type NodeObject, type PodObject } from '../../model/objects.ts';
+import { stateStyle } from '../../model/state-styles.ts';
+import { clusterVersions, type ClusterVersions } from '../../model/versions.ts';
+import type { BootStatus } from './boot-status.svelte.ts';
+
+/** A broken cluster never catches up with its picture. It's shown after this many ticks in which all of its machines were up. */
+const TICKS_MAX = { booting: 16, ready: 3 };
+
+interface DrawnList<T> {
+  readonly items: ReadonlyMap<string, T>;
+  readonly all: readonly T[];
+  readonly state: 'waiting' | 'watching' | 'broken';
+}
+
+/** What the map reads of a cluster. */
+export interface DrawnCluster {
+  readonly spec: Pick<ClusterSpec, 'topology'> | undefined;
+  readonly nowMs: number;
+  readonly machines: ReadonlyMap<string, MachineInfo>;
+  readonly versions: ClusterVersions;
+  readonly faults: readonly LabFault[];
+  readonly pods: DrawnList<PodObject>;
+  readonly nodes: DrawnList<NodeObject>;
+  readonly leases: DrawnList<LeaseObject>;
+}
+
+interface LiveCluster extends DrawnCluster {
+  readonly phase: BootStatus['phase'];
+  readonly isRestoring: boolean;
+}
+
+// eslint-disable-next-line svelte/prefer-svelte-reactivity -- a picture never changes
+const mapOf = <T>(all: readonly T[], key: (item: T) => string): ReadonlyMap<string, T> => new Map(all.map((item) => [key(item), item]));
+
+const listOf = <T extends KubeObject>(all: readonly T[]): DrawnList<T> => ({ all, items: mapOf(all, keyOf), state: 'watching' });
+
+const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: MapPicture): DrawnCluster => ({
+  spec: { topology },
+  nowMs: wallMs,
+  machines: mapOf(machines, ({ name }) => name),
+  versions: clusterVersions(machines),
+  faults,
+  pods: listOf(pods),
+  nodes: listOf(nodes),
+  leases: listOf(leases),
+});
+
+/** Returns undefined until the cluster's machines are known. */
+export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }: DrawnCluster): MapPicture | undefined =>
+  spec && machines.size > 0
+    ? { topology: spec.topology, wallMs: nowMs, machines: [...machines.values()], faults, pods: pods.all, nodes: nodes.all, leases: leases.all }
+    : undefined;
+
+/** A cluster answers before its last component is back, and the map would show that as a short outage. */
+function hasCaughtUp(live: DrawnCluster, { machines }: DrawnCluster): boolean {
+  const isBack = ({ name: machine, components }: MachineInfo): boolean =>
+    components.every(({ name, state, leader }) => {
+      const now = componentOf(live.machines.get(machine), name);
+      return stateStyle(state).tone !== 'serving' || (now && stateStyle(now.state).tone !== 'waiting' && (!leader || now.leader));
+    });
+  return (
+    [live.pods, live.nodes, live.leases].every(({ state }) => state !== 'waiting') &&
+    [...machines.values()].every(isBack) &&
+    healthyBackends(live.machines.values()).healthy >= healthyBackends(machines.values()).healthy
+  );
+}
+
+export class ShownPicture {
+  cluster = $state.raw<DrawnCluster>();
+  readonly #live: LiveCluster;
+  #ticks = { booting: 0, ready: 0 };
+  #awaited: unknown;
+
+  constructor(live: LiveCluster) {
+    this.#live = live;
+  }
+
+  /** Without a picture, the map draws the live cluster. */
+  show(picture: MapPicture | undefined): void {
+    this.cluster = picture && clusterOf(picture);
+    this.#ticks = { booting: 0, ready: 0 };
+    this.#awaited = undefined;
+  }
+
+  /** The picture is dropped if its cluster has started or was replaced by the time it arrives. */
+  async showWhenLoaded(loading: Promise<MapPicture | undefined>): Promise<void> {
+    this.show(undefined);
+    this.#awaited = loading;
+    const picture = await loading;
+    if (this.#awaited === loading && ['starting', 'booting'].includes(this.#live.phase)) this.show(picture);
+  }
+
+  tick(): void {
+    const { phase, machines, isRestoring } = this.#live;
+    if (!this.cluster) return;
+    const areUp = !isRestoring && [...machines.values()].every(({ state }) => state !== 'booting');
+    if (areUp && (phase === 'booting' || phase === 'ready') && ++this.#ticks[phase] >= TICKS_MAX[phase]) this.show(undefined);
+  }
+
+  /** Gives way if the live cluster has caught up, or has a failure that the picture would hide. Call it in an effect. */
+  compare(): void {
+    const [live, shown] = [this.#live, this.cluster];
+    if (!shown) return;
+    const machines = [...live.machines.values()];
+    const hasFailed = ({ name, state }: MachineInfo): boolean => !['booting', 'running', shown.machines.get(name)?.state].includes(state);
+    // During a restore, the view still has the old cluster's machines, and hears only of a stuck one.
+    const givesWay = live.isRestoring
+      ? machines.some(({ state }) => state === 'stuck')
+      : live.phase === 'failed' || machines.some(hasFailed) || (live.phase === 'ready' && hasCaughtUp(live, shown));
+    if (givesWay) this.show(undefined);
+  }
+}

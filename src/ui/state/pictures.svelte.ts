@@ -1,0 +1,129 @@
+/** Finds the picture of each cluster that comes to the front, and stores the picture of the learner's own cluster when it changes. */
+import type { ClusterSpec, Lab, SnapshotInfo } from '#lab';
+import { ignoreFailure } from '#stdlib';
+import { healthyBackends } from '../model/cluster-summary.ts';
+import { decodePicture, encodePicture, type MapPicture } from '../model/map-picture.ts';
+import { nodeStatusLabels } from '../model/objects.ts';
+import type { Views } from './context.ts';
+import type { LabView } from './lab/lab-view.svelte.ts';
+import { pictureOf } from './lab/shown-picture.svelte.ts';
+import type { Entries } from './undo/recording.svelte.ts';
+
+/** Where the encoded pictures of a lab come from. */
+export interface PictureSources {
+  /** The learner's own cluster starts with this one. */
+  readonly own: Promise<string | undefined>;
+  /** It's missing unless that cluster is stored. Undefined deletes its picture. */
+  readonly save: ((picture: string | undefined) => Promise<void>) | undefined;
+  prepared(spec: Partial<ClusterSpec>): Promise<string | undefined>;
+}
+
+const decoded = (loading: Promise<unknown> | undefined): Promise<MapPicture | undefined> =>
+  ignoreFailure(loading, 'without a picture, the map shows the machines as they start').then(decodePicture);
+
+const valuesOf = <T>(entries: Entries<T>): T[] => entries.map(([, value]) => value);
+
+function pictureAt({ undo }: LabView, snapshot: SnapshotInfo): MapPicture | undefined {
+  const { moment, isBooting } = undo.loaded?.pageAt(snapshot) ?? {};
+  if (!moment?.spec || isBooting || moment.pods.state === 'waiting') return undefined;
+  const { spec, wallMs, faults, machines, pods, nodes, leases } = moment;
+  const lists = { pods: valuesOf(pods.items), nodes: valuesOf(nodes.items), leases: valuesOf(leases.items) };
+  return { topology: spec.topology, wallMs, faults, machines: valuesOf(machines), ...lists };
+}
+
+/** Describes the machines and nodes without the figures and times that also change in an idle cluster. */
+const outlineOf = ({ machines, nodes }: LabView): string =>
+  JSON.stringify([
+    [...machines.values()].map(({ name, state, components }) => [name, state, components.map((each) => [each.state, each.leader, each.raft?.role])]),
+    healthyBackends(machines.values()),
+    nodes.all.map(nodeStatusLabels),
+  ]);
+
+export class Pictures {
+  readonly #views: Views;
+  #sources: PictureSources | undefined;
+  /** The learner's own cluster looked like this when it was last in front. */
+  #own: MapPicture | Promise<MapPicture | undefined> | undefined;
+  /** The attempt whose cluster the view shows. It's undefined for the learner's own. */
+  #front: unknown;
+
+  constructor(views: Views) {
+    this.#views = views;
+  }
+
+  /** The learner's own cluster is being opened. With `isInFront`, the page shows it before there is a lab. */
+  open(sources: PictureSources, isInFront: boolean): void {
+    this.#sources = sources;
+    this.#own = decoded(sources.own);
+    if (isInFront) this.#show(this.#own);
+  }
+
+  /** Returns the picture of the cluster in front, as it's stored. */
+  encode(): string | undefined {
+    const picture = this.#current;
+    return picture && encodePicture(picture);
+  }
+
+  /** Call it before the view is attached, so that it sees a cluster before the view forgets it. Returns a function that detaches it. */
+  attach(lab: Lab): () => void {
+    const { lab: view, learning } = this.#views;
+    let restored: SnapshotInfo | undefined;
+    if (learning.course) this.#showFront(lab);
+    const ends = [
+      lab.on('restore', (snapshot) => (restored = snapshot)),
+      lab.on('cluster', () => {
+        this.#onCluster(lab, restored);
+        restored = undefined;
+      }),
+      lab.on('notice', ({ fact }) => (fact?.what === 'not-prepared' || fact?.what === 'not-resumed') && this.#show(undefined)),
+      $effect.root(() => {
+        $effect(() => view.picture.compare());
+        const saving = view.everySecond(() => (view.pace.isCrowded ? saving.request() : this.#save(() => this.encode())));
+        const outline = $derived(outlineOf(view));
+        $effect(() => {
+          void [outline, view.pods.all, view.faults];
+          if (view.phase !== 'booting' && !view.isResuming) saving.request();
+          return () => saving.cancel();
+        });
+      }),
+    ];
+    return () => ends.forEach((end) => end());
+  }
+
+  get #current(): MapPicture | undefined {
+    const { phase, picture, drawn } = this.#views.lab;
+    return phase !== 'booting' || picture.cluster ? pictureOf(drawn) : undefined;
+  }
+
+  #onCluster(lab: Lab, restored: SnapshotInfo | undefined): void {
+    const { lab: view, learning } = this.#views;
+    if (learning.course?.attempts.current === this.#front) {
+      // A reset, a load or a restore has replaced the cluster.
+      this.#save(() => undefined);
+      return this.#show(restored && pictureAt(view, restored));
+    }
+    if (!this.#front) this.#own = this.#current;
+    this.#showFront(lab);
+  }
+
+  #showFront({ spec }: Lab): void {
+    const { course } = this.#views.learning;
+    const attempt = (this.#front = course?.attempts.current);
+    if (!attempt) return this.#show(this.#own);
+    if (attempt.subject.isResumed) return this.#show(decodePicture(attempt.subject.picture));
+    const { seed: _, ...shape } = spec;
+    const boots = (course.present?.lesson ?? course.practice.present?.task)?.cluster.seed !== undefined;
+    this.#show(boots ? undefined : decoded(this.#sources?.prepared(shape)));
+  }
+
+  #show(found: MapPicture | Promise<MapPicture | undefined> | undefined): void {
+    const { lab: view, parameters } = this.#views;
+    if (!parameters.resume) return;
+    if (found instanceof Promise) void view.picture.showWhenLoaded(found);
+    else view.picture.show(found);
+  }
+
+  #save(encode: () => string | undefined): void {
+    if (!this.#front) void ignoreFailure(this.#sources?.save?.(encode()), 'the lab reports storage that fails');
+  }
+}
