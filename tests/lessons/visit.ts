@@ -1,7 +1,7 @@
 /** A learner's visit with the whole course, as `lab.lessons` gives it. */
 import { setImmediate } from 'node:timers/promises';
 import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type LessonOptions } from '#lab';
-import { Course } from '#lessons';
+import { Course, type Device } from '#lessons';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
 import { prepared } from '../simulation/student.ts';
@@ -15,6 +15,7 @@ export async function visit(
     storage?: FakeDevice;
     keepsAttempts?: boolean;
     link?: string;
+    after?: Device['after'];
     kubernetesVersion?: string;
     nowMs?: number;
     files?: Record<string, string>;
@@ -39,7 +40,7 @@ export async function visit(
     course = new Course({
       classroom,
       language: 'en',
-      ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link }),
+      ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link, ...(device.after && { after: device.after }) }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),

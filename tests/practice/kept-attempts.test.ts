@@ -111,6 +111,43 @@ test('a graded task keeps later work while a lesson is open, and so does the les
   expect(await run('cat a.txt')).toBe('lesson');
 });
 
+test('a command is saved without counting as work, and only an attempt without new work is written after the next one opens', async () => {
+  const timers = new Set<{ ms: number; callback: () => void }>();
+  const { openTab, storage } = createDevice({
+    files: { 'a.md': OWN, 'b.md': OWN },
+    after(ms, callback) {
+      const timer = { ms, callback };
+      timers.add(timer);
+      return () => void timers.delete(timer);
+    },
+  });
+  const { settle, course, run, advance } = await openTab();
+  const headOf = (id: string) => storage.values.get(`head/lesson/${id}`);
+  async function isWritten(id: string, work: () => Promise<unknown>) {
+    const before = headOf(id);
+    await settle(work());
+    return headOf(id) !== before;
+  }
+  async function wait() {
+    for (const timer of [...timers]) if (timer.ms <= 3_000 && timers.delete(timer)) timer.callback();
+    await advance(100);
+  }
+  await settle(course.choose('a.md'));
+  expect([await isWritten('a.md', wait), await isWritten('a.md', wait)]).toEqual([true, false]);
+  course.attempts.current!.noteCommand();
+  expect([course.isUnsaved, await isWritten('a.md', wait), headOf('a.md')]).toMatchObject([false, true, { hasWork: false }]);
+
+  expect([await isWritten('a.md', () => course.choose('b.md')), storage.locks.size]).toEqual([false, 2]);
+  expect([await isWritten('a.md', wait), storage.locks.size]).toEqual([true, 1]);
+  await run('echo one > a.txt');
+  expect(await isWritten('b.md', () => course.choose('a.md'))).toBe(true);
+
+  await settle(wait());
+  await settle(course.choose('b.md'));
+  expect(await run('cat a.txt')).toBe('one');
+  expect([await isWritten('a.md', () => course.choose('a.md')), course.attempts.current!.status]).toEqual([true, 'kept']);
+});
+
 test('a file that is saved while the button of a lesson is acting goes to Recovered files at once', async () => {
   const text = OWN.replace('Read.', 'Read.\n```act\nsays: Wait\ndo: [sleep 10]\n```');
   const { openTab, storage } = createDevice({ files: { 'own.md': text } });

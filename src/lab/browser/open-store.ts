@@ -30,15 +30,20 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
   const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onFailure, STORED_FORMAT)).records('lab');
   // The version now keeps older builds out. The state keeps its 1 until the lab saves it, so an interrupted visit continues here.
   if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
+  // A first visit would wait for this read behind the drawing of its map.
+  let isEmpty = version === 0;
   return {
     isNew: !found || found.isUnprepared === true,
     loadPicture: async () => (found?.isResumable ? records.get('picture') : undefined),
     savePicture: (picture) => records.put({ picture }),
     async load() {
-      const kept = await records.get('state');
+      const kept = isEmpty ? undefined : await records.get('state');
       return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
     },
-    save: (stored) => records.put({ state: JSON.stringify(stored) }),
+    save(stored) {
+      isEmpty = false;
+      return records.put({ state: JSON.stringify(stored) });
+    },
   };
 }
 

@@ -23,9 +23,11 @@ const decoded = (loading: Promise<unknown> | undefined): Promise<MapPicture | un
 
 const valuesOf = <T>(entries: Entries<T>): T[] => entries.map(([, value]) => value);
 
-function pictureAt({ undo }: LabView, snapshot: SnapshotInfo): MapPicture | undefined {
+/** If the page didn't see the snapshot's cluster, as after a reload, the map keeps the one that it has. */
+function pictureAt({ undo, drawn }: LabView, snapshot: SnapshotInfo): MapPicture | undefined {
   const { moment, isBooting } = undo.loaded?.pageAt(snapshot) ?? {};
-  if (!moment?.spec || isBooting || moment.pods.state === 'waiting') return undefined;
+  if (isBooting) return undefined;
+  if (!moment?.spec || moment.pods.state === 'waiting') return pictureOf(drawn);
   const { spec, wallMs, faults, machines, pods, nodes, leases } = moment;
   const lists = { pods: valuesOf(pods.items), nodes: valuesOf(nodes.items), leases: valuesOf(leases.items) };
   return { topology: spec.topology, wallMs, faults, machines: valuesOf(machines), ...lists };
@@ -119,7 +121,7 @@ export class Pictures {
   #show(found: MapPicture | Promise<MapPicture | undefined> | undefined): void {
     const { lab: view, parameters } = this.#views;
     if (!parameters.resume) return;
-    if (found instanceof Promise) void view.picture.showWhenLoaded(found);
+    if (found instanceof Promise) void view.picture.showWhenLoaded(found, this.#current);
     else view.picture.show(found);
   }
 

@@ -160,6 +160,7 @@ export class OpenAttempt {
   noteCommand(): void {
     if (!this.isUnsaved && !this.#hasNewCommand) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
     this.#hasNewCommand = true;
+    this.#idleSaves = 0;
   }
 
   #noteChange(): void {

@@ -85,9 +85,8 @@ export class LabView {
     return this.picture.cluster ?? this;
   }
 
-  /** Whether the map shows something other than the live cluster. */
   get isResuming(): boolean {
-    return this.picture.cluster !== undefined || this.isRestoring;
+    return this.picture.cluster !== undefined;
   }
 
   get phase(): BootStatus['phase'] {
@@ -305,14 +304,14 @@ export class LabView {
   }
 
   captureMoment(phase: Moment['phase']): ShownPage['moment'] {
+    // Buffered changes belong to the moment.
+    this.#flush();
     return captureMoment(this, phase);
   }
 
   #record(facts: readonly Fact[]): void {
     const { phase } = this;
     if (facts.length === 0 || phase === 'starting' || phase === 'booting') return;
-    // Buffered changes belong to the moment.
-    this.#flush();
     const moment = this.captureMoment(phase);
     for (const fact of facts) this.recording.add({ ...moment, fact });
   }

@@ -87,12 +87,12 @@ export class ShownPicture {
     this.#awaited = undefined;
   }
 
-  /** The picture is dropped if its cluster has started or was replaced by the time it arrives. */
-  async showWhenLoaded(loading: Promise<MapPicture | undefined>): Promise<void> {
-    this.show(undefined);
+  /** The map draws `meanwhile` until then, so that it isn't torn down. A picture that arrives after its cluster's pods is dropped. */
+  async showWhenLoaded(loading: Promise<MapPicture | undefined>, meanwhile?: MapPicture): Promise<void> {
+    this.show(meanwhile);
     this.#awaited = loading;
     const picture = await loading;
-    if (this.#awaited === loading && ['starting', 'booting'].includes(this.#live.phase)) this.show(picture);
+    if (this.#awaited === loading) this.show(this.#live.phase !== 'failed' && this.#live.pods.state === 'waiting' ? picture : undefined);
   }
 
   tick(): void {
