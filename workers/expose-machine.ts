@@ -39,8 +39,6 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       requestMemoryDisk: (port: MessagePort) => void,
       onFailure: (message: string) => void,
     ): Promise<void> {
-      // A resumed machine's own clock continues where it was.
-      const bootedLabMs = nowLabMs - (boot.resume?.uptimeMs ?? 0);
       Reflect.set(self, 'name', boot.machine);
       closeChannels = () => {
         ports.telemetry.close();
@@ -53,14 +51,14 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       const made = await createBrowserMachine({
         ...boot,
         name: boot.machine,
-        bootedLabMs,
+        nowLabMs,
         requestLink,
         requestMemoryDisk: (port) => requestMemoryDisk(Comlink.transfer(port, [port])),
         onFailure,
       });
       host = made;
       const sendWaitingTelemetry = paceTelemetry(made.machine.recorder, { isRealTime: made.isRealTime, isRoutineSpan }, () => {
-        const batch = takeBatch(made.machine, boot.incarnation, bootedLabMs);
+        const batch = takeBatch(made.machine, boot.incarnation, nowLabMs);
         if (batch) ports.telemetry.postMessage(batch);
       });
       for (const [address, { incarnation, port }] of waitingLinks) made.connect(address, incarnation, port);

@@ -132,7 +132,10 @@ class RunningLab implements Lab {
       plan: () => this.#plan,
       provisioning: this.#provisioning,
       isClosed: () => this.#isClosed,
-      onBooted: () => this.#links.apply(),
+      onBooted: async () => {
+        await this.#links.apply();
+        if (this.#boot.sinceWallMs === undefined) await this.#boot.startSaving();
+      },
     });
     const parts = this.#parts();
     const capture = new Capture(parts);

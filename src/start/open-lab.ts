@@ -66,7 +66,7 @@ export async function buildLab(
     onDiscard: (files) => page.recover(files, parameters.cluster),
     ...page.labOptions,
     ...course,
-    ...(store ? { store } : {}),
+    ...(store ? { store, resume: parameters.resume } : {}),
   });
 }
 

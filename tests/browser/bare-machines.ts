@@ -14,7 +14,7 @@ export const createBareMachine = (address: string, cluster: string): Promise<Bro
     cluster,
     storage: 'memory',
     disk: 'disk',
-    bootedLabMs: 0,
+    nowLabMs: 0,
     assets: {},
     requestLink: () => undefined,
     requestMemoryDisk: (port) => createMemoryDisks().open(address, port),

@@ -7,12 +7,12 @@ import { createRegisters, keepAcknowledged, type Acknowledged } from './write-lo
 /** CRASH_RUNS=50 makes a long session of it. */
 const RUNS = Number(process.env['CRASH_RUNS'] ?? CRASHES.length);
 
-describe('three control plane nodes under write load', () => {
+describe.each(['resume=1', 'resume=0'])('three control plane nodes under write load, with %s', (resume) => {
   let tab: LabPage;
   let acknowledged: Acknowledged;
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=3&workers=0');
+    tab = await openLab(`?controlPlanes=3&workers=0&${resume}`);
     acknowledged = await keepAcknowledged(tab);
     await tab.ready();
     await createRegisters(tab.page);

@@ -27,6 +27,8 @@ export type MachineControl = Pick<
   | 'hold'
   | 'release'
   | 'collect'
+  | 'origin'
+  | 'startSaving'
   | 'changeCertificates'
   | 'awaitCertificateCure'
 > &
@@ -43,14 +45,14 @@ function statusOf(components: ReturnType<Machine['recorder']['components']>): ma
 }
 
 /** Everything that changed on a machine since the last call, as one telemetry batch; undefined when nothing did. */
-export function takeBatch(machine: Machine, incarnation: number, bootedMs: number): management.TelemetryBatch | undefined {
+export function takeBatch(machine: Machine, incarnation: number, startedLabMs: number): management.TelemetryBatch | undefined {
   const { components, spans, logs, dropped, changeCount, hasChanged, powerRequest } = machine.takeTelemetry();
   if (components.length + spans.length + logs.length === 0 && !hasChanged && !powerRequest) return undefined;
   return {
     machine: machine.name,
     incarnation,
     atMs: machine.timers.nowMs,
-    bootedMs,
+    bootedMs: startedLabMs - machine.startUptimeMs,
     components: statusOf(components),
     spans,
     logs,
@@ -102,13 +104,14 @@ function installPrograms({ files, setPrograms }: Machine, programs: Programs): v
 
 /** Provisions the machine if it never was, starts its units and gives its control. A machine that resumes stays held until it's released. */
 export async function bootMachine(kind: MachineKind, machine: Machine, boot: management.BootMessage): Promise<MachineControl> {
+  const { isResumed } = machine.origin;
   const cluster = await provision(machine, boot);
-  if (!boot.resume) provideMachineFiles(machine.files, boot.role, machine.facts);
+  if (!isResumed) provideMachineFiles(machine.files, boot.role, machine.facts);
   const init = await startInit(machine);
-  machine.setHeld(boot.resume !== undefined);
+  machine.setHeld(isResumed);
   resumeNfsMounts(init.kernel!);
   writeInstances(machine.files, boot);
-  if (!boot.resume) setOutsideRoutes(init.kernel!, boot);
+  if (!isResumed) setOutsideRoutes(init.kernel!, boot);
   followPodComponents(init);
   let planned = (boot.provisioning as unknown as Provisioning).machines;
   const systemd: Systemd = startSystemd(init, []);
@@ -167,6 +170,8 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
       });
     },
     release: () => Promise.resolve(machine.setHeld(false)),
+    origin: () => Promise.resolve(machine.origin),
+    startSaving: async () => machine.autosave?.start(),
     collect: () => machine.snapshots.collect(),
     components: () => Promise.resolve(statusOf(machine.recorder.components())),
     lifecycles: () => Promise.resolve([...machine.recorder.lifecycles].map((describe) => describe() as management.Lifecycle)),

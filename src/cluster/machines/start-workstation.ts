@@ -4,6 +4,7 @@ import type { Machine } from '#host';
 import { createWorkstation } from '#workstation';
 import { workstationCompleter, workstationPrograms } from '../shells/workstation-shell.ts';
 import { bootMachine, type MachineControl } from './boot-machine.ts';
+import { withSavedOutput } from './saved-output.ts';
 
 const homeFiles = () => import('../lazy/home-files.ts');
 
@@ -13,7 +14,9 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
     {
       units: () => [],
       offers: (init, cluster) =>
-        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }),
+        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }).then(
+          (workstation) => withSavedOutput(workstation, machine),
+        ),
     },
     machine,
     boot,

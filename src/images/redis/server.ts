@@ -124,6 +124,7 @@ async function run(process: Process, server: ServerState, persistence: Persisten
   }
   const onWrite = (words: readonly string[]): void => {
     persistence.written(words);
+    process.checkpoint.noteWrite();
     for (const replica of server.replicas.keys()) replica.send(encodeCommand(words));
   };
   const port = Number(server.config.get('port'));

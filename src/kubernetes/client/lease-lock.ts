@@ -47,6 +47,8 @@ export class LeaseLock {
   /** Any change to the spec restarts the lease duration, which is measured on this process's own clock. */
   #changedMs = 0;
   #reportedLeader = '';
+  /** A Lease from a checkpoint may have been renewed since. */
+  #isObserved = false;
 
   constructor(private readonly options: LeaseLockOptions) {
     const saved = options.checkpoint?.keep('lease', () => ({ lease: this.lease, changedMs: this.#changedMs }));
@@ -81,7 +83,7 @@ export class LeaseLock {
   /** The holder writes without reading first. It reads the Lease only if that fails. */
   async renew(): Promise<boolean> {
     const { identity, telemetry, requestLimits } = this.options;
-    if (this.lease?.spec?.holderIdentity === identity) {
+    if (this.#isObserved && this.lease?.spec?.holderIdentity === identity) {
       try {
         return await this.write();
       } catch (error) {
@@ -100,6 +102,7 @@ export class LeaseLock {
   #observe(lease: Lease | undefined): void {
     if (JSON.stringify(lease?.spec) !== JSON.stringify(this.lease?.spec)) this.#changedMs = this.options.clock.monotonicMs();
     this.lease = lease;
+    this.#isObserved = true;
     const holder = lease?.spec?.holderIdentity;
     if (!holder || holder === this.#reportedLeader) return;
     this.#reportedLeader = holder;

@@ -42,8 +42,24 @@ export interface BootMessage {
   readonly certificates?: CertificateOrder;
   /** The machine continues from a snapshot, whose disk it has. It runs nothing until it's released. */
   readonly resume?: MachineMemory | undefined;
+  /**
+   * What a machine of a stored cluster does about its memory. With `save` it keeps a copy on its disk, with `resume` it also starts from
+   * that copy, and with `discard` it deletes it.
+   */
+  readonly memory?: 'resume' | 'save' | 'discard' | undefined;
   /** Where lazy data of the built lab can be fetched: asset name → absolute URL. */
   readonly assets: Readonly<Record<string, string>>;
+}
+
+/** Why a machine of a stored cluster can't resume. */
+export type BootReason = 'missing' | 'damaged' | 'too-large' | 'not-saved';
+
+/** How a machine has started, and the faults that it had when its memory was saved. */
+export interface MachineOrigin {
+  readonly isResumed: boolean;
+  readonly bootReason: BootReason | undefined;
+  readonly isFrozen: boolean;
+  readonly skewMs: number;
 }
 
 /** A component of a machine as the lab shows it. */
@@ -207,6 +223,9 @@ export interface MachineManagement {
   /** Notes the machine's state for a snapshot, and stops it until `release`. With `isWhole`, everything counts as changed. */
   hold(isWhole: boolean): Promise<HeldMachine>;
   release(): Promise<void>;
+  origin(): Promise<MachineOrigin>;
+  /** From now on, the machine keeps its memory on its disk. Resolves when it could resume from there. */
+  startSaving(): Promise<void>;
   /** Returns what had changed at the last `hold`. */
   collect(): Promise<MachineChanges>;
   /** What a running component answers about its inside; undefined where it tells nothing. */
@@ -296,7 +315,7 @@ export interface DataCentre {
   /** Reads a disk, whether its machine is on or off. It's empty if it was never written. */
   readDisk(cluster: string, disk: string): Promise<DiskImage>;
   /** Replaces everything on a disk that no machine is using, or nothing of it. */
-  writeDisk(cluster: string, disk: string, image: DiskImage, files?: DiskContents['files']): Promise<void>;
+  writeDisk(cluster: string, disk: string, image: DiskImage, files?: DiskContents['files'], memory?: MachineMemory): Promise<void>;
   /** Ends all machines and the keeper of time. */
   close(): void;
 }

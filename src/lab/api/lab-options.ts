@@ -30,6 +30,8 @@ export interface LabOptions extends DownloadOptions {
   readonly cluster: string;
   readonly version: string;
   readonly storage: 'indexeddb' | 'memory';
+  /** Whether a stored cluster continues where it was left. If it's false, it boots as after a power cut. A lab in memory leaves it out. */
+  readonly resume?: boolean | undefined;
   /** Real wall clock, milliseconds since the epoch. */
   readonly realWallMs: () => number;
   /**

@@ -12,7 +12,10 @@ const HEAD_START_MS = 60_000;
 export const realWallMs = (): number => Date.now();
 
 /** What one lab of this page has of its own. */
-export interface MadeLab extends Pick<LabOptions, 'from' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl'> {
+export interface MadeLab extends Pick<
+  LabOptions,
+  'from' | 'resume' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl'
+> {
   readonly spec: Partial<ClusterSpec>;
   readonly cluster: string;
   readonly storage: 'indexeddb' | 'memory';

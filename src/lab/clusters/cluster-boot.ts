@@ -1,10 +1,11 @@
-/** Starts a cluster's machines and sees it become ready. The machines either boot from their disks or resume from a snapshot. */
+/** Starts a cluster's machines and sees it become ready. The machines boot, resume from a snapshot, or resume from their own disks. */
 import type { management } from '#contracts';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
 import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import { factEvent, LabError, remarksOn, remarksOnAddons } from '../spec/facts.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import { continuationOf, continuationOnDisks, canSave, type Continuation } from './continuation.ts';
 import { quorumOf } from '../spec/topology.ts';
 
 /** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
@@ -28,7 +29,7 @@ export class ClusterBoot {
   /** Whether the machines are resuming from a snapshot, and the cluster hasn't answered yet. */
   isResuming = false;
   #generation = 0;
-  #memories = new Map<string, management.MachineMemory | undefined>();
+  #memories = new Map<string, management.MachineMemory | 'stored' | undefined>();
 
   constructor(
     private readonly parts: ClusterParts,
@@ -39,18 +40,38 @@ export class ClusterBoot {
   }
 
   /** Returns what a machine resumes from. It applies to one power-on only. */
-  takeMemory(name: string): management.MachineMemory | undefined {
+  takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory'> {
+    const { resume } = this.parts.options;
     const memory = this.#memories.get(name);
     this.#memories.delete(name);
-    return memory;
+    if (memory === 'stored') return { memory: 'resume' };
+    return { resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
+  }
+
+  /** Has the running machines of a stored cluster keep their memory on their disks. They don't during a boot, which would slow it down. */
+  async startSaving(): Promise<void> {
+    const { options, power, state } = this.parts;
+    if (!options.resume) return;
+    const starts = [...power.running].map(([name, machine]) => {
+      const started = ignoreFailure(machine.startSaving(), 'a machine that is off or stuck has nothing to save');
+      // A slow disk waits for lab time, which may be paused.
+      return state.stored.disks?.[name] === 'slow' ? undefined : started;
+    });
+    await Promise.all(starts);
+  }
+
+  async #setResumable(isResumable: boolean): Promise<void> {
+    const { options, state } = this.parts;
+    const value = (isResumable && options.resume) || undefined;
+    if (value !== state.stored.isResumable) await ignoreFailure(state.save({ isResumable: value }), 'the lab reports a failed save');
   }
 
   cancel(): void {
     this.#generation++;
   }
 
-  /** Switches on every machine that is stored as on. */
-  begin(origin?: Origin): void {
+  /** Switches on every machine that is stored as on. With `stored`, each one resumes from its own disk if it can. */
+  begin(origin?: Origin | 'stored'): void {
     const generation = ++this.#generation;
     const isCurrent = (): boolean => generation === this.#generation;
     const { events } = this.parts;
@@ -68,7 +89,7 @@ export class ClusterBoot {
     for (const fact of remarksOn(state.stored.spec)) events.emit('notice', factEvent(fact));
   }
 
-  async #bootAll(isCurrent: () => boolean, origin?: Origin): Promise<void> {
+  async #bootAll(isCurrent: () => boolean, origin?: Origin | 'stored'): Promise<void> {
     const { plan, state, power, time } = this.parts;
     const on = plan().filter(({ name }) => (state.stored.machines[name]?.power ?? 'on') === 'on');
     const demandCurrent = (): void => {
@@ -79,10 +100,11 @@ export class ClusterBoot {
     try {
       const starting = origin ? this.#resume(on, origin, isCurrent, demandCurrent) : this.#switchOn(on, isCurrent, demandCurrent);
       this.started = ignoreFailure(starting, 'the next line throws the error');
-      const snapshot = await starting;
+      const resumed = await starting;
       demandCurrent();
-      if (snapshot && snapshot.bootWallMs === undefined) await this.#awaitAnswer(on);
-      else await this.#awaitReady(on, this.sinceWallMs!, demandCurrent);
+      if (resumed && origin === 'stored') await this.#awaitStored(on, resumed, demandCurrent);
+      else if (resumed && resumed.bootWallMs === undefined) await this.#awaitAnswer(on);
+      else await this.#awaitReady(on, on, demandCurrent);
     } catch (error) {
       if (power.lastRestart === lastRestart || !isCurrent()) throw error;
       // A restart has ended a call that the boot was waiting for.
@@ -93,7 +115,7 @@ export class ClusterBoot {
       if (isCurrent()) {
         this.sinceWallMs = undefined;
         this.isResuming = false;
-        await time.fastForward(false);
+        await Promise.all([time.fastForward(false), this.startSaving(), this.#setResumable(true)]);
       }
     }
   }
@@ -111,6 +133,7 @@ export class ClusterBoot {
 
   async #switchOn(on: readonly PlannedMachine[], isCurrent: () => boolean, demandCurrent: () => void): Promise<undefined> {
     const { power, time } = this.parts;
+    void this.#setResumable(false);
     const fastForwarding = time.fastForward(time.open.rate > 0);
     const names = on.map(({ name }) => name);
     const booted = power.switchOnCluster(names, Promise.all([fastForwarding, this.#warmUp(on, isCurrent, false)]));
@@ -125,36 +148,33 @@ export class ClusterBoot {
   /** Time stands still until every machine has its state and its faults, so that none of them sees the others missing. */
   async #resume(
     on: readonly PlannedMachine[],
-    origin: Origin,
+    origin: Origin | 'stored',
     isCurrent: () => boolean,
     demandCurrent: () => void,
-  ): Promise<ClusterSnapshot | undefined> {
+  ): Promise<Continuation | undefined> {
     const { power, time, skews, terminals } = this.parts;
     let start: (mayStart: Promise<unknown>) => void = () => undefined;
     const names = on.map(({ name }) => name);
-    const booted = power.switchOnCluster(names, new Promise((resolve) => (start = resolve)), origin.isStored);
+    const booted = power.switchOnCluster(names, new Promise((resolve) => (start = resolve)), origin !== 'stored' && origin.isStored);
     booted.catch(() => undefined);
-    const warmedUp = this.#warmUp(on, isCurrent, true);
-    const found = origin.find(isCurrent).then((snapshot) => {
-      demandCurrent();
-      if (!snapshot) return undefined;
-      this.#memories = new Map(names.map((name) => [name, snapshot.machines[name]?.memory]));
-      this.isResuming = snapshot.bootWallMs === undefined;
-      this.onResume(snapshot);
-      return snapshot;
-    });
+    const warmedUp = this.#warmUp(on, isCurrent, origin !== 'stored');
+    const found =
+      origin === 'stored' ? Promise.resolve(this.#useDisks(names)) : this.#useSnapshot(names, origin.find(isCurrent), demandCurrent);
     found.catch(() => undefined);
     return time.hold(async () => {
       start(Promise.all([found, warmedUp]));
       const [snapshot] = await Promise.all([found, ignoreFailure(booted, 'each machine reports its own failed boot')]);
       demandCurrent();
       this.#memories.clear();
-      this.sinceWallMs = snapshot ? snapshot.bootWallMs : time.nowMs;
+      const resumed = origin === 'stored' ? await continuationOnDisks(this.parts) : snapshot && continuationOf(snapshot);
+      demandCurrent();
+      this.sinceWallMs = resumed ? resumed.bootWallMs : time.nowMs;
+      this.isResuming = this.sinceWallMs === undefined;
       const { running } = power;
       // A machine that has lost its power meanwhile has no fault to apply.
       await Promise.allSettled([
-        ...(snapshot?.frozen ?? []).map((name) => power.signal(name, undefined, 'STOP')),
-        ...(snapshot?.skews ?? []).map(([name, skewMs]) => skews.set(name, skewMs)),
+        ...(resumed?.frozen ?? []).map((name) => power.signal(name, undefined, 'STOP')),
+        ...(resumed?.skews ?? []).map(([name, skewMs]) => skews.set(name, skewMs)),
         // Even a paused lab resumes far enough to answer.
         time.fastForward(time.open.rate > 0 || this.isResuming),
         time.begin(),
@@ -162,27 +182,64 @@ export class ClusterBoot {
       await Promise.allSettled([...running.values()].map((machine) => machine.release()));
       terminals.reopen();
       await booted;
-      return snapshot;
+      return resumed;
     });
   }
 
-  async #awaitAnswer(on: readonly PlannedMachine[]): Promise<void> {
+  async #useSnapshot(names: readonly string[], found: ReturnType<Origin['find']>, demandCurrent: () => void): ReturnType<Origin['find']> {
+    const snapshot = await found;
+    demandCurrent();
+    if (!snapshot) return undefined;
+    this.#memories = new Map(names.map((name) => [name, snapshot.machines[name]?.memory]));
+    this.isResuming = snapshot.bootWallMs === undefined;
+    void this.#setResumable(this.isResuming);
+    this.onResume(snapshot);
+    return snapshot;
+  }
+
+  #useDisks(names: readonly string[]): undefined {
+    const { options, state, time } = this.parts;
+    if (!state.stored.isResumable) return;
+    this.#memories = new Map(names.filter((name) => canSave(state.stored, name)).map((name) => [name, 'stored']));
+    this.isResuming = true;
+    // A resume takes no lab time, so its clock needs no head start.
+    time.setWallClock(Math.max(time.nowMs, options.realWallMs()));
+  }
+
+  /** As after a boot, a stored cluster isn't ready until it works. */
+  async #awaitStored(on: readonly PlannedMachine[], { booted }: Continuation, demandCurrent: () => void): Promise<void> {
+    if (booted.length === 0) {
+      if ((await this.#awaitAnswer(on)) && !this.parts.certificates.areExpiredOn(on)) return;
+      demandCurrent();
+      // It was left broken, and the learner goes on from there.
+      this.isResuming = false;
+      await Promise.all([this.parts.time.fastForward(false), this.startSaving()]);
+    }
+    await this.#awaitReady(
+      on,
+      on.filter(({ name }) => booted.includes(name)),
+      demandCurrent,
+    );
+  }
+
+  async #awaitAnswer(on: readonly PlannedMachine[]): Promise<boolean> {
     const { power, certificates, roster } = this.parts;
-    if (roster.machines.get('workstation')?.state !== 'running' || this.#whyUnready(on)) return;
+    if (roster.machines.get('workstation')?.state !== 'running' || this.#whyUnready(on)) return false;
     const [hasAnswered] = await Promise.allSettled([power.workstation().awaitAnswer(ANSWER_WITHIN_MS)]);
     // The workstation may have been switched off. The cluster has resumed all the same.
-    if (hasAnswered.status === 'rejected') return;
+    if (hasAnswered.status === 'rejected') return false;
     const restartedWallMs = hasAnswered.value ? await certificates.renewObjects() : undefined;
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));
     await Promise.allSettled([...roster.machines.values()].map((machine) => machine.refresh()));
+    return hasAnswered.value;
   }
 
-  async #awaitReady(on: readonly PlannedMachine[], sinceWallMs: number, demandCurrent: () => void): Promise<void> {
+  async #awaitReady(on: readonly PlannedMachine[], booted: readonly PlannedMachine[], demandCurrent: () => void): Promise<void> {
     const { power, certificates, state, events } = this.parts;
     const renewal = certificates.renewObjects();
     const problem = this.#whyUnready(on) ?? (certificates.areExpiredOn(on) ? new LabError({ what: 'certificates-expired' }) : undefined);
     if (problem) throw problem;
-    const cluster = expectedOf(on, sinceWallMs);
+    const cluster = expectedOf(booted, this.sinceWallMs ?? 0);
     const [, restartedWallMs] = await Promise.all([power.workstation().awaitReady(cluster), renewal]);
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));
     // Scripts hand in anything, and it is stored as it came.

@@ -43,6 +43,11 @@ export class Clusters {
   start(): void {
     const { options, state } = this.parts;
     const { from } = options;
+    const { isUnprepared, machines } = state.stored;
+    if (options.resume && !from && !isUnprepared && Object.keys(machines).length > 0) {
+      this.boot.remark();
+      return this.boot.begin('stored');
+    }
     if (!from) return this.#start();
     this.boot.begin({ find: () => writeDisks(options, state.stored, from).then(() => from) });
   }
@@ -287,7 +292,7 @@ export class Clusters {
         { power: 'on' as const, incarnation: incarnation + 1 },
       ]),
     );
-    await ignoreFailure(state.save({ machines }), 'the lab reports it, and deleting the disks may make room');
+    await ignoreFailure(state.save({ machines, isResumable: undefined }), 'the lab reports it, and deleting the disks may make room');
     try {
       await time.fastForward(false);
       // A restore that was interrupted may have left disks of machines that only the new cluster has.

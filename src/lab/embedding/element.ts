@@ -21,6 +21,7 @@ const PARAMETERS: readonly string[] = [
     'seed',
     'cluster',
     'ephemeral',
+    'resume',
   ],
 ];
 /** Attributes that a running lab follows, by these methods. Any other starts it anew. */

@@ -1,4 +1,5 @@
 /** Every fault there is, in the order a teacher would tell them. The page offers each with its words, `lab.faults.begin` takes each by its name, the simulation draws from them. */
+import { cutAllPower } from './cut-all-power.ts';
 import { cutOneWay } from './cut-one-way.ts';
 import { damagedDisk } from './damaged-disk.ts';
 import { expireCertificates } from './expire-certificates.ts';
@@ -23,6 +24,7 @@ export { isolateMachines } from './link-faults.ts';
 /** The list. */
 export const faults: readonly Fault[] = [
   powerOff,
+  cutAllPower,
   freezeMachine,
   kill,
   stop,

@@ -28,8 +28,8 @@ export interface WorkerEnvironment {
   readonly stuck: StuckCalls;
   readonly certificates: BootCertificates;
   readonly nowMs: () => number;
-  /** Returns the state that a machine resumes from, if it doesn't boot. */
-  readonly takeMemory: (name: string) => management.MachineMemory | undefined;
+  /** Says what a machine resumes from, if it doesn't boot. */
+  readonly takeMemory: (name: string) => Pick<management.BootMessage, 'resume' | 'memory'>;
   /** Describes the cluster and its other machines. */
   readonly provisioning: () => Readonly<Record<string, unknown>>;
 }
@@ -82,7 +82,7 @@ export class MachineWorker {
       cluster,
       machine: name,
       disk: diskName(state.stored, name),
-      resume: this.#environment.takeMemory(name),
+      ...this.#environment.takeMemory(name),
       role,
       address,
       zone,

@@ -43,6 +43,7 @@ export function createStuckCalls(stuckNames: () => readonly string[]): StuckCall
         pageCache: () => query(() => machine.pageCache()),
         hold: (isWhole) => query(() => machine.hold(isWhole)),
         collect: () => query(() => machine.collect()),
+        origin: () => query(() => machine.origin()),
         inspect: (component, question) => query(() => machine.inspect(component, question)),
         logs: (component, tailLines) => query(() => machine.logs(component, tailLines)),
         // Once sent, these take effect if the machine recovers, so their callers must learn the outcome.
@@ -52,6 +53,7 @@ export function createStuckCalls(stuckNames: () => readonly string[]): StuckCall
         awaitCertificateCure: () => machine.awaitCertificateCure(),
         linkFault: (peerAddress, fault) => leave(machine.linkFault(peerAddress, fault)),
         release: () => leave(machine.release()),
+        startSaving: () => leave(machine.startSaving()),
         diskFault: (fault) => leave(machine.diskFault(fault)),
         planChanged: (provisioning) => leave(machine.planChanged(provisioning)),
       };

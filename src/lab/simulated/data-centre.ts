@@ -25,18 +25,18 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
   const status = (): management.TimeStatus => ({ labMs: simulation.nowMs, rate: 1, mode: 'granted', trueRate: 1, stuck: [] });
   const switches: Pick<management.DataCentre, 'powerOn'> = {
     async powerOn(boot) {
-      const { machine: name, address, zone, incarnation, wallMs, disk, resume } = boot;
-      const bootedMs = simulation.nowMs - (resume?.uptimeMs ?? 0);
-      const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs, disk, resume });
+      const { machine: name, address, zone, incarnation, wallMs, disk, resume, memory } = boot;
+      const startedMs = simulation.nowMs;
       // As a fresh worker opens its disk; the lab puts in the fault that it shall have.
       simulation.disk(disk).setFault('none');
+      const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs, disk, resume, memory });
       let isScheduled = false;
       machine.onTelemetry(() => {
         if (isScheduled) return;
         isScheduled = true;
         machine.queue.enqueue(() => {
           isScheduled = false;
-          const batch = takeBatch(machine, boot.incarnation, bootedMs);
+          const batch = takeBatch(machine, boot.incarnation, startedMs);
           if (!batch) return;
           onTelemetry(batch);
         });
@@ -82,9 +82,9 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
       return Promise.resolve();
     },
     readDisk: (_cluster, name) => Promise.resolve(simulation.disk(name).image()),
-    writeDisk(_cluster, name, disk, files = []) {
+    writeDisk(_cluster, name, disk, files = [], memory) {
       simulation.disk(name).wipe();
-      return Promise.resolve(simulation.disk(name).fill(diskImageOf({ disk, files })));
+      return Promise.resolve(simulation.disk(name).fill(diskImageOf({ disk, files, memory })));
     },
     close: () => undefined,
   };

@@ -56,7 +56,9 @@ export interface SimulatedLab {
 }
 
 /** How a simulated lab starts. Without these, it boots at a fixed date. */
-export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile'> {
+export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile' | 'resume'> {
+  /** The simulation of a closed lab, whose disks this one takes over. */
+  readonly simulation?: Simulation;
   /** The cluster starts from here, unless its spec names a seed. */
   readonly prepared?: PreparedClusterCache | undefined;
   readonly from?: ClusterSnapshot;
@@ -68,9 +70,9 @@ export async function simulatedLab(
   seed: string,
   spec: Partial<ClusterSpec> = {},
   store: LabStore = memoryStore(),
-  { prepared, from, downloads, requestFile, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
+  { simulation: earlier, resume, prepared, from, downloads, requestFile, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
 ): Promise<SimulatedLab> {
-  const simulation = createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
+  const simulation = earlier ?? createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
   // Simulated time would run on while another simulation prepares the cluster, so that comes first.
   const shape = completeSpec(spec);
   const snapshot = spec.seed === undefined && whySpecInvalid(shape).length === 0 ? await prepared?.get(shape) : undefined;
@@ -85,6 +87,7 @@ export async function simulatedLab(
     realWallMs: () => wallMs,
     prepared: (wanted) => (snapshot && shapeKey(wanted) === shapeKey(shape) ? () => Promise.resolve(snapshot) : undefined),
     from,
+    resume,
     downloads: downloads && ((url) => simulation.outsideTime(async () => await downloads(url))),
     requestFile,
     fetchThrough: labFetch,

@@ -7,9 +7,13 @@ import { diskName, type StoredLab } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
 /** Writes the disks under the names that `state` uses. If one fails, it deletes them all and rejects. */
-export async function writeDisks({ dataCentre, cluster }: LabOptions, state: StoredLab, { machines }: ClusterSnapshot): Promise<void> {
-  const writes = Object.entries(machines).map(([name, { disk, files }]) =>
-    dataCentre.writeDisk(cluster, diskName(state, name), disk, files),
+export async function writeDisks(
+  { dataCentre, cluster, resume }: LabOptions,
+  state: StoredLab,
+  { machines }: ClusterSnapshot,
+): Promise<void> {
+  const writes = Object.entries(machines).map(([name, { disk, files, memory }]) =>
+    dataCentre.writeDisk(cluster, diskName(state, name), disk, files, resume ? memory : undefined),
   );
   const failed = (await Promise.allSettled(writes)).find((write) => write.status === 'rejected');
   if (!failed) return;

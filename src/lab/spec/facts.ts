@@ -1,5 +1,5 @@
 /** What the lab tells as data, beside its English sentence: so that a page can say it in another language. */
-import type { workstation } from '#contracts';
+import type { management, workstation } from '#contracts';
 import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
 import { quorumOf } from './topology.ts';
 
@@ -26,6 +26,8 @@ export type LabFact =
   | { readonly what: 'snapshot-too-large'; readonly mebibytes: number; readonly count: number }
   | { readonly what: 'snapshot-unreadable' }
   | { readonly what: 'snapshot-not-stored' | 'not-restored' | 'not-prepared'; readonly reason: string }
+  /** Without `machines`, it's about all of them. */
+  | { readonly what: 'not-resumed'; readonly why: management.BootReason; readonly machines?: string }
   | { readonly what: 'not-booted'; readonly machine: string; readonly reason: string }
   | { readonly what: 'already-on' | 'off' | 'booting' | 'stuck'; readonly machine: string }
   | { readonly what: 'no-component'; readonly machine: string; readonly component: string };
@@ -36,6 +38,13 @@ const LEFT_BEHIND: Readonly<Partial<Record<MachineRole, string>>> = {
   worker: ' Its Node object stays until you delete it, or until a cloud-controller-manager does.',
   'control-plane': ' Its Node object and its etcd member, if it had one, stay registered until you remove them.',
   etcd: ' Its etcd member stays registered until you remove it.',
+};
+
+const BOOT_REASONS: Readonly<Record<management.BootReason, string>> = {
+  missing: 'No running state was saved: the last visit ended during a boot, used resume=0, or had an earlier version of the lab.',
+  damaged: 'The saved running state is damaged.',
+  'too-large': 'The files in containers, network volumes and /tmp were too large to save.',
+  'not-saved': "The running state couldn't be saved, because a disk or the browser's storage refused it.",
 };
 
 const called = (machine: string): string => (machine === 'workstation' ? 'the workstation' : machine);
@@ -74,6 +83,7 @@ const sentences: Sentences = {
   'snapshot-not-stored': ({ reason }) => `The browser couldn't store the snapshot (${reason}).`,
   'not-restored': ({ reason }) => `The browser couldn't store the restored cluster (${reason}). Nothing was changed.`,
   'not-prepared': ({ reason }) => `The prepared cluster couldn't be used (${reason}), so this one boots from scratch.`,
+  'not-resumed': ({ why, machines }) => `${machines ?? 'The cluster'} had to boot as after a power cut. ${BOOT_REASONS[why]}`,
   'not-booted': ({ machine, reason }) => `${machine} did not boot: ${reason}`,
   'already-on': ({ machine }) => `${machine} is already on`,
   off: ({ machine }) => `${called(machine)} is switched off`,

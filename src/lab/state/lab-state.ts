@@ -26,6 +26,7 @@ function whyNotStored(error: unknown): LabFact {
 export function createLabState(store: LabStore, stored: StoredLab, events: Events, markClock: () => ClockMark): LabState {
   let newest = stored;
   let saving: Promise<void> = Promise.resolve();
+  let written: StoredLab | undefined;
   let replaced = 0;
   return {
     get stored() {
@@ -41,10 +42,15 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
     },
     save(change) {
       const { pace: _old, ...others } = newest;
-      const kept: StoredLab = { ...others, ...change, ...markClock() };
-      newest = kept;
+      newest = { ...others, ...change, ...markClock() };
       const before = replaced;
-      const write = (): Promise<void> | undefined => (before === replaced ? store.save(kept) : undefined);
+      // Changes that have waited for the same write share the next one.
+      const write = async (): Promise<void> => {
+        const state = newest;
+        if (before !== replaced || state === written) return;
+        await store.save(state);
+        written = state;
+      };
       const saved = saving.then(write, write);
       saving = saved;
       saved.catch((error: unknown) => events.emit('error', factEvent(whyNotStored(error))));

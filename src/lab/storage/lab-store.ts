@@ -60,6 +60,8 @@ export interface StoredLab {
   readonly usesSecondDisks?: true | undefined;
   /** The cluster is new, and its disks are being filled from a prepared cluster. Until then, they count as empty. */
   readonly isUnprepared?: true | undefined;
+  /** The cluster has finished its boot, and its machines keep their memory on their disks. */
+  readonly isResumable?: true | undefined;
   /** The named snapshots. They outlive the cluster that they were taken of. */
   readonly snapshots?: readonly SnapshotInfo[];
 }

@@ -23,15 +23,16 @@ import { createStreamingService } from './streaming-service.ts';
 
 const CRI_PORT: cri.Port = 10010;
 
-/** Changes so close together are one write, as in bolt's batches. */
-const SYNC_AFTER_MS = 50;
+/** Changes so close together are one write, as in bolt's batches. A write costs more on a full node, so it waits longer there. */
+const SYNC_AFTER_MS = { least: 50, perSandbox: 10, most: 500 } as const;
 
 /** Opens what containerd keeps on its disk. Each change is synced; a disk that takes nothing any more is told of in the log, and the record stays in memory until it does. */
 const openStores = ({ files, telemetry, clock }: Process) => {
   const onTorn = (path: string): void => telemetry.log('warning', `dropped the unreadable record ${path}`);
   let isDue = false;
   const written = (): void => {
-    if (!isDue) clock.after(SYNC_AFTER_MS, sync);
+    const { least, perSandbox, most } = SYNC_AFTER_MS;
+    if (!isDue) clock.after(Math.min(most, Math.max(least, perSandbox * stores.sandboxStore.list().length)), sync);
     isDue = true;
   };
   const sync = (): void => {
@@ -39,11 +40,12 @@ const openStores = ({ files, telemetry, clock }: Process) => {
     files.sync().catch((error: unknown) => telemetry.log('warning', `metadata not synced: ${errorMessage(error)}`));
   };
   const podOf = ({ config }: SandboxRecord | ContainerRecord): string | undefined => podUidOf(config.labels);
-  return {
+  const stores = {
     sandboxStore: openRecordStore<SandboxRecord>(files, `${STATE_DIRECTORY}/sandboxes`, onTorn, written, podOf),
     containerStore: openRecordStore<ContainerRecord>(files, `${STATE_DIRECTORY}/containers`, onTorn, written, podOf),
     imageStore: openRecordStore<ImageRecord>(files, `${STATE_DIRECTORY}/images`, onTorn, written),
   };
+  return stores;
 };
 
 /** Makes containerd's program. `cni` executes the network plugins. It ends with TERM (containers go on), or with 1 if it can't start. */

@@ -200,6 +200,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   const env = environmentFor(request, resolved, home);
   const listeners = new Set<Listener>();
   let child: Child | undefined;
+  let wasKilled = false;
   const main = createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const accounting: ControlGroup = createControlGroup({
@@ -286,6 +287,8 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
       state = { ...state, state: 'stopped', exitCode: state.isOutOfMemory ? KILLED_EXIT_CODE : status.code, exitedAt: clock.wallMs() };
+      // A command that is known to have finished must not run again after a resume.
+      if (!wasKilled) process.checkpoint.noteWrite();
       onChange(state);
       for (const end of ends.splice(0)) end();
     });
@@ -385,5 +388,9 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     }
   };
   if (state.state === 'running') resume();
-  return { request, layers, group: accounting, state: () => state, start, kill: (signal) => child?.kill(signal), exec, attach };
+  const kill: ShimTask['kill'] = (signal) => {
+    wasKilled = true;
+    child?.kill(signal);
+  };
+  return { request, layers, group: accounting, state: () => state, start, kill, exec, attach };
 }

@@ -63,7 +63,7 @@ export async function provision(machine: Machine, boot: management.BootMessage):
     );
   providePackages(files, releaseNamed(kubernetesVersion), boot.role === 'workstation');
   // A resume isn't a boot, so files that a user has removed stay removed.
-  if (boot.resume) {
+  if (machine.origin.isResumed) {
     renew();
     // The lab records the check, so the new certificates have to survive a power cut.
     if (boot.certificates) await files.sync();

@@ -70,6 +70,8 @@ export interface PageParameters {
   readonly ephemeral: boolean;
   /** Lessons and tasks are stored in spite of `ephemeral`. */
   readonly keepAttempts: boolean;
+  /** If it's false, a stored cluster boots as after a power cut. */
+  readonly resume: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
   /** In a frame: tell of height and completion in the words of learning platforms, too. */
@@ -137,12 +139,13 @@ function createReader(query: URLSearchParams) {
       if (found === undefined) refuse(name, text, ({ choice }) => choice(choices.join(', ')), instead);
       return found;
     },
-    flag(name: string): boolean {
+    flag(name: string, fallback = false): boolean {
       const text = query.get(name);
-      if (text === null || FALSE_VALUES.includes(text)) return false;
+      if (text === null) return fallback;
+      if (FALSE_VALUES.includes(text)) return false;
       if (TRUE_VALUES.includes(text)) return true;
-      refuse(name, text, ({ flag }) => flag, '0');
-      return false;
+      refuse(name, text, ({ flag }) => flag, fallback ? '1' : '0');
+      return fallback;
     },
     list(name: string): string[] | undefined {
       return query
@@ -257,6 +260,7 @@ export function readParameters(search: string): PageParameters {
     embed,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
+    resume: read.flag('resume', true),
     keepAttempts: read.flag('keepAttempts'),
     cluster: readCluster(read),
     compat: !FALSE_VALUES.includes(read.text('compat') ?? ''),

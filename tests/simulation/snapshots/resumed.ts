@@ -1,7 +1,7 @@
 /** What the snapshot tests share: clusters that start at once, and ways to compare a resumed cluster with the one that was copied. */
 import { stripVTControlCharacters } from 'node:util';
 import type { ClusterSpec, SnapshotInfo } from '#lab';
-import { createPreparedClusters, simulatedLab } from '#lab/simulated';
+import { createPreparedClusters, simulatedLab, type SimulatedLab } from '#lab/simulated';
 import { atTheKeyboard, type Student } from '../student.ts';
 
 /** Each shape boots once for all the tests of a process. */
@@ -22,7 +22,12 @@ export interface Traveler extends Student {
 }
 
 export async function preparedCluster(seed: string, spec: Partial<ClusterSpec> = {}): Promise<Traveler> {
-  const site = await simulatedLab(seed, spec, undefined, { prepared });
+  const traveler = travelerAt(await simulatedLab(seed, spec, undefined, { prepared }));
+  await traveler.settle(traveler.lab.ready);
+  return traveler;
+}
+
+export function travelerAt(site: SimulatedLab): Traveler {
   const { lab, settle } = site;
   const errors: string[] = [];
   lab.on('error', ({ message }) => errors.push(message));
@@ -30,7 +35,6 @@ export async function preparedCluster(seed: string, spec: Partial<ClusterSpec> =
     const isDefect = (component === 'machine' || message.startsWith('panic')) && !message.includes('DiskError');
     if (isDefect) errors.push(`${machine}: ${message}`);
   });
-  await settle(lab.ready);
   const traveler: Traveler = {
     ...atTheKeyboard(site),
     errors,

@@ -1,4 +1,5 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
+import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
@@ -7,15 +8,16 @@ import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { DiskError } from '../storage/disk.ts';
 import { openIndexedDbDisk, STORAGE_FULL, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
+import { findStart } from '../snapshot/memory-journal.ts';
 import { createTimeDriver } from './time-driver.ts';
 import { createTurns, type BrowserTurns } from './turns.ts';
 
 /** What a worker is told to become. */
-export interface BrowserMachineOptions extends MachineOptions {
+export interface BrowserMachineOptions extends MachineOptions, Pick<management.BootMessage, 'memory'> {
   readonly cluster: string;
   readonly disk: string;
   readonly storage: 'indexeddb' | 'memory';
-  readonly bootedLabMs: number;
+  readonly nowLabMs: number;
   /** Asset name → absolute URL. */
   readonly assets: Readonly<Record<string, string>>;
   /** Asks the data centre for a link to the machine at an address. */
@@ -104,6 +106,7 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
 /** Switches the machine on in this worker and loads its files. */
 export async function createBrowserMachine(options: BrowserMachineOptions): Promise<BrowserMachine> {
   const { disk, storage } = await openDisk(options);
+  const start = await findStart(disk, options);
   const turns = createTurns();
   // What the page or a lazy asset set off was no turn of the queue, but whoever keeps time must hear of its frames.
   const links = createLinks(
@@ -111,7 +114,8 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     () => driver.labMs(),
     () => machine.queue.checkIdle(),
   );
-  const driver = createTimeDriver(() => machine, options.bootedLabMs, turns);
+  // A resumed machine's own clock continues where it was.
+  const driver = createTimeDriver(() => machine, options.nowLabMs - (start.resume?.uptimeMs ?? 0), turns);
   const assets = new Map<string, Promise<string>>();
   let isDiskSlow = false;
   const atTheRightTime = (callback: () => void) => (): void => {
@@ -120,10 +124,12 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   };
   // The clock was set when the message came.
   const soonAfter = (callback: () => void) => (turns.isInMessage() ? callback : atTheRightTime(callback));
-  const machine: Machine = createMachine(options, {
+  const machineOptions = { ...options, ...start };
+  const machine: Machine = createMachine(machineOptions, {
     turn: (callback) => turns.turn(atTheRightTime(callback)),
     settled: (callback) => turns.settled(soonAfter(callback)),
     soon: (callback) => void Promise.resolve().then(soonAfter(callback)),
+    afterRealTime: (ms, run) => (ms === 0 ? turns.turn(run) : void setTimeout(run, ms)),
     disk,
     readDisk: () => disk.logsAndRecords(),
     writeDelayMs: () => (isDiskSlow ? SLOW_MS : 0),

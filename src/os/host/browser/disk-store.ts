@@ -47,8 +47,16 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
     },
     read: async (cluster: string, machine: string): Promise<DiskImage> =>
       calls.track(isInMemory(machine) ? disks().read(machine) : disks().readStored(cluster, machine)),
-    write: async (cluster: string, machine: string, disk: DiskImage, files: DiskContents['files'] = []): Promise<void> =>
-      calls.track(isInMemory(machine) ? disks().write(machine, { disk, files }) : disks().writeStored(cluster, machine, { disk, files })),
+    write: async (
+      cluster: string,
+      machine: string,
+      disk: DiskImage,
+      files: DiskContents['files'] = [],
+      memory?: DiskContents['memory'],
+    ): Promise<void> =>
+      calls.track(
+        isInMemory(machine) ? disks().write(machine, { disk, files }) : disks().writeStored(cluster, machine, { disk, files, memory }),
+      ),
     async wipe(cluster: string, machines: readonly string[]): Promise<void> {
       demandOpen();
       if (started) await calls.track(started.disks.forget(machines));

@@ -5,6 +5,7 @@
 import { countingDisk, createUnderWay, type UnderWay } from '../storage/counted-disk.ts';
 import { ByNumber } from './by-number.ts';
 import { loadingOnce } from './lazy-loading.ts';
+import type { management } from '#contracts';
 import type { Crypto } from '../crypto/crypto.ts';
 import { withDelayedWrites } from '../storage/delayed-writes.ts';
 import { createDurableFiles, WRITE_BACK_MS, type DurableFiles } from '../storage/file-persistence.ts';
@@ -34,12 +35,16 @@ import type { DiskImage } from '../storage/disk-image.ts';
 import { withWriteBack, type WriteBackDisk } from '../storage/write-back.ts';
 import { Checkpoints } from '../snapshot/checkpoints.ts';
 import { DiskTracker } from '../snapshot/disk-tracker.ts';
-import type { MachineChanges, MachineMemory } from '../snapshot/machine-image.ts';
+import { Autosave, type SavedMachine } from '../snapshot/autosave.ts';
+import type { MachineChanges } from '../snapshot/machine-image.ts';
+import type { MachineStart } from '../snapshot/memory-journal.ts';
+import { appendingAfterWrites } from '../snapshot/saved-writes.ts';
+import { FILES } from '../storage/stored-files.ts';
 import { MachineSnapshots, savedKernelIn } from '../snapshot/machine-snapshots.ts';
 import type { Disk } from '../storage/disk.ts';
 
 /** Identity of a machine and of this life of it. */
-export interface MachineOptions {
+export interface MachineOptions extends MachineStart {
   readonly name: string;
   readonly address: Address;
   readonly zone: string;
@@ -47,8 +52,6 @@ export interface MachineOptions {
   readonly incarnation: number;
   /** Wall clock at power-on in lab milliseconds. */
   readonly wallMs: number;
-  /** The machine continues from a snapshot instead of booting. Its disk is the snapshot's too. */
-  readonly resume?: MachineMemory | undefined;
   readonly cpus?: number;
   readonly memoryBytes?: number;
   readonly storageBytes?: number;
@@ -71,6 +74,11 @@ export interface Machine {
   readonly timers: TimerHeap;
   readonly files: Files;
   readonly kernel: Kernel;
+  readonly origin: management.MachineOrigin;
+  /** Its monotonic clock when it was switched on, which is 0 after a boot. */
+  readonly startUptimeMs: number;
+  /** Only a machine of a stored cluster has one. */
+  readonly autosave: Pick<Autosave, 'start' | 'noteChange' | 'afterWrites'> | undefined;
   /** Loads what the disk holds; nothing may be spawned before. */
   load(): Promise<void>;
   /** Like `process.load`, for work that belongs to no process. */
@@ -140,14 +148,22 @@ interface Parts {
   readonly disk: Disk;
   readonly table: Table;
   readonly checkpoints: Checkpoints;
+  readonly autosave: Autosave | undefined;
   readonly wallMs: () => number;
 }
 
 /** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
-function diskOf({ disk, writeDelayMs }: MachineBody, queue: RunQueue, timers: TimerHeap, underWay: UnderWay): WriteBackDisk {
+function diskOf(
+  { disk, writeDelayMs }: MachineBody,
+  queue: RunQueue,
+  timers: TimerHeap,
+  underWay: UnderWay,
+  autosave?: Autosave,
+): WriteBackDisk {
   const counted = countingDisk(disk, underWay);
   const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
-  return withWriteBack(writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted, after);
+  const delayed = writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted;
+  return withWriteBack(autosave ? appendingAfterWrites(delayed, autosave) : delayed, after);
 }
 
 function createKernel(
@@ -221,29 +237,47 @@ const factsOf = (options: MachineOptions, files: Files, bootId: string, hostname
 });
 
 /** Puts together everything that the kernel stands on. */
-function createParts(options: MachineOptions, body: MachineBody, memory: ReadonlyMap<string, string>) {
+function createParts(
+  options: MachineOptions,
+  body: MachineBody,
+  memory: ReadonlyMap<string, string>,
+  state: Pick<SavedMachine, 'values' | 'volatileFiles'>,
+) {
   const saved = savedKernelIn(memory);
-  const clock = { bootedWallMs: bootedWallMsOf(options), skewMs: 0 };
+  const clock = { bootedWallMs: bootedWallMsOf(options), skewMs: options.resume?.skewMs ?? 0, isFrozen: false };
+  const autosave: Autosave | undefined =
+    options.saving &&
+    new Autosave(options.saving, {
+      ...state,
+      layerBytes: () => space.measure().usedBytes - durable.usedBytes,
+      clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
+      flush: () => durable.flush(),
+      put: (records) => writeBack.records(FILES).put(records),
+      after: body.afterRealTime,
+      afterLabTime: (ms, run) => void timers.set(ms, run),
+      nextTurn: () => underWay.count(new Promise((resolve) => body.afterRealTime(0, resolve))),
+      onFault: (error) => recorder.fault(error),
+    });
   const timers = createTimerHeap(() => body.onTimerSet());
   timers.moveTo(options.resume?.uptimeMs ?? 0);
-  const recorder = createRecorder(() => timers.nowMs);
+  const recorder = createRecorder(() => timers.nowMs, autosave?.noteChange);
   const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
   const wallMs = (): number => clock.bootedWallMs + timers.nowMs + clock.skewMs;
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
   const crypto = createCrypto(random.fork('crypto'));
   const underWay = createUnderWay(() => queue.checkIdle());
   const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
-  const writeBack = diskOf(body, queue, timers, underWay);
-  const durable = createDurableFiles(writeBack, wallMs, () => {
-    // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
-    timers.set(WRITE_BACK_MS, () => void durable.flush().catch((error: unknown) => recorder.fault(error)));
-  });
+  const writeBack = diskOf(body, queue, timers, underWay, autosave);
+  // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
+  const flushLater = (): void => void timers.set(WRITE_BACK_MS, () => void durable.flush().catch(recorder.fault));
+  const durable = createDurableFiles(writeBack, wallMs, flushLater, autosave);
   const card = createNetworkCard({
     incarnation: options.incarnation,
     queue,
     timers,
     random: random.fork('card'),
     body,
+    gate: autosave?.afterWrites,
     receive: (from, packet) => stack.receive(from, packet),
     onLinkChange: (machine, change) => stack.onLinkChange(machine, change),
   });
@@ -253,7 +287,8 @@ function createParts(options: MachineOptions, body: MachineBody, memory: Readonl
   const table: Table = { processes: new ByNumber(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
   const tracker = new DiskTracker(writeBack, () => body.readDisk(), saved !== undefined);
   const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
-  const parts: Parts = { body, queue, timers, random, crypto, stack, durable, space, recorder, disk, table, checkpoints, wallMs, load };
+  const storage = { durable, space, disk, checkpoints, autosave };
+  const parts: Parts = { ...storage, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
   const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
   return { parts, facts, clock, underWay, writeBack, card, tracker };
 }
@@ -300,17 +335,26 @@ function startKernel(parts: Parts, facts: MachineFacts) {
 
 /** Switches a machine on. */
 export function createMachine(options: MachineOptions, body: MachineBody): Machine {
-  let frozen = false;
+  const { resume, bootReason } = options;
   const memory = new Map(options.resume?.entries);
-  const { parts, facts, clock, underWay, writeBack, card, tracker } = createParts(options, body, memory);
-  const { queue, timers, stack, durable, space, recorder, table, wallMs } = parts;
+  const { parts, facts, clock, underWay, writeBack, card, tracker } = createParts(options, body, memory, {
+    values: () => snapshots.values(),
+    volatileFiles: () => snapshots.volatileFiles(),
+  });
+  const { queue, timers, stack, durable, space, recorder, table, wallMs, autosave } = parts;
   followParameters(durable.files, stack.podLinks, facts);
   const { kernel, spawnAs } = startKernel(parts, facts);
   recorder.inspectors.set('kernel', (ports) =>
     Array.isArray(ports) ? ports.map(stack.portState) : { serviceRules: stack.serviceRules('kube-proxy') },
   );
   const identity = () => ({ bootId: facts.bootId, hostname: facts.hostname, nextPid: table.nextPid });
-  const snapshots = new MachineSnapshots({ ...parts, files: durable.files, usage: kernel.usage, disk: tracker, identity });
+  const snapshots: MachineSnapshots = new MachineSnapshots({
+    ...parts,
+    files: durable.files,
+    usage: kernel.usage,
+    disk: tracker,
+    identity,
+  });
   const setHeld = (isHeld: boolean): void => {
     card.setHeld(isHeld);
     queue.setHeld(isHeld);
@@ -319,15 +363,22 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     table.processes.values().reduce((sum, running) => sum + of(running), 0);
   const ofComponent = (component: string): RunningProcess[] =>
     table.processes.values().filter((running) => running.component === component);
+  const restoreMemory = (): void => {
+    snapshots.resume(memory, clock.bootedWallMs - (resume?.bootedWallMs ?? clock.bootedWallMs));
+    autosave?.onResumed();
+  };
   return {
     name: options.name,
+    origin: { isResumed: resume !== undefined, bootReason, isFrozen: resume?.isFrozen ?? false, skewMs: clock.skewMs },
+    startUptimeMs: timers.nowMs,
+    autosave,
     facts,
     queue,
     timers,
     files: durable.files,
     kernel,
     card,
-    load: () => durable.load(options.resume && (() => snapshots.resume(memory))),
+    load: () => durable.load(resume && restoreMemory),
     setHeld,
     snapshots,
     usedBytes: () => space.measure().usedBytes,
@@ -336,6 +387,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
         .values()
         .flatMap((running) => (running.isSystem ? [] : { name: running.info().name, isUser: running.options.isUser === true })),
     shutDown() {
+      autosave?.stop();
       setHeld(true);
       for (const { scope } of table.processes.values()) scope.end();
     },
@@ -344,10 +396,11 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     sync: () => Promise.all([durable.flush(), writeBack.flush()]),
     spawn: (program, spawnOptions) => spawnAs(0, program, { files: durable.files, namespace: 'host', ...spawnOptions }),
     signal(component, signal) {
+      autosave?.noteChange();
       if (component === undefined) {
-        frozen = signal === 'STOP';
-        stack.setFrozen(frozen);
-        if (frozen) queue.pause();
+        clock.isFrozen = signal === 'STOP';
+        stack.setFrozen(clock.isFrozen);
+        if (clock.isFrozen) queue.pause();
         else queue.resume();
         return true;
       }
@@ -366,13 +419,14 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     }),
     async advanceTo(untilMs) {
       if (!queue.isIdle) await queue.drained();
-      for (let due = frozen ? undefined : timers.takeDue(untilMs); due; due = frozen ? undefined : timers.takeDue(untilMs)) {
+      const takeDue = (): ReturnType<TimerHeap['takeDue']> => (clock.isFrozen ? undefined : timers.takeDue(untilMs));
+      for (let due = takeDue(); due; due = takeDue()) {
         for (const run of due) run();
         await queue.drained();
       }
       timers.moveTo(untilMs);
     },
-    nextTimerAtMs: () => (frozen ? undefined : timers.nextAtMs()),
+    nextTimerAtMs: () => (clock.isFrozen ? undefined : timers.nextAtMs()),
     get isIdle() {
       return queue.isIdle && underWay.size === 0;
     },
@@ -380,11 +434,12 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
       return underWay.size;
     },
     get isFrozen() {
-      return frozen;
+      return clock.isFrozen;
     },
     setPrograms: (ofFile) => void (table.ofFile = ofFile),
     setClockSkew(ms) {
       clock.skewMs = ms;
+      autosave?.noteChange();
     },
     takeTelemetry: () => recorder.take(),
     onTelemetry: (listener) => recorder.onRecord(listener),

@@ -26,7 +26,7 @@ export interface ScopeOwner {
   readonly name: string;
 }
 
-/** A scope covers one run of a process. Exceptions from its callbacks go to `onCrash`. */
+/** A scope covers one run of a process. Exceptions from its callbacks go to `onCrash`. `onResult` is called whenever a promise of its program settles. */
 export class ProcessScope {
   state: 'running' | 'stopped' | 'dead' = 'running';
   /** Promises handed out and not settled. */
@@ -41,6 +41,7 @@ export class ProcessScope {
     private readonly queue: RunQueue,
     readonly owner: ScopeOwner,
     private readonly onCrash: (error: unknown) => void,
+    private readonly onResult?: () => void,
   ) {}
 
   resourceCount(kind: ResourceKind): number {
@@ -74,6 +75,7 @@ export class ProcessScope {
   private settle(act: () => void): void {
     if (this.state === 'dead') return;
     this.pendingCount--;
+    this.onResult?.();
     if (this.state === 'stopped') this.held.push(act);
     else act();
   }

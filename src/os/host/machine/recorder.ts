@@ -84,8 +84,8 @@ export interface Recorder {
   restore(components: readonly ComponentRecord[], journal: readonly (readonly [order: number, log: RecordedLog])[]): void;
 }
 
-/** An empty recorder. */
-export function createRecorder(nowMs: () => number): Recorder {
+/** `onActivity` is called for each log line, change of state and change by a user. */
+export function createRecorder(nowMs: () => number, onActivity?: () => void): Recorder {
   const components = new Map<string, ComponentRecord>();
   const componentListeners: ComponentListener[] = [];
   const endedLifecycles = new Map<string, () => unknown>();
@@ -124,6 +124,7 @@ export function createRecorder(nowMs: () => number): Recorder {
     changeCount: 0,
     noteChange() {
       recorder.changeCount++;
+      onActivity?.();
       listener?.();
     },
     requestPower(request) {
@@ -154,10 +155,12 @@ export function createRecorder(nowMs: () => number): Recorder {
     log(log) {
       addToJournal(said, log);
       keep(logs, log);
+      onActivity?.();
       listener?.();
     },
     publishState(component, state, facts) {
       const record = componentOf(component);
+      if (record.state !== state) onActivity?.();
       record.state = state;
       if (facts) record.facts = { ...record.facts, ...facts };
       listener?.();

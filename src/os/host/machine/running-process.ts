@@ -25,6 +25,8 @@ import type { TimerHeap } from './timers.ts';
 import { filesOf, ROOT_CREDENTIALS, type Credentials } from '../storage/user-files.ts';
 import { BrokenPipeError, discardWriter, emptyReader, type ByteReader, type ByteWriter } from './streams.ts';
 import { createTelemetry } from './process-telemetry.ts';
+import type { Autosave } from '../snapshot/autosave.ts';
+import { savingWrites } from '../snapshot/saved-writes.ts';
 import { NO_CHECKPOINT } from '../snapshot/checkpoint.ts';
 import { ProcessCheckpoint, type CheckpointGroup } from '../snapshot/checkpoints.ts';
 import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/user-changes.ts';
@@ -58,6 +60,8 @@ export interface ProcessParts {
   readonly crypto: Crypto;
   readonly stack: NetworkStack;
   readonly recorder: Recorder;
+  readonly autosave: Autosave | undefined;
+  readonly durable: { readonly changeCount: number };
   readonly disk: Disk;
   readonly wallMs: () => number;
   readonly facts: MachineFacts;
@@ -188,8 +192,12 @@ function crashMessage(name: string, error: unknown): string {
 const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
 
 /** Returns the file tree as a process with these credentials sees it. */
-function filesFor(parts: ProcessParts, credentials: Credentials, scope: ProcessScope, pid: number): Files {
-  const { spawnOptions, kernel, isSystem, space, pidNamespaces } = parts;
+function filesFor(
+  parts: ProcessParts,
+  credentials: Credentials,
+  { scope, place: { pid }, exit }: Pick<ProcessControl, 'scope' | 'place' | 'exit'>,
+): Files {
+  const { autosave, durable, spawnOptions, kernel, isSystem, space, pidNamespaces } = parts;
   const given = spawnOptions.files ?? kernel.root;
   const viewer: Viewer = {
     pid,
@@ -199,7 +207,10 @@ function filesFor(parts: ProcessParts, credentials: Credentials, scope: ProcessS
     guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
     deliver: (callback) => scope.deliver(callback),
   };
-  const tree = isSystem ? given : withProcessFiles(withSpaceLimit(given, space.measure), viewer);
+  const writer = { isUser: spawnOptions.isUser === true, exit, changeCount: () => durable.changeCount };
+  const tree = isSystem
+    ? given
+    : withProcessFiles(withSpaceLimit(autosave ? savingWrites(given, autosave, writer) : given, space.measure), viewer);
   // Root passes every permission check and owns what it creates, so it uses the tree directly.
   return isPlainRoot(credentials) ? tree : filesOf(tree, credentials);
 }
@@ -282,7 +293,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     stderr: guardWriter(scope, options.stderr ?? discardWriter),
     terminal: options.terminal?.forProcess(scope),
     credentials,
-    files: guardFiles(scope, filesFor(parts, credentials, scope, place.pid)),
+    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit })),
     fileSpace: parts.space.measure,
     disk: guardDisk(scope, parts.disk),
     network: parts.stack.networkFor(scope, options.namespace ?? 'host'),
@@ -291,7 +302,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     random,
     crypto: parts.crypto,
     telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit),
-    checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '') : NO_CHECKPOINT,
+    checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite) : NO_CHECKPOINT,
     kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
     ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
     onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
@@ -359,7 +370,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     // In a turn of its own, so that nothing else of the program is under way.
     queue.enqueue(() => end({ code: error instanceof FileError || error instanceof PemError ? 1 : CRASH_EXIT_CODE }), { barrier: true });
   };
-  const scope = new ProcessScope(queue, { pid, name: options.name }, crash);
+  const scope = new ProcessScope(queue, { pid, name: options.name }, crash, options.isUser ? parts.autosave?.noteChange : undefined);
   const signal = (name: Signal): void => {
     if (scope.state === 'dead') return;
     if (name === 'STOP') scope.stop();

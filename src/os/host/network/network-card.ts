@@ -30,6 +30,8 @@ export interface CardOptions {
   readonly timers: TimerHeap;
   readonly random: Random;
   readonly body: { transmit(address: Address, frame: LinkFrame): boolean; requestLink(address: Address): void };
+  /** Decides when a packet may leave. */
+  readonly gate?: ((send: () => void) => void) | undefined;
   receive(from: Address, packet: Packet): void;
   onLinkChange(machine: Address, change: LinkChange): void;
 }
@@ -77,7 +79,7 @@ const noTraffic = (): LinkState['traffic'] => ({ sent: 0, received: 0 });
 
 /** A card without links. */
 export function createNetworkCard(options: CardOptions): NetworkCard {
-  const { queue, timers, random, body } = options;
+  const { queue, timers, random, body, gate } = options;
   const links = new Map<Address, LinkState>();
   let lost = 0;
   const linkOf = (machine: Address): LinkState => {
@@ -127,21 +129,22 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
     });
   };
   let outgoing: (readonly [Address, Packet])[] | undefined;
-  const card: NetworkCard = {
+  const transmit: NetworkCard['transmit'] = (machine, packet) => {
+    if (outgoing) return void outgoing.push([machine, packet]);
+    const state = linkOf(machine);
+    if (state.incarnation > 0) return put(machine, state, packet);
+    if (state.waiting.length < HELD_FRAMES) state.waiting.push(packet);
+    if (state.requested) return;
+    state.requested = true;
+    body.requestLink(machine);
+  };
+  return {
     setHeld(isHeld) {
       const waiting = outgoing ?? [];
       outgoing = isHeld ? [] : undefined;
-      for (const [machine, packet] of waiting) card.transmit(machine, packet);
+      for (const [machine, packet] of waiting) transmit(machine, packet);
     },
-    transmit(machine, packet) {
-      if (outgoing) return void outgoing.push([machine, packet]);
-      const state = linkOf(machine);
-      if (state.incarnation > 0) return put(machine, state, packet);
-      if (state.waiting.length < HELD_FRAMES) state.waiting.push(packet);
-      if (state.requested) return;
-      state.requested = true;
-      body.requestLink(machine);
-    },
+    transmit: gate ? (machine, packet) => gate(() => transmit(machine, packet)) : transmit,
     arrive(machine, frame) {
       const state = linkOf(machine);
       state.received++;
@@ -199,5 +202,4 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
       return lost;
     },
   };
-  return card;
 }

@@ -2,6 +2,7 @@
  * A whole data centre in one thread, on a virtual clock, from a seed: machines, links with faults, disks that outlive power cuts.
  * After each simulated instant every machine drains fully before the next, so one seed gives one history, and its trace hash.
  */
+import type { management } from '#contracts';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFaultState } from '../network/network-card.ts';
 import type { Address } from '../network/network.ts';
@@ -9,6 +10,7 @@ import type { LinkFrame } from '../network/packets.ts';
 import { seededRandom, type Random } from '../machine/random.ts';
 import type { Turn } from '../machine/run-queue.ts';
 import { createTimerHeap } from '../machine/timers.ts';
+import { findStart } from '../snapshot/memory-journal.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
 import { clonePlain, createTraceHash, type TraceHash } from './plain-clone.ts';
 
@@ -27,6 +29,7 @@ export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation
   Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>> & {
     /** The disk has the machine's name by default. */
     readonly disk?: string;
+    readonly memory?: management.BootMessage['memory'];
   };
 
 /** What has happened so far. */
@@ -213,7 +216,10 @@ export function createSimulation(options: SimulationOptions): Simulation {
       for (const site of sites.values()) lost += site.machine?.card.lost ?? 0;
       return { frames, lostFrames: lost, instants, powerCuts, cutWrites };
     },
-    async powerOn(machineOptions) {
+    async powerOn(given) {
+      const { disk } = simulation.disk(given.disk ?? given.name);
+      const start = given.memory && (await simulation.settle(findStart(disk, given), 60_000, `${given.name} reads its memory`));
+      const machineOptions = { ...given, ...start };
       let site = sites.get(machineOptions.name);
       if (!site) {
         site = {
@@ -243,6 +249,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
         },
         {
           turn: options.turn,
+          afterRealTime: (ms, run) => after(ms, () => powered.machine === machine && run()),
           disk: site.disk.disk,
           readDisk: () => Promise.resolve(powered.disk.logsAndRecords()),
           transmit: (address, frame) => powered.machine === machine && transmit(powered, address, frame),

@@ -15,11 +15,13 @@ export interface Checkpoint {
   keepEach<T>(name: string, list: () => Iterable<readonly [key: string, value: T]>): ReadonlyMap<string, T>;
   /** Returns a map that is kept as with `keepEach`, and that holds what it held before the resume. */
   map<T>(name: string): Map<string, T>;
+  /** What is kept now holds a write that will be acknowledged. In a stored cluster, the machine saves it before it sends anything. */
+  noteWrite(): void;
   /** Returns a part of this checkpoint whose names can't clash with other parts. */
   within(part: string): Checkpoint;
 }
 
-/** The part of a checkpoint with this name is only needed if a server is away at the resume. Prepared clusters leave it out. */
+/** The part of a checkpoint with this name is only needed if a server is away at the resume. Prepared and stored clusters leave it out. */
 export const FOR_OUTAGES = 'for-outages';
 
 /** This checkpoint belongs to a process that a resume doesn't start again. It keeps nothing. */
@@ -29,5 +31,6 @@ export const NO_CHECKPOINT: Checkpoint = Object.freeze({
   keep: () => undefined,
   keepEach: () => new Map(),
   map: () => new Map(),
+  noteWrite: () => undefined,
   within: () => NO_CHECKPOINT,
 });

@@ -1,6 +1,6 @@
 /** The checkpoints of one machine: what its processes have asked to keep, and what a snapshot holds that no process has claimed yet. */
 import type { ProcessScope } from '../machine/process-scope.ts';
-import type { Checkpoint } from './checkpoint.ts';
+import { NO_CHECKPOINT, type Checkpoint } from './checkpoint.ts';
 import { SavedText, type Values } from './entries.ts';
 
 /** An entry's key consists of this prefix, the checkpoint's key, the name, and the key within the collection. */
@@ -70,6 +70,7 @@ export class ProcessCheckpoint implements Checkpoint {
     private readonly group: CheckpointGroup,
     private readonly process: ProcessScope,
     private readonly prefix: string,
+    readonly noteWrite: () => void = NO_CHECKPOINT.noteWrite,
   ) {}
 
   get key(): string {
@@ -99,7 +100,7 @@ export class ProcessCheckpoint implements Checkpoint {
   }
 
   within(part: string): Checkpoint {
-    return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`);
+    return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`, this.noteWrite);
   }
 }
 

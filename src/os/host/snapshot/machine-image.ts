@@ -5,6 +5,7 @@ import { FILES, journalKey, journalOf } from '../storage/stored-files.ts';
 import { FOR_OUTAGES } from './checkpoint.ts';
 import type { EntryChange } from './entries.ts';
 import { filesIn } from './file-entries.ts';
+import { MemoryJournal } from './memory-journal.ts';
 
 type Entries = readonly (readonly [key: string, text: string])[];
 
@@ -19,6 +20,8 @@ export interface MachineMemory {
 export interface DiskContents {
   readonly disk: DiskImage;
   readonly files: Entries;
+  /** A stored cluster's disk also holds what its machine resumes from. */
+  readonly memory?: MachineMemory | undefined;
 }
 
 /** One operation that changed a log or a record set. */
@@ -39,15 +42,19 @@ export interface MachineChanges {
   readonly writes: readonly DiskWrite[];
 }
 
+export const isForOutages = (key: string): boolean => key.includes(`\0${FOR_OUTAGES}/`);
+
 /** Returns the memory without what only a broken cluster needs. */
 export const withoutOutageParts = ({ uptimeMs, entries }: MachineMemory): MachineMemory => ({
   uptimeMs,
-  entries: entries.filter(([key]) => !key.includes(`\0${FOR_OUTAGES}/`)),
+  entries: entries.filter(([key]) => !isForOutages(key)),
 });
 
 /** Returns the disk that a machine boots or resumes from. */
-export function diskImageOf({ disk, files }: DiskContents): DiskImage {
+export function diskImageOf({ disk, files, memory }: DiskContents): DiskImage {
   if (files.length === 0) return disk;
   const journal = journalOf(filesIn(new Map(files))).map((value, at) => ({ set: FILES, key: journalKey(at + 1), value }));
-  return { batches: disk.batches, records: [...disk.records, ...journal] };
+  const saved = memory ? new MemoryJournal().add({ uptimeMs: memory.uptimeMs }, withoutOutageParts(memory).entries) : {};
+  const ofMemory = Object.entries(saved).map(([key, value]) => ({ set: FILES, key, value: value! }));
+  return { batches: disk.batches, records: [...disk.records, ...journal, ...ofMemory] };
 }

@@ -7,7 +7,7 @@ import type { Recorder, RecordedLog, ComponentRecord } from '../machine/recorder
 import type { TimerHeap } from '../machine/timers.ts';
 import type { SavedUsage, UsageLedger } from '../machine/usage-ledger.ts';
 import type { NetworkStack, SavedNetwork } from '../network/network-stack.ts';
-import { isVolatile, PROGRAMS } from '../storage/file-persistence.ts';
+import { isVolatile, leadsToVolatile, PROGRAMS } from '../storage/file-persistence.ts';
 import { isWithin, type FileTree } from '../storage/file-tree.ts';
 import { replay } from '../storage/stored-files.ts';
 import type { Checkpoints } from './checkpoints.ts';
@@ -56,8 +56,8 @@ export class MachineSnapshots {
     this.#parts = parts;
   }
 
-  /** Puts back what was in memory. The durable files have been loaded, and no process has started. */
-  resume(entries: ReadonlyMap<string, string>): void {
+  /** Puts back what was in memory. The durable files have been loaded, and no process has started. The journal keeps its dates over `pausedMs`. */
+  resume(entries: ReadonlyMap<string, string>, pausedMs: number): void {
     const { files, recorder, stack, usage } = this.#parts;
     for (const file of filesIn(entries)) replay(files, file);
     const kernel = savedKernelIn(entries)!;
@@ -66,7 +66,10 @@ export class MachineSnapshots {
     const lines = [...entries].filter(([key]) => key.startsWith(JOURNAL_LINE));
     recorder.restore(
       kernel.components,
-      lines.map(([key, text]) => [Number(key.slice(JOURNAL_LINE.length)), JSON.parse(text) as RecordedLog]),
+      lines.map(([key, text]) => {
+        const line = JSON.parse(text) as RecordedLog;
+        return [Number(key.slice(JOURNAL_LINE.length)), { ...line, atMs: line.atMs - pausedMs }];
+      }),
     );
     this.#entries = new EntryTracker(new Map([...entries].filter(([key]) => !key.startsWith('/'))));
     this.#nodes = this.#copyNodes();
@@ -80,7 +83,7 @@ export class MachineSnapshots {
       this.#nodes = new Map();
       tracker.forget();
     }
-    const [uptimeMs, values, nodes, { disk, writes }] = [Math.ceil(timers.nowMs), this.#values(), this.#copyNodes(), tracker.cut()];
+    const [uptimeMs, values, nodes, { disk, writes }] = [Math.ceil(timers.nowMs), this.values(), this.#copyNodes(), tracker.cut()];
     // The lab may not collect this cut. If it does, it gets the error.
     disk?.catch(() => undefined);
     this.#collect = async () => {
@@ -104,7 +107,13 @@ export class MachineSnapshots {
     return copyNodes(this.#parts.files.root, (path) => isWithin(path, PROGRAMS));
   }
 
-  #values(): Values {
+  volatileFiles(): NodeCopies {
+    const nodes = copyNodes(this.#parts.files.root, (path) => path === PROGRAMS || !leadsToVolatile(path));
+    return new Map([...nodes].filter(([path]) => isVolatile(path)));
+  }
+
+  /** Returns everything in memory but the files. */
+  values(): Values {
     const { recorder, stack, usage, checkpoints, identity } = this.#parts;
     const kernel: SavedKernel = { ...identity(), usage: usage.save(), components: recorder.components() };
     const values: Values = new Map([

@@ -6,9 +6,9 @@ import type { Kernel, ProcessView } from '../machine/process.ts';
 import type { Files } from '../storage/files.ts';
 
 /** Commands that only read still write to devices, process substitutions, the shell's history and kubectl's cache. */
-const INCIDENTAL = /^\/dev\/|^\/tmp\/sh-np-|\/\.bash_history$|\/\.kube\/cache(?:\/|$)/;
+export const INCIDENTAL = /^\/dev\/|^\/tmp\/sh-np-|\/\.bash_history$|\/\.kube\/cache(?:\/|$)/;
 
-const FILE_CHANGES = [
+export const FILE_CHANGES = [
   'write',
   'append',
   'makeDirectory',

@@ -30,7 +30,8 @@ export class FileJournal {
   ) {}
 
   async load(): Promise<void> {
-    for (const [key, value] of await this.records.entries('')) {
+    const [paths, journal] = await Promise.all([this.records.entries('/'), this.records.entries(JOURNAL)]);
+    for (const [key, value] of [...paths, ...journal]) {
       const changes = changesIn(key, value);
       for (const change of changes) if (!this.isVolatile(change[0])) replay(this.tree, change);
       this.keys.push(key);

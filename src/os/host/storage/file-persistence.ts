@@ -1,5 +1,5 @@
 /** Between a machine's file tree and its disk: loads the tree at power-on, writes dirty paths on `sync` and every few seconds (write-back). */
-import type { Disk } from './disk.ts';
+import type { Disk, Records } from './disk.ts';
 import type { DiskImage } from './disk-image.ts';
 import { FileJournal } from './file-journal.ts';
 import { createFileTree, isWithin, spaceOf, type FileTree } from './file-tree.ts';
@@ -22,6 +22,10 @@ const POD_TMPFS = /^\/var\/lib\/kubelet\/pods\/[^/]+\/volumes\/kubernetes\.io~(?
 /** Whether a power cut loses the path. */
 export const isVolatile = (path: string): boolean => POD_TMPFS.test(path) || VOLATILE.some((mount) => isWithin(path, mount));
 
+/** Whether the path is volatile, or a directory that may have a volatile one below it. */
+export const leadsToVolatile = (path: string): boolean =>
+  /^\/var(?:\/lib(?:\/kubelet(?:\/pods(?:\/[^/]+(?:\/volumes)?)?)?)?)?$/.test(path) || isVolatile(path);
+
 /** A durable tree: `flush` writes what is dirty; `load` must have resolved before anything reads it. */
 export interface DurableFiles {
   readonly files: FileTree;
@@ -31,17 +35,37 @@ export interface DurableFiles {
   /** The tree as it would be saved, dirty or not. */
   asRecords(): DiskImage['records'];
   readonly isDirty: boolean;
+  /** How often any path has changed. */
+  readonly changeCount: number;
   /** What the tree takes of the disk, volatile paths included. */
   readonly usedBytes: number;
 }
 
+function addStandardDirectories(files: FileTree, modifiedMs: number): void {
+  for (const path of [...STANDARD_DIRECTORIES, ...VOLATILE]) {
+    const mode = path.endsWith('/tmp') ? 0o1777 : 0o755;
+    if (!files.nodeAt(path)) files.load(path, { kind: 'directory', entries: new Map(), mode, modifiedMs, uid: 0, gid: 0 });
+  }
+}
+
+/** Adds records of its own to each flush. */
+export interface FlushCompanion {
+  readonly hasChanges: boolean;
+  noteChange(): void;
+  /** A flush waits for this before it reads the tree. */
+  untilSettled(): Promise<void>;
+  write: Records['put'];
+}
+
 /** The tree of `disk`'s record set `files`. `onDirty` is called when the first unsynced change appears. */
-export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () => void): DurableFiles {
+export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () => void, companion?: FlushCompanion): DurableFiles {
   let dirty = new Set<string>();
   /** Directories that went since the last flush: what is stored below them is gone, whatever stands there now. */
   let gone = new Set<string>();
+  /** The newest flush hasn't read the tree yet, so it covers further calls too. */
+  let isQueued = false;
   let flushing: Promise<void> = Promise.resolve();
-  let usedBytes = 0;
+  let [usedBytes, changeCount] = [0, 0];
   const files = createFileTree({
     nowMs,
     onGrowth(bytes) {
@@ -49,6 +73,8 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
       if (bytes < 0) journal.shrink(-bytes);
     },
     onChange(path) {
+      changeCount++;
+      companion?.noteChange();
       if (isVolatile(path)) return;
       if (dirty.size === 0) onDirty();
       dirty.add(path);
@@ -58,17 +84,24 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
     },
     sync: () => flush(),
   });
-  const journal: FileJournal = new FileJournal(disk.records(FILES), files, isVolatile);
+  const records = disk.records(FILES);
+  const journal: FileJournal = new FileJournal(
+    companion ? { ...records, put: (entries) => companion.write(entries) } : records,
+    files,
+    isVolatile,
+  );
   const flush = (): Promise<void> => {
+    if (isQueued) return flushing;
+    isQueued = true;
     flushing = flushing
       // A failed write of before was told to whoever waited for it; its paths are dirty again.
       .catch(() => undefined)
       .then(async () => {
-        if (dirty.size === 0) return;
-        const paths = dirty;
-        dirty = new Set();
-        const emptied = gone;
-        gone = new Set();
+        if (companion) await companion.untilSettled();
+        isQueued = false;
+        if (dirty.size === 0) return companion?.hasChanges ? companion.write({}) : undefined;
+        const [paths, emptied] = [dirty, gone];
+        [dirty, gone] = [new Set(), new Set()];
         try {
           await journal.write([...paths], [...emptied]);
         } catch (error) {
@@ -83,16 +116,7 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
     files,
     async load(addVolatile) {
       await journal.load();
-      for (const path of [...STANDARD_DIRECTORIES, ...VOLATILE])
-        if (!files.nodeAt(path))
-          files.load(path, {
-            kind: 'directory',
-            entries: new Map(),
-            mode: path.endsWith('/tmp') ? 0o1777 : 0o755,
-            modifiedMs: nowMs(),
-            uid: 0,
-            gid: 0,
-          });
+      addStandardDirectories(files, nowMs());
       addVolatile?.();
       usedBytes = spaceOf(files.root);
     },
@@ -100,6 +124,9 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
     asRecords: () => recordsOf(files.root, isVolatile),
     get usedBytes() {
       return usedBytes;
+    },
+    get changeCount() {
+      return changeCount;
     },
     get isDirty() {
       return dirty.size > 0;

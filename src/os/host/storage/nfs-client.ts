@@ -2,7 +2,7 @@
  * The kernel's NFS client. A file operation cannot wait here, so each mount keeps its whole share in memory, and a process of its own
  * sends what was written and fetches what others wrote. Only `sync` waits for the server. There are no locks.
  */
-import { byteLength } from '#stdlib';
+import { byteLength, decodeBase64, encodeBase64 } from '#stdlib';
 import type { NetworkMount } from '../machine/kernel.ts';
 import type { Kernel, Process } from '../machine/process.ts';
 import { lookUp } from '../network/dns.ts';
@@ -42,12 +42,22 @@ export interface NfsMountRequest {
 
 const CHECKPOINT_PREFIX = 'nfs/';
 
-/** A mount in a snapshot. Its cache is among the machine's files, and `unsent` lists the paths that the server doesn't have yet. */
+type SavedEntry = NfsEntry & { readonly base64?: string };
+
+const saveEntry = (entry: NfsEntry): SavedEntry =>
+  typeof entry.content === 'object' ? { ...entry, content: '', base64: encodeBase64(entry.content) } : entry;
+const restoreEntry = ({ base64, ...entry }: SavedEntry): NfsEntry =>
+  base64 === undefined ? entry : { ...entry, content: decodeBase64(base64) };
+
+/** A mount in a snapshot, with the changes that the server hasn't confirmed. Its cache is among the machine's files. */
 interface SavedMount {
   readonly request: NfsMountRequest;
   readonly address: string;
   readonly first: NfsReply;
-  readonly unsent: readonly string[];
+  readonly batch?: NfsRequest['batch'];
+  readonly pending?: readonly SavedEntry[];
+  /** Versions up to 0.3.0 kept only the changed paths. */
+  readonly unsent?: readonly string[];
 }
 
 class NfsMount implements NetworkMount {
@@ -95,8 +105,8 @@ class NfsMount implements NetworkMount {
   save(address: string): SavedMount | undefined {
     if (this.#unmountedMs !== Infinity) return undefined;
     const first = { entries: [], version: this.#since!, quotaBytes: this.sizeBytes };
-    const unsent = new Set([...(this.#batch?.changes ?? []), ...this.#pending].map(({ path }) => path));
-    return { request: this.request, address, first, unsent: [...unsent] };
+    const batch = this.#batch && { ...this.#batch, changes: this.#batch.changes.map(saveEntry) };
+    return { request: this.request, address, first, batch, pending: this.#pending.map(saveEntry) };
   }
 
   unmount(): void {
@@ -106,7 +116,9 @@ class NfsMount implements NetworkMount {
   }
 
   /** Keeps cache and server alike until the share is unmounted. */
-  async run(server: RpcClient, unsent: readonly string[]): Promise<number> {
+  async run(server: RpcClient, { unsent = [], batch, pending = [] }: SavedMount): Promise<number> {
+    this.#batch = batch && { ...batch, changes: batch.changes.map(restoreEntry) };
+    this.#pending = pending.map(restoreEntry);
     for (const path of unsent) this.#note(path);
     const { clock, telemetry } = this.process;
     const stop = this.kernel.root.watch(this.#directory, (path) => this.#note(path.slice(this.#directory.length) || '/'));
@@ -151,6 +163,8 @@ class NfsMount implements NetworkMount {
     const { hostname } = this.kernel.facts;
     if (this.#pending.length > 0)
       this.#batch ??= { client: `${hostname}/${this.#startedWallMs}/${this.process.pid}`, number, changes: this.#pending.splice(0) };
+    // The server may have the batch when this client resumes, and recognizes it by its number.
+    if (this.#batch) this.process.checkpoint.noteWrite();
     const covered = this.#pending.length > 0 ? 0 : this.#syncs.length;
     const reply = await server.call<NfsReply>('Exchange', {
       share: this.request.share,
@@ -248,11 +262,11 @@ function startDaemon(kernel: Kernel, target: string, given?: SavedMount): void {
     const kept: { save?: () => SavedMount | undefined } = {};
     const saved = own.checkpoint.keep('mount', () => kept.save?.());
     if (!given && !saved) return Promise.resolve(0);
-    const { request, address, first, unsent } = (given ?? saved)!;
+    const { request, address, first } = (given ?? saved)!;
     const mount = new NfsMount(own, own.kernel!, request, first);
     kept.save = () => mount.save(address);
     kernel.mounts.set(target, mount);
-    return own.exec(() => mount.run(connect(own, address), unsent), { name: own.name, argv: [mount.device] });
+    return own.exec(() => mount.run(connect(own, address), (given ?? saved)!), { name: own.name, argv: [mount.device] });
   };
   kernel.spawnDetached(daemon, {
     name: 'nfsiod',
@@ -287,7 +301,7 @@ export async function mountNfs(process: Process, request: NfsMountRequest): Prom
     .call<NfsReply>('Exchange', { share: request.share })
     .catch(fail)
     .finally(() => server.close());
-  startDaemon(kernel, request.target, { request, address: address!, first, unsent: [] });
+  startDaemon(kernel, request.target, { request, address: address!, first });
   await process.clock.sleep(GATHER_MS);
   if (!kernel.mounts.has(request.target)) throw failure('mount system call failed');
 }

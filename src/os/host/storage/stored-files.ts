@@ -10,6 +10,8 @@ import { createFileTree, pathParts, type FileTree, type Node } from './file-tree
 export const FILES = 'files';
 /** Before the number of a journal's record. Sorts after every path. */
 export const JOURNAL = 'journal-';
+/** The keys of a machine's saved memory start with this. They hold no files. */
+export const MEMORY = 'memory';
 /** The key of the journal's record with this number. */
 export const journalKey = (number: number): string => JOURNAL + String(number).padStart(10, '0');
 /** From 64 KiB on Chromium compresses a value, or makes a file of it. */
@@ -72,7 +74,7 @@ export function nodesOf(root: Node, isLeftOut: (path: string) => boolean): (read
 }
 
 /** The values of the journal's records for these changes. */
-export function journalOf(changes: readonly Change[]): string[] {
+export function journalOf(changes: readonly unknown[]): string[] {
   const values = [''];
   for (const change of changes) {
     const text = JSON.stringify(change);
@@ -103,7 +105,9 @@ export const recordsOf = (root: Node, isLeftOut: (path: string) => boolean): Dis
 /** A disk as a saved cluster holds it: its files in format 1. */
 export function withoutJournal({ batches, records }: DiskImage): DiskImage {
   const tree = createFileTree({ nowMs: () => 0 });
-  const ofFiles = records.filter(({ set }) => set === FILES).sort((one, other) => (one.key < other.key ? -1 : 1));
+  const ofFiles = records
+    .filter(({ set, key }) => set === FILES && !key.startsWith(MEMORY))
+    .sort((one, other) => (one.key < other.key ? -1 : 1));
   for (const { key, value } of ofFiles) for (const change of changesIn(key, value)) replay(tree, change);
   return { batches, records: [...records.filter(({ set }) => set !== FILES), ...recordsOf(tree.root, () => false)] };
 }

@@ -30,6 +30,16 @@ const sentences: Sentences = {
   'not-restored': ({ reason }) =>
     `Der Browser konnte den wiederhergestellten Cluster nicht speichern (${reason}). Es wurde nichts geändert.`,
   'not-prepared': ({ reason }) => `Der vorbereitete Cluster ließ sich nicht verwenden (${reason}). Deshalb bootet dieser von Grund auf.`,
+  'not-resumed': ({ why, machines }) => {
+    const reasons = {
+      missing:
+        'Es gibt keinen gespeicherten Laufzustand: Der letzte Besuch endete beim Booten, lief mit resume=0 oder mit einer älteren Version des Labs.',
+      damaged: 'Der gespeicherte Laufzustand ist beschädigt.',
+      'too-large': 'Die Dateien in Containern, Netzwerk-Volumes und /tmp waren zu groß zum Speichern.',
+      'not-saved': 'Eine Festplatte oder der Speicher des Browsers hat den Laufzustand nicht angenommen.',
+    };
+    return `Das Lab musste ${machines ?? 'den Cluster'} wie nach einem Stromausfall booten. ${reasons[why]}`;
+  },
   'no-control-plane': () => 'Kein Control-Plane-Node ist eingeschaltet.',
   'certificates-expired': () =>
     'Seine Zertifikate sind abgelaufen. Melde dich per ssh auf einem Control-Plane-Node an und beginne mit „kubeadm certs check-expiration“.',

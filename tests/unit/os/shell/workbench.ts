@@ -70,6 +70,7 @@ export async function createWorkbench(
     {
       turn: (callback) => void setImmediate(callback),
       disk: emptyDisk(),
+      afterRealTime: (ms, run) => void setTimeout(run, ms),
       readDisk: () => Promise.reject(new Error('the workbench takes no snapshots')),
       transmit: () => false,
       requestLink: () => undefined,

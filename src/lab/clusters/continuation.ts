@@ -1,0 +1,39 @@
+/** What the lab has to put back after its machines have resumed, whether from a snapshot or from their own disks. */
+import type { management } from '#contracts';
+import { ignoreFailure } from '#stdlib';
+import type { ClusterParts } from '../machines/cluster-parts.ts';
+import { factEvent } from '../spec/facts.ts';
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import type { StoredLab } from '../storage/lab-store.ts';
+
+export interface Continuation extends Pick<ClusterSnapshot, 'frozen' | 'skews' | 'bootWallMs'> {
+  /** The machines that had to boot instead. */
+  readonly booted: readonly string[];
+}
+
+export const continuationOf = ({ frozen, skews, bootWallMs }: ClusterSnapshot): Continuation => ({ frozen, skews, bootWallMs, booted: [] });
+
+/** A disk that refuses writes still has the memory from before its fault. */
+export const canSave = ({ disks }: StoredLab, name: string): boolean => disks?.[name] !== 'full' && disks?.[name] !== 'read-only';
+
+/** Asks the machines of a stored cluster how they have started, and tells the user why some had to boot. */
+export async function continuationOnDisks({ power, state, events, time }: ClusterParts): Promise<Continuation> {
+  const asked = [...power.running].map(async ([name, machine]) => {
+    const origin = await ignoreFailure(machine.origin(), 'the machine has been switched off again');
+    return origin ? [{ name, ...origin }] : [];
+  });
+  const origins = (await Promise.all(asked)).flat();
+  const byReason = new Map<management.BootReason, string[]>();
+  for (const { name, bootReason = 'missing' } of origins.filter(({ isResumed }) => !isResumed)) {
+    const why = canSave(state.stored, name) ? bootReason : 'not-saved';
+    byReason.set(why, [...(byReason.get(why) ?? []), name]);
+  }
+  for (const [why, names] of byReason)
+    events.emit('notice', factEvent({ what: 'not-resumed', why, ...(names.length < origins.length && { machines: names.join(', ') }) }));
+  return {
+    frozen: origins.filter(({ isFrozen }) => isFrozen).map(({ name }) => name),
+    skews: origins.filter(({ skewMs }) => skewMs !== 0).map(({ name, skewMs }) => [name, skewMs]),
+    bootWallMs: byReason.size > 0 ? time.nowMs : undefined,
+    booted: [...byReason.values()].flat(),
+  };
+}

@@ -1,0 +1,168 @@
+/**
+ * Saves a machine's memory together with its files, so that it can resume whenever the page ends. Most changes are saved a moment later.
+ * A write that someone may rely on is saved before the machine sends anything more, so no one can have heard of a write that a resume lacks.
+ */
+import { ignoreFailure } from '#stdlib';
+import { DiskError } from '../storage/disk.ts';
+import type { FlushCompanion } from '../storage/file-persistence.ts';
+import { EntryTracker, type Values } from './entries.ts';
+import { fileChanges, type NodeCopies } from './file-entries.ts';
+import { isForOutages } from './machine-image.ts';
+import type { MachineStart, MemoryClock, MemoryJournal, RecordChanges } from './memory-journal.ts';
+
+const SAVE_AFTER_MS = 400;
+/** Countdowns, such as the one to an eviction, advance without any change. */
+const SAVE_EVERY_MS = 30_000;
+const RETRY_AFTER_MS = 5_000;
+/** A large save postpones the next one, so that a growing file doesn't keep the machine busy. */
+const CHARACTERS_PER_MS = 10_000;
+/** Containers' layers and files in memory may hold this much together. */
+const MEMORY_BYTES_MAX = 32 * 1024 ** 2;
+
+/** What the autosave needs of its machine. */
+export interface SavedMachine {
+  values(): Values;
+  volatileFiles(): NodeCopies;
+  layerBytes(): number;
+  clock(): MemoryClock;
+  /** Writes the dirty files through this autosave. */
+  flush(): Promise<void>;
+  put(records: RecordChanges): Promise<void>;
+  /** Counts the device's time, so a paused lab is saved too. */
+  after(ms: number, run: () => void): void;
+  afterLabTime(ms: number, run: () => void): void;
+  nextTurn(): Promise<void>;
+  onFault(error: unknown): void;
+}
+
+const sumOf = <T>(items: Iterable<T>, size: (item: T) => number): number => [...items].reduce((sum, item) => sum + size(item), 0);
+
+/** The autosave of one boot of a machine. */
+export class Autosave implements FlushCompanion {
+  hasChanges = false;
+  readonly #journal: MemoryJournal;
+  readonly #entries: EntryTracker;
+  #files: NodeCopies = new Map();
+  /** Once there is memory on the disk, no file may be written without it. */
+  #includesMemory: boolean;
+  #timer: 'off' | 'idle' | 'set' | 'ended' = 'off';
+  #delayMs = SAVE_AFTER_MS;
+  #hasFailed = false;
+  #hasWrite = false;
+  /** What waits for the newest save. */
+  #waiting: (() => void)[] | undefined;
+
+  constructor(
+    { journal, entries }: NonNullable<MachineStart['saving']>,
+    private readonly machine: SavedMachine,
+  ) {
+    this.#journal = journal;
+    this.#includesMemory = entries !== undefined;
+    this.#entries = new EntryTracker(new Map(entries?.filter(([key]) => !key.startsWith('/'))));
+  }
+
+  /** The machine has put back the files that it had in memory. */
+  onResumed(): void {
+    this.#files = this.machine.volatileFiles();
+  }
+
+  /** Saves each change from now on. Resolves when there is a first save to resume from. */
+  async start(): Promise<void> {
+    if (this.#timer !== 'off') return;
+    this.#timer = 'idle';
+    this.#keepUp();
+    if (this.#includesMemory) return;
+    this.#includesMemory = true;
+    await this.#save();
+  }
+
+  /** The machine's processes are ending, and that must not be saved. */
+  stop(): void {
+    this.#timer = 'ended';
+  }
+
+  #keepUp(): void {
+    this.noteChange();
+    this.machine.afterLabTime(SAVE_EVERY_MS, () => this.#keepUp());
+  }
+
+  readonly noteChange = (): void => {
+    this.hasChanges = true;
+    if (this.#timer !== 'idle') return;
+    this.#timer = 'set';
+    this.machine.after(this.#hasFailed ? RETRY_AFTER_MS : this.#delayMs, () => {
+      if (this.#timer === 'ended') return;
+      this.#timer = 'idle';
+      void this.#save();
+    });
+  };
+
+  /** Notes a change that `afterWrites` waits for. A disk that refuses writes doesn't silence its machine. */
+  readonly noteWrite = (): void => {
+    this.#hasWrite = !this.#hasFailed;
+    this.noteChange();
+  };
+
+  /** Runs `send` once the writes so far are durable, which is usually at once. Calls keep their order. */
+  readonly afterWrites = (send: () => void): void => {
+    if (this.#hasWrite) {
+      this.#hasWrite = false;
+      const waiting: (() => void)[] = (this.#waiting = []);
+      void this.#save().then(() => {
+        for (const each of waiting) each();
+        if (this.#waiting === waiting) this.#waiting = undefined;
+      });
+    }
+    if (this.#waiting) this.#waiting.push(send);
+    else send();
+  };
+
+  /** A program's state is only whole between two turns. */
+  untilSettled(): Promise<void> {
+    return this.machine.nextTurn();
+  }
+
+  async write(files: RecordChanges): Promise<void> {
+    if (this.#timer === 'ended') throw new DiskError('fenced', 'the machine has ended');
+    this.hasChanges = false;
+    if (!this.#includesMemory) return this.#put(files);
+    try {
+      const records = { ...files, ...this.#memoryRecords() };
+      this.#delayMs = SAVE_AFTER_MS + sumOf(Object.values(records), (value) => value?.length ?? 0) / CHARACTERS_PER_MS;
+      await this.machine.put(records);
+      this.#hasFailed = false;
+    } catch (error) {
+      this.#hasFailed = true;
+      this.noteChange();
+      if (!(error instanceof DiskError)) this.machine.onFault(error);
+      // The files matter more, and deleting the memory may make room for them.
+      await this.machine.put(this.#journal.clear('not-saved'));
+      await this.#put(files);
+    }
+  }
+
+  async #put(files: RecordChanges): Promise<void> {
+    if (Object.keys(files).length > 0) await this.machine.put(files);
+  }
+
+  #save(): Promise<unknown> {
+    return ignoreFailure(this.machine.flush(), 'the write-back reports files that stay dirty, and the next visit a missing save');
+  }
+
+  #memoryRecords(): RecordChanges {
+    const { machine } = this;
+    const files = machine.volatileFiles();
+    const bytes = machine.layerBytes() + sumOf(files.values(), (node) => (node.kind === 'file' ? node.content.length : 0));
+    if (bytes > MEMORY_BYTES_MAX) return this.#journal.clear('too-large');
+    if (this.#journal.needsAll) {
+      this.#entries.forget();
+      this.#files = new Map();
+    }
+    const values = machine.values();
+    // An API server's cache is large, and an old one would hide acknowledged writes.
+    for (const key of values.keys()) if (isForOutages(key)) values.delete(key);
+    const changes = [...this.#entries.changesTo(values), ...fileChanges(this.#files, files)];
+    this.#files = files;
+    return this.#journal.add(machine.clock(), changes);
+  }
+}

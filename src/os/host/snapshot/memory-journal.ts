@@ -1,0 +1,118 @@
+/**
+ * How a machine of a stored cluster keeps its memory on its own disk: a head, and a journal of the entries that a snapshot would hold.
+ * These records share their set with the files, so one transaction writes both, and they always describe the same instant.
+ */
+import type { management } from '#contracts';
+import type { Disk, Records } from '../storage/disk.ts';
+import { FILES, journalOf, MEMORY } from '../storage/stored-files.ts';
+import type { EntryChange } from './entries.ts';
+
+/** The journal is rewritten when it has grown to twice its first size, and by this much. A record counts for more than its text. */
+const WEIGHT = { slack: 500_000, record: 2_000 } as const;
+
+/** What a machine stores besides its entries. */
+export interface MemoryClock {
+  readonly uptimeMs: number;
+  /** The wall clock at uptime 0. */
+  readonly bootedWallMs?: number;
+  readonly skewMs?: number;
+  readonly isFrozen?: boolean;
+}
+
+/** `length` adds up the journal's records, so that a missing one is noticed. */
+type Head = (MemoryClock & { readonly length: number; readonly rewriteAt: number }) | { readonly problem: management.BootReason };
+
+export type StoredMemory = MemoryClock & management.MachineMemory;
+export type RecordChanges = Record<string, string | undefined>;
+
+const keyOf = (number: number): string => `${MEMORY}-${String(number).padStart(10, '0')}`;
+
+/** Turns changes into records. The caller writes them. */
+export class MemoryJournal {
+  /** All of the memory's records that may be on the disk. */
+  #keys = new Set<string>();
+  #count = 0;
+  #length = 0;
+  #rewriteAt = 0;
+
+  /** Whether the next changes have to be all entries. */
+  get needsAll(): boolean {
+    return this.#weight >= this.#rewriteAt;
+  }
+
+  get #weight(): number {
+    return this.#length + this.#count * WEIGHT.record;
+  }
+
+  /** Returns the memory on the disk, or the reason why there is none. */
+  async load(records: Records): Promise<StoredMemory | management.BootReason> {
+    const found = new Map(await records.entries(MEMORY));
+    this.#keys = new Set(found.keys());
+    if (found.size === 0) return 'missing';
+    try {
+      const head = JSON.parse(found.get(MEMORY) ?? '') as Head;
+      if ('problem' in head) return head.problem;
+      found.delete(MEMORY);
+      const entries = new Map<string, string>();
+      let length = 0;
+      for (const value of found.values()) {
+        length += value.length;
+        for (const [key, text] of JSON.parse(value) as EntryChange[]) {
+          if (text === undefined) entries.delete(key);
+          else entries.set(key, text);
+        }
+      }
+      if (length !== head.length) return 'damaged';
+      [this.#count, this.#length, this.#rewriteAt] = [found.size, length, head.rewriteAt];
+      return { ...head, entries: [...entries] };
+    } catch {
+      // The lab tells the user, and the machine boots from its files.
+      return 'damaged';
+    }
+  }
+
+  add(clock: MemoryClock, changes: readonly EntryChange[]): RecordChanges {
+    const { needsAll } = this;
+    const records = needsAll ? this.clear() : {};
+    for (const value of changes.length > 0 ? journalOf(changes) : []) {
+      records[keyOf(++this.#count)] = value;
+      this.#keys.add(keyOf(this.#count));
+      this.#length += value.length;
+    }
+    if (needsAll) this.#rewriteAt = 2 * this.#weight + WEIGHT.slack;
+    return { ...records, [MEMORY]: JSON.stringify({ ...clock, length: this.#length, rewriteAt: this.#rewriteAt } satisfies Head) };
+  }
+
+  /** Deletes the memory. With a `problem`, the next visit learns why. */
+  clear(problem?: management.BootReason): RecordChanges {
+    this.#count = this.#length = this.#rewriteAt = 0;
+    const deleted = Object.fromEntries([...this.#keys].map((key) => [key, undefined]));
+    return { ...deleted, [MEMORY]: problem && JSON.stringify({ problem } satisfies Head) };
+  }
+}
+
+/** What a machine starts from. */
+export interface MachineStart {
+  readonly resume?: StoredMemory | undefined;
+  /** It's there if the machine saves its memory. `entries` are those on the disk. */
+  readonly saving?: { readonly journal: MemoryJournal; readonly entries: StoredMemory['entries'] | undefined };
+  readonly bootReason?: management.BootReason | undefined;
+}
+
+/** Decides whether a machine resumes. Memory that it won't keep up to date is deleted before any program can change the disk. */
+export async function findStart(
+  disk: Disk,
+  { resume: given, memory }: Pick<management.BootMessage, 'resume' | 'memory'>,
+): Promise<MachineStart> {
+  if (memory === undefined) return { resume: given };
+  const [journal, records] = [new MemoryJournal(), disk.records(FILES)];
+  const found = await journal.load(records);
+  const isWanted = memory === 'resume' || (memory === 'save' && given !== undefined);
+  const stored = isWanted && typeof found !== 'string' ? found : undefined;
+  if (!stored && found !== 'missing') await records.put(journal.clear());
+  return {
+    resume: given ?? stored,
+    ...(memory !== 'discard' && { saving: { journal, entries: stored?.entries } }),
+    bootReason: typeof found === 'string' ? found : undefined,
+  };
+}
