@@ -26,7 +26,8 @@ const MIB = 2 ** 20;
 
 const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${workers}`;
 
-const largeFirstVisit = (tab: PlainTab, site: string): Promise<Figures> => withFirstScreen(tab.page, 6, () => firstVisit(tab, site + withWorkers(3)));
+const largeFirstVisit = (tab: PlainTab, site: string): Promise<Figures> =>
+  withFirstScreen(tab.page, 6, () => firstVisit(tab, site + withWorkers(3)));
 
 async function largeBoot(tab: PlainTab): Promise<Figures> {
   const fresh = await largeFirstVisit(tab, '');

@@ -51,7 +51,12 @@ const sizeOf = ({ topology, controlPlanes, workers, etcdMembers }: ClusterSpec):
  */
 export function planClusters(sources: string, wallMs: number): Plan {
   const hash = createHash('sha256').update(`${sources} ${wallMs}`).digest('hex').slice(0, 8);
-  const clusters = [...shapes()].map(([key, spec], at) => ({ key, spec, name: `prepared-cluster-${at}-${hash}.bin`, picture: `prepared-picture-${at}-${hash}.bin` }));
+  const clusters = [...shapes()].map(([key, spec], at) => ({
+    key,
+    spec,
+    name: `prepared-cluster-${at}-${hash}.bin`,
+    picture: `prepared-picture-${at}-${hash}.bin`,
+  }));
   const alone = [...commonShapes(CURRENT), commonShapes(UNVERSIONED)[0]!].map(shapeKey);
   const bases = clusters.filter(({ key }) => alone.includes(key));
   for (const cluster of clusters.toSorted((one, other) => sizeOf(one.spec) - sizeOf(other.spec)))

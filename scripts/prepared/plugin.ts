@@ -22,7 +22,8 @@ async function addressesModule({ plan, file }: Preparation, isInlined: boolean):
       : `const ${variable(name)} = new URL(/* @vite-ignore */ '../assets/${name}', import.meta.url).href;`,
   );
   const entries = plan.files.map(
-    ({ key, name, picture, base }) => `${JSON.stringify(key)}: { files: [${(base ? [base, name] : [name]).map(variable).join()}], picture: ${variable(picture)} }`,
+    ({ key, name, picture, base }) =>
+      `${JSON.stringify(key)}: { files: [${(base ? [base, name] : [name]).map(variable).join()}], picture: ${variable(picture)} }`,
   );
   return `${(await Promise.all(declarations)).join('\n')}\nexport const addresses = { ${entries.join(', ')} };`;
 }

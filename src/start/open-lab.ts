@@ -1,6 +1,15 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
 import type { Classroom, ClusterSpec, Lab, LabFact, LabOptions } from '#lab';
-import { labParts, makeLab, openStore, pageWorkers, realWallMs, preparedAddresses as prepared, preparedPicture, type ClusterStore } from '#lab/browser';
+import {
+  labParts,
+  makeLab,
+  openStore,
+  pageWorkers,
+  realWallMs,
+  preparedAddresses as prepared,
+  preparedPicture,
+  type ClusterStore,
+} from '#lab/browser';
 import { newClusterSpec, platformProgress, type PageParameters, type MountedPage } from '#ui';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { lessonsOf } from './lessons.ts';

@@ -193,9 +193,9 @@ export function mountPage(
       lab.undo.loaded?.forgetOwn();
     },
     fail(error) {
- lab.boot.fail(error);
- lab.picture.compare();
-},
+      lab.boot.fail(error);
+      lab.picture.compare();
+    },
     notify: (message) => lab.notify(typeof message === 'string' ? message : () => message(labTexts())),
     storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {

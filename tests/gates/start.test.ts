@@ -46,7 +46,11 @@ async function start(concurrency: number) {
   const run = (request: Request) =>
     new Promise<ClusterFiles>((resolve, reject) => {
       const [{ workers }, , base] = request;
-      running.set(workers, (error) => (error ? reject(error) : resolve({ cluster: Buffer.from(`cluster ${workers} on ${base ?? 'nothing'}`), picture: Buffer.from(`picture ${workers}`) })));
+      running.set(workers, (error) =>
+        error
+          ? reject(error)
+          : resolve({ cluster: Buffer.from(`cluster ${workers} on ${base ?? 'nothing'}`), picture: Buffer.from(`picture ${workers}`) }),
+      );
     });
   const folder = join(checkout, 'dist');
   const threads = { run, close: () => Promise.resolve() };

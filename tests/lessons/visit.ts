@@ -40,7 +40,11 @@ export async function visit(
     course = new Course({
       classroom,
       language: 'en',
-      ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link, ...(device.after && { after: device.after }) }),
+      ...(device.storage ??= new FakeDevice()).tab({
+        keepsAttempts: device.keepsAttempts ?? false,
+        link: device.link,
+        ...(device.after && { after: device.after }),
+      }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),

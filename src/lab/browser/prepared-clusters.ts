@@ -1,5 +1,13 @@
 /** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
-import { completeSpec, decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type ClusterSpec, type PreparedClusters } from '#lab';
+import {
+  completeSpec,
+  decodeSnapshot,
+  restoreRepeats,
+  shapeKey,
+  type ClusterSnapshot,
+  type ClusterSpec,
+  type PreparedClusters,
+} from '#lab';
 import { fetchFile } from './fetch-file.ts';
 
 /** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */

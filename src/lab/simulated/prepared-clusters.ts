@@ -8,7 +8,11 @@ const SETTLE_MS = 5_000;
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
 /** Boots a cluster whose clock starts at `wallMs`, and returns its snapshot. `inspect` gets the lab right after the snapshot. */
-export async function prepareCluster({ keepsRemoved: _, ...spec }: ClusterSpec, wallMs: number, inspect?: (lab: Lab) => Promise<unknown>): Promise<ClusterSnapshot> {
+export async function prepareCluster(
+  { keepsRemoved: _, ...spec }: ClusterSpec,
+  wallMs: number,
+  inspect?: (lab: Lab) => Promise<unknown>,
+): Promise<ClusterSnapshot> {
   const { lab, settle, simulation } = await simulatedLab('prepared', spec, undefined, { wallMs });
   try {
     await settle(lab.ready);

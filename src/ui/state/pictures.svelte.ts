@@ -36,7 +36,11 @@ function pictureAt({ undo, drawn }: LabView, snapshot: SnapshotInfo): MapPicture
 /** Describes the machines and nodes without the figures and times that also change in an idle cluster. */
 const outlineOf = ({ machines, nodes }: LabView): string =>
   JSON.stringify([
-    [...machines.values()].map(({ name, state, components }) => [name, state, components.map((each) => [each.state, each.leader, each.raft?.role])]),
+    [...machines.values()].map(({ name, state, components }) => [
+      name,
+      state,
+      components.map((each) => [each.state, each.leader, each.raft?.role]),
+    ]),
     healthyBackends(machines.values()),
     nodes.all.map(nodeStatusLabels),
   ]);

@@ -155,7 +155,10 @@ export class AttemptStore {
       this.listener.onOvertaken(key);
       return this.recover(head, homeFilesIn(snapshot.machines.workstation));
     }
-    await this.device.values.write({ [`head/${key}`]: head, [`body/${key}`]: { head, state, picture, snapshot: encodeSnapshot(snapshot) } });
+    await this.device.values.write({
+      [`head/${key}`]: head,
+      [`body/${key}`]: { head, state, picture, snapshot: encodeSnapshot(snapshot) },
+    });
     this.#basedOn.set(key, head.atMs);
   }
 

@@ -67,7 +67,12 @@ export class Attempts {
     const previous = this.#ending.get(subject.key);
     previous?.attempt.writePostponed();
     const device = { ...this.host.device, keepsAttempts: this.host.device.keepsAttempts && !this.#readProblem };
-    this.current = new OpenAttempt(subject, { ...this.host, device, store: this.store }, this.progress.resets, previous?.ended ?? Promise.resolve());
+    this.current = new OpenAttempt(
+      subject,
+      { ...this.host, device, store: this.store },
+      this.progress.resets,
+      previous?.ended ?? Promise.resolve(),
+    );
     this.current.problem = this.#readProblem;
     return this.current;
   }

@@ -53,7 +53,15 @@ const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: 
 /** Returns undefined until the cluster's machines are known. */
 export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }: DrawnCluster): MapPicture | undefined =>
   spec && machines.size > 0
-    ? { topology: spec.topology, wallMs: nowMs, machines: [...machines.values()], faults, pods: pods.all, nodes: nodes.all, leases: leases.all }
+    ? {
+        topology: spec.topology,
+        wallMs: nowMs,
+        machines: [...machines.values()],
+        faults,
+        pods: pods.all,
+        nodes: nodes.all,
+        leases: leases.all,
+      }
     : undefined;
 
 /** A cluster answers before its last component is back, and the map would show that as a short outage. */

@@ -3,9 +3,16 @@ import { decodePicture, encodePicture } from '../../../../src/ui/model/map-pictu
 import { podStatusLabel, tileName } from '../../../../src/ui/model/objects.ts';
 
 const pod = {
-  metadata: { name: 'db-0', annotations: { a: 'hunter2' }, labels: { a: 'hunter2' }, ownerReferences: [{ kind: 'StatefulSet', name: 'db' }] },
+  metadata: {
+    name: 'db-0',
+    annotations: { a: 'hunter2' },
+    labels: { a: 'hunter2' },
+    ownerReferences: [{ kind: 'StatefulSet', name: 'db' }],
+  },
   spec: { containers: [{ name: 'db', args: ['hunter2'], env: [{ name: 'PASSWORD', value: 'hunter2' }] }] },
-  status: { containerStatuses: [{ name: 'db', ready: false, restartCount: 1, state: { terminated: { exitCode: 3, message: 'hunter2' } } }] },
+  status: {
+    containerStatuses: [{ name: 'db', ready: false, restartCount: 1, state: { terminated: { exitCode: 3, message: 'hunter2' } } }],
+  },
 };
 const text = encodePicture({ wallMs: 1, topology: 'stacked', machines: [], faults: [], pods: [pod], nodes: [], leases: [] });
 

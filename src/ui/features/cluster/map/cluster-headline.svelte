@@ -7,13 +7,15 @@
 
   const { lab } = getViews();
   const now = $derived(
-    lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline({
-      phase: lab.phase,
-      machines: lab.machines,
-      faults: lab.faults,
-      nodes: [...lab.nodes.items.values()],
-      pods: lab.pods.all,
-    }),
+    lab.isResuming
+      ? clusterSceneTexts().headline.resuming
+      : clusterHeadline({
+          phase: lab.phase,
+          machines: lab.machines,
+          faults: lab.faults,
+          nodes: [...lab.nodes.items.values()],
+          pods: lab.pods.all,
+        }),
   );
 </script>
 

@@ -27,7 +27,9 @@
 
   const { lab, router, trace } = getViews();
   const { component: shown, style, acts } = $derived(componentDisplay(machine, 'etcd'));
-  const progress = $derived(style.tone === 'serving' || style.tone === 'frozen' ? memberProgress(machine.name, lab.drawn.machines) : undefined);
+  const progress = $derived(
+    style.tone === 'serving' || style.tone === 'frozen' ? memberProgress(machine.name, lab.drawn.machines) : undefined,
+  );
   const role = $derived(style.tone === 'serving' ? progress?.role : undefined);
   const mark = $derived(role ? (RAFT_MARKS[role] ?? '') : style.mark);
   const label = $derived(role ? roleLabel(role) : style.label);
