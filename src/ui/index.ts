@@ -106,8 +106,7 @@ export function mountPage(
   const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
   const trace = new RequestTrace(lab.batched);
-  const messages = new Messages(lab.batched, lab.everySecond);
-  messages.isCrowded = () => lab.pace.isCrowded;
+  const messages = createMessages(lab, requested);
   const terminals = new Terminals();
   const parameters = {
     ...requested,
@@ -119,8 +118,6 @@ export function mountPage(
   const { panels } = parameters;
   const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
-  messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
-  messages.isCalm = () => lab.clock.status.rate === 1 && lab.faults.length === 0;
   const ends = [nameMissingFiles(), addressBar.follow(parameters.embed)];
   submitByHandInFrame();
   target.replaceChildren();
@@ -209,6 +206,14 @@ export function mountPage(
       void unmount(component);
     },
   };
+}
+
+function createMessages(lab: LabView, { panels }: PageParameters): Messages {
+  const messages = new Messages(lab.batched, lab.everySecond);
+  messages.isCrowded = () => lab.pace.isCrowded;
+  messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
+  messages.isCalm = () => lab.clock.status.rate === 1 && lab.faults.length === 0;
+  return messages;
 }
 
 /** A frame has no address that the learner could open. */

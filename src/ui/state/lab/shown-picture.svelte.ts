@@ -34,7 +34,6 @@ interface LiveCluster extends DrawnCluster {
   readonly isRestoring: boolean;
 }
 
-// eslint-disable-next-line svelte/prefer-svelte-reactivity -- a picture never changes
 const mapOf = <T>(all: readonly T[], key: (item: T) => string): ReadonlyMap<string, T> => new Map(all.map((item) => [key(item), item]));
 
 const listOf = <T extends KubeObject>(all: readonly T[]): DrawnList<T> => ({ all, items: mapOf(all, keyOf), state: 'watching' });

@@ -65,7 +65,14 @@
 {#if !isSmall}
   <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 {/if}
-<section class="map flex-column small-text" aria-label={mapTexts().title} aria-busy={lab.isResuming} data-pane bind:clientHeight={heightPx}>
+<section
+  class="map flex-column small-text"
+  class:of-stored-attempt={learning.attempt?.subject.isResumed}
+  aria-label={mapTexts().title}
+  aria-busy={lab.isResuming}
+  data-pane
+  bind:clientHeight={heightPx}
+>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
     {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
