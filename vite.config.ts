@@ -15,6 +15,7 @@ import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
 import { STARTUP_FLAGS } from './scripts/engine-flags.mjs';
+import { lazyImports } from './scripts/lazy-imports.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
 import { stillHeads } from './scripts/still-heads.ts';
@@ -57,6 +58,7 @@ export default defineConfig({
     preparedClusters(),
     stillHeads(),
     elementScript(),
+    lazyImports(),
     scriptsInAscii(),
     bridgePlugin(),
     worksOffline(),

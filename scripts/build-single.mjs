@@ -18,7 +18,7 @@ function require(path) {
   return loaded[name];
 }\n`;
 
-/** What src/lab/browser/packed-workers.ts reads: each chunk once, and for each entry the pieces that make it one plain script. */
+/** What src/lab/browser/page-workers.ts reads: each chunk once, and for each entry the pieces that make it one plain script. */
 function packWorkers(chunks) {
   const pieces = [REQUIRE];
   const add = (piece) => pieces.push(piece) - 1;

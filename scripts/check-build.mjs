@@ -39,12 +39,11 @@ export function readScript(code) {
   const { module, errors } = parseSync('built.js', code, { sourceType: 'module' });
   if (errors.length > 0) throw new Error(`A built script can't be parsed: ${errors[0].message}`);
   const declarations = [...module.staticImports, ...module.staticExports.flatMap(({ entries }) => entries)];
-  const expressions = module.dynamicImports.map(({ moduleRequest: { start, end } }) => code.slice(start, end));
   return {
     imports: declarations.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []),
-    lateImports: expressions.flatMap((expression) => /^["'`]([^"'`{]*)["'`]$/.exec(expression)?.[1] ?? []),
+    lateImports: [...code.matchAll(/\bimport(?:Lazy)?\(["'`]([^"'`{]*)["'`]\)/g)].map(([, path]) => path),
     usesImportMeta: module.importMetas.length > 0,
-    usesDynamicImport: expressions.length > 0,
+    usesDynamicImport: module.dynamicImports.length > 0,
   };
 }
 

@@ -1,9 +1,10 @@
 /**
  * The files that workers are started from. Built modules ask a global `importLazy` for late code, and an entry says what that is: a lean
- * one fetches, a whole one has imported everything before. So bundlers and sandboxed frames, which take the whole ones, meet no `import()`.
+ * one fetches, a whole one has imported everything before. So bundlers, which take the whole ones, meet no `import()`.
  */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
+import { IMPORT_FILE, manifestOf, withLazyImports } from './lazy-imports.mjs';
 import { plainScript } from './plain-script.mjs';
 
 /** A chunk and all that it imports; `withLate`: by `import()` too. */
@@ -30,12 +31,8 @@ function wholeEntry(entry, chunks) {
 }
 
 function leanEntry(entry, chunks, loader) {
-  const early = graphOf(entry, chunks);
-  const isLate = (chunk) => !early.includes(chunk);
-  const late = graphOf(entry, chunks, true).filter(isLate);
-  const importsOf = (chunk) => graphOf(chunk, chunks).slice(1).filter(isLate);
-  const lazy = late.map((chunk) => [nameOf(chunk), ...importsOf(chunk).map((each) => late.indexOf(each))]);
-  const code = `const FILES=${JSON.stringify({ early: early.map(nameOf), lazy })},importFile=address=>import(address);${loader}`;
+  const files = { manifest: manifestOf(graphOf(entry, chunks, true)), early: graphOf(entry, chunks).length };
+  const code = `const FILES=${JSON.stringify(files)};${IMPORT_FILE}${loader}`;
   return fileOf('workers/lean', entry.name, code);
 }
 
@@ -47,7 +44,7 @@ export async function withEntries(chunks) {
   return {
     shared: chunks
       .filter((chunk) => !isAlone(chunk))
-      .map(({ name, fileName, code }) => ({ name, fileName, code: code.replace(/\bimport(?=\(["`]\.\/)/g, 'importLazy') })),
+      .map(({ name, fileName, code }) => ({ name, fileName, code: withLazyImports(code) })),
     whole: entries.map((entry) => (isAlone(entry) ? fileOf('workers', entry.name, entry.code) : wholeEntry(entry, chunks))),
     lean: entries.filter((entry) => !isAlone(entry)).map((entry) => leanEntry(entry, chunks, loader)),
   };

@@ -105,7 +105,7 @@ export function workersInOneBuild() {
           /(new Worker\()?new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g,
           (written, starting = '', entry) => {
             if (isSingle) return `${starting}new URL('about:blank')`;
-            const chunk = [...(starting ? files.lean : []), ...files.whole].find(({ name }) => name === entry);
+            const chunk = [...files.lean, ...files.whole].find(({ name }) => name === entry);
             if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
             return `${starting}new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;
           },

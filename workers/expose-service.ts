@@ -15,4 +15,6 @@ export function exposeService(create: () => { close(): void }): void {
     });
     Comlink.expose(service, port);
   });
+  // The page waits for this (src/lab/browser/site-workers.ts). A service is a single file.
+  postMessage({ earlyFiles: [], lazyFiles: [] });
 }

@@ -7,6 +7,7 @@ import type { Classroom, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { claim, valuesIn } from './browser-storage.ts';
 
+export { installLoader } from '#lab/browser';
 export { endUnusedWorkers, prefetchLab } from './open-lab.ts';
 
 /** A page from the back/forward cache has lost its claim on the cluster, and its connections to the workers. */

@@ -41,7 +41,7 @@ export function lessonsOf(
       return loaded.resume(lesson!, step, page.isReturning && parent === window && !readonly);
     },
     // A task that is on screen reports its own failure.
-    onRefused: (error) => void ((task && course?.practice.present) || page.notify(errorMessage(error))),
+    onRefused: (error, retry) => void ((task && course?.practice.present) || page.notify(errorMessage(error), retry)),
   };
   return {
     async load(classroom) {

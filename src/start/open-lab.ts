@@ -106,9 +106,13 @@ export async function openLab(
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab, idle);
-  void ignoreFailure(lab.ready, 'the page reports a failed boot')
-    .then(() => untilIdle(page))
-    .then(onIdle);
+  const awaitIdle = (): void =>
+    void ignoreFailure(lab.ready, 'the page reports a failed boot')
+      .then(() => untilIdle(page))
+      .then(onIdle);
+  awaitIdle();
+  // A lesson can pause the first cluster before that is ready.
+  void idle.then(lab.on('cluster', awaitIdle));
   // The lessons are fetched before the learner asks for one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
     void ignoreFailure(

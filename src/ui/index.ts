@@ -11,7 +11,8 @@ import { memberMachines } from './model/etcd-reach.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
 import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
-import { nameMissingFiles } from './components/missing-files.ts';
+import { keepOffline } from './app/shell/offline.ts';
+import { reloadIfPossible } from './components/reload.ts';
 import { addressTexts } from './i18n/en/address.ts';
 import { labTexts } from './i18n/en/lab.ts';
 import { reasonOf } from './i18n/reason-of.ts';
@@ -78,7 +79,7 @@ export interface MountedPage {
   /** Says that no lab could be made, and why. */
   fail(error: unknown): void;
   /** Says something at the top until the reader puts it away: a text as it came, or what it takes from the words of the moment. */
-  notify(message: string | ((texts: ReturnType<typeof labTexts>) => string)): void;
+  notify(message: string | ((texts: ReturnType<typeof labTexts>) => string), retry?: () => unknown): void;
   /** Says, for cluster and lessons at once, that the browser has refused to store. */
   storesNothing(error: unknown): void;
   /** Says that another tab has the cluster, and offers to take it over; undefined when that has ended. */
@@ -116,7 +117,7 @@ export function mountPage(
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   messages.isWanted = () => panels.includes('map') && lab.phase !== 'booting';
   messages.isCalm = () => lab.clock.status.rate === 1 && lab.faults.length === 0;
-  const ends = [nameMissingFiles(), addressBar.follow(parameters.embed)];
+  const ends = [addressBar.follow(parameters.embed)];
   submitByHandInFrame();
   target.replaceChildren();
   const views = {
@@ -163,13 +164,9 @@ export function mountPage(
       );
       lab.attach(attached);
       // Back can lead to a lesson before the course has loaded.
-      if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && location.reload()));
+      if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));
       // Only the site has a manifest, and a service worker beside it.
-      if (document.querySelector('link[rel=manifest]'))
-        idle
-          ?.then(() => import('./app/shell/offline.ts'))
-          .then(({ keepOffline }) => ends.push(keepOffline(views)))
-          .catch((error: unknown) => storage.reportOfflineCopy({ problem: reasonOf(error) }));
+      if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh));
     },
@@ -184,7 +181,7 @@ export function mountPage(
       lab.undo.loaded?.forgetOwn();
     },
     fail: (error) => lab.boot.fail(error),
-    notify: (message) => lab.notify(typeof message === 'string' ? message : () => message(labTexts())),
+    notify: (message, retry) => lab.notify(typeof message === 'string' ? message : () => message(labTexts()), 'plain', retry),
     storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {
       // The reader may have worked on the cluster in the other tab.
@@ -243,7 +240,7 @@ function observeVisibility(target: HTMLElement, { pace }: LabView): () => void {
 
 /** Answers the page around this one; gives what ends that. */
 function joinParent(views: Views): () => void {
-  const serving = import('./app/embed/serve-parent.svelte.ts').then(({ serveParent }) => serveParent(views));
+  const serving = views.lab.notices.untilLoaded(() => import('./app/embed/serve-parent.svelte.ts')).then(({ serveParent }) => serveParent(views));
   serving.catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
   return () => void serving.then((end) => end());
 }

@@ -17,7 +17,8 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   releases: [],
   lifecycle: ['contracts'],
   host: ['contracts'],
-  'host/browser': [],
+  loader: [],
+  'host/browser': ['loader'],
   'host/simulated': [],
   api: ['apimachinery'],
   contracts: [],
@@ -60,14 +61,14 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/watch': ['apimachinery'],
   lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   'lab/bridge': ['lab', 'host'],
-  'lab/embedding': ['lab', 'lab/bridge'],
-  ui: ['lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
+  'lab/embedding': ['lab', 'lab/bridge', 'loader'],
+  ui: ['loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
-  'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser'],
+  'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],
   main: ['start', 'ui'],
   start: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
-  workers: ['cluster', 'host', 'host/browser', 'contracts'],
+  workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader'],
 };
 
 /** Each layer of `src/ui` may import only those before it. */

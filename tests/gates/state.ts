@@ -23,8 +23,8 @@ const changing = new Set([
   'delete',
   'clear',
 ]);
-/** A document speaks one language, whatever labs it holds. */
-const ofTheDocument = ['src/ui/i18n/active-language.svelte.ts'];
+/** A document speaks one language and has one network link, whatever labs it holds. */
+const ofTheDocument = ['src/ui/i18n/active-language.svelte.ts', 'src/loader/download.ts'];
 const startsThings = ['src/main.ts', 'src/start/', 'workers/'];
 
 function typeText(declaration: ts.VariableDeclaration, file: SourceFile): string {

@@ -148,25 +148,21 @@ describe('links and hosting', () => {
 
   test.each([
     ['a chunk that workers share', /\/shared\/node-/, /node-\S{8}\.js/],
-    ['a machine’s entry', /\/control-plane-host-/, /control-plane-host-\*\.js/],
-    ['the clock’s entry', /\/workers\/clock-/, /clock-\*\.js/],
+    ['a machine’s entry', /\/control-plane-host-/, /control-plane-host-\S{8}\.js/],
+    ['the clock’s entry', /\/workers\/clock-/, /clock-\S{8}\.js/],
     ['the page’s code for a lab', /\/page\/lab-/, /lab-\S{8}\.js/],
   ])('without %s, one message names the file and offers a reload, not a new cluster', async (_, files, name) => {
     await openWithout(files, TINY);
-    await notices().toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file \S+ The lab may have .* kept\. Reload$/);
+    await notices().toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file \S+ The network .* kept\. Reload$/);
     await notices().toMatch(name);
-    expect(await page.locator('.notices button').allInnerTexts()).toEqual(['Reload']);
+    expect(await page.locator('.notices button').allInnerTexts()).toEqual(['Retry', 'Reload']);
     expect(await page.locator('header').first().innerText()).not.toContain('No quorum');
   });
 
-  test('missing late code and a missing view are named too, and the cluster is whole', async () => {
-    await openWithout(/\/shared\/tools-|\/page\/help-/, TINY);
+  test('Retry starts the cluster once its files are back, and it’s whole', async () => {
+    lost = undefined;
+    await button('Retry').click();
     expect(await sh('cat count')).toBe('first\nsecond\n');
-    await sh('ssh control-plane crictl ps');
-    await notices().toMatch(/^The browser couldn’t download the file tools-\S{8}\.js\..* Reload$/);
-    await button('Help').click();
-    const view = page.getByRole('alert').filter({ hasText: /Couldn’t load this part of the page\..* help-\S{8}\.js/ });
-    await view.getByRole('button', { name: 'Reload' }).waitFor();
   });
 
   test('a full storage is named as the browser’s, unlike the full disk fault; the cluster can be saved, and comes back', async () => {

@@ -29,10 +29,11 @@ test('a new panel gets its tab and its address, is fetched when first opened, an
   await page.goto(served.url);
   const tab = page.getByRole('tab', { name: 'Zones' });
   await tab.waitFor();
-  await page.route('**/zones-*.js', (route) => route.abort(), { times: 1 });
+  await page.route('**/zones-*.js', (route) => route.abort());
   await tab.click();
   await page.getByRole('alert').getByText('Couldn’t load this part').waitFor();
   expect(new URL(page.url()).hash).toBe('#map/zones');
+  await page.unroute('**/zones-*.js');
   await page.reload();
   expect(await page.locator('aside h2').textContent()).toBe('3 zones');
 });

@@ -1,26 +1,16 @@
 /** The zip of the site under Python's file server, in a sub-path: one visit, no server, a new version. The tests follow each other. */
-import { mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { writeServiceWorker } from '../../scripts/offline.mjs';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { PATIENCE_MS } from './lab-page.ts';
+import { publishNewVersion } from './new-version.ts';
 import { hasPython, pack, servedByPython, unpack } from './packed.ts';
 import { playStoreLesson, STORE_LESSON } from './store-lesson.ts';
 
 const HELP = '?controlPlanes=1&workers=0#help';
-
-/** As a new build does it: the page's scripts get other names, and the old ones are gone. */
-async function publishNewVersion(site: string): Promise<void> {
-  const scripts = readdirSync(join(site, 'page')).filter((name) => name.endsWith('.js'));
-  const renamed = (name: string): string => (scripts.includes(name) ? `new-${name}` : name);
-  for (const path of ['index.html', ...scripts.map((name) => `page/${name}`)].map((name) => join(site, name)))
-    writeFileSync(path, readFileSync(path, 'utf8').replace(/(?<=\/)[\w.~-]+\.js\b/g, renamed));
-  for (const name of scripts) renameSync(join(site, 'page', name), join(site, 'page', renamed(name)));
-  await writeServiceWorker(site);
-}
 
 describe.skipIf(!hasPython)('the site from its zip', () => {
   let folder: string;

@@ -1,90 +1,41 @@
 /**
- * How a machine's worker begins on a site: it imports what a boot needs, and the rest when that is asked for. Chromium keeps compiled
- * code for what a worker takes by `import()`, and for nothing else that it loads.
+ * A machine's worker starts here on a site. It imports what a boot needs, and the rest on first use. Chromium caches a worker's
+ * compiled code only for `import()`. The page's side is src/lab/browser/site-workers.ts.
  */
+import { missingFile, moduleLoader, type Manifest } from '#loader';
+import { errorMessage } from '#stdlib';
 
-/** Written in by scripts/worker-entries.mjs: files of workers/shared. Each lazy one comes with the indexes of those that it imports. */
-declare const FILES: { readonly early: readonly string[]; readonly lazy: readonly (readonly [name: string, ...imports: number[]])[] };
-/** `import()`, out of the bundler's sight. */
-declare const importFile: (address: string) => Promise<unknown>;
+/** scripts/worker-entries.mjs writes these in. A boot needs the first `early` files. `importFile` hides `import()` from the bundler. */
+declare const FILES: { readonly manifest: Manifest; readonly early: number };
+declare const importFile: (url: string) => Promise<unknown>;
 
-/** How built modules name each other. */
-const IMPORTED = /(?<=\b(?:from|import) ?")\.\/[\w.-]+\.js(?=")/g;
+/** The page sets this if the worker starts from a blob. */
+const { entryUrl } = self as { entryUrl?: string };
+const base = new URL('../shared/', entryUrl ?? location.href).href;
+const { manifest, early } = FILES;
+const urls = manifest.map(([path]) => new URL(path, base).href);
 
-const addressOf = (name: string): string => new URL(`../shared/${name}`, location.href).href;
-
-/** The page recognizes this message (src/ui/components/missing-files.ts). */
-const missing = (address: string): Error => new Error(`the file ${address} could not be loaded`);
-
-/** Some hosts answer for a missing file with their start page. */
-async function throwIfMissing(address: string): Promise<void> {
-  const [answer] = await Promise.allSettled([fetch(address)]);
-  if (answer.status === 'rejected' || !answer.value.ok || answer.value.headers.get('content-type')?.includes('html'))
-    throw missing(address);
-}
-
-/** A failed import names the importing module or none at all, so this looks for the file that is missing. */
-async function importEarly(): Promise<void> {
-  const addresses = FILES.early.map(addressOf);
-  try {
-    await Promise.all(addresses.map(importFile));
-  } catch (error) {
-    await Promise.all(addresses.map(throwIfMissing));
-    throw error;
-  }
-}
-
-/** Returns the page's copy of a file (src/lab/browser/spare-copies.ts). */
-async function textOf(address: string): Promise<string> {
+/** The page downloads a file once for all machines. */
+async function downloadText(url: string): Promise<string> {
   const { port1, port2 } = new MessageChannel();
-  postMessage({ copy: address }, [port2]);
+  postMessage({ copy: url }, [port2]);
   const { data } = await new Promise<MessageEvent<Blob | undefined>>((resolve) => (port1.onmessage = resolve));
   port1.close();
-  if (data) return data.text();
-  // Only the program that needs the file gets the error, and the reader may never see its output.
-  postMessage({ failure: missing(address).message });
-  throw missing(address);
+  if (!data) throw missingFile(url);
+  return data.text();
 }
 
-/** Returns the function that imports lazy code. */
-function lazyImport(): (name: string) => Promise<unknown> {
-  const blobs = new Map<string, string>();
+const load = moduleLoader({ manifest, base, importFile, downloadText, isSandboxed: entryUrl !== undefined });
 
-  /** Where a module is to be imported from: its site, or a blob of its copy where the network or the file is gone by now. */
-  function reachable(name: string): Promise<string> | string {
-    const address = addressOf(name);
-    const fromCopy = async (): Promise<string> => {
-      const text = await textOf(address);
-      const imported = await Promise.all((text.match(IMPORTED) ?? []).map(reachable));
-      const linked = new Blob([text.replace(IMPORTED, () => imported.shift()!)], { type: 'text/javascript' });
-      if (!blobs.has(address)) blobs.set(address, URL.createObjectURL(linked));
-      return blobs.get(address)!;
-    };
-    return blobs.get(address) ?? importFile(address).then(() => address, fromCopy);
-  }
-
-  return async (name) => {
-    // The browser would find the file's imports one level at a time.
-    const [, ...imports] = FILES.lazy.find(([each]) => `./${each}` === name) ?? [name];
-    const [address] = await Promise.all([reachable(name), ...imports.map((at) => reachable(FILES.lazy[at]![0]))]);
-    return importFile(address);
-  };
+/** The learner may never see the output of the program that gets the error. */
+function report(error: unknown): never {
+  postMessage({ failure: errorMessage(error) });
+  throw error;
 }
 
-async function begin(): Promise<void> {
-  Object.assign(self, { importLazy: lazyImport() });
-  // What the page sends meanwhile waits, and is heard by nobody else.
-  const waiting: MessageEvent[] = [];
-  self.onmessage = (event) => {
-    event.stopImmediatePropagation();
-    waiting.push(new MessageEvent('message', { data: event.data, ports: [...event.ports] }));
-  };
-  await importEarly();
-  self.onmessage = null;
-  for (const event of waiting.splice(0)) dispatchEvent(event);
-  postMessage({ lazyFiles: FILES.lazy.map(([name]) => addressOf(name)) });
-}
-
-begin().catch(reportError);
-
-export {};
+Object.assign(self, { importLazy: (path: string) => load(path).catch(report) });
+const earlyFiles = urls.slice(0, early);
+postMessage({ earlyFiles });
+// The machine's main module must run only once, so after a failure the page starts another worker.
+const loading = entryUrl ? load(manifest[early - 1]![0]) : Promise.all(earlyFiles.map(importFile));
+loading.then(() => postMessage({ lazyFiles: urls.slice(early) }), reportError);

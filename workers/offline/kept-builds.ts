@@ -1,4 +1,6 @@
 /** The builds that the browser keeps, a cache for each. Caches belong to a whole site, so their names hold the lab's folder. */
+import { download } from '#loader';
+
 declare const self: ServiceWorkerGlobalScope;
 /** Written in by scripts/offline.mjs: a hash of all files, their names, and the script that index.html begins with. */
 declare const BUILD: { readonly version: string; readonly files: readonly string[]; readonly entry: string };
@@ -11,6 +13,18 @@ const PAGE = 'index.html';
 /** Leaves connections to the lab that is in use. */
 const FETCHES_AT_ONCE = 4;
 
+/** Returns the path below the lab's folder, without the query. It's empty for any other URL. */
+export function pathOf(url: string): string {
+  if (!url.startsWith(scope)) return '';
+  return url
+    .slice(scope.length)
+    .replace(/[?#].*/, '')
+    .replace(/(^|\/)$/, '$1index.html');
+}
+
+export const openLabs = async (): Promise<Client[]> =>
+  (await self.clients.matchAll({ includeUncontrolled: true })).filter(({ url }) => pathOf(url) === PAGE);
+
 /** Whether a path below the lab's folder is a file of this build. */
 export const isOfBuild = (path: string): boolean => files.includes(path);
 
@@ -21,13 +35,8 @@ export const isHashed = (path: string): boolean => /^(page|workers|assets)\/.*-[
 export const keptFile = (path: string): Promise<Response | undefined> =>
   caches.match(scope + path, { ignoreVary: true, ...(isHashed(path) ? {} : { cacheName }) });
 
-async function download(path: string): Promise<Response> {
-  const isFile = ({ ok, headers }: Response): boolean =>
-    ok && (path.endsWith('.html') || !headers.get('content-type')?.includes('text/html'));
-  const known = isHashed(path) ? await fetch(scope + path, { cache: 'force-cache' }) : undefined;
-  const response = known && isFile(known) ? known : await fetch(scope + path, { cache: 'no-cache' });
-  // Some servers answer for a missing file with a page.
-  if (!isFile(response)) throw new Error(`${path}: HTTP ${response.status}, ${response.headers.get('content-type')}`);
+async function downloadFile(path: string): Promise<Response> {
+  const response = await download(scope + path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' });
   // An answer that came by a redirect may not be given to a navigation.
   return response.redirected ? new Response(response.body, response) : response;
 }
@@ -35,13 +44,18 @@ async function download(path: string): Promise<Response> {
 /** Fetches what is missing of this build. The page comes last, so it is there only with all it needs. Rejects for a half-uploaded site. */
 export async function keepBuild(): Promise<void> {
   if (await keptFile(PAGE)) return;
-  const page = await download(PAGE);
+  const page = await downloadFile(PAGE);
   if (!(await page.clone().text()).includes(entry)) throw new Error(`${PAGE} is of another build`);
   const cache = await caches.open(cacheName);
   const waiting = files.filter((path) => path !== PAGE);
+  const labs = await openLabs();
+  let saved = 0;
   const work = async (): Promise<void> => {
-    for (let path = waiting.pop(); path !== undefined; path = waiting.pop())
-      await cache.put(scope + path, (await keptFile(path)) ?? (await download(path)));
+    for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+      await cache.put(scope + path, (await keptFile(path)) ?? (await downloadFile(path)));
+      const percent = Math.floor((100 * ++saved) / files.length);
+      for (const lab of labs) lab.postMessage({ tabernetesSaved: percent });
+    }
   };
   await Promise.all(Array.from({ length: FETCHES_AT_ONCE }, work));
   await cache.put(scope + PAGE, page);

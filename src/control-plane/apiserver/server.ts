@@ -64,15 +64,9 @@ function quoteWarning(text: string): string {
   return `299 - "${text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', ' ')}"`;
 }
 
-/** The descriptions of types; none where they cannot be had, which the log says. */
-async function descriptionsOf({ descriptions, log }: ApiServerOptions): Promise<Descriptions> {
-  if (!descriptions) return {};
-  try {
-    return JSON.parse(await descriptions()) as Descriptions;
-  } catch (error) {
-    log('warning', `OpenAPI is served without descriptions: ${errorMessage(error)}`);
-    return {};
-  }
+/** A failure fails the request, because clients would cache a document without descriptions. */
+async function descriptionsOf({ descriptions }: ApiServerOptions): Promise<Descriptions> {
+  return descriptions ? (JSON.parse(await descriptions()) as Descriptions) : {};
 }
 
 /** Headers every answer of a request carries. */

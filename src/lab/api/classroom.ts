@@ -34,7 +34,7 @@ export interface LessonOptions {
   /** Called when they are first asked for. `save` stores the cluster of the open lesson or task. */
   load(room: Classroom): Promise<Lessons & { readonly practice: Tasks; save?(): Promise<void> }>;
   /** Opens the lesson or task to begin with. The learner's own cluster boots only when that is closed, or can't be opened. */
-  readonly first?: { open(load: () => Promise<Lessons>): Promise<unknown>; onRefused(error: unknown): void };
+  readonly first?: { open(load: () => Promise<Lessons>): Promise<unknown>; onRefused(error: unknown, retry: () => unknown): void };
 }
 
 /** Lessons that are asked for at each call. */
@@ -214,7 +214,8 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
   if (first)
     await new Promise((inFront) => {
       events.on('cluster', inFront);
-      void first.open(course).catch(first.onRefused).then(inFront);
+      const open = (): Promise<unknown> => first.open(course).catch((error: unknown) => first.onRefused(error, open));
+      void open().then(inFront);
     });
   if (front === own) bootOwn();
   return Object.defineProperties(

@@ -1,6 +1,7 @@
 /** This module runs a lab in a browser tab without a user interface. The page and the npm package both use it. */
 export { labParts, makeLab, preparedAddresses, realWallMs } from './make-lab.ts';
 export { openStore, storedSpec } from './open-store.ts';
+export { installLoader } from './page-loader.ts';
 export { pageWorkers, type PageWorkers } from './page-workers.ts';
 
 /** Loads what lessons need from the browser. */

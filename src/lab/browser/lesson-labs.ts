@@ -1,6 +1,7 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
 import { collectAfterResume } from '#host/browser';
 import { catchUpClock, completeSpec, shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
+import { download } from '#loader';
 import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
 
@@ -19,9 +20,9 @@ type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<Made
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
 export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {
   /** The browser's cache keeps the files. */
-  async function download(spec: Partial<ClusterSpec>): Promise<void> {
+  async function prefetch(spec: Partial<ClusterSpec>): Promise<void> {
     const addresses = spec.seed === undefined ? (await prepared())[shapeKey(completeSpec(spec))] : undefined;
-    for (const address of addresses ?? []) await (await fetch(address)).arrayBuffer();
+    for (const address of addresses ?? []) await download(address);
   }
   async function makeRoom(mayStart: Promise<unknown> | undefined): Promise<void> {
     await mayStart;
@@ -34,6 +35,6 @@ export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: bool
         collectAfterResume,
       ),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),
-    standby: isAlone ? undefined : { hasMemory: hasSpareMemory(), download, catchUp: catchUpClock, after },
+    standby: isAlone ? undefined : { hasMemory: hasSpareMemory(), download: prefetch, catchUp: catchUpClock, after },
   };
 }

@@ -1,16 +1,25 @@
 /** Where the workers of a page come from: its site, or blobs where the browser starts none from an address. */
 import type { WorkerPool } from '#host/browser';
+import { scriptBlob } from '#loader';
 import { countedWorkers } from './counted-workers.ts';
 import { hasSpareMemory } from './device-memory.ts';
 import { withEarlyWorkers } from './early-workers.ts';
+import { siteWorkers } from './site-workers.ts';
 import { withSpareCopies } from './spare-copies.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
 
-/** Returns undefined where workers can start from their site. */
-function blobWorkers(): (() => Promise<StartWorker>) | undefined {
+/** A page from disk lets its workers import nothing, so the single file holds the pieces of plain scripts (scripts/build-single.mjs). */
+function packedWorkers(json: string): StartWorker {
+  const { pieces, entries } = JSON.parse(json) as { pieces: string[]; entries: Record<string, number[]> };
+  const scripts = new Map(Object.entries(entries).map(([entry, numbers]) => [entry, scriptBlob(...numbers.map((at) => pieces[at]!))]));
+  return (entry, name) => new Worker(scripts.get(entry)!, { name });
+}
+
+function workerSource(idle: Promise<void>): StartWorker {
   const packed = document.getElementById('packed-workers')?.textContent;
-  if (packed) return async () => (await import('./packed-workers.ts')).packedWorkers(packed);
-  return window.origin === 'null' ? async () => (await import('./fetched-workers.ts')).fetchedWorkers() : undefined;
+  if (packed) return packedWorkers(packed);
+  if (import.meta.hot) return startWorker;
+  return window.origin === 'null' ? siteWorkers(idle) : withSpareCopies(siteWorkers(idle), idle);
 }
 
 /** The workers of all labs of one page. Nothing is fetched until one of these is called. */
@@ -29,15 +38,14 @@ export interface PageWorkers {
 export function pageWorkers(): PageWorkers {
   let onIdle = (): void => undefined;
   const idle = new Promise<void>((resolve) => (onIdle = resolve));
-  const site = withEarlyWorkers(withSpareCopies(startWorker, idle));
+  const site = withEarlyWorkers(workerSource(idle));
   let chosen: Promise<WorkerPool> | undefined;
   const pool = (): Promise<WorkerPool> =>
     (chosen ??= Promise.all([
-      blobWorkers()?.() ?? site.start,
       import('#lab').then(({ MAX_MACHINES }) => MAX_MACHINES),
       import('#host/browser').then(({ WorkerPool }) => WorkerPool),
     ]).then(
-      ([start, most, Pool]) => new Pool(countedWorkers(start, most), hasSpareMemory()),
+      ([most, Pool]) => new Pool(countedWorkers(site.start, most), hasSpareMemory()),
       (error: unknown) => {
         chosen = undefined;
         throw error;
@@ -47,7 +55,7 @@ export function pageWorkers(): PageWorkers {
     idle,
     onIdle,
     pool,
-    startEarly: async (hasLoadBalancer) => (blobWorkers() ? void (await pool()) : site.startEarly(hasLoadBalancer)),
+    startEarly: async (hasLoadBalancer) => site.startEarly(hasLoadBalancer),
     endUnused: site.endUnused,
   };
 }

@@ -1,6 +1,6 @@
 /** Machines load some code late (workers/lean/loader.ts). The page keeps a copy of it, so that a lab that is open needs its server no more. */
 import { ignoreFailure } from '#stdlib';
-import { fetchFile } from './fetch-file.ts';
+import { download } from '#loader';
 import type { StartWorker } from './start-worker.ts';
 
 /** This leaves connections free for the files that a command is waiting for. */
@@ -17,7 +17,7 @@ export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartW
   let lastDownloads: Promise<unknown> = idle;
 
   function copyOf(address: string): Promise<Blob | undefined> {
-    const copy = copies.get(address) ?? fetchFile(address, 'low').then((response) => response.blob());
+    const copy = copies.get(address) ?? download(address, { priority: 'low' }).then((response) => response.blob());
     copies.set(address, copy);
     copy.catch(() => copies.delete(address));
     return ignoreFailure(copy, 'a machine reports the file when it needs it');

@@ -1,4 +1,4 @@
-/** Starts the workers that machines, disks and the clock run in. */
+/** Starts the workers that machines, disks and the clock run in, for the package and the dev server. */
 import type { WorkerEntry } from '#host/browser';
 
 /** Starts a worker of an entry, under the name that the browser's tools show. */

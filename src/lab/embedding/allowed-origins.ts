@@ -1,6 +1,5 @@
 /** `embed.json`, beside index.html: the sites that may command the lab. It is a file because an address is chosen by whoever embeds. */
-
-const FETCHED_WITHIN_MS = 20_000;
+import { downloadOptional } from '#loader';
 
 /** The origins that the file lists. Throws a sentence where anything in it is wrong: half a list would allow what nobody meant. */
 export function readAllowedOrigins(text: string): readonly string[] {
@@ -15,7 +14,7 @@ export function readAllowedOrigins(text: string): readonly string[] {
 /** Those of this site; none where it has no such file. Rejects where the file cannot be had or read. */
 export async function fetchAllowedOrigins(): Promise<readonly string[]> {
   if (location.protocol === 'file:') return [];
-  const response = await fetch('embed.json', { cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
+  const response = await downloadOptional('embed.json');
   if (response.status === 404) return [];
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   return readAllowedOrigins(await response.text());

@@ -1,15 +1,32 @@
-<!-- The text of a failure. If a file of the lab is missing, it names the file and offers the reload that helps. -->
+<!-- The text of a failure. If a file of the lab is missing, it names the file and offers Retry, and Reload where that is safe. -->
 <script lang="ts">
+  import { downloadOptional } from '#loader';
+  import { ignoreFailure } from '#stdlib';
+  import { componentTexts } from '../i18n/en/components.ts';
   import { frameTexts } from '../i18n/en/frame.ts';
   import Marked from '../i18n/marked.svelte';
   import { missingFileIn } from './missing-files.ts';
   import Button from './button.svelte';
+  import ReloadButton from './reload-button.svelte';
 
-  const { text }: { text: string } = $props();
+  /** `retry` runs once the file is available. A view that has its own button for that leaves it out. */
+  const { text, retry }: { text: string; retry?: (() => unknown) | undefined } = $props();
   const missing = $derived(missingFileIn(text));
+  let isRetrying = $state(false);
+
+  async function onclick(): Promise<void> {
+    if (isRetrying) return;
+    isRetrying = true;
+    // An error can quote a link's parameters, so the URL may be another site's.
+    const url = missing?.url?.startsWith(`${location.origin}/`) && missing.url;
+    const isAvailable = !url || (await ignoreFailure(downloadOptional(url, { cache: 'reload' }), 'the message stays'))?.ok;
+    isRetrying = false;
+    if (isAvailable) retry?.();
+  }
 </script>
 
 {#if missing}
-  <Marked text="{missing.introduction} {frameTexts().missingFile(missing.name)}" />
-  <Button onclick={() => location.reload()}>{frameTexts().reload}</Button>
+  <Marked text="{missing.introduction} {frameTexts().missingFile(missing.url?.split('/').at(-1))}" />
+  {#if retry}<Button aria-disabled={isRetrying} {onclick}>{componentTexts().retry}</Button>{/if}
+  {#if !isRetrying}<ReloadButton advice={frameTexts().reloadAdvice} />{/if}
 {:else}{text}{/if}

@@ -14,6 +14,10 @@ import Circle from '@lucide/svelte/icons/circle';
 import CircleDashed from '@lucide/svelte/icons/circle-dashed';
 import CircleDot from '@lucide/svelte/icons/circle-dot';
 import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
+import CloudAlert from '@lucide/svelte/icons/cloud-alert';
+import CloudCheck from '@lucide/svelte/icons/cloud-check';
+import CloudDownload from '@lucide/svelte/icons/cloud-download';
+import CloudOff from '@lucide/svelte/icons/cloud-off';
 import Contrast from '@lucide/svelte/icons/contrast';
 import Crown from '@lucide/svelte/icons/crown';
 import Database from '@lucide/svelte/icons/database';
@@ -59,6 +63,10 @@ export const ICONS = {
   CircleDashed,
   CircleDot,
   CircleQuestionMark,
+  CloudAlert,
+  CloudCheck,
+  CloudDownload,
+  CloudOff,
   Contrast,
   Crown,
   Database,

@@ -9,15 +9,23 @@
     props?: Props;
     failedClass?: string;
     /** This reports a failed download, where the usual message has no room. */
-    Failure?: Component<{ error: unknown }>;
+    Failure?: Component<{ error: unknown; retry: () => void }>;
   }
 
   const { load, props, failedClass, Failure = NotLoaded }: LazyProps = $props();
   const loader = $derived(load);
   let result = $state.raw<{ readonly of: typeof load; readonly Part?: Component<Props>; readonly error?: unknown }>();
+  let retries = $state(0);
+
+  function retry(): void {
+    if (result?.Part) return;
+    result = undefined;
+    retries++;
+  }
 
   // An await block can mount the part again when an effect changes unrelated state, and the part would lose its own.
   $effect.pre(() => {
+    void retries;
     const of = loader;
     let isWanted = true;
     of().then(
@@ -30,6 +38,6 @@
 
 {#if result?.of === loader}
   {#if result.Part}<ErrorBoundary class={failedClass}><result.Part {...props as Props} /></ErrorBoundary>{:else}<Failure
-      error={result.error}
+      error={result.error} {retry}
     />{/if}
 {/if}

@@ -5,7 +5,8 @@
   import FailureText from './failure-text.svelte';
   import Notice from './notice.svelte';
 
-  const { error }: { error: unknown } = $props();
+  const { error, retry }: { error: unknown; retry: () => unknown } = $props();
 </script>
 
-<Notice tone="error"><FailureText text={frameTexts().notLoaded(reasonOf(error))} /></Notice>
+<svelte:window ononline={() => retry()} />
+<Notice tone="error"><FailureText text={frameTexts().notLoaded(reasonOf(error))} {retry} /></Notice>

@@ -30,7 +30,14 @@ test('a view that throws shows the error with its details, and comes back on Ret
   }
 });
 
-test("a view that can't be downloaded names its file, and offers a reload", async () => {
-  await render(Lazy, { load: () => Promise.reject(new TypeError('Failed to fetch dynamically imported module: /page/help-1.js')) });
-  await alert().toHaveTextContent(/couldn’t download the file help-1\.js.* Reload/);
+test("a view that can't be downloaded names its file, and loads on Retry, the second time too", async () => {
+  const error = new Error('the file page/help-1.js could not be loaded');
+  const flaky = vi.fn(load).mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+  await render(Lazy, { props: { load: flaky, props: { names: new SvelteMap([[0, 'redis']]) } } });
+  for (const calls of [1, 2]) {
+    await alert().toHaveTextContent(/couldn’t download the file help-1\.js/);
+    expect(flaky).toHaveBeenCalledTimes(calls);
+    await page.getByRole('button', { name: 'Retry' }).click();
+  }
+  await expect.element(page.getByText('redis')).toBeVisible();
 });

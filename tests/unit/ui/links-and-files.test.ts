@@ -15,13 +15,11 @@ test.each([
 });
 
 test.each([
-  ['Failed to fetch dynamically imported module: https://lab.test/page/help-a.js', 'help-a.js', ''],
-  ['No German. error loading dynamically imported module: https://lab.test/page/de-a.js', 'de-a.js', 'No German.'],
+  ['No German. error loading dynamically imported module: blob:https://lab.test/1', undefined, 'No German.'],
   ['No view. Importing a module script failed.', undefined, 'No view.'],
-  ['Unable to preload CSS for https://lab.test/assets/help-a.css', 'help-a.css', ''],
-  ['**Not ready.** worker-1 did not boot: Error: the file https://lab.test/node-a.js could not be loaded', 'node-a.js', '**Not ready.**'],
-])('"%s" is about a missing file', (text, name, introduction) => {
-  expect(missingFileIn(text)).toEqual({ name, introduction });
+  ['**Not ready.** worker-1 did not boot: Error: the file https://lab.test/node-a.js could not be loaded', 'https://lab.test/node-a.js', '**Not ready.**'],
+])('"%s" is about a missing file', (text, url, introduction) => {
+  expect(missingFileIn(text)).toEqual({ url, introduction });
 });
 
 test('other failures are not', () => {

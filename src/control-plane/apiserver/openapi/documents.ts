@@ -50,9 +50,9 @@ export function createOpenApiDocuments(
   startedMs: number,
 ): OpenApiDocuments {
   const info = { title: 'Kubernetes', version: release.version };
-  const kept = new Map<string, { readonly hash: string; readonly document: Promise<EncodedDocument> }>();
-  let told: Promise<Descriptions> | undefined;
-  let protobuf: { readonly hash: string; readonly bytes: Promise<Uint8Array> } | undefined;
+  const kept = new Map<string, { readonly hash: string; readonly document: EncodedDocument }>();
+  let loaded: Descriptions | undefined;
+  let protobuf: { readonly hash: string; readonly bytes: Uint8Array } | undefined;
   const hashes = new Map<string, string>();
   let hashed: readonly Kind[] = [];
   let changedMs = startedMs;
@@ -71,12 +71,12 @@ export function createOpenApiDocuments(
     hashes.set(name, digest + digest);
     return digest + digest;
   };
-  const encode = (name: string, make: (descriptions: Descriptions) => object): Promise<EncodedDocument> => {
-    told ??= descriptions();
+  const encode = async (name: string, make: (descriptions: Descriptions) => object): Promise<EncodedDocument> => {
+    loaded ??= await descriptions();
     const hash = hashOf(name);
     const known = kept.get(name);
     if (known?.hash === hash) return known.document;
-    const document = told.then((words) => ({ text: JSON.stringify(make(words)), hash, madeMs: clock.wallMs() }));
+    const document = { text: JSON.stringify(make(loaded)), hash, madeMs: clock.wallMs() };
     kept.set(name, { hash, document });
     return document;
   };
@@ -110,10 +110,10 @@ export function createOpenApiDocuments(
         return { openapi: '3.0.0', info, paths: writer.paths, components: { schemas: components.schemas } };
       });
     },
-    version2Protobuf() {
-      const hash = hashOf('v2');
+    async version2Protobuf() {
+      const { hash, text } = await version2();
       if (protobuf?.hash !== hash)
-        protobuf = { hash, bytes: version2().then(({ text }) => encodeVersion2(JSON.parse(text) as Parameters<typeof encodeVersion2>[0])) };
+        protobuf = { hash, bytes: encodeVersion2(JSON.parse(text) as Parameters<typeof encodeVersion2>[0]) };
       return protobuf.bytes;
     },
   };

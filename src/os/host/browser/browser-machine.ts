@@ -1,5 +1,6 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
 import { errorMessage } from '#stdlib';
+import { download } from '#loader';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
@@ -134,11 +135,9 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
       if (url === undefined) return Promise.reject(new Error(`no asset ${name}`));
       const known =
         assets.get(name) ??
-        fetch(url).then((response) =>
-          response.ok ? response.text() : Promise.reject(new Error(`asset ${name}: ${response.status} ${response.statusText}`)),
-        );
+        download(url).then((response) => response.text());
       assets.set(name, known);
-      known.catch(() => assets.delete(name));
+      known.catch(({ message }: Error) => assets.delete(name) && options.onFailure(message));
       return known;
     },
     onTimerSet: () => driver.onTimerSet(),

@@ -2,7 +2,7 @@
 import * as Comlink from 'comlink';
 import type { DiskImage } from '../storage/disk-image.ts';
 import { deleteDisk } from './indexeddb-disk.ts';
-import { createOpenCalls, workerFailure } from './management-calls.ts';
+import { createOpenCalls, isWorkerMissing, workerFailure } from './management-calls.ts';
 import type { MemoryDisks } from './memory-disks.ts';
 import type { ServiceEndpoint } from './worker-pool.ts';
 import type { DiskContents } from '../snapshot/machine-image.ts';
@@ -28,11 +28,11 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
     demandOpen();
     if (!started) {
       const worker = connect();
-      // An error without a message is a script that could not be fetched; the next call tries again.
+      // If the script couldn't be downloaded, the next call tries again.
       worker.addEventListener('error', (event) => {
         const { message } = event as ErrorEvent;
-        if (message) calls.fail(new Error(message));
-        else end(workerFailure({}, 'memory-disks'));
+        if (!isWorkerMissing({ message })) calls.fail(new Error(message));
+        else end(workerFailure({ message }, 'memory-disks'));
       });
       started = { worker, disks: Comlink.wrap<MemoryDisks>(worker) };
     }

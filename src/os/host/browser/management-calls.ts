@@ -16,6 +16,9 @@ export function withinDeadline<T>(promise: Promise<T>, what: string, deadlineMs 
 export const workerFailure = ({ message }: { readonly message?: string }, entry: string): string =>
   message || `the file ${entry}-*.js could not be loaded`;
 
+/** Returns whether an error means that the worker never ran. */
+export const isWorkerMissing = ({ message }: { readonly message?: string }): boolean => !message || message.endsWith('could not be loaded');
+
 /** The calls that wait for one worker. Nothing tells them when it is terminated, so whoever cuts it ends them. */
 export interface OpenCalls {
   track<T>(call: Promise<T>): Promise<T>;

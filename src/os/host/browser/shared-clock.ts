@@ -1,6 +1,6 @@
 /** The page's side of the clock worker. Data centres that join the same clock have one time: a grant waits for the machines of all of them. */
 import * as Comlink from 'comlink';
-import { createOpenCalls, workerFailure } from './management-calls.ts';
+import { createOpenCalls, isWorkerMissing, workerFailure } from './management-calls.ts';
 import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
 import { realNowMs } from './time-protocol.ts';
 
@@ -22,7 +22,7 @@ function unlessMissing(worker: Comlink.Endpoint): <T>(call: Promise<T>) => Promi
   const calls = createOpenCalls();
   let failure: Error | undefined;
   worker.addEventListener('error', (event) => {
-    if (!(event instanceof ErrorEvent && event.message)) calls.fail((failure = new Error(workerFailure({}, 'clock'))));
+    if (isWorkerMissing(event as ErrorEvent)) calls.fail((failure = new Error(workerFailure(event as ErrorEvent, 'clock'))));
   });
   return (call) => (failure ? Promise.reject(failure) : calls.track(call));
 }

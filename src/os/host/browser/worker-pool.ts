@@ -3,7 +3,7 @@
  * another, its workers are therefore reset and handed to the new machines. A worker has no state outside its machine, so nothing carries over.
  */
 import * as Comlink from 'comlink';
-import { withinDeadline } from './management-calls.ts';
+import { isWorkerMissing, withinDeadline } from './management-calls.ts';
 
 /** Each role has its own entry, except that an etcd host uses the entry of a control plane node. */
 export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer' | 'workstation';
@@ -113,7 +113,8 @@ export class WorkerPool {
   }
 
   #start(entry: MachineEntry, name: string): PooledWorker {
-    let worker: Worker;
+    // A worker from the site limits its own download, so a slow link doesn't count toward the boot's deadline.
+    let worker: Worker & { readonly loaded?: Promise<unknown> };
     try {
       worker = this.startWorker(entry, name);
     } catch (error) {
@@ -121,7 +122,7 @@ export class WorkerPool {
       this.clear();
       worker = this.startWorker(entry, name);
     }
-    return { entry, name, worker, remote: Comlink.wrap(worker), isUsable: Promise.resolve(true), uses: 0 };
+    return { entry, name, worker, remote: Comlink.wrap(worker), isUsable: Promise.resolve(worker.loaded).then(() => true), uses: 0 };
   }
 
   #keep(spare: PooledWorker, lingerMs: number): void {
@@ -146,8 +147,8 @@ export class WorkerPool {
 
   #startService(entry: ServiceEntry): Service {
     const service = { worker: this.startWorker(entry, entry), users: 0 };
-    // An error without a message means that the script couldn't be fetched. The next connection tries again.
-    service.worker.addEventListener('error', ({ message }) => void (message || this.#endService(entry, service)));
+    // If the script couldn't be downloaded, the next connection tries again.
+    service.worker.addEventListener('error', (event) => isWorkerMissing(event) && this.#endService(entry, service));
     this.#services.set(entry, service);
     return service;
   }

@@ -16,9 +16,11 @@
     if (!page) throw new Error('the page was not built in');
     return page();
   }
+
+  let loading = $state.raw(load());
 </script>
 
-{#await load()}
+{#await loading}
   <h2>{texts.title}</h2>
   <p class="soft">{texts.loading}</p>
 {:then text}
@@ -33,7 +35,7 @@
   </div>
 {:catch error}
   <h2>{texts.title}</h2>
-  <p class="soft"><FailureText text={texts.notLoaded(reasonOf(error))} /></p>
+  <p class="soft"><FailureText text={texts.notLoaded(reasonOf(error))} retry={() => (loading = load())} /></p>
 {/await}
 
 <style>

@@ -20,9 +20,8 @@
     <p>{texts.handbook.lead} <a class="link" href="#handbook">{texts.handbook.open}</a></p>
     {#if storage.offlineCopy}
       <p>
-        {typeof storage.offlineCopy === 'string'
-          ? offlineTexts()[storage.offlineCopy]
-          : offlineTexts().notKept(storage.offlineCopy.problem)}
+        {offlineTexts()[storage.offlineCopy.phase]}
+        {#if storage.offlineCopy.phase === 'failed'}{storage.offlineCopy.reason}{/if}
       </p>
     {/if}
     <p class="soft">{texts.madeBy}</p>

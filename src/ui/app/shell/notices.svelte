@@ -8,6 +8,7 @@
   import FailureText from '../../components/failure-text.svelte';
   import Lazy from '../../components/lazy.svelte';
   import { missingFileIn } from '../../components/missing-files.ts';
+  import { reloadIfPossible } from '../../components/reload.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
   import Notice from '../../components/notice.svelte';
@@ -40,7 +41,7 @@
   </div>
   {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
-    <Notice isBanner tone="error"><p><FailureText text={texts.notReady(lab.problem)} /></p></Notice>
+    <Notice isBanner tone="error"><p><FailureText text={texts.notReady(lab.problem)} retry={learning.session ? undefined : reloadIfPossible} /></p></Notice>
   {:else if lab.phase === 'failed'}
     <Notice isBanner tone="error">
       <p><Marked text={texts.notReady(lab.problem)} /></p>
@@ -58,7 +59,7 @@
   {/if}
   {#each notices as notice (notice.id)}
     <Notice isBanner tone={notice.tone === 'bad' ? 'error' : 'warning'} role="status">
-      <p><FailureText text={notice.text} /></p>
+      <p><FailureText text={notice.text} retry={() => lab.notices.retry(notice)} /></p>
       <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}
         ><Icon name="X" /></Button
       >

@@ -1,11 +1,20 @@
-/** Has the service worker keep the build, once the boot is over, and tells of a newer one. Where there can be none, only Help says so. */
+/** Asks the service worker for an offline copy until it's complete, and announces a newer build. It's in the entry chunk, so no outage stops it. */
+import { succeedsWithin } from '#loader';
 import type { Views } from '../../state/context.ts';
 import { offlineTexts } from '../../i18n/en/offline.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 
+/** The pause after a failure doubles between these limits. A server that comes back causes no `online` event. */
+const RETRY_AFTER_MS = { first: 5_000, last: 120_000 } as const;
+const REGISTRATION_LIMIT_MS = 60_000;
+
+async function withinLimit<T>(registering: Promise<T>): Promise<T> {
+  await succeedsWithin(registering, REGISTRATION_LIMIT_MS);
+  return Promise.race([registering, Promise.reject(new Error(offlineTexts().incomplete))]);
+}
+
 /** Whether the worker keeps the build that this page runs. Rejects where it cannot keep its own. */
-function greet(worker: ServiceWorker): Promise<boolean> {
-  const own = [new URLSearchParams(location.search).get('lesson') ?? '', parent === window ? '' : 'embed.json'];
+function greet(worker: ServiceWorker, own: readonly string[]): Promise<boolean> {
   const fetched = own.filter((file) => URL.canParse(file, location.href)).map((file) => new URL(file, location.href).href);
   const { port1, port2 } = new MessageChannel();
   // The name of this script changes with any other of the build.
@@ -31,10 +40,10 @@ function activation(worker: ServiceWorker): Promise<void> {
 /** Installs what the server has. `isNewest` is false where that failed, and the worker is one from before. */
 async function newestWorker(): Promise<{ readonly worker: ServiceWorker; readonly isNewest: boolean }> {
   // Whatever forbids service workers may do so by giving nothing.
-  const registration: ServiceWorkerRegistration | undefined = await navigator.serviceWorker.register('service-worker.js');
-  if (!registration) throw new Error(offlineTexts().denied);
+  const registration: ServiceWorkerRegistration | undefined = await withinLimit(navigator.serviceWorker?.register('service-worker.js'));
+  if (!registration) throw new DOMException('', 'NotSupportedError');
   try {
-    if (!registration.installing) await registration.update();
+    if (!registration.installing) await withinLimit(registration.update());
     const worker = registration.installing ?? registration.waiting ?? registration.active;
     if (!worker) throw new Error(offlineTexts().incomplete);
     await activation(worker);
@@ -45,28 +54,68 @@ async function newestWorker(): Promise<{ readonly worker: ServiceWorker; readonl
   }
 }
 
-/** Looks now, and whenever the reader or the network comes back. Gives what ends it. Throws in a sandbox. */
-export function keepOffline({ lab, storage }: Pick<Views, 'lab' | 'storage'>): () => void {
-  if (!navigator.serviceWorker) throw new Error(offlineTexts().denied);
-  let isTold = false;
-  async function checkState(): Promise<void> {
-    try {
-      const { worker, isNewest } = await newestWorker();
-      const isSameBuild = await greet(worker);
-      storage.reportOfflineCopy('kept');
-      if (isSameBuild || !isNewest || isTold) return;
-      isTold = true;
-      lab.notify(() => offlineTexts().update);
-    } catch (error) {
-      storage.reportOfflineCopy({ problem: reasonOf(error) });
-    }
-  }
+/** Collects the files that the URL names and those that the page fetches. The service worker picks the teacher's. */
+function collectFiles({ lesson, task, assignment }: Views['parameters'], signal: AbortSignal): ReadonlySet<string> {
+  const named = [lesson, task?.id, assignment?.lessons, assignment?.tasks, parent === window ? undefined : 'embed.json'];
+  const files = new Set(named.flatMap((each) => each ?? []));
+  const observer = new PerformanceObserver((list) => {
+    for (const { name, initiatorType, responseStatus } of list.getEntries() as PerformanceResourceTiming[])
+      if (initiatorType === 'fetch' && responseStatus !== 404) files.add(name);
+  });
+  observer.observe({ type: 'resource', buffered: true });
+  signal.addEventListener('abort', () => observer.disconnect());
+  return files;
+}
+
+/** Starts after `idle`, and checks again whenever the reader or the network comes back. Returns a function that stops it. */
+export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>): () => void {
   const ended = new AbortController();
   const { signal } = ended;
-  addEventListener('online', checkState, { signal });
-  document.addEventListener('visibilitychange', () => document.hidden || checkState(), { signal });
-  navigator.serviceWorker.addEventListener('controllerchange', checkState, { signal });
-  storage.reportOfflineCopy('fetching');
-  void checkState();
+  const files = collectFiles(parameters, signal);
+  let isAnnounced = false;
+  let percent = 0;
+  let pauseMs: number = RETRY_AFTER_MS.first;
+
+  function showProgress(saved = 0): void {
+    percent = Math.max(percent, saved);
+    if (storage.offlineCopy?.phase === 'saving') storage.reportOfflineCopy({ phase: 'saving', percent });
+  }
+
+  function fail(error: unknown): void {
+    // A SecurityError is no sign of a refusal, because a server's error page causes one too.
+    if (window.origin === 'null' || (error instanceof DOMException && error.name === 'NotSupportedError'))
+      return storage.reportOfflineCopy({ phase: 'denied' });
+    const failure = { phase: 'failed', reason: reasonOf(error), retry: check } as const;
+    storage.reportOfflineCopy(failure);
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    setTimeout(() => storage.offlineCopy === failure && check(), pauseMs);
+    pauseMs = Math.min(2 * pauseMs, RETRY_AFTER_MS.last);
+  }
+
+  async function check(): Promise<void> {
+    if (signal.aborted) return;
+    if (storage.offlineCopy?.phase !== 'saved') storage.reportOfflineCopy({ phase: 'saving', percent });
+    try {
+      const { worker, isNewest } = await newestWorker();
+      const isSameBuild = await greet(worker, [...files]);
+      storage.reportOfflineCopy({ phase: 'saved' });
+      if (isSameBuild || !isNewest || isAnnounced) return;
+      isAnnounced = true;
+      lab.notify(() => offlineTexts().update);
+    } catch (error) {
+      fail(error);
+    }
+  }
+
+  function start(): Promise<void> {
+    // In a sandbox, reading this property throws.
+    navigator.serviceWorker?.addEventListener('controllerchange', check, { signal });
+    navigator.serviceWorker?.addEventListener('message', ({ data }) => showProgress(data?.tabernetesSaved), { signal });
+    addEventListener('online', check, { signal });
+    document.addEventListener('visibilitychange', () => document.hidden || check(), { signal });
+    return check();
+  }
+
+  idle.then(start).catch(fail);
   return () => ended.abort();
 }

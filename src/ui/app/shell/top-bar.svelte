@@ -5,6 +5,7 @@
   import { simulatedText } from '../../model/versions.ts';
   import AppearanceMenu from './appearance-menu.svelte';
   import Lazy from '../../components/lazy.svelte';
+  import OfflineStatus from './offline-status.svelte';
   import StatusLine from './status-line.svelte';
   import { enterMain } from './pane-keys.ts';
   import Button from '../../components/button.svelte';
@@ -23,6 +24,7 @@
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
     {#if !learning.session && parameters.cluster !== 'default'}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
+    <OfflineStatus />
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>
     {/if}
@@ -91,7 +93,7 @@
     }
     .brand,
     header > :global(.simulated),
-    header:has(:global(.restart)) > :global(:is(.settings, .help)) {
+    header:has(:global(.restart)) > :global(:is(.settings, .help, [data-offline])) {
       display: none;
     }
   }

@@ -44,7 +44,8 @@ export const frame: Catalogue['frame'] = {
   },
   notLoaded: (reason) => `Dieser Teil der Seite konnte nicht geladen werden. ${reason}`,
   missingFile: (name) =>
-    `Der Browser konnte ${name ? `die Datei \`${name}\`` : 'eine Datei des Labs'} nicht herunterladen. Vielleicht wurde das Lab aktualisiert, oder das Netzwerk ist ausgefallen. Lade die Seite neu; deine gespeicherten Cluster bleiben erhalten.`,
+    `Der Browser konnte ${name ? `die Datei \`${name}\`` : 'eine Datei des Labs'} nicht herunterladen. Vielleicht ist das Netzwerk oder der Server ausgefallen.`,
+  reloadAdvice: 'Falls das Lab aktualisiert wurde, lade die Seite neu. Deine gespeicherten Cluster bleiben erhalten.',
   reload: 'Neu laden',
   looks: {
     open: 'Darstellung und Sprache',

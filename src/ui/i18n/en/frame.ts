@@ -44,7 +44,8 @@ export const english = {
   },
   notLoaded: (reason: string) => `Couldn’t load this part of the page. ${reason}`,
   missingFile: (name: string | undefined) =>
-    `The browser couldn’t download ${name ? `the file \`${name}\`` : 'one of the lab’s files'}. The lab may have been updated, or the network may be down. Reload the page; your stored clusters are kept.`,
+    `The browser couldn’t download ${name ? `the file \`${name}\`` : 'one of the lab’s files'}. The network or the server may be down.`,
+  reloadAdvice: 'If the lab was updated, reload the page. Your stored clusters are kept.',
   reload: 'Reload',
   looks: {
     open: 'Appearance and language',

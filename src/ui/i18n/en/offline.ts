@@ -2,10 +2,12 @@
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
-  fetching: 'Saving the lab for offline use…',
-  kept: 'The lab and all its lessons are available offline.',
-  notKept: (reason: string) => `The lab isn’t available offline. ${reason}`,
-  denied: 'The browser doesn’t allow a service worker at this URL.',
+  labels: { saving: 'Saving offline copy', saved: 'Available offline', failed: 'Offline copy incomplete', denied: 'No offline copy' },
+  percent: (percent: number) => `${percent}%`,
+  saving: 'Saving the lab for offline use…',
+  saved: 'The lab and all its lessons are available offline.',
+  failed: 'The offline copy isn’t complete yet. The lab keeps trying.',
+  denied: 'The lab isn’t available offline. The browser doesn’t allow a service worker at this URL.',
   incomplete: 'Some files couldn’t be downloaded.',
   update: 'A new version of the lab is available. Reload to use it.',
 };

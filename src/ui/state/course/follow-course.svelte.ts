@@ -2,8 +2,6 @@
 import { untrack } from 'svelte';
 import type { Course } from '#lessons';
 import type { Views } from '../context.ts';
-import { frameTexts } from '../../i18n/en/frame.ts';
-import { reasonOf } from '../../i18n/reason-of.ts';
 import { activeLanguage } from '../../i18n/active-language.svelte.ts';
 import { keepChoice, keptChoice } from '../preferences/kept-choices.ts';
 import { FIRST_ROUTE } from '../router/route.ts';
@@ -67,7 +65,7 @@ export function followCourse(course: Course, views: Views): () => void {
   addressBar.onVisit(() => openFromUrl(course, views));
   return $effect.root(() => {
     $effect(() => {
-      course.setLanguage(activeLanguage()).catch((error: unknown) => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
+      void lab.notices.untilLoaded(() => course.setLanguage(activeLanguage()));
     });
     void views.storage.checkPersistence(false);
     // Progress that another tab or the user has deleted must not be written back.

@@ -29,11 +29,13 @@ export class PathView {
   constructor(views: Views) {
     this.#views = views;
     $effect(() => {
-      if (views.lab.lab) void this.#load(activeLanguage());
+      if (views.lab.lab) void this.load();
     });
   }
 
-  async #load(language: string): Promise<void> {
+  async load(): Promise<void> {
+const language = activeLanguage();
+this.failure = undefined;
     const { lab, learning } = this.#views;
     try {
       // Asking the lab brings the course, and the progress with it.

@@ -13,14 +13,16 @@ export class TaskList {
   constructor(views: Views) {
     this.#views = views;
     $effect(() => {
-      if (views.learning.course) void this.#load(activeLanguage());
+      if (views.learning.course) void this.load();
     });
   }
 
-  async #load(language: string): Promise<void> {
+  async load(): Promise<void> {
+const language = activeLanguage();
+this.failure = undefined;
     try {
       const heads = await this.#views.learning.course!.practice.heads();
-      if (language === activeLanguage()) [this.heads, this.failure] = [heads, undefined];
+      if (language === activeLanguage()) this.heads = heads;
     } catch (error) {
       this.failure = error;
     }

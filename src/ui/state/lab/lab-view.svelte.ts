@@ -99,8 +99,8 @@ export class LabView {
     return this.#traffic.loaded;
   }
 
-  notify(message: Translatable, tone?: Notice['tone']): void {
-    this.notices.add(message, tone);
+  notify(message: Translatable, tone?: Notice['tone'], retry?: () => unknown): void {
+    this.notices.add(message, tone, retry);
   }
 
   /** Shows this lab from now on. */

@@ -1,4 +1,6 @@
 /** The messages at the top of the page. Each stays until the user dismisses it. */
+import { frameTexts } from '../../i18n/en/frame.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
 import { textOf, type Translatable } from '../../i18n/text-of.ts';
 
 const NOTICES_MAX = 6;
@@ -9,6 +11,8 @@ export interface Notice {
   /** The text follows the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
+  /** Retry repeats these actions, which failed because a file was missing. */
+  readonly retries: (() => unknown)[];
 }
 
 /** The notices of one page. */
@@ -19,17 +23,41 @@ export class Notices {
   #own: readonly Notice[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
-  add(message: Translatable, tone: Notice['tone'] = 'plain'): void {
+  add(message: Translatable, tone: Notice['tone'] = 'plain', retry?: () => unknown): void {
     const current = textOf(message);
-    if (this.all.some(({ text }) => text === current)) return;
+    const shown = this.all.find(({ text }) => text === current);
+    if (shown) return void (retry && shown.retries.push(retry));
     const notice: Notice = {
       id: ++this.#lastId,
       tone,
+      retries: retry ? [retry] : [],
       get text() {
         return textOf(message);
       },
     };
     this.all = [...this.all, notice].slice(-NOTICES_MAX);
+  }
+
+  /** Reports a part of the page that has no room for a message. It's also retried when the network comes back. */
+  addNotLoaded(error: unknown, load: () => unknown): void {
+    const text = (): string => frameTexts().notLoaded(reasonOf(error));
+    const retry = (): void => {
+      removeEventListener('online', retry);
+      this.dismiss(text());
+      load();
+    };
+    addEventListener('online', retry);
+    this.add(text, 'bad', retry);
+  }
+
+  /** Reports each failure of `load`, and resolves when a retry succeeds. */
+  untilLoaded<T>(load: () => Promise<T>): Promise<T> {
+    return load().catch((error: unknown) => new Promise((resolve) => this.addNotLoaded(error, () => resolve(this.untilLoaded(load)))));
+  }
+
+  retry({ text, retries }: Notice): void {
+    this.dismiss(text);
+    for (const retry of retries) retry();
   }
 
   /** The notices about the learner's own cluster wait while a lesson or task is in front. */

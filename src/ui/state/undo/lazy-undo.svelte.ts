@@ -1,7 +1,7 @@
 /** Undo as the rest of the page uses it. Its code is fetched after the first paint, and only by a page that has a time bar. */
 import type { Lab, SnapshotInfo } from '#lab';
-import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Translatable } from '../../i18n/text-of.ts';
+import type { Notices } from '../lab/notices.svelte.ts';
 import type { Action } from './history.svelte.ts';
 import type { Undo, UndoView } from './undo.svelte.ts';
 
@@ -10,11 +10,16 @@ export class LazyUndo {
   loaded = $state.raw<Undo>();
   /** Resolves to undefined if the code can't be fetched. */
   #loading: Promise<Undo | void> | undefined;
+  #isLesson = false;
 
-  start(view: UndoView, lab: Lab, isLesson: boolean): void {
+  start(view: UndoView & { readonly notices: Notices }, lab: Lab, isLesson: boolean): void {
+    this.#isLesson = isLesson;
     this.#loading ??= import('./undo.svelte.ts').then(
       ({ Undo }) => (this.loaded = new Undo(view, lab, isLesson)),
-      (error: unknown) => view.notify(reasonOf(error), 'bad'),
+      (error: unknown) => {
+this.#loading = undefined;
+view.notices.addNotLoaded(error, () => this.start(view, lab, this.#isLesson));
+},
     );
   }
 
@@ -44,6 +49,7 @@ export class LazyUndo {
 
   /** A lesson's cluster has come to the front, or the learner's own is back. */
   changeCluster(isLesson: boolean): void {
+this.#isLesson = isLesson;
     void this.#loading?.then((undo) => undo?.changeCluster(isLesson));
   }
 }

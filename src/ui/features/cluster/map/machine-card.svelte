@@ -11,7 +11,6 @@
   import MachineHead from './machine-head.svelte';
   import { isUrgent, machineTag } from './machine-tag.ts';
   import NodeAgents from './node-agents.svelte';
-  import NotLoaded from './not-loaded.svelte';
   import Note from './note.svelte';
   import { linesNeeded, type PodGroup } from './pod-fit.ts';
   import SteeringParts from './steering-parts.svelte';
@@ -70,9 +69,9 @@
     {#if podLines > 0}
       <div class="part">
         <Note isShown={hasNotes} text={isWorker ? texts.notes.yourPods : texts.notes.pods} />
-        {#await import('./pod-lines.svelte') then { default: PodLines }}
+        {#await lab.notices.untilLoaded(() => import('./pod-lines.svelte')) then { default: PodLines }}
           <ErrorBoundary><PodLines {groups} machine={machine.name} lines={podLines} {linePx} isStale={!isReporting} /></ErrorBoundary>
-        {:catch error}<NotLoaded {error} />{/await}
+        {/await}
       </div>
     {/if}
   {/if}

@@ -78,7 +78,7 @@
         {@attach boxes.surface}
       >
         {#if balancer && station}
-          {#await import('./links.svelte') then { default: Links }}
+          {#await lab.notices.untilLoaded(() => import('./links.svelte')) then { default: Links }}
             <ErrorBoundary
               ><Links
                 {boxes}
@@ -91,7 +91,7 @@
                 {textWidth}
               /></ErrorBoundary
             >
-          {:catch error}<NotLoaded {error} />{/await}
+          {/await}
         {/if}
         <div class="head">
           <div class="caption"><Note isShown={layout.notes} text={mapTexts().notes.workstation} /></div>
@@ -109,7 +109,7 @@
       </div>{/if}
   </div>
   {#if frame}<MenuHost surface={frame} />{/if}
-  {#await import('./legend.svelte') then { default: Legend }}
+  {#await lab.notices.untilLoaded(() => import('./legend.svelte')) then { default: Legend }}
     <ErrorBoundary
       ><Legend
         {zoom}
@@ -120,7 +120,7 @@
         onFilled={(isFilled) => (hasFoot = isFilled)}
       /></ErrorBoundary
     >
-  {:catch error}<NotLoaded {error} />{/await}
+  {/await}
 </section>
 
 <style>

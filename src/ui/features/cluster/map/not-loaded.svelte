@@ -2,10 +2,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { getViews } from '../../../state/context.ts';
-  import { frameTexts } from '../../../i18n/en/frame.ts';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
 
-  const { error }: { error: unknown } = $props();
+  const { error, retry }: { error: unknown; retry: () => unknown } = $props();
   const { lab } = getViews();
-  onMount(() => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
+  onMount(() => lab.notices.addNotLoaded(error, retry));
 </script>

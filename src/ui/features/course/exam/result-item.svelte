@@ -25,11 +25,13 @@
   const { id, seed, group, points = 0, of, grade, choice, isBegun } = $derived(record.items[at]!);
   const isTest = $derived(record.kind === 'architecture');
   const question = $derived(isTest ? questionOf(id) : undefined);
-  const loading = $derived.by(() => {
+  let loading = $derived(load());
+
+  function load() {
     void activeLanguage();
     // The course learns of a new language in an effect, which comes after this.
     return isTest ? undefined : Promise.resolve([id, seed] as const).then((task) => views.learning.course!.practice.task(...task));
-  });
+  }
   putOnPaper();
 </script>
 
@@ -63,7 +65,7 @@
         <p><Marked text={choice === undefined ? texts.notAnswered : `${componentTexts().yourAnswer}: ${choices[choice] ?? choice}`} /></p>
         <QuizExplanation {path} {question} verdict="{componentTexts().rightAnswer}: {choices[question.answer]}." isLinked />
       {:else}<p>{texts.gone}</p>{/if}
-    {:catch error}<NotLoaded {error} />{/await}
+    {:catch error}<NotLoaded {error} retry={() => (loading = load())} />{/await}
   </div>
 </details>
 

@@ -7,7 +7,6 @@
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
   import GlossaryPage from './glossary-page.svelte';
   import HandbookNav from './handbook-nav.svelte';
   import HandbookPage from './handbook-page.svelte';
@@ -35,10 +34,7 @@
   // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
   $effect(() => {
     const language = activeLanguage();
-    import('#lessons')
-      .then(({ lessonHeads }) => lessonHeads(language))
-      .then((loaded) => language === activeLanguage() && (heads = loaded))
-      .catch((error: unknown) => lab.notify(() => frameTexts().notLoaded(reasonOf(error)), 'bad'));
+    void lab.notices.untilLoaded(async () => (await import('#lessons')).lessonHeads(language)).then((loaded) => language === activeLanguage() && (heads = loaded));
   });
   $effect(() => {
     const { topic } = router;

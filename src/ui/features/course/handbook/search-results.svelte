@@ -21,7 +21,7 @@
     return createSearch(pages, glossary, words, course);
   }
 
-  const loading = $derived(load());
+  let loading = $derived(load());
 </script>
 
 <div role="status">
@@ -48,7 +48,7 @@
       </li>
     {/each}
   </ol>
-{:catch error}<NotLoaded {error} />{/await}
+{:catch error}<NotLoaded {error} retry={() => (loading = load())} />{/await}
 
 <style>
   ol {

@@ -35,7 +35,7 @@
       <Lazy load={() => import('../review/review.svelte')} props={{ course: learning.course }} />
     {:else if track}<TrackPage {path} {track} />
     {:else}
-      {#if path.failure !== undefined}<NotLoaded error={path.failure} />{/if}
+      {#if path.failure !== undefined}<NotLoaded error={path.failure} retry={() => path.load()} />{/if}
       {#if path.problem && storage.refusal === undefined}<Notice role="status">
           {learnTexts().notKept(path.problem)}
         </Notice>{/if}

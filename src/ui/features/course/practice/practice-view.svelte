@@ -57,7 +57,7 @@
       <h2>{frameTexts().views.practice}</h2>
       <p class="soft">{texts.motto} {texts.lead}</p>
     </header>
-    {#if failure !== undefined}<NotLoaded error={failure} />{/if}
+    {#if failure !== undefined}<NotLoaded error={failure} retry={() => (path.failure === undefined ? list : path).load()} />{/if}
     {#if list.problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(list.problem)}</Notice>{/if}
     {#if list.heads.length > 0}
       <div class="home-card resume">

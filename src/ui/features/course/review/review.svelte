@@ -33,6 +33,7 @@
   const onFailure = (error: unknown): void => void (failure = error);
 
   function begin(): Promise<void> {
+    failure = undefined;
     return reviewItems(course, SITTING_MAX).then((all) => {
       const due = all.filter(({ key }) => isDue(course.review, key));
       [items, answers] = [due.length > 0 ? due : all.slice(0, EARLY_MAX), []];
@@ -43,7 +44,7 @@
 </script>
 
 <QuizPage title={texts.title} back={frameTexts().views.learn} onBack={() => router.go('learn')}>
-  {#if failure !== undefined}<NotLoaded error={failure} />{/if}
+  {#if failure !== undefined}<NotLoaded error={failure} retry={begin} />{/if}
   {#if problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(problem)}</Notice>{/if}
   {#if items}
     <div class="home-card">

@@ -1,5 +1,6 @@
 <!-- A teacher picks lessons and tasks, and gets a link or a SCORM package that assigns them. -->
 <script lang="ts">
+  import NotLoaded from '../../../components/not-loaded.svelte';
   import Dialog from '../../../components/dialog.svelte';
   import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
@@ -16,14 +17,13 @@
   import PickList from './pick-list.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
-  import Notice from '../../../components/notice.svelte';
 
   const { onclose }: { onclose: () => void } = $props();
   const { learning, parameters } = getViews();
   const course = learning.course!;
   const texts = $derived(teachTexts().assign);
   const groups = $derived({ ...homeTexts().tracks, ...homeTexts().parts });
-  const loading = load();
+  let loading = $state.raw(load());
   /** Only the site has a manifest. The single file and a package don't have the files to make another. */
   const isSite = document.querySelector('link[rel=manifest]') !== null;
   const packing = new Task();
@@ -101,7 +101,7 @@
         </div>
       {/if}
     </ErrorBoundary>
-  {:catch error}<Notice tone="error">{reasonOf(error)}</Notice>{/await}
+  {:catch error}<NotLoaded {error} retry={() => (loading = load())} />{/await}
 </Dialog>
 
 <style>

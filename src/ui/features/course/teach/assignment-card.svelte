@@ -1,6 +1,7 @@
 <!-- The lessons and tasks that the URL assigns, with the student's progress. It leads the Learn home. -->
 <script lang="ts">
   import { isOwnLesson, latestOf } from '#lessons';
+  import NotLoaded from '../../../components/not-loaded.svelte';
   import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
@@ -23,7 +24,7 @@
   const course = learning.course!;
   const { lessons, tasks } = parameters.assignment!;
   const texts = $derived(teachTexts().assignment);
-  const loading = $derived(load(activeLanguage()));
+  let loading = $derived(load(activeLanguage()));
 
   /** A teacher's own file that can't be read is named like an unknown ID, with the reason. */
   async function find(ids: readonly string[], heads: Heads, read: (id: string) => Promise<Heads[number]>) {
@@ -96,7 +97,7 @@
     </section>
   </ErrorBoundary>
 {:catch error}
-  <Notice tone="error">{reasonOf(error)}</Notice>
+  <NotLoaded {error} retry={() => (loading = load(activeLanguage()))} />
 {/await}
 
 <style>

@@ -1,5 +1,6 @@
 /** Makes a SCORM package in the page, from the site's own files and the kit that `scripts/scorm/kit.mjs` adds to a build. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
+import { download } from '#loader';
 import type { ScormPackage } from '../../../state/course/scorm-package.ts';
 
 interface Kit {
@@ -9,13 +10,7 @@ interface Kit {
   readonly manifests: Readonly<Record<ScormPackage['version'], string>>;
 }
 
-async function fetchFile(name: string): Promise<Response> {
-  const response = await fetch(name.split('/').map(encodeURIComponent).join('/'));
-  // Some servers answer every unknown path with their start page.
-  if (!response.ok || (response.headers.get('content-type')?.includes('html') && !name.endsWith('.html')))
-    throw new Error(`${name}: HTTP ${response.status}`);
-  return response;
-}
+const fetchFile = (name: string): Promise<Response> => download(name.split('/').map(encodeURIComponent).join('/'));
 
 /** Resolves to the parts of the zip file. Each file is compressed as it arrives, so the page stays responsive. */
 export async function makePackage(described: ScormPackage): Promise<Uint8Array<ArrayBuffer>[]> {

@@ -1,15 +1,14 @@
 /** Where the text of a teacher's own lesson comes from: an address on this site, or a file that was chosen and is kept as long as the tab. */
 import { isTaskFile, readLesson, readTask, type Lesson } from '#lessons';
+import { downloadOptional } from '#loader';
 import { keepInTab, keptInTab } from './kept-in-tab.ts';
 import { teachTexts } from '../../../i18n/en/teach.ts';
-import { reasonOf } from '../../../i18n/reason-of.ts';
 
 export const OWN_FILE_TYPES = '.md,.markdown,.txt';
 
 /** How the id of a lesson from a file begins. */
 export const FROM_FILE = 'file:';
 const BYTES_MAX = 1_000_000;
-const FETCHED_WITHIN_MS = 20_000;
 
 const keyOf = (id: string): string => `tabernetes-lesson-${id}`;
 
@@ -24,15 +23,11 @@ async function fetched(address: string): Promise<Blob> {
   const named = address.slice(0, 120);
   if (url?.origin !== location.origin) throw new Error(texts.otherSite(named));
   if (!/\.md$/i.test(url.pathname)) throw new Error(texts.noMarkdown(named));
-  try {
     // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
     const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
-    const response = await fetch(url, { ...ownSite, cache: 'no-cache', signal: AbortSignal.timeout(FETCHED_WITHIN_MS) });
-    if (!response.ok) throw new Error(`HTTP ${response.status}`);
-    return await response.blob();
-  } catch (cause) {
-    throw new Error(texts.notFetched(named, reasonOf(cause)), { cause });
-  }
+const response = await downloadOptional(url.href, ownSite);
+if (!response.ok) throw new Error(texts.notFetched(named, `HTTP ${response.status}`));
+return response.blob();
 }
 
 /** The text of the lesson with this id, as it is now. Rejects with a sentence. */

@@ -53,16 +53,19 @@
 
   $effect(() => editor?.setText(text));
   $effect(() => editor?.configure(settings));
+
+  const load = () => import('./editor.ts');
+  let loading = $state.raw(load());
 </script>
 
-{#await import('./editor.ts')}
+{#await loading}
   <p class="soft" role="status">{editorTexts().loading}</p>
 {:then { Editor: EditorClass }}
   <ErrorBoundary
     ><div class="code-editor" data-editor data-pane-focus {@attach (host) => untrack(() => mount(host, EditorClass))}></div></ErrorBoundary
   >
 {:catch error}
-  <NotLoaded {error} />
+  <NotLoaded {error} retry={() => (loading = load())} />
 {/await}
 
 <style>

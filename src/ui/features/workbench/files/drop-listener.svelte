@@ -2,7 +2,6 @@
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import Lazy from '../../../components/lazy.svelte';
-  import { reasonOf } from '../../../i18n/reason-of.ts';
 
   const loadHint = () => import('./drop-hint.svelte');
   const views = getViews();
@@ -21,10 +20,7 @@
     // The items are gone once this event has ended.
     const sources = [...dataTransfer.items].flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
     const isOnTerminal = !!target.closest?.('.terminal');
-    import('./upload.ts').then(
-      ({ uploadDrop }) => uploadDrop(views, into, sources, isOnTerminal),
-      (error: unknown) => views.lab.notify(reasonOf(error), 'bad'),
-    );
+    void views.lab.notices.untilLoaded(() => import('./upload.ts')).then(({ uploadDrop }) => uploadDrop(views, into, sources, isOnTerminal));
   }
 </script>
 

@@ -1,7 +1,6 @@
 <!-- Says that the browser's storage is full, and offers the steps that keep the reader's work. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { frameTexts } from '../../../i18n/en/frame.ts';
   import { keepTexts } from '../../../i18n/en/keep.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { Task } from '../../../components/task.svelte.ts';
@@ -9,6 +8,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
+  import ReloadButton from '../../../components/reload-button.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
 
   const { lab: view, storage } = getViews();
@@ -25,7 +25,7 @@
 <Notice isBanner tone="error" role={undefined} class="storage-full">
   <p role="alert"><Marked text={texts.storageFull[storage.fullWhile ?? 'writing']} /></p>
   {#if lab && storage.fullWhile === 'writing'}<Button onclick={save}>{texts.file.save}</Button>{/if}
-  <Button onclick={() => location.reload()}>{frameTexts().reload}</Button>
+  <ReloadButton />
   <Button aria-label={texts.storageFull.dismiss} onclick={() => storage.dismissFull()}><Icon name="X" /></Button>
   <TaskOutcome {task} />
 </Notice>

@@ -1,11 +1,11 @@
 <!-- The results of a whole class, from the files that its students handed in. Nothing is stored. -->
 <script lang="ts">
+  import NotLoaded from '../../../../components/not-loaded.svelte';
   import Dialog from '../../../../components/dialog.svelte';
   import ErrorBoundary from '../../../../components/error-boundary.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { saveFile } from '../../../../components/save-file.ts';
   import { teachTexts } from '../../../../i18n/en/teach.ts';
-  import { reasonOf } from '../../../../i18n/reason-of.ts';
   import FilePicker from '../../../../components/file-picker.svelte';
   import ClassQuestions from './class-questions.svelte';
   import ClassTable from './class-table.svelte';
@@ -22,7 +22,8 @@
   const { onclose }: { onclose: () => void } = $props();
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
-  const loading = Promise.all([course.heads(), course.practice.heads()]);
+  const load = () => Promise.all([course.heads(), course.practice.heads()]);
+  let loading = $state.raw(load());
   let files = $state.raw<readonly ResultFile[]>([]);
   let refused = $state.raw<readonly RefusedFile[]>([]);
   let combinesNames = $state(true);
@@ -84,7 +85,7 @@
         </section>
       {/if}
     </ErrorBoundary>
-  {:catch error}<Notice tone="error">{reasonOf(error)}</Notice>{/await}
+  {:catch error}<NotLoaded {error} retry={() => (loading = load())} />{/await}
 </Dialog>
 
 <style>

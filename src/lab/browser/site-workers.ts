@@ -1,0 +1,139 @@
+/**
+ * Starts workers from the lab's site, and again if their code doesn't arrive. A sandboxed frame can't start a worker from a URL, and
+ * Chromium caches nothing for it. There, the page downloads each file once, and the workers import it from a blob.
+ */
+import type { WorkerEntry } from '#host/browser';
+import { download, missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
+import { errorMessage, ignoreFailure } from '#stdlib';
+import type { StartWorker } from './start-worker.ts';
+
+/** In each attempt, a worker has this long to run the files that have arrived. */
+const START_LIMITS_MS = [10_000, 20_000, 40_000] as const;
+
+/** A worker sends `earlyFiles` when its entry runs, and `lazyFiles` when it's ready for messages. */
+type LoaderMessage = MessageEvent<{ earlyFiles?: string[]; lazyFiles?: string[]; copy?: string }>;
+
+/** Holds back messages until a worker has loaded, because a port can be sent only once. */
+class SiteWorker extends EventTarget {
+  onerror: Worker['onerror'] = null;
+  onmessage: Worker['onmessage'] = null;
+  onmessageerror: Worker['onmessageerror'] = null;
+  /** Resolves when the worker has loaded, has failed or is terminated. */
+  readonly loaded: Promise<unknown>;
+  #worker: Worker | undefined;
+  #waiting: [unknown, Transferable[]][] | undefined = [];
+  #isTerminated = false;
+  #endLoading = (): void => undefined;
+
+  constructor(
+    private readonly url: string,
+    private readonly start: () => Worker | Promise<Worker>,
+    private readonly copyOf: (url: string) => Promise<Blob>,
+  ) {
+    super();
+    this.loaded = new Promise<void>((resolve) => (this.#endLoading = resolve));
+    this.#load().then(this.#endLoading, (error: unknown) => {
+      this.#emit(new ErrorEvent('error', { message: errorMessage(error) }));
+      this.terminate();
+    });
+  }
+
+  postMessage(message: unknown, transfer: Transferable[] = []): void {
+    if (this.#waiting) this.#waiting.push([message, transfer]);
+    else this.#worker?.postMessage(message, transfer);
+  }
+
+  terminate(): void {
+    this.#isTerminated = true;
+    this.#worker?.terminate();
+    this.#endLoading();
+  }
+
+  #emit(event: Event): void {
+    if (this.#isTerminated) return;
+    this.dispatchEvent(event);
+    (Reflect.get(this, `on${event.type}`) as EventListener | null)?.(event);
+  }
+
+  async #load(): Promise<void> {
+    let failure = '';
+    for (const limitMs of START_LIMITS_MS) {
+      if (this.#isTerminated) return;
+      const worker = (this.#worker = await this.start());
+      if (this.#isTerminated) return worker.terminate();
+      worker.onmessage = worker.onmessageerror = ({ type, data, ports }) => this.#emit(new MessageEvent(type, { data, ports: [...ports] }));
+      worker.onerror = (event) => {
+        failure = event.message;
+        if (this.#waiting) event.preventDefault();
+        else this.#emit(new ErrorEvent('error', { message: failure }));
+      };
+      if (await this.#hasLoaded(worker, limitMs)) {
+        for (const sent of this.#waiting ?? []) worker.postMessage(...sent);
+        this.#waiting = undefined;
+        return;
+      }
+      worker.terminate();
+    }
+    throw failure ? new Error(failure) : missingFile(this.url);
+  }
+
+  async #hasLoaded(worker: Worker, limitMs: number): Promise<boolean> {
+    const ended = new AbortController();
+    const { signal } = ended;
+    const received = (key: 'earlyFiles' | 'lazyFiles'): Promise<string[]> =>
+      new Promise((resolve, reject) => {
+        worker.addEventListener('message', ({ data }: LoaderMessage) => data[key] && resolve(data[key]), { signal });
+        worker.addEventListener('error', reject, { signal });
+      });
+    const arrives = async (step: Promise<unknown>, urls: string[]): Promise<boolean> =>
+      (await supervise(step, () => Promise.all(this.#isTerminated ? [] : urls.map(this.copyOf)))) || succeedsWithin(step, limitMs);
+    const [started, ready] = [received('earlyFiles'), received('lazyFiles')];
+    void ignoreFailure(ready, 'an entry that fails rejects both');
+    try {
+      return (await arrives(started, [this.url])) && (await arrives(ready, await started));
+    } finally {
+      ended.abort();
+    }
+  }
+}
+
+/** A sandboxed frame has no offline copy, so it downloads the machines' lazy code after `idle`. */
+export function siteWorkers(idle: Promise<void>): StartWorker {
+  const entries: Record<WorkerEntry, URL> = {
+    'control-plane-host': new URL('../../../workers/control-plane-host.ts', import.meta.url),
+    'worker-host': new URL('../../../workers/worker-host.ts', import.meta.url),
+    'load-balancer': new URL('../../../workers/load-balancer.ts', import.meta.url),
+    workstation: new URL('../../../workers/workstation.ts', import.meta.url),
+    'memory-disks': new URL('../../../workers/memory-disks.ts', import.meta.url),
+    clock: new URL('../../../workers/clock.ts', import.meta.url),
+  };
+  const isSandboxed = window.origin === 'null';
+  const copies = new Map<string, Promise<Blob>>();
+
+  function copyOf(url: string): Promise<Blob> {
+    const copy = copies.get(url) ?? download(url).then((response) => response.blob());
+    const forget = (): boolean => copies.delete(url);
+    copies.set(url, copy);
+    copy.then(() => isSandboxed || forget(), forget);
+    return copy;
+  }
+
+  function answer({ data: { copy, lazyFiles }, ports: [port] }: LoaderMessage): void {
+    if (copy) void ignoreFailure(copyOf(copy), 'the worker reports it').then((blob) => port?.postMessage(blob));
+    if (lazyFiles && isSandboxed) void idle.then(() => Promise.allSettled(lazyFiles.map(copyOf)));
+  }
+
+  /** A worker from a blob can't start as a module. */
+  async function fromBlob(url: string, name: string): Promise<Worker> {
+    const entry = scriptBlob(await (await copyOf(url)).text());
+    return new Worker(scriptBlob(`self.entryUrl=${JSON.stringify(url)};import("${entry}").catch(reportError)`), { name });
+  }
+
+  return (entry, name) => {
+    const url = entries[entry].href;
+    const start = () => (isSandboxed ? fromBlob(url, name) : new Worker(url, { type: 'module', name }));
+    const worker = new SiteWorker(url, start, copyOf) as Worker;
+    worker.addEventListener('message', answer);
+    return worker;
+  };
+}

@@ -1,0 +1,58 @@
+/** Downloads a file from the lab's site. The time limit is on silence, so a slow link can take as long as it needs. */
+
+/** Each attempt ends after this much silence. */
+const SILENCE_LIMITS_MS = [5_000, 10_000, 20_000] as const;
+const RETRY_AFTER_MS = 300;
+
+/** Data for any download restarts all time limits, because a request may be waiting for a connection that another one is using. */
+const restarts = new Set<() => void>();
+
+/** The page recognizes this message (src/ui/components/missing-files.ts). */
+export const missingFile = (url: string, cause?: unknown): Error => new Error(`the file ${url} could not be loaded`, { cause });
+
+async function fetchWhole(url: string, init: RequestInit, limitMs: number): Promise<Response> {
+  const silence = new AbortController();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const restart = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(() => silence.abort(), limitMs);
+  };
+  restarts.add(restart);
+  restart();
+  try {
+    const response = await fetch(url, { ...init, signal: silence.signal });
+    // Reading a clone to its end leaves the whole body in the original.
+    const reader = response.clone().body?.getReader();
+    while (reader && !(await reader.read()).done) if (response.ok) for (const each of restarts) each();
+    return response;
+  } finally {
+    clearTimeout(timer);
+    restarts.delete(restart);
+  }
+}
+
+async function fetchUntil(url: string, init: RequestInit, isFinal: (response: Response) => boolean): Promise<Response> {
+  let cause: unknown;
+  for (const [attempt, limitMs] of SILENCE_LIMITS_MS.entries()) {
+    if (attempt > 0) await new Promise((resolve) => setTimeout(resolve, attempt * RETRY_AFTER_MS));
+    try {
+      // The browser's cache may hold the failure, or make this request wait for one that has stalled.
+      const response = await fetchWhole(url, attempt > 0 ? { ...init, cache: 'reload' } : init, limitMs);
+      if (isFinal(response)) return response;
+      cause = `HTTP ${response.status}`;
+    } catch (error) {
+      cause = error;
+    }
+  }
+  throw missingFile(url, cause);
+}
+
+/** Resolves when the whole body has arrived. Some hosts answer for a missing file with their start page, which counts as a failure. */
+export const download = (url: string, init: RequestInit = {}): Promise<Response> =>
+  fetchUntil(url, init, ({ ok, headers }) => ok && (/\.html?$/.test(url) || !headers.get('content-type')?.includes('text/html')));
+
+/** Downloads the newest version of a file that the site may not have, such as a teacher's. It resolves to a refusal such as 404 too. */
+export const downloadOptional = (url: string, init: RequestInit = {}): Promise<Response> =>
+  fetchUntil(url, { cache: 'no-cache', ...init }, (response) => !isTemporaryFailure(response));
+
+export const isTemporaryFailure = ({ status }: Response): boolean => status >= 500 || status === 408 || status === 429;

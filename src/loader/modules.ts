@@ -1,0 +1,64 @@
+/**
+ * Stands in for `import()` in built code (scripts/lazy-imports.mjs).
+ *
+ * A browser never repeats an import that has stalled, and an older one also remembers a failure. Such a module is imported under
+ * another URL. Every module that imports it then needs that URL in its text, and so comes from a blob.
+ */
+import { succeedsWithin, supervise } from './supervise.ts';
+
+/** Lists each file as modules name it, with the indexes of the earlier files that it imports. */
+export type Manifest = readonly (readonly [path: string, ...imports: number[]])[];
+
+interface LoaderOptions {
+  readonly manifest: Manifest;
+  /** The manifest's paths are relative to this URL. */
+  readonly base: string;
+  readonly importFile: (url: string) => Promise<unknown>;
+  readonly downloadText: (url: string) => Promise<string>;
+  readonly loadStyle?: (url: string) => Promise<void>;
+  /** Every module comes from a blob. */
+  readonly isSandboxed?: boolean;
+}
+
+/** The URL is never revoked, because a module or a worker can need it at any time. */
+export const scriptBlob = (...pieces: string[]): string => URL.createObjectURL(new Blob(pieces, { type: 'text/javascript' }));
+
+export function moduleLoader(options: LoaderOptions): (path: string) => Promise<unknown> {
+  const { manifest, base, importFile, downloadText, loadStyle, isSandboxed } = options;
+  const importsByPath = new Map(manifest.map(([path, ...imports]) => [path, imports.map((at) => manifest[at]![0])]));
+  const located = new Map<string, Promise<string>>();
+  const urlOf = (path: string): string => new URL(path, base).href;
+  let retries = 0;
+
+  async function load(path: string): Promise<string> {
+    const url = urlOf(path);
+    if (loadStyle && path.endsWith('.css')) return loadStyle(url).then(() => url);
+    const imports = importsByPath.get(path) ?? [];
+    let downloading: Promise<string> | undefined;
+    const text = (): Promise<string> => (downloading ??= downloadText(url));
+    // All imports start at once. The browser would find them one level at a time.
+    const [urls, isImported] = await Promise.all([
+      Promise.all(imports.map(locate)),
+      isSandboxed ? text().then(() => false) : supervise(importFile(url), text),
+    ]);
+    if (!isSandboxed && imports.every((each, at) => urls[at] === urlOf(each))) {
+      if (isImported) return url;
+      // These come first, because a site's policy may forbid blobs.
+      for (const again of [url, `${url}?retry=${++retries}`]) if (await succeedsWithin(importFile(again))) return again;
+    }
+    const linked = imports.reduce((code, each, at) => code.replaceAll(`"${each}"`, () => `"${urls[at]}"`), await text());
+    const blob = scriptBlob(`import.meta.url=${JSON.stringify(url)};`, linked);
+    await importFile(blob);
+    return blob;
+  }
+
+  /** Resolves to the one URL under which all importers get this module. */
+  function locate(path: string): Promise<string> {
+    const locating = located.get(path) ?? load(path);
+    located.set(path, locating);
+    locating.catch(() => located.delete(path));
+    return locating;
+  }
+
+  return async (path) => importFile(await locate(path));
+}

@@ -1,0 +1,17 @@
+<!-- Offers a reload, but only while the page would come back. -->
+<script lang="ts">
+  import { frameTexts } from '../i18n/en/frame.ts';
+  import Button from './button.svelte';
+  import { canReload, reloadIfPossible } from './reload.ts';
+
+  const { advice }: { advice?: string } = $props();
+  let isPossible = $state(false);
+  const check = async () => (isPossible = await canReload());
+  void check();
+</script>
+
+<svelte:window ononline={check} onoffline={check} />
+{#if isPossible}
+  {advice}
+  <Button onclick={async () => (isPossible = await reloadIfPossible())}>{frameTexts().reload}</Button>
+{/if}

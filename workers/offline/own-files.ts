@@ -1,0 +1,35 @@
+/** Keeps the files that a teacher can change without building: lessons and tasks with their images, downloads and embed.json. */
+import { downloadOptional, isTemporaryFailure } from '#loader';
+
+declare const self: ServiceWorkerGlobalScope;
+
+const cacheName = `tabernetes ${self.registration.scope} own files`;
+const OWN_FILES_MAX = 500;
+/** Matches the URLs of images in Markdown. */
+const IMAGES = /!\[[^\]]*\]\(\s*([^\s)]+)/g;
+
+export const isOnSite = (url: string): boolean => url.startsWith(`${location.origin}/`);
+export const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
+
+export const keptOwnFile = (url: string): Promise<Response | undefined> => caches.match(withoutQuery(url), { cacheName, ignoreVary: true });
+
+/** Stores the server's response, or deletes the copy of a file that is gone. */
+export async function remember(url: string, response: Response): Promise<void> {
+  if (isTemporaryFailure(response)) return;
+  const cache = await caches.open(cacheName);
+  if (!response.ok) return void (await cache.delete(withoutQuery(url), { ignoreVary: true }));
+  await cache.put(withoutQuery(url), response);
+  for (const oldest of (await cache.keys()).slice(0, -OWN_FILES_MAX)) await cache.delete(oldest);
+}
+
+async function keep(url: string): Promise<void> {
+  if (isOnSite(url) && !(await keptOwnFile(url))) await remember(url, await downloadOptional(url, { mode: 'same-origin' }));
+}
+
+/** Downloads the images of a stored lesson or task that have no copy yet. */
+export async function keepImages(url: string): Promise<void> {
+  const text = /\.md$/i.test(withoutQuery(url)) ? await (await keptOwnFile(url))?.text() : undefined;
+  for (const [, path = ''] of text?.matchAll(IMAGES) ?? []) if (URL.canParse(path, url)) await keep(new URL(path, url).href);
+}
+
+export const keepOwnFile = (url: string): Promise<void> => keep(url).then(() => keepImages(url));
