@@ -27,7 +27,8 @@ class SiteWorker extends EventTarget {
 
   constructor(
     private readonly url: string,
-    private readonly start: () => Worker | Promise<Worker>,
+    /** Comlink would call a member named `start` with every message. */
+    private readonly create: () => Worker | Promise<Worker>,
     private readonly copyOf: (url: string) => Promise<Blob>,
   ) {
     super();
@@ -59,7 +60,7 @@ class SiteWorker extends EventTarget {
     let failure = '';
     for (const limitMs of START_LIMITS_MS) {
       if (this.#isTerminated) return;
-      const worker = (this.#worker = await this.start());
+      const worker = (this.#worker = await this.create());
       if (this.#isTerminated) return worker.terminate();
       worker.onmessage = worker.onmessageerror = ({ type, data, ports }) => this.#emit(new MessageEvent(type, { data, ports: [...ports] }));
       worker.onerror = (event) => {
