@@ -32,7 +32,7 @@ const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes|large-scenes)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -137,7 +137,7 @@ export default defineConfig({
           isolate: false,
           name: 'simulation',
           include: filesOf('simulation'),
-          // Bounds for what hangs: beside two browsers a simulation has a third of a core.
+          // These only catch what hangs, even on a slow and busy computer.
           testTimeout: 360_000,
           hookTimeout: 360_000,
         },

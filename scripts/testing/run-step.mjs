@@ -2,7 +2,6 @@
 /** Runs one step in child processes. Their output goes to `test-results/STEP.log` as it comes. */
 import { spawn } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { STARTUP_FLAGS } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
@@ -81,11 +80,9 @@ export class StepRun {
    * @returns {Promise<boolean>} Whether the program has succeeded.
    */
   #node(args) {
-    const env = { ...process.env, NO_COLOR: '1', SAMPLED: this.step.isSampled ? '1' : '', ...this.step.env };
+    const { workers, isSampled } = this.step;
+    const env = { VITEST_MAX_WORKERS: workers?.toString(), ...process.env, NO_COLOR: '1', SAMPLED: isSampled ? '1' : '', ...this.step.env };
     const child = spawn(process.execPath, [...STARTUP_FLAGS, ...args], { cwd: root, env });
-    // A cluster in a browser uses the CPU for as long as its test lasts, so browsers go first and simulations fill the gaps.
-    const low = constants.priority.PRIORITY_BELOW_NORMAL;
-    if (this.step.name === 'simulation' && child.pid && getPriority() < low) setPriority(child.pid, low);
     /** @type {(text: string) => void} */
     const collect = (text) => {
       this.output += text;

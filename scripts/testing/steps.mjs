@@ -3,6 +3,7 @@
 import { relative, resolve } from 'node:path';
 import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
+import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
 import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED, SMOKE } from './selection.mjs';
 
@@ -20,6 +21,7 @@ import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED
  * @property {Record<string, string>} [env]
  * @property {string} [deletes] This folder is deleted first.
  * @property {boolean} [isSampled] Its generators run only a few of their cases.
+ * @property {number} [workers] How many files run at once, if not the project's number.
  * @property {boolean} [runsAlone]
  * @property {boolean} [showsOutput]
  */
@@ -66,9 +68,19 @@ const STEPS = [
   { name: 'vectors', suite: 'test', ...restOf('vectors') },
   { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
-  { name: 'page', suite: 'full', ...restOf('page', ...JOURNEY, ...REAL_TIME), needs: FULL_SUITE_PROGRAMS, isSampled: true },
   { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE), isSampled: true },
   { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
+  {
+    name: 'page',
+    suite: 'full',
+    ...restOf('page', ...JOURNEY, ...REAL_TIME),
+    needs: FULL_SUITE_PROGRAMS,
+    isSampled: true,
+    // A simulation needs a third more CPU time while browsers keep interrupting it.
+    runsAlone: true,
+    // Page tests often wait, so two of them wouldn't keep two cores busy.
+    workers: Math.max(3, CORES),
+  },
   { name: 'browser', suite: 'full', ...restOf('browser'), needs: [CHROMIUM], runsAlone: true },
   { name: 'real-time', suite: 'full', project: 'page', files: REAL_TIME, partOf: 'page', needs: [CHROMIUM], runsAlone: true },
   {
