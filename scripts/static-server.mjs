@@ -5,6 +5,7 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
+import { Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 
 const types = {
@@ -37,6 +38,22 @@ async function fileFor(folder, basePath, url, whenWritten) {
   return existsSync(full) && statSync(full, { throwIfNoEntry: false })?.isFile() ? full : undefined;
 }
 
+/** The servers of a process share this, because page tests start hundreds of them on one build. */
+const gzipCache = new Map();
+
+function contentOf(file, zip, onError) {
+  const read = () => createReadStream(file).on('error', onError);
+  if (!zip) return read();
+  const { ctimeMs, size } = statSync(file, { throwIfNoEntry: false }) ?? {};
+  const version = `${ctimeMs} ${size}`;
+  const cached = gzipCache.get(file);
+  if (cached?.version === version) return Readable.from(cached.chunks);
+  const stream = read().pipe(createGzip());
+  const chunks = [];
+  if (hashed.test(file)) stream.on('data', (chunk) => chunks.push(chunk)).on('end', () => gzipCache.set(file, { version, chunks }));
+  return stream;
+}
+
 async function answer(request, response, { folder, basePath, onServed, whenWritten }) {
   let file;
   try {
@@ -55,10 +72,8 @@ async function answer(request, response, { folder, basePath, onServed, whenWritt
   const zip = compressed.has(extension) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
   response.writeHead(200, zip ? { ...headers, 'content-encoding': 'gzip' } : headers);
   if (request.method === 'HEAD') return response.end();
-  const stream = createReadStream(file);
-  stream.on('error', () => response.destroy());
   let sent = 0;
-  const counted = zip ? stream.pipe(createGzip()) : stream;
+  const counted = contentOf(file, zip, () => response.destroy());
   counted.on('data', (chunk) => (sent += chunk.length));
   counted.on('end', () => onServed?.({ path: request.url, bytes: sent }));
   counted.pipe(response);

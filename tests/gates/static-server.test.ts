@@ -56,6 +56,15 @@ test('the bytes counted are those that went over the wire', async () => {
   expect(served[0]?.bytes).toBeLessThan(200);
 });
 
+test('a compressed file is served whole each time, also after it has changed', async () => {
+  const read = async () => (await fetch(`${server.url}page/a-12345678.js`)).text();
+  for (const text of ['first', 'the second']) {
+    writeFileSync(join(outside, 'dist/page/a-12345678.js'), text);
+    expect([await read(), await read()]).toEqual([text, text]);
+  }
+  expect(served[1]).toEqual(served[0]);
+});
+
 test('what does not exist, stands outside the base path or outside the folder is not found', async () => {
   for (const path of [
     '/course/nothing.js',
