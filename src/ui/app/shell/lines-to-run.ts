@@ -1,28 +1,47 @@
 /**
  * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a new attempt's, or one that isn't stored.
- * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it skips them without asking.
+ * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it only offers them in a notice.
  */
 import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
-import { forgetChoice, keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
+import { forgetChoice, keepChoice, keptChoice, keptText } from '../../state/preferences/kept-choices.ts';
 
 /** Gives the commands that may run. Call it once the cluster is ready. */
 export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
 
-function embeddedLines({ lab, parameters: { run, cluster } }: Views, isNew: boolean): LinesToRun {
+/** A cluster remembers the commands of this many pages, so that a reader who goes back isn't offered them again. */
+const PAGES_MAX = 30;
+
+/** Resolves if the reader accepts the commands. */
+function offerLines({ lab: { notices }, startup }: Views): Promise<void> {
+  return new Promise((resolve) => {
+    const review = async (): Promise<void> => {
+      if (!(await startup.askToRun())) return;
+      notices.dismiss(addressTexts().notRun);
+      resolve();
+    };
+    notices.add(() => addressTexts().notRun, 'plain', { label: () => addressTexts().reviewRun, run: () => void review() });
+  });
+}
+
+function embeddedLines(views: Views, isNew: boolean): LinesToRun {
+  const { run, cluster } = views.parameters;
   const lines = run.join('\n');
   const [waits, ran] = [`run-waits/${cluster}`, `run-done/${cluster}`];
   const isWaiting = keptChoice(waits, ['yes']) !== undefined;
   if (isNew) keepChoice(waits, 'yes');
-  return () => {
+  return async () => {
     forgetChoice(waits);
     if (isNew || isWaiting) {
       keepChoice(ran, lines);
       return run;
     }
-    if (!keptChoice(ran, [lines])) lab.notify(() => addressTexts().notRun(cluster));
-    return [];
+    const earlier = keptText(ran)?.split('\0') ?? [];
+    if (earlier.includes(lines)) return [];
+    await offerLines(views);
+    keepChoice(ran, [...earlier, lines].slice(-PAGES_MAX).join('\0'));
+    return run;
   };
 }
 

@@ -59,6 +59,7 @@
   {#each notices as notice (notice.id)}
     <Notice isBanner tone={notice.tone === 'bad' ? 'error' : 'warning'} role="status">
       <p><FailureText text={notice.text} /></p>
+      {#if notice.action}<Button onclick={notice.action.run}>{notice.action.label()}</Button>{/if}
       <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}
         ><Icon name="X" /></Button
       >

@@ -24,7 +24,7 @@ export const address: Catalogue['address'] = {
   otherShape: (kept, opened) =>
     `Die Topologie oder Version in der URL passt nicht zu deinem gespeicherten Cluster „${kept}“, deshalb hat das Lab „${opened}“ geöffnet. „${kept}“ bleibt unverändert.`,
   noName: (cluster) => `Zu viele Cluster sind nach „${cluster}“ benannt. Wähle mit cluster=… in der URL einen anderen Namen.`,
-  notRun: (cluster) =>
-    `Die Befehle in der URL wurden nicht ausgeführt, weil der Cluster „${cluster}“ schon benutzt wurde. Mit einem neuen Namen (cluster=…) bekommst du einen frischen.`,
+  notRun: 'Diese Seite hat Setup-Befehle. Sie wurden nicht ausgeführt, weil dein Cluster schon Arbeit von dir enthalten kann.',
+  reviewRun: 'Befehle ansehen',
   notDone: (reason) => `Die Parameter der URL ließen sich nicht anwenden: ${reason}`,
 };

@@ -25,8 +25,8 @@ export const english = {
   otherShape: (kept: string, opened: string) =>
     `The URL’s topology or version doesn’t match your stored cluster “${kept}”, so the lab opened “${opened}” instead. “${kept}” is unchanged.`,
   noName: (cluster: string) => `Too many clusters are named after “${cluster}”. Choose another name with cluster=… in the URL.`,
-  notRun: (cluster: string) =>
-    `The commands in the URL didn’t run, because the cluster “${cluster}” has been used before. For a fresh cluster, set a new name with cluster=….`,
+  notRun: 'This page has setup commands. They haven’t run, because your cluster may hold earlier work.',
+  reviewRun: 'Review the commands',
   notDone: (reason: string) => `Couldn’t apply the URL’s parameters: ${reason}`,
 };
 

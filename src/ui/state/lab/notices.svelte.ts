@@ -9,6 +9,7 @@ export interface Notice {
   /** The text follows the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
+  readonly action?: { readonly label: () => string; readonly run: () => void } | undefined;
 }
 
 /** The notices of one page. */
@@ -19,12 +20,13 @@ export class Notices {
   #own: readonly Notice[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
-  add(message: Translatable, tone: Notice['tone'] = 'plain'): void {
+  add(message: Translatable, tone: Notice['tone'] = 'plain', action?: Notice['action']): void {
     const current = textOf(message);
     if (this.all.some(({ text }) => text === current)) return;
     const notice: Notice = {
       id: ++this.#lastId,
       tone,
+      action,
       get text() {
         return textOf(message);
       },

@@ -4,9 +4,13 @@ const keyOf = (name: string): string => `tabernetes-${name}`;
 
 /** What was chosen before, if it is still one of the choices. */
 export function keptChoice<T extends string>(name: string, choices: readonly T[]): T | undefined {
+  const kept = keptText(name);
+  return choices.find((choice) => choice === kept);
+}
+
+export function keptText(name: string): string | undefined {
   try {
-    const kept = localStorage.getItem(keyOf(name));
-    return choices.find((choice) => choice === kept);
+    return localStorage.getItem(keyOf(name)) ?? undefined;
   } catch {
     // Denied storage throws what its browser likes, or is null.
     return undefined;
