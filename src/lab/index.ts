@@ -21,6 +21,7 @@ export type {
   MachineInfo,
   RunOutput,
   TerminalSession,
+  TerminalTab,
 } from './api/lab.ts';
 export { quorumOf } from './spec/topology.ts';
 export { completeSpec, type LabOptions, type PreparedClusterCache, type PreparedClusters } from './api/lab-options.ts';

@@ -13,6 +13,8 @@ let server: Awaited<ReturnType<typeof serveLab>>;
 let profile: Profile;
 let context: BrowserContext;
 let page: Page;
+/** It tells a new result from those that the terminal shows again after a reload. */
+let readings = 0;
 /** The files that the host has lost. */
 let lost: RegExp | undefined;
 
@@ -31,10 +33,10 @@ async function countInTerminal(): Promise<string> {
   await page.getByText(/^Healthy/).waitFor();
   await page.locator('.xterm-rows').getByText('$').first().waitFor();
   await page.locator('.xterm-screen').click();
-  await page.keyboard.type('sync; echo count:$(cat count):$?\n');
+  await page.keyboard.type(`sync; echo count${++readings}:$(cat count):$?\n`);
   const shown = await page
     .locator('.xterm-rows')
-    .getByText(/count:[\w ]*:\d/)
+    .getByText(new RegExp(`count${readings}:[\\w ]*:\\d`))
     .innerText();
   return shown.split(':')[1]!;
 }

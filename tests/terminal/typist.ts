@@ -22,11 +22,11 @@ export const bracketed = (text: string): string => `\x1b[200~${text}\x1b[201~`;
 export async function openTypist(
   lab: Pick<Lab, 'terminal'>,
   wait: (ms: number) => Promise<unknown>,
-  { columns = 80, rows = 24, marks = false } = {},
+  { columns = 80, rows = 24, marks = false, chooseTab }: Partial<Size> & Parameters<Lab['terminal']>[3] = {},
 ): Promise<Typist> {
   const screen = new RenderedScreen({ columns, rows });
   const show = (text: string): Promise<void> => Promise.resolve(screen.write(text));
-  const [session] = await Promise.all([lab.terminal({ columns, rows }, show, () => undefined, { marks }), wait(PAUSE_MS)]);
+  const [session] = await Promise.all([lab.terminal({ columns, rows }, show, () => undefined, { marks, chooseTab }), wait(PAUSE_MS)]);
   const type = async (...steps: readonly Step[]): Promise<string> => {
     for (const step of steps) {
       if (typeof step === 'string') session.write(step);

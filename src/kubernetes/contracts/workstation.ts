@@ -42,6 +42,18 @@ export interface LabAnswer {
 
 export type AskLab = (request: LabRequest) => Promise<LabAnswer>;
 
+/** A tab of the page's terminal panel. Its number identifies its shell in the cluster. */
+export interface TerminalTab {
+  readonly number: number;
+  readonly title: string;
+}
+
+export interface TabChoice {
+  readonly tab: TerminalTab;
+  /** The screen is empty, so it first gets the tab's output from before the resume. */
+  readonly showsEarlierOutput: boolean;
+}
+
 /** What the workstation does for the page. */
 export interface WorkstationManagement {
   /** Tells the workstation where its programs' requests go. The lab calls it before the first shell of each boot. */
@@ -55,13 +67,14 @@ export interface WorkstationManagement {
   ): Promise<RunResult>;
   /** Ctrl-C for a run. */
   interrupt(id: string): Promise<void>;
+  /** Lists the tabs that are open, or were open before a resume. The one that was used last comes last. */
+  terminalTabs(): Promise<readonly TerminalTab[]>;
   /** Opens an interactive shell. Output is what a terminal shows; `onExit` comes once. `hasMarks` adds OSC 133 marks to it. */
   openTerminal(
     id: string,
-    size: { readonly columns: number; readonly rows: number },
+    options: { readonly size: { readonly columns: number; readonly rows: number }; readonly hasMarks: boolean } & Partial<TabChoice>,
     onOutput: (data: string) => Promise<void>,
     onExit: (exitCode: number) => void,
-    hasMarks?: boolean,
     onRequest?: RequestHandler,
   ): Promise<void>;
   terminalInput(id: string, data: string, isTyped: boolean): Promise<void>;

@@ -1,5 +1,5 @@
 /** The public contract of the lab: what a course page, a script, a test and a curious student can rely on. Types only. */
-import type { management, page } from '#contracts';
+import type { management, page, workstation } from '#contracts';
 import type { ClusterSpec, MachineRole } from '../spec/cluster-spec.ts';
 import type { LabFact } from '../spec/facts.ts';
 import type { LabFiles } from './files.ts';
@@ -63,6 +63,11 @@ export interface TerminalSession {
   resize(columns: number, rows: number): void;
   close(): void;
 }
+
+export type TerminalTab = workstation.TerminalTab;
+
+/** Says which tab a terminal is, given those that the cluster has. It's called again after each restore. */
+export type ChooseTab = (tabs: readonly TerminalTab[]) => workstation.TabChoice;
 
 /** How to open a stream. */
 export interface ConnectOptions {
@@ -153,13 +158,13 @@ export interface Lab {
   connect(path: string, options: ConnectOptions): Promise<LabConnection>;
   /**
    * Opens an interactive shell. With `marks`, its output has OSC 133 sequences where prompts and commands begin and end. The page passes
-   * `onRequest` to serve `edit` and `download`, which fail without it.
+   * `onRequest` to serve `edit` and `download`, which fail without it, and `chooseTab` for its own tabs.
    */
   terminal(
     size: { columns: number; rows: number },
     onOutput: (data: string) => Promise<void>,
     onExit: (exitCode: number) => void,
-    options?: { readonly marks?: boolean; readonly onRequest?: page.RequestHandler },
+    options?: { readonly marks?: boolean; readonly onRequest?: page.RequestHandler; readonly chooseTab?: ChooseTab | undefined },
   ): Promise<TerminalSession>;
   /** The files on the workstation. */
   readonly files: LabFiles;

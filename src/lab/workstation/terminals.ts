@@ -1,6 +1,6 @@
 /** Shell lines and terminals on the workstation, as the lab offers them. */
 import type { page, workstation } from '#contracts';
-import type { Lab, RunOutput, TerminalSession } from '../api/lab.ts';
+import type { ChooseTab, Lab, RunOutput, TerminalSession } from '../api/lab.ts';
 
 /** For words to a shell that expects no answer: they are lost with a workstation that loses its power, as `machine` events tell. */
 const unanswered = (call: Promise<void>): void => {
@@ -26,6 +26,7 @@ interface OpenTerminal {
   readonly onExit: (exitCode: number) => void;
   readonly hasMarks: boolean;
   readonly onRequest: page.RequestHandler | undefined;
+  readonly chooseTab: ChooseTab | undefined;
   machine: workstation.WorkstationManagement;
   isDetached: boolean;
   /** It grows whenever the terminal leaves a shell, whose last output may still be on its way. */
@@ -50,18 +51,18 @@ const sessionOf = (terminal: OpenTerminal, flush: () => void, forget: () => void
   },
 });
 
-function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Promise<void> {
-  const { generation } = terminal;
-  return terminal.machine.openTerminal(
+async function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Promise<void> {
+  const { generation, machine, size, hasMarks, chooseTab } = terminal;
+  const choice = chooseTab?.(await machine.terminalTabs());
+  return machine.openTerminal(
     terminal.id,
-    terminal.size,
+    { size, hasMarks, ...choice },
     (data) => (generation === terminal.generation ? terminal.onOutput(data) : Promise.resolve()),
     (exitCode) => {
       if (generation !== terminal.generation) return;
       terminals.delete(terminal);
       terminal.onExit(exitCode);
     },
-    terminal.hasMarks,
     terminal.onRequest,
   );
 }
@@ -87,7 +88,7 @@ export function createTerminals(
 ): Terminals {
   const current = connecting(currentMachine, connectLab);
   let nextId = 1;
-  // Terminals have numbers of their own, so that a page's first terminal is the same one after a reload.
+  // Scripts' terminals have numbers of their own, so that a script's first terminal is the same one after a reload.
   let nextTerminal = 1;
   const terminals = new Set<OpenTerminal>();
   let isHeld = false;
@@ -150,8 +151,8 @@ export function createTerminals(
         options.signal?.removeEventListener('abort', interrupt);
       }
     },
-    async open(size, onOutput, onExit, { marks: hasMarks = false, onRequest } = {}): Promise<TerminalSession> {
-      const id = `terminal-${nextTerminal++}`;
+    async open(size, onOutput, onExit, { marks: hasMarks = false, onRequest, chooseTab } = {}): Promise<TerminalSession> {
+      const id = chooseTab ? `tab-${nextId++}` : `script-${nextTerminal++}`;
       const terminal: OpenTerminal = {
         id,
         size,
@@ -159,6 +160,7 @@ export function createTerminals(
         onExit,
         hasMarks,
         onRequest,
+        chooseTab,
         machine: current(),
         isDetached: false,
         generation: 0,

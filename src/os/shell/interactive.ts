@@ -9,9 +9,10 @@ import { addToHistory, continuedEntry, loadHistory } from './history.ts';
 import { standardDescriptors, type Descriptors } from './io.ts';
 import { jobLine, terminalForJob, waitInForeground } from './job-control.ts';
 import type { Job } from './jobs.ts';
+import type { KeptJobs } from './kept-jobs.ts';
 import { quoteForShell } from './parameter.ts';
 import { promptNeedsExpansion, promptText } from './prompt.ts';
-import { keepShellState } from './saved-state.ts';
+import { keepShell, type KeptShell } from './saved-state.ts';
 import type { ShellSession, Work } from './session.ts';
 import { variableText } from './state.ts';
 import { LineEditor } from './terminal/line-editor.ts';
@@ -23,6 +24,8 @@ export interface InteractiveOptions {
   readonly marks?: CommandMarks | undefined;
   /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
   readonly stdout?: ByteWriter | undefined;
+  /** The caller has already called `keepShell`. */
+  readonly kept?: KeptShell;
   readonly isLogin?: boolean;
   readonly skipsStartFile?: boolean;
 }
@@ -41,6 +44,7 @@ class InteractiveShell {
   constructor(
     private readonly session: ShellSession,
     private readonly terminal: Terminal,
+    private readonly keptJobs: KeptJobs,
     private readonly options: InteractiveOptions,
   ) {
     this.#editor = new LineEditor(terminal, {
@@ -67,6 +71,7 @@ class InteractiveShell {
     this.#lastIo = io;
     const job: Job = this.session.start(text, io, work).job;
     job.terminal = terminal;
+    if (!work) this.keptJobs.foreground = job;
     return (state.status = await waitInForeground(job, state.jobs, this.terminal));
   }
 
@@ -91,13 +96,25 @@ class InteractiveShell {
     return prompt;
   }
 
-  async runCommand(text: string): Promise<void> {
+  async #runCommand(text: string, run = (): Promise<number> => this.runJob(text)): Promise<void> {
     const { marks } = this.options;
     const { hostname, pid, clock } = this.session.process;
     this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
     this.#print(marks?.start(text));
-    const status = await this.runJob(text);
+    const status = await run();
     this.#print(marks?.end(status));
+  }
+
+  /** Reports what a resume has done to the jobs, and continues with the one that had the terminal. */
+  async resume(): Promise<void> {
+    const { state, process } = this.session;
+    // The login stays in the checkpoint while ssh is connecting, in case of another resume.
+    let login: readonly string[] | undefined = process.checkpoint.keep(RESUME_COMMAND, () => login);
+    const job = this.keptJobs.foreground;
+    this.keptJobs.attach(this.terminal, login !== undefined);
+    if (login) await this.#runCommand(login.map(quoteForShell).join(' '));
+    login = undefined;
+    if (job) await this.#runCommand(job.text, async () => (state.status = await waitInForeground(job, state.jobs, this.terminal)));
   }
 
   async loop(): Promise<void> {
@@ -107,7 +124,7 @@ class InteractiveShell {
       if (command !== undefined && !/^\s*(exit|logout)( +\d+)?\s*$/.test(command)) this.#hasWarnedOfStoppedJobs = command.trim() === 'jobs';
       else if (!this.#mayExit(command)) continue;
       if (command === undefined) return;
-      await this.runCommand(command);
+      await this.#runCommand(command);
     }
   }
 
@@ -182,14 +199,13 @@ export async function runInteractive(session: ShellSession, given: Terminal, opt
   terminal.isTyped = false;
   state.isInteractive = true;
   process.onSignal('TERM', () => undefined);
-  const isResumed = await keepShellState(session);
+  const { isResumed, jobs } = options.kept ?? (await keepShell(session));
   if (!isResumed) state.history.push(...loadHistory(process));
-  const shell = new InteractiveShell(session, terminal, options);
+  const shell = new InteractiveShell(session, terminal, jobs, options);
   const startFile = `${variableText(state, 'HOME') ?? '/root'}/.bashrc`;
   if (!isResumed && !options.skipsStartFile && process.files.stat(startFile)?.kind === 'file')
     await shell.runJob(process.files.readText(startFile));
-  const interrupted = process.checkpoint.keep<readonly string[]>(RESUME_COMMAND, () => undefined);
-  if (interrupted) await shell.runCommand(interrupted.map(quoteForShell).join(' '));
+  if (isResumed) await shell.resume();
   await shell.loop();
   for (const job of state.jobs) if (job.state === 'stopped') job.send('HUP');
   given.toForeground();

@@ -107,6 +107,7 @@ export function openForWriting(files: Files, path: string, append: boolean): Byt
   if (!append || !stat) files.write(path, '');
   else files.append(path, '');
   return {
+    path,
     write(chunk) {
       try {
         files.append(path, chunk);

@@ -1,16 +1,19 @@
-/** Carries a shell's directory, variables, functions, aliases, options and history across a snapshot. Its jobs end. */
+/** Carries a shell's directory, variables, functions, aliases, options, history and jobs across a snapshot. */
+import { KeptJobs } from './kept-jobs.ts';
 import type { ShellSession } from './session.ts';
 import type { ShellState, Variable } from './state.ts';
 
 type SavedVariable = Omit<Variable, 'value'> & { readonly value?: string | readonly (readonly [number | string, string])[] | undefined };
 
-const COPIED = ['cwd', 'status', 'options', 'directories', 'positional', 'lastArgument'] as const;
+const COPIED = ['cwd', 'status', 'options', 'directories', 'positional', 'lastArgument', 'lastBackgroundPid'] as const;
 
 function saveState(state: ShellState) {
   const plain = ({ value, ...rest }: Variable): SavedVariable => ({ ...rest, value: value instanceof Map ? [...value] : value });
+  // What a running command or function has set only for itself ends with it.
+  const variables = new Map([...state.variables, ...[...state.overridden, ...state.scopes].reverse().flatMap((hidden) => [...hidden])]);
   return {
     copied: Object.fromEntries(COPIED.map((name) => [name, state[name]])),
-    variables: [...state.variables].map(([name, variable]) => [name, plain(variable)] as const),
+    variables: [...variables].flatMap(([name, variable]) => (variable ? [[name, plain(variable)] as const] : [])),
     functions: [...state.functions.values()].map(({ node, script }) => script.text.slice(node.pos, node.end)),
     aliases: [...state.aliases],
     completions: [...state.completions],
@@ -20,8 +23,18 @@ function saveState(state: ShellState) {
   };
 }
 
-/** Keeps the session's state in its process's checkpoint. Resolves to whether it has taken over a state from before a resume. */
-export async function keepShellState(session: ShellSession): Promise<boolean> {
+export interface KeptShell {
+  /** The session has taken over a state from before a resume. */
+  readonly isResumed: boolean;
+  readonly jobs: KeptJobs;
+}
+
+/** Keeps the session in its process's checkpoint, and continues from what is there. */
+export async function keepShell(session: ShellSession): Promise<KeptShell> {
+  return { isResumed: await keepState(session), jobs: new KeptJobs(session) };
+}
+
+async function keepState(session: ShellSession): Promise<boolean> {
   const { state, process } = session;
   const saved = process.checkpoint.keep('shell', () => saveState(state));
   if (!saved) return false;

@@ -92,8 +92,10 @@ async function expandArguments(command: string, args: readonly CommandArgument[]
 
 /** Runs work while some variables have other values; they come back after it. */
 async function withAssignments(shell: RunningShell, assignments: readonly Assignment[], work: () => Promise<number>): Promise<number> {
-  const { variables } = shell.state;
+  const { state } = shell;
+  const { variables } = state;
   const before = new Map<string, Variable | undefined>();
+  if (assignments.length > 0) state.overridden = [...state.overridden, before];
   try {
     for (const node of assignments) {
       const known = variables.get(node.name);
@@ -108,6 +110,7 @@ async function withAssignments(shell: RunningShell, assignments: readonly Assign
     }
     return await work();
   } finally {
+    if (assignments.length > 0) state.overridden = state.overridden.filter((other) => other !== before);
     for (const [name, variable] of before) {
       if (variable) variables.set(name, variable);
       else variables.delete(name);

@@ -87,6 +87,8 @@ export interface ShellState {
   variables: Map<string, Variable>;
   /** Variables shadowed by `local`, innermost call last; undefined where there was none. */
   readonly scopes: Map<string, Variable | undefined>[];
+  /** The same for the assignments in front of running commands, as in `A=1 command`. */
+  overridden: readonly ReadonlyMap<string, Variable | undefined>[];
   functions: Map<string, ShellFunction>;
   aliases: Map<string, string>;
   completions: Map<string, CompletionSpec>;
@@ -150,6 +152,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     calls: [],
     variables,
     scopes: [],
+    overridden: [],
     functions: new Map(),
     aliases: new Map(),
     completions: new Map(),

@@ -1,26 +1,8 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { downloads, workstation } from '#contracts';
-import {
-  createPipe,
-  createPseudoTerminal,
-  createRpcClient,
-  type ByteWriter,
-  type Importer,
-  type Machine,
-  type Process,
-  type PseudoTerminal,
-  type Stop,
-} from '#host';
+import { createPipe, createRpcClient, type Importer, type Machine, type Process, type Stop } from '#host';
 import { renewObjectCertificates, type PlannedCluster } from '#provisioning';
-import {
-  COMMAND_MARKS,
-  createShellSession,
-  runInteractive,
-  type Completer,
-  type Programs,
-  type ShellSession,
-  keepShellState,
-} from '#shell';
+import { createShellSession, keepShell, RESTARTABLE, type Completer, type Programs } from '#shell';
 import { errorMessage, sendNumbered } from '#stdlib';
 import type { provideAddonFiles } from './addon-files.ts';
 import { serveFiles } from './files/operations.ts';
@@ -28,6 +10,7 @@ import { startAddons } from './ordered-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { adminConfig, createFetches, createRequestClients } from './requests.ts';
 import type { provideSamples } from './samples.ts';
+import { createTerminals, textWriter, type HeldShell } from './terminals.ts';
 
 /** What the workstation offers the lab. */
 export type Workstation = workstation.WorkstationManagement;
@@ -72,26 +55,22 @@ function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean):
   return { processes, signal: (pid, signal) => processes().some((info) => info.pid === pid) && kernel.signal(pid, signal) };
 }
 
-/** Starts the process that holds a session or a terminal until `end` is called. No other shell sees a private holder's commands. */
-type StartHolder = (checkpointKey: string, isPrivate?: boolean) => Promise<{ process: Process; end: (code: number) => void }>;
+/** Starts a shell in a process that holds it. No other shell sees a private shell's commands. */
+type StartShell = (checkpointKey: string, kind: 'terminal' | 'shared' | 'private') => Promise<HeldShell>;
 
-function createHolders(init: Process, uplink: downloads.Uplink): StartHolder {
+function createShells(init: Process, uplink: downloads.Uplink, programs: () => Programs): StartShell {
   const privatePids = new Set<number>();
-  return (checkpointKey, isPrivate) =>
-    new Promise((resolve) => {
+  return async (checkpointKey, kind) => {
+    const holder = await new Promise<{ process: Process; end: HeldShell['end'] }>((resolve) => {
       const hold = (process: Process) => new Promise<number>((end) => resolve({ process, end }));
       const userProcesses = commandsUnder(init, (other): boolean => other !== pid && privatePids.has(other));
       const options = { name: 'bash', argv: ['bash'], isUser: true, uplink, userProcesses, checkpointKey, env: ENVIRONMENT, cwd: HOME };
       const { pid } = init.spawn(hold, options);
-      if (isPrivate) privatePids.add(pid);
+      if (kind === 'private') privatePids.add(pid);
     });
-}
-
-function writerTo(fd: 1 | 2, onOutput: (fd: 1 | 2, text: string) => Promise<void>): ByteWriter {
-  const decoder = new TextDecoder();
-  return {
-    write: (chunk) => onOutput(fd, typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })),
-    close: () => undefined,
+    const shell = createShellSession(holder.process, { programs: programs() });
+    shell.state.isInteractive = kind === 'terminal';
+    return { shell, kept: await keepShell(shell), end: holder.end };
   };
 }
 
@@ -112,26 +91,18 @@ function limitedOutput(onOutput: OnOutput, interrupt: () => void): OnOutput {
   };
 }
 
-interface HeldSession {
-  readonly shell: ShellSession;
-  readonly end: (code: number) => void;
-}
+const SESSION = 'session/';
 
-function createRuns(startHolder: StartHolder, programs: () => Programs): Pick<Workstation, 'run' | 'interrupt'> {
-  const sessions = new Map<string, Promise<HeldSession>>();
+function createRuns(init: Process, startShell: StartShell): Pick<Workstation, 'run' | 'interrupt'> {
+  const sessions = new Map<string, Promise<HeldShell>>();
   const runs = new Map<string, AbortController>();
-  const open = async (name: string): Promise<HeldSession> => {
+  const sessionOf = (name: string): Promise<HeldShell> => {
     // Lessons, add-ons and views run in named sessions, and a learner's `pkill kubectl` must not end their commands.
-    const { process, end } = await startHolder(`session/${name}`, name !== 'default');
-    const shell = createShellSession(process, { programs: programs() });
-    await keepShellState(shell);
-    return { shell, end };
-  };
-  const sessionOf = (name: string): Promise<HeldSession> => {
-    const known = sessions.get(name) ?? open(name);
+    const known = sessions.get(name) ?? startShell(SESSION + name, name === 'default' ? 'shared' : 'private');
     sessions.set(name, known);
     return known;
   };
+  for (const key of init.kernel!.resumable(SESSION, RESTARTABLE)) void sessionOf(key.slice(SESSION.length));
   return {
     async run(id, line, { stdin, session = 'default' }, onOutput) {
       const { shell, end } = await sessionOf(session);
@@ -152,8 +123,8 @@ function createRuns(startHolder: StartHolder, programs: () => Programs): Pick<Wo
         }
         const exitCode = await shell.run(line, {
           ...(given ? { stdin: given } : {}),
-          stdout: writerTo(1, output),
-          stderr: writerTo(2, output),
+          stdout: textWriter((text) => output(1, text)),
+          stderr: textWriter((text) => output(2, text)),
           signal: aborter.signal,
         });
         if (shell.hasExited && sessions.delete(session)) end(exitCode);
@@ -164,40 +135,6 @@ function createRuns(startHolder: StartHolder, programs: () => Programs): Pick<Wo
     },
     interrupt(id) {
       runs.get(id)?.abort();
-      return Promise.resolve();
-    },
-  };
-}
-
-function createTerminals(
-  startHolder: StartHolder,
-  programs: () => Programs,
-  completer: Completer,
-): Pick<Workstation, 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
-  const open = new Map<string, PseudoTerminal>();
-  return {
-    async openTerminal(id, size, onOutput, onExit, hasMarks, onRequest) {
-      const screen = writerTo(1, (_, text) => onOutput(text));
-      const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
-      const { process, end } = await startHolder(id);
-      const session = createShellSession(process, { programs: programs() });
-      open.set(id, pty);
-      // The shell uses the terminal directly and not through its process, so that you can type while the cluster is paused.
-      void runInteractive(session, pty.stdio.terminal, { completer, marks: hasMarks ? COMMAND_MARKS : undefined }).then((code) => {
-        open.delete(id);
-        end(code);
-        onExit(code);
-      });
-    },
-    async terminalInput(id, data, isTyped) {
-      await open.get(id)?.keyboard.write(data, isTyped);
-    },
-    terminalResize(id, size) {
-      open.get(id)?.resize(size);
-      return Promise.resolve();
-    },
-    closeTerminal(id) {
-      open.get(id)?.hangUp();
       return Promise.resolve();
     },
   };
@@ -247,15 +184,15 @@ export async function createWorkstation(
   const programs = (): Programs => programsWith((request) => askLab(request));
   let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);
   const uplink = sendNumbered((id, request?: downloads.Request) => askForFile(id, request));
-  const startHolder = createHolders(init, uplink);
-  const runs = createRuns(startHolder, programs);
+  const startShell = createShells(init, uplink, programs);
+  const runs = createRuns(init, startShell);
   return {
     connectLab(...connected) {
       [askLab, askForFile] = connected;
       return Promise.resolve();
     },
     ...runs,
-    ...createTerminals(startHolder, programs, completer),
+    ...createTerminals(init, (key) => startShell(key, 'terminal'), completer),
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: async (expected) => awaitClusterReady(init, await clients.kept(), expected),

@@ -172,7 +172,7 @@ function createKernel(
       return table.processes.get(pid)?.exit;
     },
     spawnDetached: (program, options) => spawnAs(1, program, options),
-    resumable: (prefix) => parts.checkpoints.resumable(prefix),
+    resumable: (prefix, namePrefix) => parts.checkpoints.resumable(prefix, namePrefix),
     noteChange: parts.recorder.noteChange,
     onComponentEvent: (listener) => parts.recorder.onComponentEvent(listener),
     namespaces: {
@@ -267,7 +267,7 @@ function startKernel(parts: Parts, facts: MachineFacts) {
     const isSystem = parentPid === 0 || spawnOptions.component !== undefined || spawnOptions.isSystem === true;
     const parent = table.processes.get(parentPid);
     const own = spawnOptions.checkpointKey === undefined ? undefined : checkpoints.open(spawnOptions.checkpointKey);
-    const pid = own?.owner?.pid ?? table.nextPid;
+    const pid = own?.owner?.pid ?? spawnOptions.resumedPid ?? table.nextPid;
     const admission = isSystem ? undefined : limits.admit(pid, parentPid, timers.nowMs);
     if (!own?.owner) table.nextPid++;
     const running = createProcess({

@@ -97,6 +97,8 @@ export interface SpawnOptions {
    * the first process with this key gets the saved values, the process ID and the start time. It starts frozen if it was frozen.
    */
   readonly checkpointKey?: string;
+  /** The child shares its parent's checkpoint, and continues the process that had this ID in the snapshot. */
+  readonly resumedPid?: number;
   /** A user has started the child, so what it and its children change counts as the user's change. */
   readonly isUser?: boolean;
   /** The workstation gives one to its shells, and sshd to a login whose client has one. Children inherit it. */
@@ -223,8 +225,11 @@ export interface Kernel {
   wait(pid: number): Promise<ExitStatus | undefined>;
   /** Starts a program that belongs to nobody (parent 1): it outlives the caller, as a container outlives containerd. */
   spawnDetached(program: Program, options: SpawnOptions): Child;
-  /** Lists the checkpoint keys with this prefix whose processes ran in the snapshot and haven't been started again. */
-  resumable(prefix: string): string[];
+  /**
+   * Lists the checkpoint keys with this prefix whose processes ran in the snapshot and haven't been started again. With `namePrefix`,
+   * only those that have kept something under such a name count.
+   */
+  resumable(prefix: string, namePrefix?: string): string[];
   /** Counts a change that this process makes on a user's behalf. */
   readonly noteChange: () => void;
   /** Subscribes to the events of all components until the machine is powered off. */

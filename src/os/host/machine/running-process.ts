@@ -83,7 +83,11 @@ export interface ProcessParts {
 const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader =>
   reader.terminal?.forProcess(scope).input ?? { read: () => scope.guard(reader.read()), cancel: () => reader.cancel() };
 const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter =>
-  writer.terminal?.forProcess(scope).output ?? { write: (chunk) => scope.guard(writer.write(chunk)), close: () => writer.close() };
+  writer.terminal?.forProcess(scope).output ?? {
+    write: (chunk) => scope.guard(writer.write(chunk)),
+    close: () => writer.close(),
+    path: writer.path,
+  };
 
 function guardDisk(scope: ProcessScope, disk: Disk): Disk {
   const guardLog = (log: Log): Log => ({

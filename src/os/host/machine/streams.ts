@@ -41,6 +41,8 @@ export interface ByteWriter {
   /** Ends the stream; what was written before is still read. */
   close(): void;
   readonly terminal?: Terminal | undefined;
+  /** The file that it appends to, if any. */
+  readonly path?: string | undefined;
 }
 
 export interface TerminalSize {
@@ -88,6 +90,7 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
   /** Returns the terminal of a new job, which starts in the background with this job's mode. */
   forJob(onSignal: (signal: TerminalSignal) => void): Terminal;
   toForeground(): void;
+  readonly isForeground: boolean;
   untilForeground(): Promise<void>;
   /** Does what Ctrl+Z does. */
   stopJob(): void;
@@ -180,13 +183,14 @@ export function createPipe(capacityBytes: number = PIPE_CAPACITY_BYTES): Pipe {
 export const emptyReader: ByteReader = { read: () => Promise.resolve(undefined), cancel: () => undefined };
 
 /** A writer that takes everything and keeps nothing, as /dev/null. */
-export const discardWriter: ByteWriter = { write: () => Promise.resolve(), close: () => undefined };
+export const discardWriter: ByteWriter = { write: () => Promise.resolve(), close: () => undefined, path: '/dev/null' };
 
 /** Returns the same stream for a child that must not close it for its parent and siblings. */
 export const keptOpen = (writer: ByteWriter): ByteWriter => ({
   write: (chunk) => writer.write(chunk),
   close: () => undefined,
   terminal: writer.terminal,
+  path: writer.path,
 });
 
 /** A reader over a text that is already there. */

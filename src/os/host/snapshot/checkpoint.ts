@@ -15,6 +15,8 @@ export interface Checkpoint {
   keepEach<T>(name: string, list: () => Iterable<readonly [key: string, value: T]>): ReadonlyMap<string, T>;
   /** Returns a map that is kept as with `keepEach`, and that holds what it held before the resume. */
   map<T>(name: string): Map<string, T>;
+  /** Returns what `keep` saved under the names with this prefix, as long as no process has asked for it. */
+  unclaimed<T>(prefix: string): ReadonlyMap<string, T>;
   /** Returns a part of this checkpoint whose names can't clash with other parts. */
   within(part: string): Checkpoint;
 }
@@ -29,5 +31,6 @@ export const NO_CHECKPOINT: Checkpoint = Object.freeze({
   keep: () => undefined,
   keepEach: () => new Map(),
   map: () => new Map(),
+  unclaimed: () => new Map(),
   within: () => NO_CHECKPOINT,
 });

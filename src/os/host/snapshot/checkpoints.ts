@@ -98,6 +98,11 @@ export class ProcessCheckpoint implements Checkpoint {
     return map;
   }
 
+  unclaimed<T>(prefix: string): Map<string, T> {
+    const saved = [...this.group.saved].filter(([name]) => name.startsWith(this.prefix + prefix));
+    return new Map(saved.map(([name, texts]) => [name.slice(this.prefix.length), JSON.parse(texts.get('')!) as T]));
+  }
+
   within(part: string): Checkpoint {
     return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`);
   }
@@ -119,8 +124,9 @@ export class Checkpoints {
   }
 
   /** Lists the keys with this prefix whose processes haven't been started again yet. */
-  resumable(prefix: string): string[] {
-    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix));
+  resumable(prefix: string, namePrefix = ''): string[] {
+    const hasName = (key: string): boolean => [...this.#unclaimed.get(key)!.keys()].some((name) => name.startsWith(namePrefix));
+    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix) && hasName(key));
   }
 
   /** Only the first process with a key continues the one in the snapshot. */

@@ -186,7 +186,7 @@ class OpenTerminal implements Terminal {
     return this.job.mode;
   }
 
-  get #isForeground(): boolean {
+  get isForeground(): boolean {
     return this.device.foreground === this.job;
   }
 
@@ -230,7 +230,7 @@ class OpenTerminal implements Terminal {
     const replaced = Object.entries(mode).filter(([name, value]) => (changes[name as keyof TerminalMode] ?? value) !== value);
     this.setMode(changes);
     return this.#hold(() => {
-      if (this.#isForeground && device.cursor.isOnAlternateScreen && !wasFullScreen && replaced.length > 0) device.echo(LEAVE_FULL_SCREEN);
+      if (this.isForeground && device.cursor.isOnAlternateScreen && !wasFullScreen && replaced.length > 0) device.echo(LEAVE_FULL_SCREEN);
       this.setMode(Object.fromEntries(replaced));
     });
   }
@@ -238,14 +238,14 @@ class OpenTerminal implements Terminal {
   async read(signal?: AbortSignal): Promise<string | undefined> {
     const { device } = this;
     for (await this.#guard(Promise.resolve()); !signal?.aborted; await this.#guard(device.nextChange())) {
-      const text = this.#isForeground ? device.discipline.take() : undefined;
+      const text = this.isForeground ? device.discipline.take() : undefined;
       device.flushEcho();
       if (text !== undefined) {
         device.wasReadTyped = device.isInputTyped;
         this.job.isTyped &&= device.isInputTyped;
       }
       if (text !== undefined || device.isInputEnded) return text || undefined;
-      if (this.#isForeground) device.onStarved?.();
+      if (this.isForeground) device.onStarved?.();
       else this.job.onSignal('TTIN');
     }
     return undefined;
@@ -257,7 +257,7 @@ class OpenTerminal implements Terminal {
   }
 
   async untilForeground(): Promise<void> {
-    while (!this.#isForeground && !this.device.isInputEnded) {
+    while (!this.isForeground && !this.device.isInputEnded) {
       this.job.onSignal('TTIN');
       await this.#guard(this.device.nextChange());
     }

@@ -2,6 +2,7 @@
 import type { Pod, Service } from '#api';
 import { klogLine, resources } from '#client';
 import { NetworkError, tunnelBytes, type Connection } from '#host';
+import { restartOnResume } from '#shell';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { pathOf } from '../discovery.ts';
@@ -12,6 +13,8 @@ import { refusalOf, type Session } from '../session.ts';
 const DATA = 0;
 
 interface Forward {
+  readonly podPath: string;
+  readonly address: string;
   readonly local: number;
   readonly remote: number;
 }
@@ -36,7 +39,7 @@ function servicePort(service: Service, pod: Pod, port: string): number {
   return podPort(pod, (found.targetPort as NamedPort | undefined) ?? found.port);
 }
 
-function readPair(text: string, resolve: (port: string) => number): Forward {
+function readPair(text: string, resolve: (port: string) => number): Pick<Forward, 'local' | 'remote'> {
   const [local = '', remote = local, ...more] = text.split(':');
   if (more.length || (local !== '' && local !== remote && !/^\d+$/.test(local))) throw new CommandError(`invalid port format '${text}'`);
   const target = resolve(remote);
@@ -47,10 +50,10 @@ function readPair(text: string, resolve: (port: string) => number): Forward {
 }
 
 /** Carries one connection; what the far side could not do is told on stderr. */
-async function carry(session: Session, pod: Pod, remote: number, connection: Connection): Promise<void> {
+async function carry(session: Session, { podPath, remote }: Forward, connection: Connection): Promise<void> {
   const response = await session.client.request({
     method: 'GET',
-    path: `/api/v1/namespaces/${pod.metadata.namespace ?? ''}/pods/${pod.metadata.name}/portforward?ports=${remote}`,
+    path: `${podPath}/portforward?ports=${remote}`,
     headers: [
       ['connection', 'Upgrade'],
       ['upgrade', 'websocket'],
@@ -96,12 +99,14 @@ interface Shutdown {
   isEnding: boolean;
 }
 
-async function listen(session: Session, pod: Pod, { local, remote }: Forward, address: string, shutdown: Shutdown): Promise<void> {
+/** Returns the local port. */
+async function listen(session: Session, forward: Forward, shutdown: Shutdown): Promise<number> {
+  const { address, local, remote } = forward;
   const accept = (connection: Connection): void => {
     const handle = async (): Promise<void> => {
       await session.out(`Handling connection for ${connection.localPort}\n`);
       try {
-        await carry(session, pod, remote, connection);
+        await carry(session, forward, connection);
       } catch (error) {
         if (!(error instanceof Error)) throw error;
         connection.close();
@@ -120,8 +125,7 @@ async function listen(session: Session, pod: Pod, { local, remote }: Forward, ad
     void handle();
   };
   try {
-    const listener = await session.process.network.listen(local, { address }, accept);
-    await session.out(`Forwarding from ${address}:${listener.port} -> ${remote}\n`);
+    return (await session.process.network.listen(local, { address }, accept)).port;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     await session.err(
@@ -131,8 +135,7 @@ async function listen(session: Session, pod: Pod, { local, remote }: Forward, ad
   }
 }
 
-async function run(invocation: Invocation): Promise<number> {
-  const { session, flags, args, path } = invocation;
+async function readForwards({ session, flags, args, path }: Invocation): Promise<Forward[]> {
   const [word, ...pairs] = args;
   if (word === undefined || pairs.length === 0) throw new UsageError('TYPE/NAME and list of ports are required for port-forward', path);
   const pod = await podOf(session, word, podTimeoutMs(flags));
@@ -145,8 +148,23 @@ async function run(invocation: Invocation): Promise<number> {
   if (pod.status?.phase !== 'Running')
     throw new CommandError(`unable to forward port because pod is not running. Current status=${pod.status?.phase ?? ''}`);
   const addresses = flags.list('address').flatMap((one) => (one === 'localhost' ? ['127.0.0.1'] : [one]));
+  const podPath = `/api/v1/namespaces/${pod.metadata.namespace ?? ''}/pods/${pod.metadata.name}`;
+  return forwards.flatMap((ports) => addresses.map((address) => ({ ...ports, address, podPath })));
+}
+
+async function run(invocation: Invocation): Promise<number> {
+  const { session } = invocation;
+  const bound: Forward[] = [];
+  let isListening = false;
+  // After a resume, it has the same pod and local ports, even if the API server is down.
+  const resumed = restartOnResume(session.process, 'kubectl', () => (isListening ? bound : undefined));
   const shutdown: Shutdown = { isEnding: false };
-  for (const forward of forwards) for (const address of addresses) await listen(session, pod, forward, address, shutdown);
+  for (const forward of resumed ?? (await readForwards(invocation))) {
+    const local = await listen(session, forward, shutdown);
+    bound.push({ ...forward, local });
+    if (!resumed) await session.out(`Forwarding from ${forward.address}:${local} -> ${forward.remote}\n`);
+  }
+  isListening = true;
   return new Promise((resolve) => {
     for (const signal of ['INT', 'TERM', 'HUP'] as const)
       session.process.onSignal(signal, () => {

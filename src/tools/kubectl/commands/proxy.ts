@@ -1,5 +1,6 @@
 /** kubectl proxy: a local HTTP server that hands requests to the API server under kubectl's identity. */
 import { header, listenHttp, NetworkError, type HttpAnswer, type IncomingRequest } from '#host';
+import { restartOnResume } from '#shell';
 import { errorMessage, loadRegexps, PatternError, type Pattern } from '#stdlib';
 import { defineFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -63,13 +64,16 @@ async function handOn({ session, flags }: Invocation, matches: Filter | undefine
 
 async function run(invocation: Invocation): Promise<number> {
   const { session, flags } = invocation;
-  const [address, port] = [flags.text('address'), flags.number('port')];
+  let boundPort: number | undefined;
+  const resumedPort = restartOnResume(session.process, 'kubectl', () => boundPort);
+  const [address, port] = [flags.text('address'), resumedPort ?? flags.number('port')];
   const filter = flags.on('disable-filter') ? undefined : await readFilter(invocation);
   const { network } = session.process;
   const printError = (error: unknown): void => void session.err(`${errorMessage(error)}\n`);
   try {
     const listener = await listenHttp(network, port, { address }, (request) => handOn(invocation, filter, request), printError);
-    await session.out(`Starting to serve on ${address}:${listener.port}\n`);
+    boundPort = listener.port;
+    if (resumedPort === undefined) await session.out(`Starting to serve on ${address}:${listener.port}\n`);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     throw new CommandError(`listen tcp ${address}:${port}: bind: address already in use`);

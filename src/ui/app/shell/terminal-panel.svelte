@@ -46,6 +46,7 @@
   <p class="visually-hidden">{texts.wayOut}</p>
   {#each [...terminals.tabs, ...terminals.aside] as tab (tab.id)}
     <Shell
+      tabId={tab.id}
       isAside={terminals.aside.includes(tab)}
       isCovered={showsPanel}
       firstLine={tab.line}

@@ -8,7 +8,6 @@ export const terminal: Catalogue['terminal'] = {
   close: (shell) => `${shell} schließen`,
   add: 'Neue Shell',
   screenReader: 'Screenreader',
-  jobsEnded: 'Auch Hintergrund-Jobs wurden beendet.',
   taller: 'Höher',
   shorter: 'Niedriger',
   more: 'Weitere Terminal-Optionen',

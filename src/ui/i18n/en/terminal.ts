@@ -8,7 +8,6 @@ export const english = {
   close: (shell: string) => `Close ${shell}`,
   add: 'New shell',
   screenReader: 'Screen reader',
-  jobsEnded: 'Background jobs have ended too.',
   taller: 'Taller',
   shorter: 'Shorter',
   more: 'More terminal options',

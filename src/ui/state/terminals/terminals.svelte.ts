@@ -1,4 +1,5 @@
 /** The open terminals of the workstation: their order, which one is shown, how high they are, and lines that wait to be typed into the first. */
+import type { TerminalTab as SavedTab } from '#lab';
 import type { CommandListener, CommandTracker, ShellCommand } from './command-tracker.svelte.ts';
 
 /** Other views can use the shell in a tab through this interface. */
@@ -38,6 +39,8 @@ const PROGRAM_MIN_PX = 270;
 /** How high the terminal may be in a page of `pagePx`. */
 export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
 
+const titleOf = (number: number): string => `workstation ${number}`;
+
 /** The tabs of the terminal panel. */
 export class Terminals {
   tabs = $state.raw<readonly TerminalTab[]>([{ id: 1, title: 'workstation' }]);
@@ -62,8 +65,11 @@ export class Terminals {
   );
   #session: object | undefined;
   readonly aside = $derived(this.#waiting.flatMap(({ tabs }) => tabs));
-  /** A lesson's first shell counts downwards, so that the numbers in titles have no gaps. */
-  #lessonIds = 0;
+  /** The shell that each tab has in its cluster, by the tab's ID. */
+  readonly #shells: Record<number, SavedTab> = {};
+  #hasOpenedShell = false;
+  /** A cluster's first tab and its resumed ones count downwards, so that the numbers in titles have no gaps. */
+  #lowestId = 0;
   #ids = 1;
   /** It grows by itself once; after that only the reader changes it. */
   #mayGrow = true;
@@ -93,13 +99,48 @@ export class Terminals {
 
   /** The cluster in front gets the shells that it had, or a fresh one. The shells of `parked` sessions and the learner's own keep running. */
   followCluster(session: object | undefined, parked: readonly object[] = []): void {
+    // If the page begins with a lesson, the keys that were typed early are meant for that lesson.
+    if (!this.#hasOpenedShell && !this.#session) this.#session = session;
     const all = [...this.#waiting, { session: this.#session, tabs: this.tabs, shown: this.shown }];
     const front = all.find((each) => each.session === session);
     const waiting = all.filter((each) => each !== front && (!each.session || parked.includes(each.session)));
     if (session === this.#session && waiting.length === this.#waiting.length) return;
     [this.#session, this.#waiting] = [session, waiting];
-    this.tabs = front?.tabs ?? [{ id: --this.#lessonIds, title: 'workstation' }];
-    this.shown = front?.shown ?? this.#lessonIds;
+    this.tabs = front?.tabs ?? [{ id: --this.#lowestId, title: 'workstation' }];
+    this.shown = front?.shown ?? this.#lowestId;
+  }
+
+  /** Call it when a tab opens its shell. The returned function picks that shell, and brings back the cluster's other tabs. */
+  shellChooser(tab: TerminalTab): (saved: readonly SavedTab[]) => SavedTab {
+    this.#hasOpenedShell = true;
+    return (saved) => {
+      const shell = (this.#shells[tab.id] ??= this.#pickShell(tab, saved));
+      if (this.tabs.some(({ id }) => id === tab.id)) this.#bringBack(saved);
+      return shell;
+    };
+  }
+
+  /** A cluster's first tab continues the shell that was used last. A tab that the reader has added gets a new one. */
+  #pickShell({ id, title }: TerminalTab, saved: readonly SavedTab[]): SavedTab {
+    this.#ids = Math.max(this.#ids, ...saved.map(({ number }) => number));
+    if (id <= 1) return this.#withoutTab(saved).at(-1) ?? { number: 1, title };
+    const number = saved.some((other) => other.number === id) ? ++this.#ids : id;
+    return { number, title: title === titleOf(id) ? titleOf(number) : title };
+  }
+
+  #withoutTab(saved: readonly SavedTab[]): SavedTab[] {
+    return saved.filter(({ number }) => !this.tabs.some(({ id }) => this.#shells[id]?.number === number));
+  }
+
+  #bringBack(saved: readonly SavedTab[]): void {
+    if (this.tabs.some(({ id }) => !this.#shells[id])) return;
+    const tabs = this.tabs.map((tab) => ({ ...tab, title: this.#shells[tab.id]!.title }));
+    for (const shell of this.#withoutTab(saved).slice(0, TERMINALS_MAX - tabs.length)) {
+      const id = --this.#lowestId;
+      this.#shells[id] = shell;
+      tabs.push({ id, title: shell.title });
+    }
+    this.tabs = tabs.sort((a, b) => this.#shells[a.id]!.number - this.#shells[b.id]!.number);
   }
 
   forgetOwn(): void {
@@ -155,7 +196,7 @@ export class Terminals {
   add(): void {
     if (this.tabs.length >= TERMINALS_MAX) return;
     const id = ++this.#ids;
-    this.tabs = [...this.tabs, { id, title: `workstation ${id}` }];
+    this.tabs = [...this.tabs, { id, title: titleOf(id) }];
     this.shown = id;
     this.showings++;
     this.isKeyboardWanted = true;

@@ -6,6 +6,7 @@ import './screen.css';
 import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import { APPEARANCE_CHANGED } from '../../../state/preferences/appearance.ts';
 import { meaningOf } from './keys.ts';
+import { previewOf } from './key-preview.ts';
 import { ProgramState } from './program-state.ts';
 import { followPrompts, linesOf, type PromptListener } from './prompts.ts';
 import { observeVisibility } from './visibility.ts';
@@ -25,6 +26,8 @@ export interface Screen {
   readonly size: { readonly columns: number; readonly rows: number };
   /** Resolves when the text is on screen. */
   write(data: string): Promise<void>;
+  /** Replaces everything on the screen with the keys that are waiting for its first shell. */
+  preview(keys: string): Promise<void>;
   /** Takes the size of its element and shows its last line; calls back when it has. */
   showEnd(then: () => void): void;
   /** Resets the modes of programs that have been ended from outside, and prints a dim note. The scrollback stays. */
@@ -179,6 +182,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
           resolve();
         }),
       ),
+    preview: (keys) => new Promise((resolve) => terminal.write(previewOf(keys), resolve)),
     interrupt(note) {
       const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;
       terminal.write(RESET_MODES + line, () => program.reset());

@@ -15,6 +15,8 @@
   import { editorDrafts } from './editor-drafts.ts';
 
   interface Props {
+    /** It's missing outside the terminal panel. */
+    tabId?: number;
     isShown: boolean;
     isFirst: boolean;
     /** Its cluster is not the one in front. */
@@ -25,7 +27,7 @@
     isCovered?: boolean;
     onFocus?: () => void;
   }
-  const { isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
+  const { tabId, isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
   const views = getViews();
   const { lab, router, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
@@ -48,10 +50,7 @@
   const hasHint = $derived(
     isWelcoming(views) && session.state === 'open' && session.tracker?.status === 'ready' && !terminals.isTranscript,
   );
-  /** The machines are started first: they take longer than the screen. */
-  const isScreenDue = $derived(lab.phase !== 'starting');
   const screen: Attachment<HTMLElement> = (element) => {
-    if (!isScreenDue) return;
     void session.load(element, parameters.readonly, {
       drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
@@ -69,8 +68,12 @@
     });
   };
 
+  function open(): void {
+    if (lab.lab) void session.open(lab.lab, tabId === undefined ? undefined : terminals.shellChooser({ id: tabId, title }));
+  }
+
   function openAgain(): void {
-    if (lab.lab) void session.open(lab.lab);
+    open();
     session.focus();
   }
 
@@ -82,7 +85,7 @@
     isAway = isAside || (isAway && (lab.spec === otherSpec || !station || station.state === 'booting'));
     // During a restore, the view still shows the old workstation.
     if (isAway || lab.isRestoring) return;
-    if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
+    if (isReachable && session.state === 'waiting') open();
     if (!isReachable && session.state === 'open') session.end(() => terminalTexts().station.gone);
     if (!isReachable) session.awaitWorkstation();
   });

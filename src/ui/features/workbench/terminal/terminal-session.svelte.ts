@@ -1,5 +1,5 @@
 /** One shell of the workstation on one screen: opened when both are there, ended with its machine, opened again on request. */
-import type { Lab, pageRequests, TerminalSession as LabTerminal } from '#lab';
+import type { Lab, pageRequests, TerminalSession as LabTerminal, TerminalTab } from '#lab';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { Translatable } from '../../../i18n/text-of.ts';
@@ -30,6 +30,8 @@ export class ShellSession implements Shell {
   isControlHeld = $state(false);
   /** A program such as vim has the whole screen. */
   isFullScreen = $state(false);
+  /** No shell has written to the screen yet. */
+  isBlank = $state(true);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
   #screen: Screen | undefined;
@@ -87,6 +89,7 @@ export class ShellSession implements Shell {
       if (this.#isClosed) return screen.close();
       screen.setReadonly(isReadonly);
       this.#screen = screen;
+      this.#preview();
       this.state = 'waiting';
     } catch (error) {
       this.#fail(error);
@@ -94,16 +97,18 @@ export class ShellSession implements Shell {
   }
 
   /** Opens a shell in it. */
-  async open(lab: Lab): Promise<void> {
+  async open(lab: Lab, chooseShell?: (saved: readonly TerminalTab[]) => TerminalTab): Promise<void> {
     const screen = this.#screen;
     if (!screen || this.state === 'open') return;
     const opening = ++this.#opening;
     this.state = 'open';
     this.problem = '';
     // A new shell begins on a line of its own.
-    if (opening > 1) await screen.write('\r\n');
+    if (!this.isBlank) await screen.write('\r\n');
     const show = async (data: string): Promise<void> => {
       if (this.#isClosed || opening !== this.#opening) return;
+      if (this.isBlank) void screen.preview('');
+      this.isBlank = false;
       await screen.write(data);
       this.tracker?.read(data);
       if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
@@ -112,6 +117,7 @@ export class ShellSession implements Shell {
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
+        chooseTab: chooseShell && ((saved) => ({ tab: chooseShell(saved), showsEarlierOutput: this.isBlank })),
         onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
@@ -146,8 +152,7 @@ export class ShellSession implements Shell {
   }
 
   /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
-  noteRestore(restored: string): void {
-    const note = this.tracker?.hasStartedJob ? `${restored}. ${terminalTexts().jobsEnded}` : restored;
+  noteRestore(note: string): void {
     if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
     this.#endCommand();
@@ -177,12 +182,17 @@ export class ShellSession implements Shell {
 
   /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
   send(keys: string, isTyped = false): void {
-    const isOpening = this.#opening <= 1 || this.state === 'open';
+    const isOpening = this.isBlank || this.state === 'open';
     if (this.#terminal) this.#commands?.type(keys, isTyped);
     else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) {
       this.#typedAhead += keys;
       this.#hasSentAhead ||= !isTyped;
+      this.#preview();
     }
+  }
+
+  #preview(): void {
+    if (this.isBlank && this.#typedAhead !== '') void this.#screen?.preview(this.#typedAhead).then(() => this.#batch.request());
   }
 
   /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */

@@ -25,7 +25,7 @@
   <form class="flex-row small-text" onsubmit={send}>
     <label for="command-{title}">{texts.command}</label>
     <input id="command-{title}" bind:value={line} autocomplete="off" autocapitalize="off" spellcheck="false" />
-    <button type="submit" disabled={session.state !== 'open'}>{texts.run}</button>
+    <button type="submit" disabled={session.state !== 'open' && !session.isBlank}>{texts.run}</button>
     <button type="button" disabled={session.state !== 'open'} onclick={() => session.type('\u0003')}>{texts.interrupt}</button>
   </form>
 {/if}

@@ -1,0 +1,135 @@
+/**
+ * Carries a shell's jobs across a resume. Restartable programs run again in their old jobs, without the rest of their command lines.
+ * They don't wait for the shell's terminal, because the next page may not show one. All other jobs are reported as ended.
+ */
+import { parse } from 'unbash';
+import type { ByteWriter, Terminal } from '#host';
+import { openForWriting } from './io.ts';
+import { terminalForJob } from './job-control.ts';
+import { createJob, nextJobId, type Job } from './jobs.ts';
+import { quoteForShell } from './parameter.ts';
+import { endingOnBrokenPipe } from './program.ts';
+import { RESTARTABLE, type Restartable } from './restartable.ts';
+import type { ShellSession } from './session.ts';
+
+/** The shell's process ID follows this prefix, so that a nested shell doesn't hide its parent's jobs. */
+const JOBS = 'jobs/';
+const NOTE_LENGTH_MAX = 200;
+const ENDED_NOTE = '\x1b[90mEnded when the cluster resumed: ';
+export const RESTARTED_NOTE = '\x1b[90mRunning again: ';
+
+interface SavedJob extends Pick<Job, 'id' | 'pid' | 'text' | 'state'> {
+  readonly isForeground: boolean;
+  readonly children: readonly number[];
+}
+
+const lineOf = ({ name, argv }: Restartable): string => [name, ...argv].map(quoteForShell).join(' ');
+
+/** Whether a command line runs this program and nothing else. */
+function runsOnly(text: string, { argv }: Restartable): boolean {
+  const { commands } = parse(text);
+  const command = commands.length === 1 ? commands[0]!.command : undefined;
+  return command?.type === 'Command' && command.args.some((arg) => arg.type === 'Word' && arg.value === argv[0]);
+}
+
+function note(prefix: string, command: string): string {
+  const text = command.replace(/\p{Cc}+/gu, ' ');
+  return `${prefix}${text.length > NOTE_LENGTH_MAX ? `${text.slice(0, NOTE_LENGTH_MAX)}…` : text}\x1b[0m\n`;
+}
+
+export class KeptJobs {
+  /** The job of the latest command line. After a resume, it's the restarted job that had the terminal. */
+  foreground: Job | undefined;
+  #terminal: Terminal | undefined;
+  /** The terminal hasn't been told of these yet. */
+  readonly #ended: SavedJob[] = [];
+  readonly #restarted: Job[] = [];
+
+  constructor(private readonly session: ShellSession) {
+    const { checkpoint, pid, peers } = session.process;
+    if (peers) return;
+    const shells = checkpoint.unclaimed<SavedJob[]>(JOBS);
+    for (const name of shells.keys()) checkpoint.keep(name, () => undefined);
+    checkpoint.keep(JOBS + pid, () => this.#save());
+    if (shells.size > 0) this.#resume([...shells.values()].flat(), [...checkpoint.unclaimed<Restartable>(RESTARTABLE).values()]);
+  }
+
+  /** Gives the restarted jobs their terminal, and says there what happened. With `logsInAgain`, the foreground job was an ssh login. */
+  attach(terminal: Terminal, logsInAgain: boolean): void {
+    this.#terminal = terminal;
+    for (const { text, isForeground } of this.#ended.splice(0)) if (!(isForeground && logsInAgain)) terminal.print(note(ENDED_NOTE, text));
+    for (const job of this.#restarted.splice(0)) {
+      job.terminal = terminalForJob(terminal, () => job);
+      if (job.state === 'running') terminal.print(note(RESTARTED_NOTE, job.text));
+      if (job.state === 'done') terminal.print(note(ENDED_NOTE, job.text));
+    }
+  }
+
+  #save(): SavedJob[] {
+    const isForeground = (job: Job): boolean => job.terminal?.isForeground ?? job === this.foreground;
+    const jobs = new Set(this.session.state.jobs);
+    // `fg` and a nested shell have passed the terminal on, and aren't worth a note.
+    if (this.foreground && isForeground(this.foreground)) jobs.add(this.foreground);
+    const saved = [...jobs].map((job): SavedJob => {
+      const { id, pid, text, state, children } = job;
+      return { id, pid, text, state, isForeground: isForeground(job), children: [...children].map((child) => child.pid) };
+    });
+    return [...this.#ended, ...saved.filter(({ state }) => state !== 'done')];
+  }
+
+  #resume(saved: readonly SavedJob[], commands: readonly Restartable[]): void {
+    const { jobs, isInteractive } = this.session.state;
+    const jobOf = ({ lineage }: Restartable): SavedJob | undefined =>
+      lineage.flatMap((pid) => saved.filter(({ children }) => children.includes(pid)))[0];
+    for (const old of saved) {
+      const own = commands.filter((command) => jobOf(command) === old);
+      const line = own.map(lineOf).join(' & ');
+      const isWhole = own.length > 0 && (old.text === line || runsOnly(old.text, own[0]!));
+      if (!isWhole && isInteractive) this.#ended.push({ ...old, children: [] });
+      if (own.length === 0) continue;
+      const job = this.#restart(jobs.some(({ id }) => id === old.id) ? nextJobId(jobs) : old.id, isWhole ? old.text : line, own);
+      job.pid = old.pid;
+      if (old.state === 'stopped') job.send('STOP');
+      if (old.isForeground) this.foreground = job;
+      else jobs.push(job);
+    }
+    for (const command of commands.filter((each) => !jobOf(each))) {
+      const job = this.#restart(nextJobId(jobs), lineOf(command), [command]);
+      // At a prompt, it had been disowned. Elsewhere, the caller that could interrupt it is gone, so `kill %1` has to.
+      if (!isInteractive) jobs.push(job);
+    }
+  }
+
+  #restart(id: number, text: string, commands: readonly Restartable[]): Job {
+    const job = createJob(id, text, async (self) => Math.max(...(await Promise.all(commands.map((command) => this.#run(command, self))))));
+    this.#restarted.push(job);
+    return job;
+  }
+
+  /** The process gets no controlling terminal, so it never counts as typed. */
+  async #run({ program, pid, name, argv, env, cwd, credentials, stdoutPath, stderrPath }: Restartable, job: Job): Promise<number> {
+    const { process, programs } = this.session;
+    const child = process.spawn(endingOnBrokenPipe(programs.get(program)!), {
+      name,
+      argv,
+      env,
+      cwd,
+      credentials,
+      resumedPid: pid,
+      stdout: this.#writerTo(stdoutPath),
+      stderr: this.#writerTo(stderrPath),
+      privileged: process.kernel !== undefined,
+    });
+    job.adopt(child);
+    const { code } = await child.exit;
+    // It may have ended before it claimed its entry.
+    process.checkpoint.keep(RESTARTABLE + pid, () => undefined);
+    return code;
+  }
+
+  /** A file is opened only to write to it, because opening it would count as the user's change. */
+  #writerTo(path: string | undefined): ByteWriter {
+    const open = (): ByteWriter | undefined => (path ? openForWriting(this.session.process.files, path, true) : this.#terminal?.output);
+    return { path, write: async (chunk) => open()?.write(chunk), close: () => undefined };
+  }
+}
