@@ -36,7 +36,7 @@ afterAll(() => open?.close());
 
 test('shows early keys, which reach the shell in order and count as typed', async () => {
   await typeEarly(TINY, 'A=early\ncurl https://raw.githubusercontent.com/a/b/main/c\n', /^A=early curl \S+$/);
-  await open.page.getByText('GitHub sees').waitFor();
+  await open.page.getByText('Download this file from GitHub?').waitFor(WAIT);
   await open.page.keyboard.press('Escape');
   await screen().toMatch(/\$$/);
   await type('clear; echo $A\n', /^early \S+$/);

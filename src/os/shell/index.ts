@@ -28,7 +28,7 @@ export { createShellSession, type ShellSession } from './session.ts';
 export { promptedLines, readPassword } from './terminal/prompts.ts';
 export { applySysctlFiles } from './programs/system/sysctl-files.ts';
 export { keepShell, type KeptShell } from './saved-state.ts';
-export { RESTARTED_NOTE } from './kept-jobs.ts';
+export { withoutRepeatedNotes } from './kept-jobs.ts';
 export { RESTARTABLE, restartOnResume } from './restartable.ts';
 export { RESUME_COMMAND } from './interactive.ts';
 export { kubeconfigVariable, LOGIN_DEFAULT, loginKubeconfig, missingCopyNote } from './login-kubeconfig.ts';

@@ -16,7 +16,7 @@ import type { ShellSession } from './session.ts';
 const JOBS = 'jobs/';
 const NOTE_LENGTH_MAX = 200;
 const ENDED_NOTE = '\x1b[90mEnded when the cluster resumed: ';
-export const RESTARTED_NOTE = '\x1b[90mRunning again: ';
+const RESTARTED_NOTE = '\x1b[90mRunning again: ';
 
 interface SavedJob extends Pick<Job, 'id' | 'pid' | 'text' | 'state'> {
   readonly isForeground: boolean;
@@ -35,6 +35,13 @@ function runsOnly(text: string, { argv }: Restartable): boolean {
 function note(prefix: string, command: string): string {
   const text = command.replace(/\p{Cc}+/gu, ' ');
   return `${prefix}${text.length > NOTE_LENGTH_MAX ? `${text.slice(0, NOTE_LENGTH_MAX)}…` : text}\x1b[0m\n`;
+}
+
+/** Removes those notes from the end of a terminal's output that its shell is about to print again. */
+export function withoutRepeatedNotes(output: string): string {
+  const lines = output.split(/(?<=\n)/);
+  const lastOther = lines.findLastIndex((line) => !line.startsWith(RESTARTED_NOTE) && !line.startsWith(ENDED_NOTE));
+  return lines.filter((line, at) => at <= lastOther || !line.startsWith(RESTARTED_NOTE)).join('');
 }
 
 export class KeptJobs {

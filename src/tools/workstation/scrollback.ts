@@ -52,7 +52,10 @@ export class Scrollback {
 
   write(output: string): void {
     this.#unread += output;
-    if (this.#unread.length < 4 * LENGTH_MAX) return;
+    if (this.#unread.length > 2 * LENGTH_MAX) this.#skipFlood();
+  }
+
+  #skipFlood(): void {
     const lineStart = this.#unread.indexOf('\n', this.#unread.length - LENGTH_MAX) + 1;
     // A flood of lines pushes everything before it out, but a full-screen program's output doesn't.
     if (lineStart === 0 || this.#isFullScreen || this.#unread.includes('\x1b[?1049')) return this.flush();

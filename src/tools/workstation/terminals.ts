@@ -1,7 +1,15 @@
 /** The workstation's terminals. Each continues its shell after a resume, and the page's tabs also keep their titles and recent output. */
 import type { workstation } from '#contracts';
 import { createPseudoTerminal, type ByteWriter, type Checkpoint, type Process, type PseudoTerminal } from '#host';
-import { COMMAND_MARKS, RESTARTABLE, RESTARTED_NOTE, runInteractive, type Completer, type KeptShell, type ShellSession } from '#shell';
+import {
+  COMMAND_MARKS,
+  RESTARTABLE,
+  runInteractive,
+  withoutRepeatedNotes,
+  type Completer,
+  type KeptShell,
+  type ShellSession,
+} from '#shell';
 import { Scrollback } from './scrollback.ts';
 
 /** The prefix of every terminal's checkpoint key. A tab's number or another terminal's ID follows it. */
@@ -28,11 +36,7 @@ export function textWriter(onText: (text: string) => Promise<void>): ByteWriter 
 /** Keeps a terminal's output in its checkpoint, and returns the output from before the resume. */
 function keepOutput(checkpoint: Checkpoint, scrollback: Scrollback): string {
   const pieces = [...checkpoint.keepEach('output', () => scrollback.pieces())].sort(([a], [b]) => Number(a) - Number(b));
-  const saved = pieces.map(([, text]) => text).join('');
-  const lines = saved.split(/(?<=\n)/);
-  // The shell is about to print these notes again.
-  while (lines.at(-1)?.startsWith(RESTARTED_NOTE)) lines.pop();
-  const output = lines.join('');
+  const output = withoutRepeatedNotes(pieces.map(([, text]) => text).join(''));
   scrollback.write(output);
   return output;
 }
