@@ -51,7 +51,7 @@ test('has the time bar in its menu, and says that an undo ends background jobs',
   const undo = part('.time').getByRole('button', { name: 'Undo' });
   await expect.poll(() => undo.getAttribute('title')).toContain('touch note');
   await undo.click();
-  await says('.xterm-rows').toContain('Ended when the cluster resumed: sleep 999');
+  await says('.xterm-rows').toContain('Any newer background jobs have ended.');
 });
 
 test('opens in a 560 px frame with its question in view, beside six rows of terminal', async () => {

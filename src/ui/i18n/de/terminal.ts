@@ -8,6 +8,7 @@ export const terminal: Catalogue['terminal'] = {
   close: (shell) => `${shell} schließen`,
   add: 'Neue Shell',
   screenReader: 'Screenreader',
+  jobsEnded: 'Alle neueren Hintergrund-Jobs wurden beendet.',
   taller: 'Höher',
   shorter: 'Niedriger',
   more: 'Weitere Terminal-Optionen',

@@ -8,6 +8,7 @@ export const english = {
   close: (shell: string) => `Close ${shell}`,
   add: 'New shell',
   screenReader: 'Screen reader',
+  jobsEnded: 'Any newer background jobs have ended.',
   taller: 'Taller',
   shorter: 'Shorter',
   more: 'More terminal options',

@@ -18,6 +18,9 @@ const ROW_START = /\x1b\[(\d+);1H/g;
 /** watch takes the whole screen too, but a lesson shows its output and stops it like any other command. */
 const WATCH = /(?:^|[;&|]|\s)watch\s/;
 
+/** A background job keeps running after the prompt is back. */
+export const STARTS_JOB = /(?<![&>|])&(?![&>])/;
+
 /** Returns the text that a terminal of unlimited width would show since it was last cleared. */
 export function plainText(written: string): string {
   const text = written.replace(ROW_START, (_, row: string) => (row === '1' ? CLEAR_SCREEN : '\n'));
@@ -71,6 +74,8 @@ export class CommandTracker {
   status = $state<ShellStatus>('starting');
   /** The command that has the terminal, innermost first. */
   current = $state.raw<ShellCommand>();
+  /** A command has started a background job since the last reset. */
+  hasStartedJob = false;
   readonly #listener: CommandListener;
   readonly #batch: FrameBatch;
   /** The command of the shell itself. `current` differs from it while a command runs in its login. */
@@ -114,6 +119,7 @@ export class CommandTracker {
   reset(): void {
     this.#finish();
     this.#unfinished = '';
+    this.hasStartedJob = false;
     this.status = 'starting';
   }
 
@@ -163,6 +169,7 @@ export class CommandTracker {
 
   #start(command: ShellCommand): ShellCommand {
     this.#expected = undefined;
+    this.hasStartedJob ||= STARTS_JOB.test(command.line.replace(/'[^']*'|"[^"]*"/g, ''));
     command.login = this.#outer?.line;
     this.current = command;
     this.status = 'running';

@@ -5,10 +5,9 @@
 import { undoTexts } from '../../i18n/en/undo.ts';
 import type { LazyUndo } from './lazy-undo.svelte.ts';
 import type { Action } from './history.svelte.ts';
+import { STARTS_JOB } from '../terminals/command-tracker.svelte.ts';
 
 const LABEL_LENGTH_MAX = 120;
-/** A background job keeps running after the prompt is back. */
-const STARTS_JOB = /(?<![&>|])&(?![&>])/;
 /** A line break in a paste doesn't run anything. */
 // eslint-disable-next-line no-control-regex -- a terminal brackets a paste with escape sequences
 const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;

@@ -152,7 +152,9 @@ export class ShellSession implements Shell {
   }
 
   /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
-  noteRestore(note: string): void {
+  noteRestore(restored: string): void {
+    // The restored shell knows nothing of the jobs that were started after its snapshot.
+    const note = this.tracker?.hasStartedJob ? `${restored}. ${terminalTexts().jobsEnded}` : restored;
     if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
     this.#endCommand();
