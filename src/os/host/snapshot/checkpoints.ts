@@ -1,6 +1,6 @@
 /** The checkpoints of one machine: what its processes have asked to keep, and what a snapshot holds that no process has claimed yet. */
 import type { ProcessScope } from '../machine/process-scope.ts';
-import type { Checkpoint } from './checkpoint.ts';
+import { NO_CHECKPOINT, type Checkpoint } from './checkpoint.ts';
 import { SavedText, type Values } from './entries.ts';
 
 /** An entry's key consists of this prefix, the checkpoint's key, the name, and the key within the collection. */
@@ -70,6 +70,7 @@ export class ProcessCheckpoint implements Checkpoint {
     private readonly group: CheckpointGroup,
     private readonly process: ProcessScope,
     private readonly prefix: string,
+    readonly noteWrite: () => void = NO_CHECKPOINT.noteWrite,
   ) {}
 
   get key(): string {
@@ -98,8 +99,13 @@ export class ProcessCheckpoint implements Checkpoint {
     return map;
   }
 
+  unclaimed<T>(prefix: string): Map<string, T> {
+    const saved = [...this.group.saved].filter(([name]) => name.startsWith(this.prefix + prefix));
+    return new Map(saved.map(([name, texts]) => [name.slice(this.prefix.length), JSON.parse(texts.get('')!) as T]));
+  }
+
   within(part: string): Checkpoint {
-    return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`);
+    return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`, this.noteWrite);
   }
 }
 
@@ -119,8 +125,9 @@ export class Checkpoints {
   }
 
   /** Lists the keys with this prefix whose processes haven't been started again yet. */
-  resumable(prefix: string): string[] {
-    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix));
+  resumable(prefix: string, namePrefix = ''): string[] {
+    const hasName = (key: string): boolean => [...this.#unclaimed.get(key)!.keys()].some((name) => name.startsWith(namePrefix));
+    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix) && hasName(key));
   }
 
   /** Only the first process with a key continues the one in the snapshot. */

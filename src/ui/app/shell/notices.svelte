@@ -60,6 +60,7 @@
   {#each notices as notice (notice.id)}
     <Notice isBanner tone={notice.tone === 'bad' ? 'error' : 'warning'} role="status">
       <p><FailureText text={notice.text} retry={() => lab.notices.retry(notice)} /></p>
+      {#if notice.action}<Button onclick={notice.action.run}>{notice.action.label()}</Button>{/if}
       <Button variant="quiet" aria-label={texts.putAway(notice.text)} onclick={() => lab.notices.dismiss(notice.text)}
         ><Icon name="X" /></Button
       >

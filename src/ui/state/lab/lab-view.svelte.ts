@@ -100,7 +100,7 @@ export class LabView {
   }
 
   notify(message: Translatable, tone?: Notice['tone'], retry?: () => unknown): void {
-    this.notices.add(message, tone, retry);
+    this.notices.add(message, tone, undefined, retry);
   }
 
   /** Shows this lab from now on. */

@@ -13,6 +13,7 @@ export interface Notice {
   readonly tone: 'plain' | 'bad';
   /** Retry repeats these actions, which failed because a file was missing. */
   readonly retries: (() => unknown)[];
+  readonly action?: { readonly label: () => string; readonly run: () => void } | undefined;
 }
 
 /** The notices of one page. */
@@ -23,7 +24,7 @@ export class Notices {
   #own: readonly Notice[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
-  add(message: Translatable, tone: Notice['tone'] = 'plain', retry?: () => unknown): void {
+  add(message: Translatable, tone: Notice['tone'] = 'plain', action?: Notice['action'], retry?: () => unknown): void {
     const current = textOf(message);
     const shown = this.all.find(({ text }) => text === current);
     if (shown) return void (retry && shown.retries.push(retry));
@@ -31,6 +32,7 @@ export class Notices {
       id: ++this.#lastId,
       tone,
       retries: retry ? [retry] : [],
+      action,
       get text() {
         return textOf(message);
       },
@@ -47,7 +49,7 @@ export class Notices {
       load();
     };
     addEventListener('online', retry);
-    this.add(text, 'bad', retry);
+    this.add(text, 'bad', undefined, retry);
   }
 
   /** Reports each failure of `load`, and resolves when a retry succeeds. */
