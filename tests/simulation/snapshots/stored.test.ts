@@ -39,8 +39,9 @@ async function storedCluster(seed: string, shape: Partial<ClusterSpec> = {}): Pr
 
 async function withPod(seed: string, shape?: Partial<ClusterSpec>): Promise<Visit> {
   const visit = await storedCluster(seed, shape);
+  if (shape?.workers === 0) await visit.sh('kubectl taint node --all node-role.kubernetes.io/control-plane-');
   await visit.apply(busybox('box', 'sleep 999999', MOUNT, `volumes: [${HOST_VOLUME}]`));
-  await visit.sh('kubectl wait --for=condition=Ready pod/box; sleep 1');
+  await visit.sh('kubectl wait --for=condition=Ready pod/box && sleep 1');
   return visit;
 }
 
@@ -50,7 +51,7 @@ describe('a stored cluster', () => {
   it('keeps its pods, leaders, files and shell over a reload, a week and a year', async () => {
     const visit = await withPod('away', { controlPlanes: 3, workers: 3 });
     await visit.sh(`kubectl run web --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod/web
-      kubectl exec web -- sh -c 'echo mine > /usr/share/nginx/html/index.html'; cd /tmp; echo kept > note; COLOR=blue; sleep 20`);
+      kubectl exec web -- sh -c 'echo mine > /usr/share/nginx/html/index.html'; cd /tmp; echo kept > note; COLOR=blue && sleep 20`);
     const observe = async () => [
       await visit.sh('kubectl exec box -- wget -qO- web; cat note; echo $COLOR'),
       await visit.sh('ssh worker-1 sudo journalctl -u kubelet | head -3'),
@@ -61,8 +62,8 @@ describe('a stored cluster', () => {
     expect(before[0]).toBe('mine\nkept\nblue\n');
     for (const awayMs of [0, 7 * DAY_MS, 400 * DAY_MS]) {
       await visit.reload({ awayMs });
-      await visit.sh(`kubectl create service clusterip s${awayMs} --tcp=80; sleep 3`);
-      await visit.sh(`kubectl exec box -- nslookup s${awayMs}.default.svc.cluster.local; sleep 20`);
+      await visit.sh(`kubectl create service clusterip s${awayMs} --tcp=80 && sleep 3`);
+      await visit.sh(`kubectl exec box -- nslookup s${awayMs}.default.svc.cluster.local && sleep 20`);
       expect(await observe()).toEqual(before);
       expect(visit.notices).toEqual([]);
     }
@@ -81,15 +82,15 @@ describe('a stored cluster', () => {
     const visit = await storedCluster('faults');
     await visit.settle(visit.lab.machines.freeze('worker-1'));
     await visit.settle(visit.lab.machines.skew('worker-1', 5_000));
-    await visit.sh('ssh control-plane-1 sudo systemctl stop kubelet');
+    await visit.sh('ssh control-plane sudo systemctl stop kubelet');
     for (let reloads = 0; reloads < 2; reloads++) {
       await visit.simulation.run(1_000);
       await visit.reload();
       expect((await visit.lab.machines.list()).find(({ name }) => name === 'worker-1')?.state).toBe('frozen');
       expect(visit.lab.faults.list()).toEqual([{ kind: 'clock', machine: 'worker-1', skewMs: 5_000 }]);
-      expect(await visit.out('ssh control-plane-1 systemctl is-active kubelet')).toBe('inactive\n');
+      expect(await visit.out('ssh control-plane systemctl is-active kubelet')).toBe('inactive\n');
     }
-    await visit.powerOff('control-plane-1');
+    await visit.powerOff('control-plane');
     await expect(visit.reload()).rejects.toThrow('no quorum');
   });
 
@@ -116,7 +117,7 @@ describe('a machine boots, and the lab says why,', () => {
     const leaders = await visit.sh(LEADERS);
     await reload(visit);
     expect(visit.notices).toEqual([{ what: 'not-resumed', why, machines: 'worker-1' }]);
-    await visit.sh('kubectl wait --for=condition=Ready pod/box; sleep 1');
+    await visit.sh('kubectl wait --for=condition=Ready pod/box && sleep 1');
     await visit.reload();
     expect([visit.notices, await restarts(visit), await visit.sh(LEADERS)]).toEqual([[], '1', leaders]);
     expect(await visit.sh('kubectl exec box -- cat /data/note')).toBe('kept\n');
@@ -125,7 +126,7 @@ describe('a machine boots, and the lab says why,', () => {
   it('if its disk is read-only', async () => {
     const visit = await storedCluster('read-only');
     await visit.settle(visit.lab.faults.begin('read-only-disk', { machine: 'workstation' }));
-    expect(await visit.sh('echo a > a; echo still answers; sleep 1')).toBe('still answers\n');
+    expect(await visit.sh('echo a > a; echo still answers && sleep 1')).toBe('still answers\n');
     await visit.reload();
     expect(visit.notices).toEqual([{ what: 'not-resumed', why: 'not-saved', machines: 'workstation' }]);
   });
@@ -156,10 +157,10 @@ describe('no acknowledged write is lost', () => {
     const append = (name: string, command: string) =>
       visit.apply(`{apiVersion: batch/v1, kind: Job, metadata: {name: ${name}}, spec: {template: {spec: {restartPolicy: Never,
         volumes: [${HOST_VOLUME}], containers: [{name: main, image: "busybox:1.36", command: [sh, -c, "${command}"], ${MOUNT}}]}}}}`);
-    await append('done', 'echo done >> /data/log; sleep 2');
-    await visit.sh('kubectl wait pod -l job-name=done --for=create; kubectl wait pod -l job-name=done --for=jsonpath={..exitCode}=0');
+    await append('done', 'echo done >> /data/log && sleep 2');
+    await visit.sh('sleep 1; kubectl wait pod -l job-name=done --for=jsonpath={..exitCode}=0');
     await visit.reload();
-    await append('running', 'echo begin >> /data/log; sleep 10; echo end >> /data/log');
+    await append('running', 'echo begin >> /data/log && sleep 10; echo end >> /data/log');
     await visit.sh('sleep 5');
     await visit.reload();
     await visit.sh('kubectl wait --for=condition=Complete job --all');
@@ -173,7 +174,7 @@ describe('no acknowledged write is lost', () => {
     await visit.sh('kubectl apply -f addons/storage.yaml; kubectl run redis --image=redis; kubectl create deploy web --image=nginx');
     const nfs = 'volumes: [{name: data, nfs: {server: 10.96.0.49, path: /}}]';
     await visit.apply(...[1, 2].map((at) => busybox(`nfs${at}`, 'sleep 999999', MOUNT, `nodeName: worker-${at}, ${nfs}`)));
-    await visit.sh('kubectl wait --for=condition=Ready pod --all --timeout=100s; sleep 1');
+    await visit.sh('kubectl wait --for=condition=Ready pod --all --timeout=100s; kubectl exec nfs1 -- touch /data/log && sleep 1');
     const inPod = (pod: string, path: string) => [
       `kubectl exec ${pod} -- sh -c 'echo ID >> ${path}'`,
       `kubectl exec ${pod} -- cat ${path}`,
@@ -189,7 +190,7 @@ describe('no acknowledged write is lost', () => {
     let count = 0;
     for (let round = 0; round < (isSampled ? 4 : 40); round++) {
       const { lab, simulation } = visit;
-      await visit.sh(`kubectl scale deploy web --replicas=${1 + random.below(6)}; sleep ${(random.next() ** 3).toFixed(3)}`);
+      await visit.sh(`kubectl scale deploy web --replicas=${1 + random.below(6)} && sleep ${(random.next() ** 3).toFixed(3)}`);
       const writeOn = async ({ write, acknowledged }: (typeof places)[number]) => {
         for (let id = `w${count++}`; (await lab.run(write.replace('ID', id), { session: write })).exitCode === 0; id = `w${count++}`)
           acknowledged.push(id);

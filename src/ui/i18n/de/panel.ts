@@ -128,8 +128,7 @@ export const panel: Catalogue['panel'] = {
   },
   faults: {
     title: 'Störungen',
-    about:
-      'Störungen, die du ausgelöst hast, und alles, was nicht funktioniert. Neuladen startet Prozesse neu und korrigiert Uhren. Andere Störungen bleiben bestehen.',
+    about: 'Störungen, die du ausgelöst hast, und alles, was nicht funktioniert. Neuladen behebt sie nicht.',
     none: 'Es gibt keine aktiven Störungen.',
     one: (fault) => `Störung: ${fault}`,
     heal: 'Beheben',

@@ -131,8 +131,7 @@ export const english = {
   },
   faults: {
     title: 'Faults',
-    about:
-      'Faults that you injected, and anything that isn’t working. Reloading the page restarts processes and corrects clocks, but doesn’t repair other faults.',
+    about: 'Faults that you injected, and anything that isn’t working. Reloading the page doesn’t repair them.',
     none: 'There are no active faults.',
     one: (fault: string) => `Fault: ${fault}`,
     heal: 'Repair',
