@@ -94,7 +94,7 @@ export interface WorkstationManagement {
    */
   awaitReady(expected: ExpectedCluster): Promise<void>;
   /** Resolves to whether the API server answers within this much lab time. */
-  awaitAnswer(withinMs: number): Promise<boolean>;
+  awaitAnswer(withinMs: number, atLeastMs: number): Promise<boolean>;
   /** In a ready cluster: creates those add-ons that it never has, and waits for their pods. One that fails is reported, not thrown. */
   startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;
   /** Waits for the API server, then renews the certificates in API objects that are due. Resolves to whether any object changed. */

@@ -11,6 +11,12 @@ import { quorumOf } from '../spec/topology.ts';
 /** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
 const ANSWER_WITHIN_MS = 3_000;
 
+/**
+ * kubectl needs only these. Granted time moves on when every machine is idle, so they and a waiting command have the processors to
+ * themselves. The head start spans two grants, in which etcd elects its leader.
+ */
+const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
+
 /** Where a resume comes from. */
 export interface Origin {
   /** Puts a snapshot's disks in place and returns the snapshot. If it returns undefined, the machines boot from the disks that they have. */
@@ -40,12 +46,12 @@ export class ClusterBoot {
   }
 
   /** Returns what a machine resumes from. It applies to one power-on only. */
-  takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory'> {
+  takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
     const { resume } = this.parts.options;
     const memory = this.#memories.get(name);
     this.#memories.delete(name);
-    if (memory === 'stored') return { memory: 'resume' };
-    return { resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
+    if (memory === 'stored') return { startFirst: START_FIRST, memory: 'resume' };
+    return { startFirst: START_FIRST, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
   }
 
   /** Has the running machines of a stored cluster keep their memory on their disks. They don't during a boot, which would slow it down. */
@@ -225,7 +231,7 @@ export class ClusterBoot {
   async #awaitAnswer(on: readonly PlannedMachine[]): Promise<boolean> {
     const { power, certificates, roster } = this.parts;
     if (roster.machines.get('workstation')?.state !== 'running' || this.#whyUnready(on)) return false;
-    const [hasAnswered] = await Promise.allSettled([power.workstation().awaitAnswer(ANSWER_WITHIN_MS)]);
+    const [hasAnswered] = await Promise.allSettled([power.workstation().awaitAnswer(ANSWER_WITHIN_MS, START_FIRST.aheadMs + 1)]);
     // The workstation may have been switched off. The cluster has resumed all the same.
     if (hasAnswered.status === 'rejected') return false;
     const restartedWallMs = hasAnswered.value ? await certificates.renewObjects() : undefined;

@@ -29,7 +29,7 @@ export interface WorkerEnvironment {
   readonly certificates: BootCertificates;
   readonly nowMs: () => number;
   /** Says what a machine resumes from, if it doesn't boot. */
-  readonly takeMemory: (name: string) => Pick<management.BootMessage, 'resume' | 'memory'>;
+  readonly takeMemory: (name: string) => Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'>;
   /** Describes the cluster and its other machines. */
   readonly provisioning: () => Readonly<Record<string, unknown>>;
 }

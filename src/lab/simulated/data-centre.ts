@@ -25,11 +25,11 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
   const status = (): management.TimeStatus => ({ labMs: simulation.nowMs, rate: 1, mode: 'granted', trueRate: 1, stuck: [] });
   const switches: Pick<management.DataCentre, 'powerOn'> = {
     async powerOn(boot) {
-      const { machine: name, address, zone, incarnation, wallMs, disk, resume, memory } = boot;
+      const { machine: name, address, zone, incarnation, wallMs, disk, resume, memory, startFirst } = boot;
       const startedMs = simulation.nowMs;
       // As a fresh worker opens its disk; the lab puts in the fault that it shall have.
       simulation.disk(disk).setFault('none');
-      const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs, disk, resume, memory });
+      const machine = await simulation.powerOn({ name, address, zone, incarnation, wallMs, disk, resume, memory, startFirst });
       let isScheduled = false;
       machine.onTelemetry(() => {
         if (isScheduled) return;

@@ -259,7 +259,7 @@ export async function createWorkstation(
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: async (expected) => awaitClusterReady(init, await clients.kept(), expected),
-    awaitAnswer: (withinMs) => awaitAnswer(init, clients.kept, withinMs),
+    awaitAnswer: async (withinMs, atLeastMs) => (await Promise.all([awaitAnswer(init, clients.kept, withinMs), clock.sleep(atLeastMs)]))[0],
     async startAddons(names, expected) {
       const { addonManifests } = await init.load(homeFiles);
       return startAddons({ init, client: await clients.kept(), run: runs.run, addonManifests }, names, expected);

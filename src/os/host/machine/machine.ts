@@ -44,7 +44,7 @@ import { MachineSnapshots, savedKernelIn } from '../snapshot/machine-snapshots.t
 import type { Disk } from '../storage/disk.ts';
 
 /** Identity of a machine and of this life of it. */
-export interface MachineOptions extends MachineStart {
+export interface MachineOptions extends MachineStart, Pick<management.BootMessage, 'startFirst'> {
   readonly name: string;
   readonly address: Address;
   readonly zone: string;
@@ -293,8 +293,14 @@ function createParts(
   return { parts, facts, clock, underWay, writeBack, card, tracker };
 }
 
+/** Returns the uptime at which a resumed process starts. Shims don't wait, because they start the components that come first. */
+function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidNamespace }: SpawnOptions): number {
+  const waits = component === undefined ? pidNamespace !== undefined : !startFirst?.components.includes(component);
+  return waits && startFirst && resume ? resume.uptimeMs + startFirst.aheadMs : 0;
+}
+
 /** Returns the kernel, and the function that starts a process as the child of another. */
-function startKernel(parts: Parts, facts: MachineFacts) {
+function startKernel(parts: Parts, facts: MachineFacts, options: MachineOptions) {
   const { table, checkpoints, timers } = parts;
   const limits = createProcessLimits(table.processes);
   const pidNamespaces = createPidNamespaces(table.processes);
@@ -314,7 +320,7 @@ function startKernel(parts: Parts, facts: MachineFacts) {
       parentPid,
       program,
       isSystem,
-      delayMs: admission?.delayMs ?? 0,
+      delayMs: Math.max(admission?.delayMs ?? 0, own?.owner ? resumeAtMs(options, spawnOptions) - timers.nowMs : 0),
       checkpoints: own ?? (parent?.isSystem ? undefined : parent?.checkpoints),
       spawnOptions,
       spawnAs,
@@ -343,7 +349,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   });
   const { queue, timers, stack, durable, space, recorder, table, wallMs, autosave } = parts;
   followParameters(durable.files, stack.podLinks, facts);
-  const { kernel, spawnAs } = startKernel(parts, facts);
+  const { kernel, spawnAs } = startKernel(parts, facts, options);
   recorder.inspectors.set('kernel', (ports) =>
     Array.isArray(ports) ? ports.map(stack.portState) : { serviceRules: stack.serviceRules('kube-proxy') },
   );
