@@ -107,7 +107,15 @@ class RunningLab implements Lab {
     });
     this.time = this.#time.open;
     this.#state = createLabState(store, stored, this.#events, () => this.#time.markClock());
-    this.#links = createLinksAndDisks(this.#state, () => this.#power, this.#onFaults);
+    this.#links = createLinksAndDisks(
+      this.#state,
+      () => this.#power,
+      () => {
+        this.#onFaults();
+        // A disk may take writes again.
+        void this.#boot.keepSaving();
+      },
+    );
     this.#certificates = createCertificates({
       options,
       state: this.#state,
@@ -134,7 +142,7 @@ class RunningLab implements Lab {
       isClosed: () => this.#isClosed,
       onBooted: async () => {
         await this.#links.apply();
-        if (this.#boot.sinceWallMs === undefined) await this.#boot.startSaving();
+        await this.#boot.keepSaving();
       },
     });
     const parts = this.#parts();

@@ -73,7 +73,7 @@ test('a cluster that bad3f7c saved opens after 400 days, after 10 years, and wit
     );
     await expectWhole(laterMs);
   }
-  await openAfter(DAY_MS, `?cluster=saved-${TEN_YEARS_MS}`);
+  await openAfter(DAY_MS, `?cluster=saved-${TEN_YEARS_MS}&resume=0`);
   await expectWhole(DAY_MS);
   await tab.sh('kubectl create ingress web --class=nginx --rule=web.example/*=web:80');
 });

@@ -132,20 +132,17 @@ describe('one pod in a real browser, in a page from a sub-path', () => {
   });
 
   it('is all back after a reload', async () => {
-    // Linux writes a file back within seconds; a power cut before that takes it, here as there.
-    await tab.page.evaluate(() => lab.time.setRate(60));
-    await tab.sh('sleep 6');
-    await tab.page.evaluate(() => lab.time.setRate(1));
+    await tab.sh('sleep 1');
     await tab.reload();
     await tab.ready();
-    await expectAllBack(1);
+    await expectAllBack(0);
   });
 
   it('is all back after the renderer crashed', async () => {
     await tab.crash();
     await tab.open();
     await tab.ready();
-    await expectAllBack(2);
+    await expectAllBack(0);
   });
 
   it.skipIf(!hasProcesses)('is all back after every process of the browser was killed', async () => {
@@ -153,7 +150,13 @@ describe('one pod in a real browser, in a page from a sub-path', () => {
     await tab.launch();
     await tab.open();
     await tab.ready();
-    await expectAllBack(3);
+    await expectAllBack(0);
+  });
+
+  it('restarts its containers with resume=0', async () => {
+    await tab.open(`${new URL(tab.page.url()).search}&resume=0`);
+    await tab.ready();
+    await expectAllBack(1);
   });
 
   it('draws the state chart of a crash loop, and polls only while the panel is open', async () => {

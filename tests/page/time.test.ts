@@ -133,7 +133,7 @@ describe('time of one control plane and one worker', () => {
     expect(passedMs / realMs).toBeLessThanOrEqual(60);
   });
 
-  it('goes on over a reload from where it was, and what was begun before goes on too', async () => {
+  it('goes on over a power cut from where it was, and what was begun before goes on too', async () => {
     await tab.sh('kubectl create deployment late --image=nginx --replicas=2');
     const seen = async (): Promise<string> =>
       (
@@ -144,7 +144,7 @@ describe('time of one control plane and one worker', () => {
     await until('its pods run', async () => (await seen()) === 'Running true,Running true,');
     await tab.page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 7_000)));
     const shownMs = await now();
-    await tab.reload();
+    await tab.open(`${new URL(tab.page.url()).search}&resume=0`);
     expect(await now()).toBeGreaterThanOrEqual(shownMs);
     await tab.ready();
     await until('its pods run again', async () => (await seen()) === 'Running true,Running true,');

@@ -102,6 +102,23 @@ function installPrograms({ files, setPrograms }: Machine, programs: Programs): v
   });
 }
 
+/** Returns a function that writes a changed plan. The page may have ended before a resumed machine heard of the last change. */
+function planFollower({ files }: Machine, init: Process, boot: management.BootMessage): (provisioning: object) => void {
+  const machinesOf = (provisioning: object): Provisioning['machines'] => (provisioning as Provisioning).machines;
+  const textOf = (provisioning: object): string =>
+    machinesOf(provisioning)
+      .map(({ name, address }) => `${name}=${address}`)
+      .join();
+  let planned: string = init.checkpoint.keep('plan', () => planned) ?? textOf(boot.provisioning);
+  const follow = (provisioning: object): void => {
+    // A power switch alone must not undo a user's edits to /etc/hosts.
+    if (textOf(provisioning) !== planned) writePlan(files, boot.role, machinesOf(provisioning));
+    planned = textOf(provisioning);
+  };
+  follow(boot.provisioning);
+  return follow;
+}
+
 /** Provisions the machine if it never was, starts its units and gives its control. A machine that resumes stays held until it's released. */
 export async function bootMachine(kind: MachineKind, machine: Machine, boot: management.BootMessage): Promise<MachineControl> {
   const { isResumed } = machine.origin;
@@ -113,7 +130,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   writeInstances(machine.files, boot);
   if (!isResumed) setOutsideRoutes(init.kernel!, boot);
   followPodComponents(init);
-  let planned = (boot.provisioning as unknown as Provisioning).machines;
+  const followPlan = planFollower(machine, init, boot);
   const systemd: Systemd = startSystemd(init, []);
   for (const unit of kind.units(boot, cluster)) {
     systemd.add(unit);
@@ -149,10 +166,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
       return Promise.resolve(machine.signal(component, signal));
     },
     async planChanged(provisioning) {
-      const { machines } = provisioning as unknown as Provisioning;
-      // A power switch alone must not undo a user's edits to /etc/hosts.
-      if (JSON.stringify(machines) !== JSON.stringify(planned)) writePlan(machine.files, boot.role, machines);
-      planned = machines;
+      followPlan(provisioning);
       writeInstances(machine.files, { role: boot.role, provisioning });
       setOutsideRoutes(init.kernel!, { role: boot.role, provisioning });
       await machine.files.sync();

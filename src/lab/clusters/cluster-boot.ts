@@ -5,11 +5,13 @@ import type { ClusterParts } from '../machines/cluster-parts.ts';
 import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import { factEvent, LabError, remarksOn, remarksOnAddons } from '../spec/facts.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
-import { continuationOf, continuationOnDisks, canSave, type Continuation } from './continuation.ts';
+import { continuationOf, continuationOnDisks, mayResume, type Continuation } from './continuation.ts';
 import { quorumOf } from '../spec/topology.ts';
 
 /** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
 const ANSWER_WITHIN_MS = 3_000;
+/** A stored cluster gets longer, because it may have been left in the middle of a restart. */
+const RECOVER_WITHIN_MS = 45_000;
 
 /**
  * kubectl needs only these. Granted time moves on when every machine is idle, so they and a waiting command have the processors to
@@ -54,16 +56,21 @@ export class ClusterBoot {
     return { startFirst: START_FIRST, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
   }
 
-  /** Has the running machines of a stored cluster keep their memory on their disks. They don't during a boot, which would slow it down. */
-  async startSaving(): Promise<void> {
+  /** Has the running machines of a stored cluster keep their memory on their disks. They don't during a boot, which that would slow down. */
+  async keepSaving(): Promise<void> {
+    if (this.sinceWallMs === undefined) await this.#startSaving();
+  }
+
+  async #startSaving(): Promise<void> {
     const { options, power, state } = this.parts;
     if (!options.resume) return;
-    const starts = [...power.running].map(([name, machine]) => {
-      const started = ignoreFailure(machine.startSaving(), 'a machine that is off or stuck has nothing to save');
-      // A slow disk waits for lab time, which may be paused.
-      return state.stored.disks?.[name] === 'slow' ? undefined : started;
-    });
-    await Promise.all(starts);
+    const { running } = power;
+    // A machine that is off or stuck has nothing to save, and the lab reports a failed save of its own state.
+    const { booting = [] } = state.stored;
+    await Promise.allSettled([
+      ...[...running.values()].map((machine) => machine.startSaving()),
+      booting.length > 0 && state.save({ booting: booting.filter((name) => !running.has(name)) }),
+    ]);
   }
 
   async #setResumable(isResumable: boolean): Promise<void> {
@@ -102,26 +109,29 @@ export class ClusterBoot {
       if (!isCurrent()) throw new Error('another cluster was started');
     };
     const { lastRestart } = power;
+    let hasResumed = false;
     this.sinceWallMs = time.nowMs;
     try {
       const starting = origin ? this.#resume(on, origin, isCurrent, demandCurrent) : this.#switchOn(on, isCurrent, demandCurrent);
       this.started = ignoreFailure(starting, 'the next line throws the error');
       const resumed = await starting;
       demandCurrent();
-      if (resumed && origin === 'stored') await this.#awaitStored(on, resumed, demandCurrent);
+      hasResumed = origin === 'stored' && resumed!.booted.length < on.length;
+      if (hasResumed) await this.#awaitStored(on, resumed!.booted, demandCurrent);
       else if (resumed && resumed.bootWallMs === undefined) await this.#awaitAnswer(on);
       else await this.#awaitReady(on, on, demandCurrent);
     } catch (error) {
       if (power.lastRestart === lastRestart || !isCurrent()) throw error;
       // A restart has ended a call that the boot was waiting for.
       await power.lastRestart;
-      await this.#bootAll(isCurrent);
+      // Machines that have resumed never report a new start, so only an answer counts then.
+      await (hasResumed ? this.#awaitStored(on, [], demandCurrent) : this.#bootAll(isCurrent));
     } finally {
       // If another boot has begun, these are its own now.
       if (isCurrent()) {
         this.sinceWallMs = undefined;
         this.isResuming = false;
-        await Promise.all([time.fastForward(false), this.startSaving(), this.#setResumable(true)]);
+        await Promise.all([time.fastForward(false), this.#startSaving(), this.#setResumable(true)]);
       }
     }
   }
@@ -206,32 +216,30 @@ export class ClusterBoot {
   #useDisks(names: readonly string[]): undefined {
     const { options, state, time } = this.parts;
     if (!state.stored.isResumable) return;
-    this.#memories = new Map(names.filter((name) => canSave(state.stored, name)).map((name) => [name, 'stored']));
+    this.#memories = new Map(names.filter((name) => mayResume(state.stored, name)).map((name) => [name, 'stored']));
     this.isResuming = true;
     // A resume takes no lab time, so its clock needs no head start.
     time.setWallClock(Math.max(time.nowMs, options.realWallMs()));
   }
 
   /** As after a boot, a stored cluster isn't ready until it works. */
-  async #awaitStored(on: readonly PlannedMachine[], { booted }: Continuation, demandCurrent: () => void): Promise<void> {
-    if (booted.length === 0) {
-      if ((await this.#awaitAnswer(on)) && !this.parts.certificates.areExpiredOn(on)) return;
-      demandCurrent();
-      // It was left broken, and the learner goes on from there.
-      this.isResuming = false;
-      await Promise.all([this.parts.time.fastForward(false), this.startSaving()]);
-    }
-    await this.#awaitReady(
-      on,
-      on.filter(({ name }) => booted.includes(name)),
-      demandCurrent,
-    );
+  async #awaitStored(on: readonly PlannedMachine[], booted: readonly string[], demandCurrent: () => void): Promise<void> {
+    const hasAnswered = booted.length === 0 && (await this.#awaitAnswer(on));
+    demandCurrent();
+    this.isResuming = false;
+    void this.#startSaving();
+    this.#requireWorking(on);
+    if (!hasAnswered && !(await this.#awaitAnswer(on, RECOVER_WITHIN_MS))) throw new LabError({ what: 'no-answer' });
+    if (booted.length === 0) return this.#awaitAddons(expectedOf([], 0), demandCurrent);
+    const awaited = on.filter(({ name }) => booted.includes(name));
+    await this.#awaitReady(on, awaited, demandCurrent);
   }
 
-  async #awaitAnswer(on: readonly PlannedMachine[]): Promise<boolean> {
+  async #awaitAnswer(on: readonly PlannedMachine[], withinMs = ANSWER_WITHIN_MS): Promise<boolean> {
     const { power, certificates, roster } = this.parts;
-    if (roster.machines.get('workstation')?.state !== 'running' || this.#whyUnready(on)) return false;
-    const [hasAnswered] = await Promise.allSettled([power.workstation().awaitAnswer(ANSWER_WITHIN_MS, START_FIRST.aheadMs + 1)]);
+    if (roster.machines.get('workstation')?.state !== 'running') return false;
+    const answer = power.workstation().awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, START_FIRST.aheadMs + 1);
+    const [hasAnswered] = await Promise.allSettled([answer]);
     // The workstation may have been switched off. The cluster has resumed all the same.
     if (hasAnswered.status === 'rejected') return false;
     const restartedWallMs = hasAnswered.value ? await certificates.renewObjects() : undefined;
@@ -241,19 +249,29 @@ export class ClusterBoot {
   }
 
   async #awaitReady(on: readonly PlannedMachine[], booted: readonly PlannedMachine[], demandCurrent: () => void): Promise<void> {
-    const { power, certificates, state, events } = this.parts;
+    const { power, certificates } = this.parts;
     const renewal = certificates.renewObjects();
-    const problem = this.#whyUnready(on) ?? (certificates.areExpiredOn(on) ? new LabError({ what: 'certificates-expired' }) : undefined);
-    if (problem) throw problem;
+    this.#requireWorking(on);
     const cluster = expectedOf(booted, this.sinceWallMs ?? 0);
     const [, restartedWallMs] = await Promise.all([power.workstation().awaitReady(cluster), renewal]);
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));
+    await this.#awaitAddons(cluster, demandCurrent);
+  }
+
+  async #awaitAddons(cluster: ReturnType<typeof expectedOf>, demandCurrent: () => void): Promise<void> {
+    const { power, state, events } = this.parts;
     // Scripts hand in anything, and it is stored as it came.
     const addons = [state.stored.spec.addons ?? []].flat();
     if (addons.length === 0) return;
     demandCurrent();
     const report = await power.workstation().startAddons(addons, cluster);
     for (const fact of remarksOnAddons(addons, report)) events.emit('notice', factEvent(fact));
+  }
+
+  #requireWorking(on: readonly PlannedMachine[]): void {
+    const problem = this.#whyUnready(on);
+    if (problem) throw problem;
+    if (this.parts.certificates.areExpiredOn(on)) throw new LabError({ what: 'certificates-expired' });
   }
 
   /** Without a quorum or a control plane the cluster can't answer, and nobody needs to wait for it. */

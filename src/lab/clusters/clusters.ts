@@ -230,6 +230,7 @@ export class Clusters {
       const after = (): StoredLab => ({
         ...stateAfter(state.stored, snapshot.state),
         usesSecondDisks: old.usesSecondDisks ? undefined : true,
+        ...(options.resume && snapshot.bootWallMs === undefined && { isResumable: true }),
       });
       try {
         await writeDisks(options, after(), snapshot);

@@ -14,7 +14,11 @@ export interface Continuation extends Pick<ClusterSnapshot, 'frozen' | 'skews' |
 export const continuationOf = ({ frozen, skews, bootWallMs }: ClusterSnapshot): Continuation => ({ frozen, skews, bootWallMs, booted: [] });
 
 /** A disk that refuses writes still has the memory from before its fault. */
-export const canSave = ({ disks }: StoredLab, name: string): boolean => disks?.[name] !== 'full' && disks?.[name] !== 'read-only';
+const canSave = ({ disks }: StoredLab, name: string): boolean => disks?.[name] !== 'full' && disks?.[name] !== 'read-only';
+
+/** Whether the memory on a machine's disk counts. */
+export const mayResume = (stored: StoredLab, name: string): boolean =>
+  stored.isResumable === true && canSave(stored, name) && !stored.booting?.includes(name);
 
 /** Asks the machines of a stored cluster how they have started, and tells the user why some had to boot. */
 export async function continuationOnDisks({ power, state, events, time }: ClusterParts): Promise<Continuation> {
@@ -24,8 +28,8 @@ export async function continuationOnDisks({ power, state, events, time }: Cluste
   });
   const origins = (await Promise.all(asked)).flat();
   const byReason = new Map<management.BootReason, string[]>();
-  for (const { name, bootReason = 'missing' } of origins.filter(({ isResumed }) => !isResumed)) {
-    const why = canSave(state.stored, name) ? bootReason : 'not-saved';
+  for (const { name, bootReason = 'damaged' } of origins.filter(({ isResumed }) => !isResumed)) {
+    const why = mayResume(state.stored, name) ? bootReason : canSave(state.stored, name) ? 'missing' : 'not-saved';
     byReason.set(why, [...(byReason.get(why) ?? []), name]);
   }
   for (const [why, names] of byReason)

@@ -78,7 +78,7 @@ export class MachineWorker {
     const order = await certificates.orderFor(name);
     this.#throwIfTerminated();
     this.#powerOff = (keepsWorker) => (keepsWorker && dataCentre.retire ? dataCentre.retire(name) : dataCentre.powerOff(name));
-    const machine = await dataCentre.powerOn({
+    const message: management.BootMessage = {
       cluster,
       machine: name,
       disk: diskName(state.stored, name),
@@ -93,6 +93,12 @@ export class MachineWorker {
       provisioning: provisioning(),
       ...(order && { certificates: order }),
       assets,
+    };
+    const machine = await dataCentre.powerOn(message).catch((error: unknown) => {
+      if (message.memory !== 'resume' || this.#isTerminated) throw error;
+      // Otherwise, memory that the machine can't start from would fail every visit. The lab reports it as damaged.
+      dataCentre.powerOff(name);
+      return dataCentre.powerOn({ ...message, memory: 'save' });
     });
     this.#throwIfTerminated();
     // The stored fault can change while it is being applied, and a booting machine isn't notified of that.

@@ -129,7 +129,9 @@ export class Power {
     if (boots.length > 0) {
       // One write stores all incarnations, so the last machine doesn't wait for a write for each of the others.
       const changed = Object.fromEntries(boots.map(({ name, incarnation }) => [name, { power: 'on' as const, incarnation }]));
-      const mayStart = Promise.all([isStored || state.save({ machines: { ...state.stored.machines, ...changed } }), after]);
+      const { isResumable, booting = [] } = state.stored;
+      const marks = isResumable && !after ? { booting: [...new Set([...booting, ...Object.keys(changed)])] } : {};
+      const mayStart = Promise.all([isStored || state.save({ machines: { ...state.stored.machines, ...changed }, ...marks }), after]);
       for (const { machine, type, incarnation } of boots) machine.send({ type, boot: { incarnation, mayStart } });
     }
     const outcomes = Promise.allSettled(machines.map(({ booted }) => booted));

@@ -9,7 +9,7 @@ export type LabFact =
   | { readonly what: 'taken-away'; readonly machine: string; readonly role: MachineRole }
   | { readonly what: 'not-stored'; readonly reason: string; readonly isStorageFull?: boolean }
   | { readonly what: 'no-quorum'; readonly present: number; readonly members: number; readonly quorum: number }
-  | { readonly what: 'no-control-plane' }
+  | { readonly what: 'no-control-plane' | 'no-answer' }
   | { readonly what: 'certificates-expired' }
   | { readonly what: 'not-renewed'; readonly reason: string }
   | { readonly what: 'no-addon'; readonly names: string; readonly known: string }
@@ -59,6 +59,7 @@ const sentences: Sentences = {
       : `The lab couldn't save its state: ${reason}`,
   'no-quorum': ({ present, members, quorum }) => `no quorum: ${present} of ${members} etcd members are powered on, ${quorum} are needed`,
   'no-control-plane': () => 'no control plane node is powered on',
+  'no-answer': () => 'The workstation gets no response from the API server. The cluster has resumed with the faults that it had.',
   'certificates-expired': () =>
     'Its certificates have expired. Log in to a control plane node with ssh and start with "kubeadm certs check-expiration".',
   'not-renewed': ({ reason }) => `Some of the cluster's certificates couldn't be updated: ${reason}`,

@@ -62,6 +62,8 @@ export interface StoredLab {
   readonly isUnprepared?: true | undefined;
   /** The cluster has finished its boot, and its machines keep their memory on their disks. */
   readonly isResumable?: true | undefined;
+  /** These machines have lost their power since, and may not have deleted their saved memory yet. */
+  readonly booting?: readonly string[] | undefined;
   /** The named snapshots. They outlive the cluster that they were taken of. */
   readonly snapshots?: readonly SnapshotInfo[];
 }

@@ -90,6 +90,9 @@ describe('a stored cluster', () => {
       expect(visit.lab.faults.list()).toEqual([{ kind: 'clock', machine: 'worker-1', skewMs: 5_000 }]);
       expect(await visit.out('ssh control-plane systemctl is-active kubelet')).toBe('inactive\n');
     }
+    await visit.settle(visit.lab.machines.freeze('control-plane', 'kube-apiserver'));
+    await visit.simulation.run(1_000);
+    await expect(visit.reload()).rejects.toThrow('no response from the API server');
     await visit.powerOff('control-plane');
     await expect(visit.reload()).rejects.toThrow('no quorum');
   });
@@ -106,10 +109,21 @@ describe('a stored cluster', () => {
 
 describe('a machine boots, and the lab says why,', () => {
   const records = ({ simulation }: Visit) => simulation.disk('worker-1').disk.records('files');
+  const renameEntry = async (visit: Visit) => {
+    const found = [...(await records(visit).entries('memory-'))];
+    await records(visit).put(Object.fromEntries(found.map(([key, value]) => [key, value.replaceAll('["network"', '["netw0rk"')])));
+  };
+  const cutDuringRestart = (visit: Visit) =>
+    Promise.all([
+      Promise.allSettled([visit.lab.machines.restart('worker-1')]),
+      visit.reload({ meanwhile: () => records(visit).keys('') }),
+    ]).then(() => undefined);
 
   it.each([
     ['damaged', (visit: Visit) => visit.reload({ meanwhile: () => records(visit).put({ 'memory-0000000001': '[[' }) })],
     ['damaged', (visit: Visit) => visit.reload({ meanwhile: () => records(visit).put({ 'memory-0000000001': undefined }) })],
+    ['damaged', (visit: Visit) => visit.reload({ meanwhile: () => renameEntry(visit) })],
+    ['missing', (visit: Visit) => cutDuringRestart(visit)],
     ['too-large', (visit: Visit) => visit.sh('kubectl exec box -- dd if=/dev/zero of=/big bs=1M count=33').then(() => visit.reload())],
   ])('if its memory is %s', async (why, reload) => {
     const visit = await withPod(why);

@@ -27,7 +27,9 @@ export interface SavedMachine {
   clock(): MemoryClock;
   /** Writes the dirty files through this autosave. */
   flush(): Promise<void>;
+  /** A slow disk doesn't delay this, because lab time may be paused. */
   put(records: RecordChanges): Promise<void>;
+  writeDelayMs(): number;
   /** Counts the device's time, so a paused lab is saved too. */
   after(ms: number, run: () => void): void;
   afterLabTime(ms: number, run: () => void): void;
@@ -66,12 +68,13 @@ export class Autosave implements FlushCompanion {
     this.#files = this.machine.volatileFiles();
   }
 
-  /** Saves each change from now on. Resolves when there is a first save to resume from. */
+  /** Saves each change from now on. Resolves when there is a save to resume from. */
   async start(): Promise<void> {
-    if (this.#timer !== 'off') return;
-    this.#timer = 'idle';
-    this.#keepUp();
-    if (this.#includesMemory) return;
+    if (this.#timer === 'off') {
+      this.#timer = 'idle';
+      this.#keepUp();
+    }
+    if (this.#includesMemory && !this.#hasFailed) return;
     this.#includesMemory = true;
     await this.#save();
   }
@@ -97,25 +100,37 @@ export class Autosave implements FlushCompanion {
     });
   };
 
-  /** Notes a change that `afterWrites` waits for. A disk that refuses writes doesn't silence its machine. */
+  /** Notes a change that `afterWrites` waits for. */
   readonly noteWrite = (): void => {
-    this.#hasWrite = !this.#hasFailed;
+    this.#hasWrite = true;
     this.noteChange();
   };
 
-  /** Runs `send` once the writes so far are durable, which is usually at once. Calls keep their order. */
+  /** Runs `send` once the writes so far are durable or refused, which is usually at once. Calls keep their order. */
   readonly afterWrites = (send: () => void): void => {
     if (this.#hasWrite) {
       this.#hasWrite = false;
       const waiting: (() => void)[] = (this.#waiting = []);
-      void this.#save().then(() => {
-        for (const each of waiting) each();
-        if (this.#waiting === waiting) this.#waiting = undefined;
-      });
+      void this.#save()
+        .then(() => {
+          try {
+            for (const each of waiting) each();
+          } finally {
+            if (this.#waiting === waiting) this.#waiting = undefined;
+          }
+        })
+        .catch(this.machine.onFault);
     }
     if (this.#waiting) this.#waiting.push(send);
     else send();
   };
+
+  /** A program that syncs still notices a slow disk. */
+  async sync(): Promise<void> {
+    const delayMs = this.machine.writeDelayMs();
+    if (delayMs > 0) await new Promise<void>((resolve) => this.machine.afterLabTime(delayMs, resolve));
+    await this.machine.flush();
+  }
 
   /** A program's state is only whole between two turns. */
   untilSettled(): Promise<void> {

@@ -52,6 +52,7 @@ function addStandardDirectories(files: FileTree, modifiedMs: number): void {
 export interface FlushCompanion {
   readonly hasChanges: boolean;
   noteChange(): void;
+  sync(): Promise<void>;
   /** A flush waits for this before it reads the tree. */
   untilSettled(): Promise<void>;
   write: Records['put'];
@@ -82,7 +83,7 @@ export function createDurableFiles(disk: Disk, nowMs: () => number, onDirty: () 
     onDirectoryGone(path) {
       if (!isVolatile(path)) gone.add(path);
     },
-    sync: () => flush(),
+    sync: () => companion?.sync() ?? flush(),
   });
   const records = disk.records(FILES);
   const journal: FileJournal = new FileJournal(

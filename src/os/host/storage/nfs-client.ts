@@ -161,10 +161,11 @@ class NfsMount implements NetworkMount {
   async #exchange(server: RpcClient, number: number): Promise<void> {
     await this.process.clock.sleep(GATHER_MS);
     const { hostname } = this.kernel.facts;
-    if (this.#pending.length > 0)
-      this.#batch ??= { client: `${hostname}/${this.#startedWallMs}/${this.process.pid}`, number, changes: this.#pending.splice(0) };
-    // The server may have the batch when this client resumes, and recognizes it by its number.
-    if (this.#batch) this.process.checkpoint.noteWrite();
+    if (this.#pending.length > 0 && !this.#batch) {
+      this.#batch = { client: `${hostname}/${this.#startedWallMs}/${this.process.pid}`, number, changes: this.#pending.splice(0) };
+      // The server may have the batch when this client resumes, and recognizes it by its number.
+      this.process.checkpoint.noteWrite();
+    }
     const covered = this.#pending.length > 0 ? 0 : this.#syncs.length;
     const reply = await server.call<NfsReply>('Exchange', {
       share: this.request.share,

@@ -40,6 +40,7 @@ const sentences: Sentences = {
     };
     return `Das Lab musste ${machines ?? 'den Cluster'} wie nach einem Stromausfall booten. ${reasons[why]}`;
   },
+  'no-answer': () => 'Die Workstation bekommt keine Antwort vom API-Server. Der Cluster läuft mit seinen bisherigen Störungen weiter.',
   'no-control-plane': () => 'Kein Control-Plane-Node ist eingeschaltet.',
   'certificates-expired': () =>
     'Seine Zertifikate sind abgelaufen. Melde dich per ssh auf einem Control-Plane-Node an und beginne mit „kubeadm certs check-expiration“.',

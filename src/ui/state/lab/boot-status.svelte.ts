@@ -2,7 +2,7 @@
 import type { LabFact } from '#lab';
 
 /** The user can fix these failures without a new boot, by switching machines on or by renewing the certificates. */
-const RECOVERABLE: readonly unknown[] = ['no-quorum', 'no-control-plane', 'certificates-expired'] satisfies LabFact['what'][];
+const RECOVERABLE: readonly unknown[] = ['no-quorum', 'no-control-plane', 'no-answer', 'certificates-expired'] satisfies LabFact['what'][];
 
 /** The boot of the current cluster. */
 export class BootStatus {
