@@ -7,11 +7,16 @@ const host = () => import('#host/browser').then(({ claimCluster, peekVersion, va
 
 export const claim = async (name: string): Promise<Ownership> => (await host()).claimCluster(name);
 
-const lazyStore = (open: () => Promise<ValueStore>): ValueStore => ({
-  read: async (key) => (await open()).read(key),
-  list: async (prefix) => (await open()).list(prefix),
-  write: async (changes) => (await open()).write(changes),
-});
+/** Each call has its own connection. Writes take turns, so that one that is repeated after a lost connection can't undo a later one. */
+function lazyStore(open: () => Promise<ValueStore>): ValueStore {
+  let lastWrite = Promise.resolve();
+  const afterWrites = (): Promise<ValueStore> => lastWrite.then(open, open);
+  return {
+    read: async (key) => (await afterWrites()).read(key),
+    list: async (prefix) => (await afterWrites()).list(prefix),
+    write: (changes) => (lastWrite = afterWrites().then((store) => store.write(changes))),
+  };
+}
 
 export const valuesIn = (database: string): ValueStore => lazyStore(async () => (await host()).valueStore(database));
 

@@ -2,10 +2,11 @@
  * The disk in the browser: one IndexedDB database per machine, strict durability. A write is acknowledged at its transaction's
  * complete event. A fencing number, raised at each power-on and checked in every write, keeps two lives of a machine apart.
  */
-import { deleteDB, openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
+import { deleteDB, unwrap, type DBSchema, type IDBPDatabase, type IDBPObjectStore } from 'idb';
 import { errorMessage } from '#stdlib';
 import { DiskError, type Disk, type DiskErrorCode, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
+import { Connection, readTransaction, withConnection, type Work } from './connection.ts';
 import { admitWrite, type BrowserDiskFault } from './disk-fault.ts';
 import { FILES } from '../storage/stored-files.ts';
 import { batchesIn, checksumOf, endOf, runsOf, type StoredBatch, type StoredRun } from './stored-batches.ts';
@@ -17,6 +18,8 @@ interface Schema extends DBSchema {
   records: { key: [string, string]; value: string };
   fence: { key: string; value: number };
 }
+
+const STORES = ['log', 'records', 'fence'];
 
 /** This disk holds the lab's own state, beside those of the machines. */
 export const DATA_CENTRE = 'data-centre';
@@ -69,61 +72,37 @@ function toDiskError(error: unknown): DiskError {
   return new DiskError(code, code === 'full' ? 'no space left on device' : `input/output error: ${detail}`);
 }
 
-/** The number of a new life. A database that opens and takes no write is closed again. */
+function throwDiskError(error: unknown): never {
+  throw toDiskError(error);
+}
+
+/**
+ * Returns the number of a new life. A database may be deleted and created again while an earlier life has lost its connection. The count
+ * then starts over, so a random fraction keeps the two lives apart.
+ */
 async function raiseFence(database: IDBPDatabase<Schema>): Promise<number> {
-  try {
-    const { store, done } = database.transaction('fence', 'readwrite', { durability: 'strict' });
-    const raise = async (): Promise<number> => {
-      const fence = ((await store.get('life')) ?? 0) + 1;
-      await store.put(fence, 'life');
-      return fence;
-    };
-    return (await Promise.all([raise(), done]))[0];
-  } catch (error) {
-    database.close();
-    throw toDiskError(error);
-  }
+  const { store, done } = database.transaction('fence', 'readwrite', { durability: 'strict' });
+  const raise = async (): Promise<number> => {
+    const fence = Math.floor((await store.get('life')) ?? 0) + 1 + Math.random();
+    await store.put(fence, 'life');
+    return fence;
+  };
+  return (await Promise.all([raise(), done]))[0];
 }
 
-async function openDatabase(
-  cluster: string,
-  machine: string,
-  onLost: (reason: string) => void,
-  version = 1,
-): Promise<IDBPDatabase<Schema>> {
-  const database: IDBPDatabase<Schema> = await openDB<Schema>(databaseName(cluster, machine), version, {
-    upgrade(fresh, oldVersion) {
-      if (oldVersion > 0) return;
-      fresh.createObjectStore('log');
-      fresh.createObjectStore('records');
-      fresh.createObjectStore('fence');
-    },
-    blocking: () => {
-      database.close();
-      onLost('another tab deletes or upgrades the database of this machine');
-    },
-    terminated: () => onLost('the browser closed the database of this machine'),
-  }).catch((error: unknown) => {
-    throw toDiskError(error);
+/** Opens a machine's database for one piece of work. Rejects with DiskError. */
+export const withDatabase = <T>(cluster: string, machine: string, work: Work<Schema, T>): Promise<T> =>
+  withConnection(databaseName(cluster, machine), { version: 1, stores: STORES }, work).catch(throwDiskError);
+
+const completionOf = (transaction: IDBTransaction): Promise<void> =>
+  new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(transaction.error ?? new Error('the transaction was aborted'));
   });
-  return database;
-}
-
-/** Opens a database for one piece of work, which fails by itself if the database is lost. */
-export async function withDatabase<T>(cluster: string, machine: string, work: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const database = await openDatabase(cluster, machine, () => undefined);
-  try {
-    return await work(database);
-  } catch (error) {
-    throw toDiskError(error);
-  } finally {
-    database.close();
-  }
-}
 
 /** Reads the logs and the records in these ranges at one instant. */
 async function readImage(database: IDBPDatabase<Schema>, ranges: readonly (IDBKeyRange | undefined)[]): Promise<DiskImage> {
-  const transaction = database.transaction(['log', 'records']);
+  const transaction = readTransaction(database, 'log', 'records');
   const log = transaction.objectStore('log');
   const records = transaction.objectStore('records');
   const readRange = async (range: IDBKeyRange | undefined): Promise<DiskImage['records']> => {
@@ -154,10 +133,7 @@ export const writeStoredDisk = (cluster: string, machine: string, image: DiskIma
     records.clear();
     for (const [at, { log, run }] of runsOf(image.batches).entries()) logs.put(run, [log, at + 1]);
     for (const { set, key, value } of image.records) records.put(value, [set, key]);
-    return new Promise<void>((resolve, reject) => {
-      transaction.oncomplete = () => resolve();
-      transaction.onabort = () => reject(toDiskError(transaction.error));
-    });
+    return completionOf(transaction);
   });
 
 /** Opens the database of a machine and takes it over from any earlier life. Rejects with DiskError. `onFailure` is told when the database is lost, and STORAGE_FULL. */
@@ -165,33 +141,39 @@ export async function openIndexedDbDisk(
   cluster: string,
   machine: string,
   onFailure: (reason: string) => void,
-  version?: number,
+  version = 1,
 ): Promise<BrowserDisk> {
   let fault: BrowserDiskFault = 'none';
-  const database = await openDatabase(cluster, machine, onFailure, version);
+  const connection = new Connection<Schema>(databaseName(cluster, machine), { version, stores: STORES }, onFailure);
+  const read = <Name extends 'log' | 'records', T>(
+    name: Name,
+    work: (store: IDBPObjectStore<Schema, [Name], Name>) => Promise<T>,
+  ): Promise<T> =>
+    connection.run((database) => work(readTransaction<Schema, [Name]>(database, name).objectStore(name))).catch(throwDiskError);
   const refusal = (error: unknown): DiskError => {
     const refused = toDiskError(error);
     if (refused.code === 'full') onFailure(STORAGE_FULL);
     return refused;
   };
-  const fence = await raiseFence(database);
+  const fence = await connection.run(raiseFence).catch((error: unknown) => {
+    connection.close();
+    throw toDiskError(error);
+  });
   const nextSequence = new Map<string, Promise<number>>();
   const sequenceOf = (log: string): Promise<number> => {
     const known =
       nextSequence.get(log) ??
-      database.getAllKeys('log', IDBKeyRange.bound([log, -1], [log, Infinity])).then((keys) => (keys.at(-1)?.[1] ?? 0) + 1);
-    nextSequence.set(
-      log,
-      known.then((sequence) => sequence + 1),
-    );
+      read('log', (store) => store.getAllKeys(IDBKeyRange.bound([log, -1], [log, Infinity]))).then((keys) => (keys.at(-1)?.[1] ?? 0) + 1);
+    const next = known.then((sequence) => sequence + 1);
+    nextSequence.set(log, next);
+    next.catch(() => nextSequence.delete(log));
     return known;
   };
   const ends = new Map<string, Promise<BatchEnd[]>>();
   /** Reads a log. Transactions take effect in the order they are made in, so from now on every append is noted in `ends`. */
   const look = (log: string): Promise<readonly [keys: [string, number][], runs: StoredRun[]]> => {
-    const { store } = database.transaction('log');
     const range = IDBKeyRange.bound([log, -1], [log, Infinity]);
-    const found = Promise.all([store.getAllKeys(range), store.getAll(range)]);
+    const found = read('log', (store) => Promise.all([store.getAllKeys(range), store.getAll(range)]));
     if (ends.has(log)) return found;
     const known = found.then(([keys, runs]) => keys.map(([, sequence], at) => ({ sequence, end: endOf(batchesIn(runs[at]!)) })));
     ends.set(log, known);
@@ -208,23 +190,20 @@ export async function openIndexedDbDisk(
    */
   const write = async (name: 'log' | 'records', act: (store: IDBObjectStore) => unknown): Promise<void> => {
     admitWrite(fault);
-    return new Promise((resolve, reject) => {
-      try {
-        const transaction = unwrap(database).transaction([name, 'fence'], 'readwrite', { durability: 'strict' });
-        let isFenced = false;
-        const fenced = transaction.objectStore('fence').get('life');
-        fenced.onsuccess = () => {
-          isFenced = fenced.result !== fence;
-          if (isFenced) transaction.abort();
-          else transaction.commit();
-        };
-        transaction.oncomplete = () => resolve();
-        transaction.onabort = () =>
-          reject(isFenced ? new DiskError('fenced', 'another life of this machine owns the disk') : refusal(transaction.error));
-        act(transaction.objectStore(name));
-      } catch (error) {
-        reject(refusal(error));
-      }
+    let isFenced = false;
+    const transact: Work<Schema, void> = (database) => {
+      const transaction = unwrap(database).transaction([name, 'fence'], 'readwrite', { durability: 'strict' });
+      const fenced = transaction.objectStore('fence').get('life');
+      fenced.onsuccess = () => {
+        isFenced = fenced.result !== fence;
+        if (isFenced) transaction.abort();
+        else transaction.commit();
+      };
+      act(transaction.objectStore(name));
+      return completionOf(transaction);
+    };
+    return connection.run(transact).catch((error: unknown) => {
+      throw isFenced ? new DiskError('fenced', 'another life of this machine owns the disk') : refusal(error);
     });
   };
   const log = (name: string): Log => ({
@@ -233,7 +212,9 @@ export async function openIndexedDbDisk(
       const sequence = await sequenceOf(name);
       const known = ends.get(name);
       await write('log', (store) => store.put({ ...batch, checksum: checksumOf(batch) } satisfies StoredBatch, [name, sequence]));
-      (await known)?.push({ sequence, end: endOf([batch]) });
+      const held = await known;
+      // A read that was repeated after a lost connection may have seen this batch already.
+      if (sequence > (held?.at(-1)?.sequence ?? 0)) held?.push({ sequence, end: endOf([batch]) });
     },
     async compactTo(index) {
       const held = await endsOf(name);
@@ -246,9 +227,7 @@ export async function openIndexedDbDisk(
       held.splice(0, count);
     },
     async read() {
-      const [, runs] = await look(name).catch((error: unknown) => {
-        throw toDiskError(error);
-      });
+      const [, runs] = await look(name);
       const batches = runs.flatMap(batchesIn);
       const last = batches.at(-1);
       if (fault === 'corrupt-tail' && last) batches[batches.length - 1] = { ...last, checksum: last.checksum ^ 1 };
@@ -260,15 +239,14 @@ export async function openIndexedDbDisk(
   const records = (set: string): Records => {
     const below = (prefix: string): IDBKeyRange => IDBKeyRange.bound([set, prefix], [set, prefix + MAX_KEY]);
     return {
-      get: (key) => database.get('records', [set, key]),
+      get: (key) => read('records', (store) => store.get([set, key])),
       async keys(prefix) {
-        return (await database.getAllKeys('records', below(prefix))).map(([, key]) => key);
+        return (await read('records', (store) => store.getAllKeys(below(prefix)))).map(([, key]) => key);
       },
       async entries(prefix) {
-        const [keys, values] = await Promise.all([
-          database.getAllKeys('records', below(prefix)),
-          database.getAll('records', below(prefix)),
-        ]);
+        const [keys, values] = await read('records', (store) =>
+          Promise.all([store.getAllKeys(below(prefix)), store.getAll(below(prefix))]),
+        );
         return new Map(keys.map(([, key], at) => [key, values[at]!]));
       },
       put: (entries) =>
@@ -291,8 +269,11 @@ export async function openIndexedDbDisk(
     setFault(newFault) {
       fault = newFault;
     },
-    logsAndRecords: () => readImage(database, [IDBKeyRange.upperBound([FILES], true), IDBKeyRange.lowerBound([FILES, MAX_KEY], true)]),
-    close: () => database.close(),
+    logsAndRecords: () =>
+      connection.run((database) =>
+        readImage(database, [IDBKeyRange.upperBound([FILES], true), IDBKeyRange.lowerBound([FILES, MAX_KEY], true)]),
+      ),
+    close: () => connection.close(),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Builds up to 0.3.0 stored a machine's first disk under its plain name. IndexedDB can't rename a database, so it's copied. */
 import { deleteDB, unwrap } from 'idb';
+import { readTransaction } from './connection.ts';
 import { withDatabase } from './indexeddb-disk.ts';
 import { peek } from './peek-record.ts';
 
@@ -9,7 +10,12 @@ const STORES = ['log', 'records', 'fence'] as const;
 export async function renameOldDisk(cluster: string, machine: string): Promise<void> {
   const oldName = `tabernetes/${cluster}/${machine}`;
   const contents = await peek(oldName, (old) =>
-    Promise.all(STORES.map(async (name) => ({ name, keys: await old.getAllKeys(name), values: await old.getAll(name) }))),
+    Promise.all(
+      STORES.map(async (name) => {
+        const { store } = readTransaction(old, name);
+        return { name, keys: await store.getAllKeys(), values: await store.getAll() };
+      }),
+    ),
   );
   if (!contents) return;
   await withDatabase(cluster, machine, (database) => {

@@ -1,30 +1,24 @@
 /** Large values by key, in an IndexedDB database of their own. It's open only during a call, so any tab can delete it. */
-import { openDB } from 'idb';
+import { readTransaction, withConnection } from './connection.ts';
 import { STORAGE_FULL } from './indexeddb-disk.ts';
 import { peek } from './peek-record.ts';
 
 const VALUES = 'values';
 
-async function write(name: string, version: number, changes: Readonly<Record<string, unknown>>): Promise<void> {
-  const database = await openDB(name, version, {
-    upgrade: (fresh, oldVersion) => void (oldVersion === 0 && fresh.createObjectStore(VALUES)),
-  });
-  try {
+const write = (name: string, version: number, changes: Readonly<Record<string, unknown>>): Promise<void> =>
+  withConnection(name, { version, stores: [VALUES] }, async (database) => {
     const { store, done } = database.transaction(VALUES, 'readwrite');
     await Promise.all([
       done,
       ...Object.entries(changes).map(([key, value]) => (value === undefined ? store.delete(key) : store.put(value, key))),
     ]);
-  } finally {
-    database.close();
-  }
-}
+  });
 
 /** Each call rejects where storage is denied. Only a write creates the database or raises its version, and one that fails changes nothing. */
 export const valueStore = (name: string, version = 1) => ({
-  read: (key: string): Promise<unknown> => peek(name, (database) => database.get(VALUES, key)),
+  read: (key: string): Promise<unknown> => peek(name, (database) => readTransaction(database, VALUES).store.get(key)),
   list: async (prefix: string): Promise<unknown[]> =>
-    (await peek(name, (database) => database.getAll(VALUES, IDBKeyRange.bound(prefix, `${prefix}\uffff`)))) ?? [],
+    (await peek(name, (database) => readTransaction(database, VALUES).store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)))) ?? [],
   write: (changes: Readonly<Record<string, unknown>>): Promise<void> =>
     write(name, version, changes).catch((cause: unknown) => {
       throw cause instanceof DOMException && cause.name === 'QuotaExceededError' ? new Error(STORAGE_FULL, { cause }) : cause;
