@@ -28,6 +28,7 @@ const urlOf = ({ headers, url }: IncomingMessage): string => `https://${headers.
 /** A number is a status. Any other URL has a ConfigMap that is named after its file. */
 const responses = new Map<string, string | Buffer | number>([
   [`${RAW}/moved.yaml`, 302],
+  [`${CHARTS}/moved.yaml`, 301],
   [`${RAW}/gone.yaml`, 404],
   [`${RAW}/busy.yaml`, 429],
   [`${RAW}/huge.yaml`, Buffer.alloc(16 * 1024 ** 2 + 1)],
@@ -41,7 +42,8 @@ const outside = createServer((request, response) => {
   // A whole Chromium makes requests of its own, which no page has started.
   if (request.headers['sec-fetch-site'] === 'cross-site') requests.push(request);
   const found = responses.get(urlOf(request)) ?? manifest(/(\w*)\.yaml/.exec(request.url!)?.[1] ?? '');
-  response.setHeader('access-control-allow-origin', '*');
+  // GitHub Pages redirects to a custom domain without this header.
+  if (found !== 301) response.setHeader('access-control-allow-origin', '*');
   if (typeof found === 'number') response.writeHead(found, { location: 'https://other.github.io/shop/moved.yaml' }).end();
   else response.end(found);
 });
@@ -150,6 +152,31 @@ test('a manifest and a chart arrive after one permission for each repository, by
     expect(method).toBe('GET');
     expect(rawHeaders.join()).not.toMatch(/secret|referer|cookie/i);
   }
+});
+
+test('a permitted file is downloaded again, and its latest copy stands in with a note', async () => {
+  for (const [response, output] of [
+    ['pushed-1', 'pushed-1'],
+    ['pushed-2', 'pushed-2'],
+    [503, 'HTTP 503.) pushed-2'],
+  ] as const) {
+    responses.set(`${RAW}/app.yaml`, response);
+    await type(`curl -s ${RAW}/app.yaml`);
+    await shows(output);
+  }
+  expect(await run(`curl -s ${RAW}/app.yaml`)).toMatch(/^pushed-2.*saved copy.*only a command that you type/);
+  await type('helm repo update && helm show chart team/shop');
+  await click('Allow');
+  await shows('version: 0.1.0');
+  await type('helm pull team/shop');
+  await shows('the URL isn’t in the line');
+  expect(requested()).toEqual([...Array(3).fill(`${RAW}/app.yaml`), `${CHARTS}/index.yaml`, `${CHARTS}/shop-0.1.0.tgz`]);
+});
+
+test('a redirect of GitHub Pages is named as a possible cause', async () => {
+  await type(`curl ${CHARTS}/moved.yaml`);
+  await shows('may redirect to its own domain');
+  expect(requested()).toEqual([`${CHARTS}/moved.yaml`]);
 });
 
 test.each([
@@ -284,6 +311,8 @@ test('Settings revokes a permission and removes a file, and the lab asks again',
     await click(name);
     await root.getByRole('button', { name }).waitFor({ state: 'detached' });
   }
+  await type(`curl ${RAW}/app.yaml`);
+  await shows('you haven’t allowed this repository');
   await type(`kubectl apply -f ${RAW}/web.yaml`);
   await click('Cancel');
   await shows('you declined the download');

@@ -6,22 +6,24 @@ export interface CommandLine {
   readonly text: string;
 }
 
-/** A file that was neither supplied nor built in. */
+/** A file that was neither supplied nor built in, or of which the lab has only a saved copy. */
 export interface MissingFile {
   /** A browser could read the file here. It has no credentials, query or fragment. */
   readonly url: string;
   /** The learner typed the command. It didn't come from a link, a lesson, the bridge or an embedding page. */
   readonly isTyped: boolean;
-  /** The line itself names the file or a folder above it. Otherwise the URL may come from an alias or a script that anyone wrote. */
+  /** The line itself names the file, or its folder and all of the program's arguments. Otherwise the URL may come from an alias or a script that anyone wrote. */
   readonly isNamed: boolean;
   /** All requests of one command line share it. */
   readonly lineId: string | undefined;
   /** The command is trying several names, so this one may well not exist. */
   readonly isGuess: boolean;
+  /** The command falls back to a saved copy. With `unwanted`, its purpose is to replace that copy, which is worth a question. */
+  readonly savedCopy?: 'acceptable' | 'unwanted';
 }
 
-/** `error` is a clause that the command prints, and `status` is set if the host has responded. */
-export type Result = { readonly bytes: Uint8Array } | { readonly error: string; readonly status?: number };
+/** `error` is a clause that the command prints, and `status` is set if the host has responded. With `isSaved`, the host may have a newer file. */
+export type Result = { readonly bytes: Uint8Array; readonly isSaved?: true } | { readonly error: string; readonly status?: number };
 
 /** `supplied` looks among the files that the lab was given. Only `missing` can lead to a dialog and to another host. */
 export type Request = { readonly kind: 'supplied'; readonly url: string } | ({ readonly kind: 'missing' } & MissingFile);

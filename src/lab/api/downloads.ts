@@ -11,8 +11,8 @@ export type MissingFile = downloads.MissingFile;
 export type RequestFile = (file: MissingFile, signal: AbortSignal) => Promise<downloads.Result>;
 
 export interface DownloadOptions {
-  /** Its files take precedence over the built-in ones. */
-  readonly downloads?: Downloads | undefined;
+  /** Its files take precedence over the built-in ones. A `saved` one is used only if `requestFile` fails. */
+  readonly downloads?: ((url: string) => Promise<Awaited<ReturnType<Downloads>> | { readonly saved: Uint8Array }>) | undefined;
   readonly requestFile?: RequestFile | undefined;
 }
 
@@ -26,6 +26,7 @@ export async function answerDownload(
     const file = await options.downloads?.(request.url);
     if (file === undefined) return undefined;
     if (typeof file === 'string') return { bytes: new TextEncoder().encode(file) };
+    if (file instanceof Object && 'saved' in file) return { bytes: file.saved, isSaved: true };
     // The copy keeps the caller's array, which may be a Node Buffer, out of a machine's files.
     return ArrayBuffer.isView(file)
       ? { bytes: new Uint8Array(file) }

@@ -30,17 +30,32 @@ const GITHUB_REPOSITORY = /^https?:\/\/github\.com\/([^/]+\/[^/]+?)(?:\.git)?(?:
 
 const mapUrl = (url: string): string => MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), url);
 
-/** Tells whether a word of the line is this URL or a folder above it. */
-const namesUrl = (line: string, url: string): boolean =>
-  line.split(/[\s'"`=,;&|<>()?#]+/).some((word) => {
-    const named = mapUrl(word.includes('://') ? word : `https://${word}`).replace(GITHUB_REPOSITORY, `${GITHUB_FILES}/$1`);
-    return word.includes('.') && `${url}/`.startsWith(named.replace(/\/?$/, '/'));
-  });
+/** The first group is quoted text, in which `#` starts no comment. */
+const COMMENT = /('[^']*'|"(?:\\.|[^"\\])*"|\\.)|(?<=^|[\s;&|()])#.*/g;
+/** A folder above this part of a URL holds other repositories too. */
+const REPOSITORY_ROOT = /^https:\/\/(?:raw\.githubusercontent\.com\/[^/]+|[^/]+)\/(?:[^/]+\/)?/;
+
+const wordsOf = (text: string): string[] => text.match(/[^\s'"`\\=,;&|<>()?#]+/g) ?? [];
+
+/**
+ * Tells whether the line names this URL, outside its comments. Helm and kustomize are given a folder, so a folder in the URL's repository
+ * counts too, unless the program has an argument that isn't in the line. That one comes from an alias, a function, a script or a variable.
+ */
+function namesUrl(line: string, args: readonly string[], url: string): boolean {
+  const words = new Set(wordsOf(line.replace(COMMENT, '$1')));
+  const named = [...words].map((word) => mapUrl(word.includes('://') ? word : `https://${word}`));
+  if (named.includes(url)) return true;
+  const root = REPOSITORY_ROOT.exec(url)?.[0] ?? url;
+  const folders = named.map((each) => each.replace(GITHUB_REPOSITORY, `${GITHUB_FILES}/$1`).replace(/\/?$/, '/'));
+  return (
+    folders.some((folder) => folder.startsWith(root) && url.startsWith(folder)) && args.flatMap(wordsOf).every((word) => words.has(word))
+  );
+}
 
 /** Says how much of a process's request for this URL is the learner's own doing. */
-export const provenanceOf = ({ terminal }: Process, url: string): Provenance => ({
+export const provenanceOf = ({ terminal, argv }: Process, url: string): Provenance => ({
   isTyped: terminal?.isTyped ?? false,
-  isNamed: namesUrl(terminal?.commandLine?.text ?? '', url),
+  isNamed: namesUrl(terminal?.commandLine?.text ?? '', argv, url),
   lineId: terminal?.commandLine?.id,
 });
 
@@ -59,15 +74,23 @@ function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Pa
   return result && { status: 200, contentType: 'application/octet-stream', bytes: result.bytes };
 }
 
+/** Returns the host's version of a saved file. If there is none to be had, it prints why and returns undefined. */
+async function downloadAgain(process: Process, url: string, savedCopy: 'acceptable' | 'unwanted'): Promise<Page | undefined> {
+  const result = await process.uplink?.({ kind: 'missing', url, ...provenanceOf(process, url), isGuess: false, savedCopy });
+  if (!result || 'bytes' in result) return pageOf(result);
+  await process.stderr.write(`(The lab uses its saved copy of ${url}, which may be out of date: ${result.error}.)\n`);
+  return undefined;
+}
+
 /**
  * Returns undefined if the URL is left to the lab's own network. `ifMissing` says whether to ask the page, and `guess` asks for a file
- * that may well not exist. Throws DownloadError.
+ * that may well not exist. `update` asks for permission even if there is a saved copy. Throws DownloadError.
  */
 export async function resolveOutside(
   process: Process,
   url: URL,
   builtIn: Outside,
-  ifMissing: 'ask' | 'guess' | 'skip' = 'ask',
+  ifMissing: 'ask' | 'update' | 'guess' | 'skip' = 'ask',
 ): Promise<Page | undefined> {
   const { uplink } = process;
   const { hostname } = url;
@@ -77,8 +100,10 @@ export async function resolveOutside(
   const mapped = mapUrl(given);
   const urls = new Set([given, mapped]);
   for (const each of urls) {
-    const supplied = pageOf(await uplink({ kind: 'supplied', url: each }));
-    if (supplied) return supplied;
+    const supplied = await uplink({ kind: 'supplied', url: each });
+    if (!supplied) continue;
+    const latest = 'isSaved' in supplied && (await downloadAgain(process, each, ifMissing === 'update' ? 'unwanted' : 'acceptable'));
+    return latest || pageOf(supplied);
   }
   for (const each of urls) {
     const page = await builtIn(process, new URL(each));

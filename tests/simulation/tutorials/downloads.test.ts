@@ -9,7 +9,7 @@ const FILE = `${RAW}/a/b/main/c.yaml`;
 const UNANSWERED = `${RAW}/a/b/main/unanswered`;
 const configMap = (name: string): string => `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"${name}"}}`;
 
-const supplied = new Map<string, string | Uint8Array>();
+const supplied = new Map<string, string | Uint8Array | { saved: Uint8Array }>();
 const hosted = new Map<string, string>();
 const asked: (MissingFile & { signal: AbortSignal })[] = [];
 let site: Awaited<ReturnType<typeof simulatedLab>>;
@@ -61,6 +61,13 @@ describe.each(['curl -sS', 'wget -qO-', 'kubectl create --dry-run=client -f', 's
     supplied.set('https://k8s.io/examples/pods/simple-pod.yaml', configMap('exact'));
     expect(await run(line)).toContain('exact');
     expect(asked).toEqual([]);
+  });
+
+  test('prefers the host to a saved copy, and says when it uses the copy', async () => {
+    supplied.set(FILE, { saved: new TextEncoder().encode(configMap('earlier')) });
+    expect(await run(`${command} ${FILE}`)).toMatch(/earlier[^]*saved copy of .*c\.yaml.*no such file/);
+    hosted.set(FILE, configMap('later'));
+    expect(await run(`${command} ${FILE}`)).toMatch(/later(?![^]*saved copy)/);
   });
 
   test('asks for the raw file, without credentials or a query', async () => {
@@ -156,6 +163,14 @@ test.each<[string[], boolean[]]>([
     [`link:ls() { ssh worker-1 ${GET}; ssh -t worker-1 ${GET}; echo ${GET} | ssh -tt worker-1; }`, 'ls'],
     [false, false, false],
   ],
+  [
+    [`link:alias cat='${GET}; :'`, 'cat # see raw.githubusercontent.com', `cat # ${FILE}`, `cat ${RAW}/a/b/main/`, 'cat github.com/a/b'],
+    [false, false, false, false],
+  ],
+  [
+    [`link:ls() { ssh worker-1 ${GET}; }; alias k=kubectl`, `ls ${RAW}/a/b`, 'k apply -k github.com/a/refused', `echo ' #'; ${GET} # it's`],
+    [false, true, true],
+  ],
 ])('%j may use a stored permission: %j', async (steps, expected) => {
   (await enter(...steps, 500)).close();
   expect(asked.map(({ isTyped, isNamed }) => isTyped && isNamed)).toEqual(expected);
@@ -238,7 +253,9 @@ test('Helm on a node installs from an outside repository, with values from a URL
     'deployed',
   );
   expect(await run('kubectl get deployment web')).toContain('0/0');
-  expect(await run('ssh control-plane helm repo update')).toContain('reuses a saved index.yaml');
+  supplied.set('https://a.github.io/charts/index.yaml', { saved: new Uint8Array() });
+  expect(await run('ssh control-plane helm repo update')).toContain('Successfully');
+  expect(asked.at(-1)?.savedCopy).toBe('unwanted');
   expect(await run('helm repo add b https://refused.github.io')).toContain('you refused it');
 });
 

@@ -47,16 +47,19 @@ test('the reports of a terminal are not keys', () => {
   expect([...reports, 'c', '\x1b', '\x1b[A', '\x1b[200~ls\x1b[201~'].filter(isTerminalReport)).toEqual(reports);
 });
 
-test('a host that never responds runs into the time limit', async () => {
+test.each([
+  [60_000, 'timeout', false],
+  [5_000, 'silent', true],
+])('a host that never responds fails after %i ms', async (limitMs, failure, hasCopy) => {
   const timer = new AbortController();
   onTestFinished(() => void vi.restoreAllMocks());
-  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(timer.signal);
+  vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => (ms === limitMs ? timer : new AbortController()).signal);
   vi.spyOn(globalThis, 'fetch').mockImplementation(
     (_, init) => new Promise((_, reject) => init!.signal!.addEventListener('abort', reject)),
   );
-  const result = fetchFromHost('https://silent.invalid/a.yaml', new AbortController().signal);
+  const result = fetchFromHost('https://silent.invalid/a.yaml', new AbortController().signal, hasCopy);
   timer.abort();
-  expect(await result).toBe('timeout');
+  expect(await result).toBe(failure);
 });
 
 const storeOf = (values: Record<string, unknown>): ValueStore => ({

@@ -108,7 +108,8 @@ const builtInPage: Outside = (process, url) =>
   url.host === new URL(CHART_REPOSITORY_URL).host ? labRepositoryPage(process, url.pathname) : examplePage(process, url);
 
 async function request(process: Process, url: URL, access: Access): Promise<Uint8Array | URL> {
-  const page = await resolveOutside(process, url, builtInPage);
+  // An index changes with each release, but a chart's archive has its version in its name.
+  const page = await resolveOutside(process, url, builtInPage, url.pathname.endsWith('/index.yaml') ? 'update' : 'ask');
   if (page !== undefined) return readResponse(url, pageResponse(page));
   if (isBeyondLab(url.hostname)) throw new NoInternetError(url.href);
   const isTls = url.protocol === 'https:';

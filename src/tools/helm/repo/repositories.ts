@@ -1,6 +1,5 @@
 /** The repositories that the user has added (repositories.yaml), and the cached copies of their indexes. */
-import { localAddressOf, type Process } from '#host';
-import { isBeyondLab } from '#shell';
+import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { HelmError, type Invocation } from '../command.ts';
@@ -82,11 +81,6 @@ export async function refreshIndexes(invocation: Invocation, repositories: reado
     try {
       await refreshIndex(invocation, repository);
       await invocation.out(`...Successfully got an update from the "${name}" chart repository\n`);
-      const { hostname } = new URL(url);
-      if (isBeyondLab(hostname) && localAddressOf(invocation.process.files, hostname) === undefined)
-        await invocation.process.stderr.write(
-          '(The lab reuses a saved index.yaml. To get a newer one, remove it in Settings, under Downloads.)\n',
-        );
     } catch (error) {
       if (!(error instanceof HelmError || error instanceof YamlError)) throw error;
       failed.push(url);

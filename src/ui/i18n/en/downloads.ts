@@ -5,6 +5,8 @@ export const english = {
   permission: {
     title: 'Download this file from GitHub?',
     means: 'Your command needs a file that the lab doesn’t have. GitHub will see the URL, your IP address and which site is asking.',
+    meansAgain:
+      'If you cancel, your command uses the saved copy, which may be out of date. Otherwise, GitHub will see the URL, your IP address and which site is asking.',
     covers: (repository: string) => `The permission covers the repository ${repository}. You can revoke it in Settings.`,
     coversOneLine: (repository: string) =>
       `This URL isn’t in the line that you typed. It may come from a script, an alias or a chart repository, so the permission covers ${repository} for this command only.`,
@@ -15,10 +17,15 @@ export const english = {
     disabled: 'the lab has no way to the Internet in this build',
     otherHost: 'the lab has no way to the Internet, except to repositories on raw.githubusercontent.com and *.github.io',
     notTyped: 'only a command that you type or paste into the terminal can download a file',
+    notNamed: 'the URL isn’t in the line that you typed (to download it again, remove the copy in Settings, under Downloads)',
+    notAllowed: 'you haven’t allowed this repository (to be asked, remove the copy in Settings, under Downloads)',
     refused: 'you declined the download',
     offline: 'the browser is offline',
     policy: 'this site’s Content Security Policy blocks the download',
     blocked: 'the browser blocked the request, or the host is unreachable',
+    blockedOrMoved:
+      'the site may redirect to its own domain, which the lab never follows; otherwise, the browser blocked the request or the host is unreachable',
+    silent: 'the host didn’t respond within 5 seconds',
     redirect: 'the host responded with a redirect, which the lab never follows',
     tooLarge: 'the file is larger than 16 MiB',
     timeout: 'the download took longer than a minute',
@@ -32,7 +39,7 @@ export const english = {
   },
   supply: {
     title: 'Upload or paste the file',
-    means: 'Get the file in another tab or from your course. The lab will use your copy whenever a command requests this URL.',
+    means: 'Get the file in another tab or from your course. The lab will use your copy whenever it can’t download this URL.',
     url: 'URL',
     upload: 'Upload a file…',
     paste: 'Or paste its content',
@@ -44,7 +51,7 @@ export const english = {
     noRepositories: 'You haven’t allowed downloads from any repository.',
     repositories: 'When you type a URL in one of these repositories, the lab downloads it without asking.',
     revoke: 'Revoke',
-    files: 'Commands use these saved files, even offline. Remove a file to get its latest version.',
+    files: 'Commands use these saved files when the lab can’t download them again, or has no permission to.',
     remove: 'Remove',
     removeAll: 'Remove all files',
   },

@@ -1,11 +1,13 @@
 /** Fetches a file from the lab's own site or from its real host. No other code in the page contacts another host. */
 import { ignoreFailure } from '#stdlib';
 import type { english } from '../../i18n/en/downloads.ts';
-import { policyAllows, sitePathOf } from '../../model/download-urls.ts';
+import { policyAllows, RAW_HOST, sitePathOf } from '../../model/download-urls.ts';
 import { chunksOf } from '../lab/body-chunks.ts';
 
 export const FILE_BYTES_MAX = 16 * 1024 ** 2;
 const DOWNLOAD_TIMEOUT_MS = 60_000;
+/** A silent host holds up a saved copy only this long. */
+const REFRESH_RESPONSE_TIMEOUT_MS = 5_000;
 /** A silent site must not hold up the kept and built-in files. The service worker falls back to its copy sooner than this. */
 const SITE_RESPONSE_TIMEOUT_MS = 5_000;
 
@@ -50,22 +52,30 @@ export async function foreseeFailure(url: string): Promise<DownloadFailure | und
 }
 
 /** The caller must have the learner's permission. */
-export async function fetchFromHost(url: string, command: AbortSignal): Promise<Uint8Array | DownloadFailure> {
+export async function fetchFromHost(url: string, command: AbortSignal, hasCopy = false): Promise<Uint8Array | DownloadFailure> {
   const timeout = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS);
+  const silence = new AbortController();
+  const patience = hasCopy ? AbortSignal.timeout(REFRESH_RESPONSE_TIMEOUT_MS) : undefined;
+  const giveUp = (): void => silence.abort();
+  patience?.addEventListener('abort', giveUp);
   try {
     const response = await fetch(url, {
       credentials: 'omit',
       referrerPolicy: 'no-referrer',
       redirect: 'manual',
       cache: 'no-store',
-      signal: AbortSignal.any([command, timeout]),
+      signal: AbortSignal.any([command, timeout, silence.signal]),
     });
+    patience?.removeEventListener('abort', giveUp);
     if (response.type === 'opaqueredirect') return 'redirect';
     if (response.ok) return await readBody(response);
     await response.body?.cancel();
     return response.status;
   } catch {
-    // A browser doesn't tell a page why a request has failed.
-    return timeout.aborted ? 'timeout' : navigator.onLine ? 'blocked' : 'offline';
+    if (timeout.aborted) return 'timeout';
+    if (silence.signal.aborted) return 'silent';
+    if (!navigator.onLine) return 'offline';
+    // A browser doesn't tell a page why a request has failed. GitHub Pages redirects without a CORS header, which fails in the same way.
+    return new URL(url).host === RAW_HOST ? 'blocked' : 'blockedOrMoved';
   }
 }

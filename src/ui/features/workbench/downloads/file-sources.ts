@@ -14,11 +14,12 @@ function withdrawOffer(downloads: Downloads, url: string): void {
 }
 
 /** Never asks, and contacts no other host. */
-export async function findFile(downloads: Downloads, url: string): Promise<Uint8Array | undefined> {
-  const found = (await fetchFromSite(url)) ?? (await (await downloads.kept()).read(url));
+export async function findFile(downloads: Downloads, url: string): Promise<Uint8Array | { saved: Uint8Array } | undefined> {
+  const fromSite = await fetchFromSite(url);
+  const found = fromSite ?? (await (await downloads.kept()).read(url));
   if (found === 'tooLarge') throw new Error(english.causes.tooLarge);
   if (found) withdrawOffer(downloads, url);
-  return found;
+  return found && !fromSite && isRemoteEnabled() && repositoryOf(url) ? { saved: found } : found;
 }
 
 /**
@@ -36,6 +37,8 @@ async function seekPermission(
   if (scope === 'repository' && (await kept.repositories()).includes(repository)) return undefined;
   const lineKey = `${repository} ${file.lineId}`;
   if (scope === 'line' && downloads.allowedLine === lineKey) return undefined;
+  // A command that can work without a question gets none. In a frame, only a question can ever refresh a file.
+  if (file.savedCopy === 'acceptable' && !(scope === 'file' && file.isNamed)) return file.isNamed ? 'notAllowed' : 'notNamed';
   const failure = await foreseeFailure(file.url);
   if (failure || signal.aborted) return failure ?? 'refused';
   const texts = downloadTexts().permission;
@@ -43,7 +46,7 @@ async function seekPermission(
   const answer = await ask({
     title: texts.title,
     code: file.url,
-    lines: [texts.means, covers[scope]],
+    lines: [file.savedCopy ? texts.meansAgain : texts.means, covers[scope]],
     answers: [{ id: 'allow', label: texts.allow }],
     signal,
   });
@@ -58,10 +61,11 @@ async function download(downloads: Downloads, file: MissingFile, signal: AbortSi
   if (!isRemoteEnabled()) return 'disabled';
   if (!repository) return 'otherHost';
   if (!file.isTyped) return 'notTyped';
-  return (await downloads.askInTurn(() => seekPermission(downloads, file, repository, signal))) ?? fetchFromHost(file.url, signal);
+  const refusal = await downloads.askInTurn(() => seekPermission(downloads, file, repository, signal));
+  return refusal ?? fetchFromHost(file.url, signal, file.savedCopy !== undefined);
 }
 
-/** A failure ends the command at once, with its cause in English like all output. The offer to take the file outlasts the command. */
+/** Without a saved copy, a failure ends the command, with its cause in English like all output. The offer to take the file outlasts the command. */
 export async function requestFile(downloads: Downloads, file: MissingFile, signal: AbortSignal): ReturnType<RequestFile> {
   const { url, isGuess } = file;
   const result = await download(downloads, file, signal);
@@ -70,6 +74,7 @@ export async function requestFile(downloads: Downloads, file: MissingFile, signa
     withdrawOffer(downloads, url);
     return { bytes: result };
   }
-  if (!signal.aborted && fileNameOf(url) !== '' && !(isGuess && result === 404)) downloads.showOffer({ url, failure: result });
+  if (!signal.aborted && !file.savedCopy && fileNameOf(url) !== '' && !(isGuess && result === 404))
+    downloads.showOffer({ url, failure: result });
   return { error: causeOf(english, result), ...(typeof result === 'number' && { status: result }) };
 }
