@@ -5,6 +5,8 @@ import { errorMessage } from '#stdlib';
 export interface TextStore {
   read(): string | null;
   write(text: string): void;
+  /** Reads the text in format 1, which a tab of an older release may still be writing elsewhere. */
+  readOld?(): string | null;
 }
 
 export interface RecordKind<T> {

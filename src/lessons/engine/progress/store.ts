@@ -3,6 +3,7 @@
  * interrupt it. If two tabs write at the same instant, the one that was overwritten hears of it, and merges its records in again.
  */
 import { isExamRecord, type ExamRecord } from '../exam/exam-record.ts';
+import { rankOf } from '../file/variants.ts';
 import { CARDS } from './cards.ts';
 import { LESSONS } from './lessons.ts';
 import { QUIZZES, SITTINGS } from './quizzes.ts';
@@ -47,7 +48,11 @@ interface Stored {
   /** Records from before the latest reset don't count, whichever tab writes them. */
   readonly resets: number;
   readonly records: Records;
+  /** The hashes of the records that were in format 1 at the latest reset. Earlier releases of format 2 ignore this field and drop it. */
+  readonly oldAtReset?: readonly unknown[] | undefined;
 }
+
+const hashOf = (entry: unknown): number => rankOf(JSON.stringify(entry));
 
 const isSame = (one: Records, other: Records): boolean => one === other || JSON.stringify([...one]) === JSON.stringify([...other]);
 
@@ -66,7 +71,7 @@ export const examEntries = (exams: readonly ExamRecord[]): [string, ExamRecord][
 function parse(name: Name, text: string | null): Stored {
   if (text === null) return { text, resets: 0, records: EMPTY[name] };
   const parsed: unknown = JSON.parse(text);
-  const { format, resets = 0, [name]: records } = isRecord(parsed) ? parsed : {};
+  const { format, resets = 0, oldAtReset, [name]: records } = isRecord(parsed) ? parsed : {};
   if ((format !== 1 && format !== FORMAT) || !isRecord(records) || typeof resets !== 'number')
     throw new Error(`the saved ${name} don't have format ${FORMAT}`);
   for (const [key, record] of Object.entries(records))
@@ -75,6 +80,7 @@ function parse(name: Name, text: string | null): Stored {
     text,
     isOld: format === 1,
     resets,
+    oldAtReset: Array.isArray(oldAtReset) ? oldAtReset : undefined,
     records: merged(name, EMPTY[name], Array.isArray(records) ? examEntries(records) : Object.entries(records)),
   };
 }
@@ -90,6 +96,8 @@ export class ProgressStore {
   isUnsaved = false;
   /** A kind is missing while its text can't be read. That text isn't overwritten, because it may be a later version's. */
   readonly #stored = new Map<Name, Stored>();
+  /** What tabs of older releases have stored. A kind is missing if its store has no such text to look for. */
+  readonly #old = new Map<Name, Stored>();
 
   /** `wasReset` says that another tab has reset the progress. */
   constructor(
@@ -158,14 +166,35 @@ export class ProgressStore {
       });
     for (const { resets } of this.#stored.values()) if (resets > this.resets) [this.all, this.resets] = [EMPTY, resets];
     for (const [name, { resets, records }] of this.#stored) if (resets === this.resets) this.#add(name, this.all[name], records);
+    for (const name of this.#stored.keys()) this.#mergeOld(name);
+  }
+
+  /** Not every record has a time, so one counts as newer than the latest reset if it has changed since. */
+  #mergeOld(name: Name): void {
+    // A damaged text of an older release adds nothing, and must not keep this one from saving.
+    problemOf(() => {
+      const text = this.storeOf(RECORD_KINDS[name].key).readOld?.();
+      if (text !== undefined && text !== this.#old.get(name)?.text) this.#old.set(name, parse(name, text));
+    });
+    const obsolete = this.#oldAtReset(name);
+    const entries = [...(this.#old.get(name)?.records ?? [])].filter((entry) => !obsolete?.includes(hashOf(entry)));
+    if (entries.length > 0) this.#add(name, entries);
+  }
+
+  /** If the latest reset has left no list, all old records that exist now count as older than it. */
+  #oldAtReset(name: Name): Stored['oldAtReset'] {
+    const [stored, old] = [this.#stored.get(name), this.#old.get(name)];
+    if (stored?.resets === this.resets && stored.oldAtReset) return stored.oldAtReset;
+    return old && this.resets > 0 ? [...old.records].map(hashOf) : undefined;
   }
 
   #write(name: Name): void {
     const { resets } = this;
     const [stored, records] = [this.#stored.get(name), this.all[name] as Records];
-    if (!stored || (stored.records === records && stored.resets === resets && !stored.isOld)) return;
-    const text = JSON.stringify({ format: FORMAT, resets, [name]: Object.fromEntries(records) });
+    const oldAtReset = this.#oldAtReset(name);
+    if (!stored || (stored.records === records && stored.resets === resets && stored.oldAtReset === oldAtReset && !stored.isOld)) return;
+    const text = JSON.stringify({ format: FORMAT, resets, oldAtReset, [name]: Object.fromEntries(records) });
     this.storeOf(RECORD_KINDS[name].key).write(text);
-    this.#stored.set(name, { text, resets, records });
+    this.#stored.set(name, { text, resets, records, oldAtReset });
   }
 }

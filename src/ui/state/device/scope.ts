@@ -17,10 +17,11 @@ export const localText = (key: string): TextStore => ({
   write: (text) => localStorage.setItem(key, text),
 });
 
-/** Progress in format 1 belonged to the whole site. It counts for a folder until that has stored its own. */
+/** Progress in format 1 belonged to the whole site. It counts for each folder, but not for a platform's student. */
 export function deviceProgress(key: string): TextStore {
   const own = localText(scoped(key));
-  return { ...own, read: () => own.read() ?? (studentSuffix() ? null : localStorage.getItem(key)) };
+  const old = localText(key);
+  return studentSuffix() ? own : { ...own, read: () => own.read() ?? old.read(), readOld: old.read };
 }
 
 /** Lists the site's other folders that have stored something. Throws where storage is denied. */

@@ -52,6 +52,33 @@ test.each([
   expect([progress.problem, device.progress().problem]).toEqual(['', '']);
 });
 
+test('grades from a tab of an older release count, except those from before a reset', () => {
+  const { storeOf, texts } = new FakeDevice();
+  const tasks: Record<string, unknown> = {};
+  const openTab = () => new ProgressStore((key) => ({ ...storeOf(key), readOld: storeOf(`old ${key}`).read }));
+  const result = (points: number) => ({ seed: 1, attempts: 1, first: { points, of: 6 }, best: { points, of: 6 }, hints: 0, atMs: points });
+  const gradeInOldTab = (id: string, points: number) =>
+    texts.set('old tabernetes-tasks', JSON.stringify({ format: 1, tasks: Object.assign(tasks, { [id]: result(points) }) }));
+  const grades = () => [...openTab().all.tasks].map(([id, { best }]) => id + best.points);
+
+  gradeInOldTab('a', 1);
+  openTab().update('tasks', 'b', () => result(6));
+  gradeInOldTab('a', 6);
+  gradeInOldTab('b', 2);
+  expect(grades()).toEqual(['a6', 'b6']);
+  openTab().reset();
+  gradeInOldTab('c', 3);
+  expect(grades()).toEqual(['c3']);
+
+  // The first release of format 2 stored a reset like this.
+  texts.set('tabernetes-tasks', '{"format":2,"resets":2,"tasks":{}}');
+  openTab().refresh();
+  gradeInOldTab('d', 4);
+  openTab().refresh();
+  texts.set('old tabernetes-tasks', '{');
+  expect([grades(), openTab().problem]).toEqual([['d4'], '']);
+});
+
 /** As in Chromium, each tab has a copy of local storage, which learns of the other tab's writes only later. */
 function createBrowser() {
   const shared = new Map<string, string>();
