@@ -2,7 +2,7 @@
 import type { Classroom, LessonOptions } from '#lab';
 import { lessonParts, type PageWorkers, preparedAddresses as prepared } from '#lab/browser';
 import type { Course, Device } from '#lessons';
-import { deviceProgress, loadFollowCourse, localText, ownText, platformProgress, platformStudent, scoped } from '#ui';
+import { deviceProgress, loadFollowCourse, localText, mayFollowLink, ownText, platformProgress, platformStudent, scoped } from '#ui';
 import type { PageParameters, MountedPage } from '#ui';
 import { errorMessage } from '#stdlib';
 import { attemptsIn, claim, valuesIn } from './browser-storage.ts';
@@ -14,6 +14,8 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
   return {
     keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
     link: page.attemptName,
+    // A frame has an attempt for each step or seed, and a dialog would take its host's focus.
+    mayReplace: parent === window && !page.isReturning ? mayFollowLink : undefined,
     values: attemptsIn(scoped('tabernetes-attempts')),
     runningExam: localText(scoped(EXAM)),
     oldExam: { record: localText(EXAM), clusters: valuesIn(EXAM), needsQuestion: isInPlatform },

@@ -43,6 +43,9 @@ export { newClusterSpec, readParameters, type PageParameters } from './state/par
 /** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
 export const ownText = async (id: string): Promise<string> => (await import('./features/course/teach/own-lessons.ts')).ownText(id);
 
+export const mayFollowLink = async (title: string): Promise<boolean> =>
+  (await import('./state/course/leave-task.ts')).confirmDiscard(title, true);
+
 /** What `teach` needs, which isn't part of the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 

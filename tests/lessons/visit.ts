@@ -15,6 +15,7 @@ export async function visit(
     storage?: FakeDevice;
     keepsAttempts?: boolean;
     link?: string;
+    mayReplace?: () => Promise<boolean>;
     kubernetesVersion?: string;
     nowMs?: number;
     files?: Record<string, string>;
@@ -39,7 +40,11 @@ export async function visit(
     course = new Course({
       classroom,
       language: 'en',
-      ...(device.storage ??= new FakeDevice()).tab({ keepsAttempts: device.keepsAttempts ?? false, link: device.link }),
+      ...(device.storage ??= new FakeDevice()).tab({
+        keepsAttempts: device.keepsAttempts ?? false,
+        link: device.link,
+        mayReplace: device.mayReplace,
+      }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,
       ownText: (id) => Promise.resolve(device.files?.[id] ?? ''),

@@ -215,6 +215,22 @@ test('only a second tab on the same attempt asks to take over, and the work move
   expect(await other.sh('cat a.txt')).toBe('newer');
 });
 
+test('a link with another seed asks before it discards work', async () => {
+  const { page, working, change, button, sh } = await start(TASK);
+  await working();
+  await change('echo mine > a.txt');
+  for (const [answer, seed, text] of [
+    ['Cancel', '1', 'mine'],
+    ['Discard my work', '2', ''],
+  ] as const) {
+    await untilSaved(page);
+    await page.goto(open.url + TASK.replace('seed=1', 'seed=2'));
+    await button(answer).click();
+    await working();
+    expect([await sh('cat a.txt'), new URL(page.url()).searchParams.get('seed')]).toEqual([text, seed]);
+  }
+});
+
 test('a phone says that a stored cluster is gone, and shows the replayed step', async () => {
   const { page, lesson, says } = await start(LESSON);
   await playStoreLesson(page, 1);

@@ -1,10 +1,12 @@
 /** Which attempt a learner gets back, and where their files go when it's discarded. */
-import { expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { brotliDecompressSync } from 'node:zlib';
+import { expect, test, vi } from 'vitest';
 import { ATTEMPTS_MAX, lessonHeads, lessonOf, taskHeads, taskOf } from '#lessons';
 import { CURRENT } from '#releases';
 import { FakeDevice } from '../lessons/fake-device.ts';
 import { visit } from '../lessons/visit.ts';
-import { lessonFingerprint, taskFingerprint } from '../../src/lessons/engine/attempts/fingerprint.ts';
+import { fingerprintOf } from '../../src/lessons/engine/attempts/fingerprint.ts';
 
 const TASK = 'deployment-with-probe';
 const LESSON = 'what-is-in-the-store';
@@ -134,7 +136,7 @@ test('a lesson that has changed or was dropped is replayed, with its files recov
   }
   await settle(course.close());
   expect([device.storage.attemptKeys.length, device.storage.recovered]).toEqual([ATTEMPTS_MAX, ['a.txt: 0.md']]);
-  device.files!['5.md'] += 'More.\n';
+  device.files!['5.md'] += '## Three\nRead.\n';
   for (const [id, loss] of Object.entries({ '5.md': 'changed', '0.md': 'gone', '6.md': undefined })) {
     await settle(course.choose(id));
     expect([course.attempts.current!.subject.loss, course.present!.session.state.step]).toEqual([loss, 1]);
@@ -174,10 +176,36 @@ test('a task that was dropped returns with its variant and a notice', async () =
   expect([practice.present!.seed, course.attempts.current!.subject.loss]).toEqual([7, 'gone']);
 });
 
+test.each(['task', 'lesson'])("the attempt that 46c39c91 stored at a teacher's %s resumes, and then survives rewording", async (kind) => {
+  const { files, bodies } = JSON.parse(brotliDecompressSync(readFileSync('tests/fixtures/old-data/46c39c91-attempts.json.br')).toString());
+  const { openTab, storage } = createDevice({ files });
+  for (const body of bodies) storage.values.set(`head/${body.head.key}`, body.head).set(`body/${body.head.key}`, body);
+  const { settle, course, practice, run } = await openTab();
+  const id = `${kind}.md`;
+  async function resume() {
+    await settle(kind === 'task' ? practice.resume(id) : course.resume(id));
+    return [course.attempts.current!.subject.loss, await run('cat a.txt; kubectl get cm mine -o name')];
+  }
+  expect(await resume()).toEqual([undefined, 'old\nconfigmap/mine']);
+  files[id] = files[id].replace(/Own|Create|The ConfigMap|It works|Will|Which|Use|Two/g, '$& now').replace('minutes: 1', '\nminutes: 2');
+  expect(await resume()).toEqual([undefined, 'old\nconfigmap/mine']);
+  files[id] = files[id].replace('"wanted"', '"other"');
+  expect(await resume()).toEqual(['changed', '']);
+});
+
+test('a link to another step asks only if there is work, and a refusal resumes it', async () => {
+  const mayReplace = vi.fn(async () => false);
+  const { settle, course, run } = await createDevice({ files: { 'own.md': OWN }, mayReplace }).openTab();
+  for (const step of [1, 2]) await settle(course.resume('own.md', step));
+  await run('echo one > a.txt');
+  await settle(course.resume('own.md', 1));
+  expect([course.present!.session.state.step, await run('cat a.txt'), mayReplace.mock.calls]).toEqual([1, 'one', [['Own']]]);
+});
+
 test('another language is no change to a lesson or task', async () => {
   for (const { id } of await lessonHeads())
-    expect(lessonFingerprint((await lessonOf(id, 'de'))!), id).toBe(lessonFingerprint((await lessonOf(id))!));
-  for (const { id } of await taskHeads()) expect(taskFingerprint((await taskOf(id, 'de'))!), id).toBe(taskFingerprint((await taskOf(id))!));
+    expect(fingerprintOf((await lessonOf(id, 'de'))!), id).toBe(fingerprintOf((await lessonOf(id))!));
+  for (const { id } of await taskHeads()) expect(fingerprintOf((await taskOf(id, 'de'))!), id).toBe(fingerprintOf((await taskOf(id))!));
 });
 
 test('a frozen tab whose lock was stolen does not overwrite the newer work, and a reset ends its attempt', async () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { completeSpec, memoryStore } from '#lab';
 import { taskOf } from '#lessons';
 import { CURRENT, MINORS } from '#releases';
-import { taskFingerprint } from '../../../src/lessons/engine/attempts/fingerprint.ts';
+import { fingerprintOf } from '../../../src/lessons/engine/attempts/fingerprint.ts';
 import { builtInCluster } from '../../../src/lessons/engine/file/cluster.ts';
 import { readLessonCluster } from '../../../src/lessons/engine/file/read-lesson.ts';
 import { newClusterSpec, readParameters } from '../../../src/ui/state/parameters.ts';
@@ -65,7 +65,7 @@ test("only built-in files follow the current release, and that doesn't change th
   const task = (await taskOf('deployment-with-probe'))!;
   const { kubernetesVersion, keepsRemoved, ...cluster } = task.cluster;
   expect({ kubernetesVersion, keepsRemoved }).toEqual(PLAIN);
-  expect(taskFingerprint(task)).toBe(taskFingerprint({ ...task, cluster }));
+  expect(fingerprintOf(task)).toBe(fingerprintOf({ ...task, cluster }));
 });
 
 test.each([

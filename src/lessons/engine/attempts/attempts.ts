@@ -60,6 +60,11 @@ export class Attempts {
     return this.host.device.link === `${id}~${value}`;
   }
 
+  /** Whether a link may replace this attempt. If not, find it again, because another tab may have saved during the question. */
+  async mayReplace({ head }: StoredAttempt): Promise<boolean> {
+    return !head.hasWork || ((await this.host.device.mayReplace?.(head.title)) ?? true);
+  }
+
   open(subject: Subject): OpenAttempt {
     this.end();
     const device = { ...this.host.device, keepsAttempts: this.host.device.keepsAttempts && !this.#readProblem };

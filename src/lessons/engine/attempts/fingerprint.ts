@@ -1,18 +1,40 @@
-/** Notices when a lesson or task has changed. The wording of a built-in one depends on the language, so only its setup and checks count. */
+/** Notices when a lesson or task has changed so much that a stored attempt no longer fits it. Wording and language don't count. */
 import { isOwnLesson } from '../course/course-options.ts';
-import { allSteps, type Lesson } from '../file/lesson.ts';
+import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
 import type { Task } from '../file/task.ts';
 import { rankOf } from '../file/variants.ts';
 
-const fingerprintOf = (parts: unknown): number => rankOf(JSON.stringify(parts));
+const hashOf = (parts: unknown): number => rankOf(JSON.stringify(parts));
 
 /** A stored attempt keeps its own version, so it stays valid when a built-in lesson or task moves to another one. */
 const shapeOf = ({ kubernetesVersion: _version, keepsRemoved: _keeps, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
 
-export function lessonFingerprint(lesson: Lesson): number {
-  const steps = allSteps(lesson).map(({ guess, act, checks }) => [guess?.id, act?.plays, checks.map(({ id, when }) => [id, when.text])]);
-  return fingerprintOf(isOwnLesson(lesson.id) ? lesson : [shapeOf(lesson.cluster), lesson.setup, steps]);
+const conditionsOf = ({ checks }: { readonly checks: readonly Pick<Task['checks'][number], 'id' | 'when'>[] }): unknown =>
+  checks.map(({ id, when }) => [id, when.text]);
+
+/** A stored answer refers to these IDs. */
+const answersOf = (guess: Guess): unknown => [
+  guess.kind,
+  'choices' in guess && guess.choices.map(({ id }) => id).sort(),
+  'rows' in guess && guess.rows.map(({ id }) => id),
+];
+
+/** Returns what else counts in a teacher's file. Adding it for built-in files would discard their stored attempts. */
+function detailsOf(file: Lesson | Task): unknown {
+  if (!('steps' in file)) return [file.cluster, file.checks.map(({ probe }) => probe)];
+  const steps = allSteps(file).map(({ guess, checks }) => [
+    guess && answersOf(guess),
+    checks.map(({ probe, never, after, holdsMs }) => [probe, never?.text, after, holdsMs]),
+  ]);
+  return [file.cluster, file.yourTurn?.setup, steps];
 }
 
-export const taskFingerprint = (task: Task): number =>
-  fingerprintOf(isOwnLesson(task.id) ? task : [shapeOf(task.cluster), task.setup, task.checks.map(({ id, when }) => [id, when.text])]);
+export function fingerprintOf(file: Lesson | Task): number {
+  const checks = 'steps' in file ? allSteps(file).map((step) => [step.guess?.id, step.act?.plays, conditionsOf(step)]) : conditionsOf(file);
+  const parts = [shapeOf(file.cluster), file.setup, checks];
+  return hashOf(isOwnLesson(file.id) ? [parts, detailsOf(file)] : parts);
+}
+
+/** The first release that stored attempts hashed all of a teacher's file, as it was parsed. The next save replaces that hash. */
+export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
+  stored === fingerprintOf(file) || (isOwnLesson(file.id) && stored === hashOf(file));

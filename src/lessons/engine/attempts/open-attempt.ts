@@ -68,7 +68,7 @@ export class OpenAttempt {
   ) {
     const { key, title, seed, fingerprint, from } = subject;
     const { keepsAttempts } = host.device;
-    this.head = { key, seed, fingerprint, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title };
+    this.head = { key, seed, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, fingerprint };
     this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
     // An exam has one lock for all of its tasks.
     this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;

@@ -9,7 +9,7 @@ import type { ProgressStore } from '../progress/store.ts';
 import type { StoredMark } from '../session-snapshots.ts';
 import type { Beginning } from '../session-state.ts';
 import type { Attempt, StartedLesson } from './standby.ts';
-import { lessonFingerprint } from '../attempts/fingerprint.ts';
+import { fingerprintOf, matchesFingerprint } from '../attempts/fingerprint.ts';
 
 export interface Opening extends Attempt {
   readonly from: Beginning;
@@ -33,7 +33,7 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   key,
   title: lesson.title,
   seed,
-  fingerprint: lessonFingerprint(lesson),
+  fingerprint: fingerprintOf(lesson),
   lab,
   isResumed: stored !== undefined,
   from: stored?.head,
@@ -97,8 +97,11 @@ export class LessonAttempts {
     const { passed } = further ?? state;
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
     const lesson = await this.source.lesson(id, head.seed);
-    if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) return this.replay(id, step);
-    const hasChanged = lessonFingerprint(lesson) !== head.fingerprint;
+    if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) {
+      const replayed = await this.replay(id, step);
+      return (await attempts.mayReplace(stored)) ? replayed : this.resume(id, startsOver, undefined, showsEnd);
+    }
+    const hasChanged = !matchesFingerprint(lesson, head.fingerprint);
     if (hasChanged || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];

@@ -16,7 +16,7 @@ import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
 import type { ProgressStore } from '../progress/store.ts';
 import { timeAfter } from '../progress/records.ts';
-import { taskFingerprint } from '../attempts/fingerprint.ts';
+import { fingerprintOf, matchesFingerprint } from '../attempts/fingerprint.ts';
 
 export interface OpenTask {
   /** In the language of the moment. */
@@ -151,21 +151,23 @@ export class Practice implements Tasks {
 
   /** Continues the stored attempt, unless it has another seed than `seed` or is solved, whichever `unless` names. */
   async resume(id: string, seed?: number | string, unless: 'other-seed' | 'solved' | 'never' = 'other-seed'): Promise<void> {
-    await this.#open(async () => {
+    const choose = async (replaces: typeof unless): Promise<Opening> => {
       const { attempts, progress } = this.host;
       const from = await attempts.find<TaskState>(attempts.keyOf('task', id));
       const wanted = seed === undefined ? undefined : seedNumber(seed);
       const isSolved = from?.state.grade && from.state.grade.points === from.state.grade.of;
       const isOtherSeed = wanted !== undefined && wanted !== from?.head.seed && !attempts.isLink(id, seed);
-      if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[unless]) {
+      if (from && replaces === 'other-seed' && isOtherSeed && !isSolved && !(await attempts.mayReplace(from))) return choose('never');
+      if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[replaces]) {
         const task = await this.task(id, from.head.seed);
-        if (taskFingerprint(task) !== from.head.fingerprint) return [task, from.head.seed, { loss: 'changed' }];
+        if (!matchesFingerprint(task, from.head.fingerprint)) return [task, from.head.seed, { loss: 'changed' }];
         return [task, from.head.seed, matchesVersion(from.snapshot, this.options.kubernetesVersion) ? { from } : { loss: 'version' }];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
       return [await this.task(id, number), number, { loss: isGone ? 'gone' : undefined }];
-    });
+    };
+    await this.#open(() => choose(unless));
   }
 
   /** Returns the variant that the learner last worked on, if they have neither solved the task nor seen that solution. */
@@ -242,7 +244,7 @@ export class Practice implements Tasks {
       key,
       title: task.title,
       seed,
-      fingerprint: taskFingerprint(task),
+      fingerprint: fingerprintOf(task),
       lab: session.lab,
       neededVersion: neededVersion(task.cluster, session.lab.spec),
       from: from?.head,

@@ -28,6 +28,8 @@ export const saving: Catalogue['saving'] = {
   },
   discard: {
     title: (title) => `Deine Arbeit an „${title}“ verwerfen?`,
+    byLink:
+      'Dieser Link führt zu einem anderen Schritt oder einer anderen Variante. Wenn du abbrichst, setzt du deinen gespeicherten Versuch fort.',
     means:
       'Das Lab löscht den Cluster mit deinen Änderungen. Deine Ergebnisse bleiben, und die Dateien in deinem Home-Verzeichnis kommen zu „Gerettete Dateien“.',
     act: 'Arbeit verwerfen',

@@ -27,6 +27,7 @@ export const english = {
   },
   discard: {
     title: (title: string) => `Discard your work on “${title}”?`,
+    byLink: 'This link opens another step or variant than your saved attempt. To continue that attempt instead, cancel.',
     means: 'The lab deletes its cluster, with your changes. Your results stay, and the files in your home directory go to Recovered files.',
     act: 'Discard my work',
   },

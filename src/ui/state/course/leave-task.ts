@@ -5,6 +5,12 @@ import { savingTexts } from '../../i18n/en/saving.ts';
 import type { Grade } from '#lessons';
 import { examTexts } from '../../i18n/en/exam.ts';
 
+export async function confirmDiscard(attemptTitle: string, isByLink = false): Promise<boolean> {
+  const { title, byLink, means, act } = savingTexts().discard;
+  const lines = isByLink ? [byLink, means] : [means];
+  return (await ask({ title: title(attemptTitle), lines, answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== '';
+}
+
 /** The default is the open attempt. */
 export async function mayDiscard(
   { learning }: Views,
@@ -12,8 +18,7 @@ export async function mayDiscard(
   { grade }: { readonly grade?: Grade | undefined } = learning.task ?? {},
 ): Promise<boolean> {
   if (!head?.hasWork || (grade && grade.points === grade.of)) return true;
-  const { title, means, act } = savingTexts().discard;
-  return (await ask({ title: title(head.title), lines: [means], answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== '';
+  return confirmDiscard(head.title);
 }
 
 /** Asks before a new attempt replaces the stored one. */
