@@ -78,6 +78,13 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
   ['1.35', 'kubectl auth whoami -o kyaml', /unable to match/, /kind.*apiVersion.*username.*groups/s],
   ['1.35', 'kubectl alpha', /unknown command/, /kuberc/],
   ['1.36', 'kubectl alpha', /kuberc/, /unknown command/],
+  ['1.36', 'kubectl wait node/worker-1 --for=condition=Nope --for=condition=Ready --timeout=1s', /condition met/, /^error: timed out/],
+  [
+    '1.36',
+    `(sleep 1; kubectl create cm late; sleep 1; kubectl label cm late a=b) >/dev/null & kubectl wait cm/late --for='jsonpath={.metadata.labels.a}' --for=create -o yaml; wait; kubectl delete cm late`,
+    /^(?!.*a: b).*name: late/s,
+    /a: b/,
+  ],
   ['1.36', 'kubectl kuberc -h', /unknown command/, /Usage:\n +kubectl kuberc/],
   ['1.36', 'kubectl explain pod.spec.os -R', /unknown shorthand/, /FIELDS/],
   ['1.36', `kubectl create secret generic a --from-literal=b=c ${AS_YAML} | kubectl diff --show-secrets -f -`, /unknown flag/, /b: Yw==/],

@@ -48,16 +48,17 @@ function validateScale(object: KubeObject, { scale, isStatus }: ResourceRules): 
 function validateFields(
   { schema, isStatus }: ResourceRules,
   object: KubeObject,
-  { regexps }: ValidationContext,
+  { regexps, release }: ValidationContext,
   old?: KubeObject,
 ): FieldError[] {
   // Metadata has rules of its own, which the schema of a definition cannot change.
   const { metadata, ...properties } = schema.properties ?? {};
   const [now, before] = [{ ...fieldsOf(object), metadata: {} }, old && { ...fieldsOf(old), metadata: {} }];
-  if (!isStatus) return validateBySchema(now, { ...schema, properties }, regexps, before);
+  const checksFormats = release.has('checksNumberFormats');
+  if (!isStatus) return validateBySchema(now, { ...schema, properties }, regexps, before, checksFormats);
   const status = valueAt(now, 'status');
   if (status === undefined || !properties['status']) return [];
-  return validateBySchema(status, properties['status'], regexps, before && valueAt(before, 'status')).map((error) => ({
+  return validateBySchema(status, properties['status'], regexps, before && valueAt(before, 'status'), checksFormats).map((error) => ({
     ...error,
     field: error.field === '<nil>' ? 'status' : `status.${error.field}`,
   }));

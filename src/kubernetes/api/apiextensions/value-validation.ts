@@ -26,6 +26,7 @@ interface Subject {
   readonly path: string;
   /** Undefined only if the schema has no pattern. */
   readonly regexps: Regexps | undefined;
+  readonly checksNumberFormats: boolean;
 }
 
 const typeOf = (value: unknown): string => {
@@ -81,10 +82,24 @@ function formatErrors(value: string, { path }: Subject, { format }: JsonSchema):
 const isMultiple = (value: Int64, of: number): boolean =>
   typeof value === 'bigint' && Number.isInteger(of) ? value % BigInt(of) === 0n : Number.isInteger(Number(value) / of);
 
-function numberErrors(value: Int64, { path }: Subject, schema: JsonSchema): FieldError[] {
+function fitsFormat(value: Int64, { type, format }: JsonSchema): boolean {
+  if (type === 'number') return format !== 'float' || Number.isFinite(Math.fround(Number(value)));
+  const bound = type === 'integer' && (format === 'int32' ? 2 ** 31 : format === 'int64' && 2 ** 63);
+  return !bound || (value >= -bound && value < bound);
+}
+
+/** A schema whose own bounds don't fit its format refuses every value. */
+function rangeErrors(value: Int64, path: string, schema: JsonSchema): FieldError[] {
+  const { type, format, multipleOf, minimum, maximum } = schema;
+  return Object.entries({ Checked: value, MultipleOf: multipleOf, 'Minimum boundary': minimum, 'Maximum boundary': maximum })
+    .filter(([, number]) => number !== undefined && !fitsFormat(number, schema))
+    .map(([name]) => invalid('<nil>', '', `${name} value must be of type ${type} with format ${format} in ${path}`));
+}
+
+function numberErrors(value: Int64, { path, checksNumberFormats }: Subject, schema: JsonSchema): FieldError[] {
   const { minimum, maximum, exclusiveMinimum, exclusiveMaximum, multipleOf } = schema;
   const wrong = (detail: string): FieldError => invalid(fieldOf(path), value, `${inBody(path)} should be ${detail}`);
-  const errors: FieldError[] = [];
+  const errors = checksNumberFormats ? rangeErrors(value, path, schema) : [];
   if (multipleOf !== undefined && !isMultiple(value, multipleOf)) errors.push(wrong(`a multiple of ${multipleOf}`));
   if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
     errors.push(wrong(exclusiveMaximum ? `less than ${maximum}` : `less than or equal to ${maximum}`));
@@ -101,12 +116,12 @@ function oldElement(old: unknown, item: unknown, schema: JsonSchema): unknown {
 }
 
 function listErrors(value: readonly unknown[], subject: Subject, schema: JsonSchema): FieldError[] {
-  const { path, old, regexps } = subject;
+  const { path, old } = subject;
   const { items, minItems, maxItems } = schema;
   const errors: FieldError[] = [];
   if (items)
     value.forEach((item, index) =>
-      errors.push(...check({ regexps, value: item, old: oldElement(old, item, schema), path: `${path}[${index}]` }, items)),
+      errors.push(...check({ ...subject, value: item, old: oldElement(old, item, schema), path: `${path}[${index}]` }, items)),
     );
   if (minItems !== undefined && value.length < minItems)
     errors.push(invalid(fieldOf(path), value.length, `${inBody(path)} should have at least ${minItems} items`));
@@ -184,8 +199,14 @@ function check(subject: Subject, schema: JsonSchema): FieldError[] {
 }
 
 /** Everything wrong with a value by its schema; `old` is the value it replaces. */
-export function validateBySchema(value: unknown, schema: JsonSchema, regexps: Regexps | undefined, old?: unknown): FieldError[] {
-  return check({ value, old, path: '', regexps }, schema);
+export function validateBySchema(
+  value: unknown,
+  schema: JsonSchema,
+  regexps: Regexps | undefined,
+  old?: unknown,
+  checksNumberFormats = false,
+): FieldError[] {
+  return check({ value, old, path: '', regexps, checksNumberFormats }, schema);
 }
 
 function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldError[] {

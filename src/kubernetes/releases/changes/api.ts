@@ -23,4 +23,5 @@ export const API_CHANGES = {
   serviceAccountSecretsColumnRemoved: '1.35',
   deprecatesPreferClose: '1.35',
   deprecatesExternalIps: '1.36',
+  checksNumberFormats: '1.36',
 } as const satisfies Changes;

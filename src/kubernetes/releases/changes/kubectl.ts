@@ -46,5 +46,6 @@ export const KUBECTL_CHANGES = {
   kubercLeavesAlpha: '1.36',
   labelSaysModified: '1.36',
   undoWarnsOfApply: '1.36',
+  waitTakesSeveralConditions: '1.36',
   wrongContainerListsNames: '1.36',
 } as const satisfies Changes;

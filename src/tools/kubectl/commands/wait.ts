@@ -48,41 +48,51 @@ function conditionOf(text: string): { met: Met; kind: 'condition' | 'delete' | '
 
 async function run(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
-  const { met: isMet, kind } = conditionOf(flags.text('for'));
+  const takesSeveral = session.release.has('waitTakesSeveralConditions') && flags.given('for');
+  const all = (takesSeveral ? flags.list('for') : [flags.text('for')]).map(conditionOf);
+  // Creation comes first, wherever it is on the line. The others follow one after another.
+  const conditions = all.filter(({ kind }) => kind !== 'create');
+  const awaitsDeletion = conditions.some(({ kind }) => kind === 'delete');
   const printer = objectPrinter(session, flags, false);
-  let latest: KubeObject | undefined;
-  const met: Met = (object) => isMet((latest = object));
   const printMet = (resource: ApiResource, name: string, object: KubeObject): Promise<void> =>
     session.out(printer ? printer.text(withType(object, resource)) : `${printedName(resource, name)} condition met\n`);
   const timeoutMs = flags.durationMs('timeout') < 0 ? 7 * 24 * 3_600_000 : flags.durationMs('timeout');
   const targets = await readTargets(invocation, { allowCollections: true });
   const deadlineMs = session.process.clock.monotonicMs() + timeoutMs;
   const leftMs = (): number => Math.max(0, deadlineMs - session.process.clock.monotonicMs());
-  if (kind === 'create') {
+  if (conditions.length < all.length) {
     for (const target of targets) {
       if (target.name === undefined) throw new CommandError('--for=create needs a name');
-      if (!(await waitFor(session, { ...target, name: target.name }, leftMs(), met)))
+      let created: KubeObject | undefined;
+      if (!(await waitFor(session, { ...target, name: target.name }, leftMs(), (object) => (created = object) !== undefined)))
         throw new CommandError('timed out waiting for the condition');
-      await printMet(target.resource, target.name, latest!);
+      if (conditions.length === 0) await printMet(target.resource, target.name, created!);
     }
-    return;
+    if (conditions.length === 0) return;
   }
   const { infos, errors } = await fetchInfos(invocation, targets);
-  const left = kind === 'delete' ? errors.filter((error) => !isNotFound(error)) : errors;
+  const left = awaitsDeletion ? errors.filter((error) => !isNotFound(error)) : errors;
   throwCollected(left);
-  if (infos.length === 0 && kind !== 'delete') throw new CommandError('no matching resources found');
+  if (infos.length === 0 && !awaitsDeletion) throw new CommandError('no matching resources found');
   const timeouts: unknown[] = [];
   for (const info of infos) {
     const { uid } = info.object.metadata;
     // Of a deletion the object is read first, and client-go lets no request begin after the deadline.
-    if (kind === 'delete' && timeoutMs > 0 && leftMs() === 0) {
+    if (awaitsDeletion && timeoutMs > 0 && leftMs() === 0) {
       timeouts.push(new CommandError('client rate limiter Wait returned an error: context deadline exceeded'));
       continue;
     }
-    const done = kind === 'delete' ? (object: KubeObject | undefined) => object === undefined || object.metadata.uid !== uid : met;
-    // Without time to wait the object is looked at once.
-    if ((timeoutMs === 0 && done(info.object)) || (await waitFor(session, info, leftMs(), done)))
-      await printMet(info.resource, info.name, latest ?? info.object);
+    let [latest, isMet] = [info.object, true];
+    for (const { kind, met } of conditions) {
+      const done: Met = (object) => {
+        if (kind === 'delete') return object === undefined || object.metadata.uid !== uid;
+        latest = object ?? latest;
+        return met(object);
+      };
+      // Without time to wait the object is looked at once.
+      isMet &&= (timeoutMs === 0 && done(info.object)) || (await waitFor(session, info, leftMs(), done));
+    }
+    if (isMet) await printMet(info.resource, info.name, latest);
     else timeouts.push(new CommandError(`timed out waiting for the condition on ${info.resource.plural}/${info.name}`));
   }
   throwCollected(timeouts);
@@ -108,6 +118,7 @@ export const wait: Command = {
       'for',
       'string',
       "The state to reach: create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]. For example, condition=Ready.",
+      { changes: { waitTakesSeveralConditions: { type: 'array' } } },
     ),
     defineFlag('timeout', 'duration', 'Fail after this long. 0 checks once, and a negative value waits a week.', { initial: '30s' }),
   ],

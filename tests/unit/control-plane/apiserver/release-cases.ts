@@ -65,6 +65,7 @@ const NAMESPACES = {
 
 export const SETUP: readonly Ask[] = [
   definition('shirts', 'Shirt', { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self < 5' }] }),
+  definition('socks', 'Sock', { type: 'integer', format: 'int32' }),
   ...Object.entries(NAMESPACES).flatMap(([name, own]) => [
     create('/api/v1/namespaces', name, {}, own),
     create(inNamespace('serviceaccounts', name), 'default'),
@@ -102,6 +103,7 @@ const slice = create(inNamespace('endpointslices', 'plain', '/apis/discovery.k8s
 const ingress = create(inNamespace('ingresses', 'plain', '/apis/networking.k8s.io/v1'), 'web', {
   spec: { defaultBackend: { service: { name: '1st', port: { number: 80 } } } },
 });
+const sock = create('/apis/example.com/v1/socks', 'a', { apiVersion: 'example.com/v1', kind: 'Sock', size: 2 ** 31 });
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
 
 export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36', [name: string, request: Ask, answer: string | RegExp][]> = {
@@ -155,6 +157,7 @@ export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36', [name: string, re
     ["a broken rule's value", shirt, 'Invalid value: 7'],
   ],
   '1.36': [
+    ['the range of int32', sock, 'Checked value must be of type integer with format int32 in size'],
     ['externalIPs', service({ externalIPs: ['192.0.2.1'] }), 'spec.externalIPs is deprecated'],
     ["a digit starts a Service's name", create(inNamespace('services'), '1st', { spec: { ports: [{ port: 80 }] } }), /^201/],
     ["a digit starts a backend's name", ingress, /^201/],
