@@ -43,7 +43,7 @@ export interface Scope {
   /** What `input` and `inputs` read. */
   readonly inputs: { next(): unknown; readonly isEmpty: boolean };
   /** Steps that are left until the next result: filters run in one go, and one without end must not hold the machine. */
-  readonly meter: { left: number };
+  readonly meter: { left: number; limit?: number };
   /** Loaded only for a filter that names a function with regular expressions. */
   readonly regexps?: Regexps | undefined;
 }
@@ -54,7 +54,7 @@ export const STEPS_MAX = 1_000_000;
 /** Counts a step. Throws JqError when there are too many. */
 export function step({ meter }: Pick<Scope, 'meter'>, count = 1): void {
   meter.left -= count;
-  if (meter.left < 0) throw new JqError(`stopped after ${STEPS_MAX} steps without a result`);
+  if (meter.left < 0) throw new JqError(`stopped after ${meter.limit ?? STEPS_MAX} steps without a result`);
 }
 
 const withVariable = (scope: Scope, name: string, value: Item): Scope => ({

@@ -128,6 +128,14 @@ function createPrinter({ flags, outputFormat }: Job, context: Context): (node: N
   };
 }
 
+/** Unlike jq, yq has no result before it has all of them, so a large input gets more steps. The cap bounds the memory that they can fill. */
+const STEPS = { perNode: 100, cap: 5 * STEPS_MAX };
+
+function stepLimitFor(documents: readonly Node[]): number {
+  const nodes = documents.reduce((sum, document) => sum + descendantsOf(document, false).length, 0);
+  return Math.min(Math.max(STEPS_MAX, nodes * STEPS.perNode), STEPS.cap);
+}
+
 async function run(process: Process, job: Job): Promise<void> {
   const { files } = await bufferStdin(process, job.source.match(/(?<=load\w{0,7}\(")[^"]+/g) ?? []);
   const { flags, outputFormat } = job;
@@ -146,11 +154,12 @@ async function run(process: Process, job: Job): Promise<void> {
   const [print, pace] = [createPrinter(job, context), createPace(process)];
   let [edited, index, hasMatch] = ['', 0, false];
   const pay = (): Promise<void> | undefined => {
-    const steps = STEPS_MAX - context.meter.left;
-    context.meter.left = STEPS_MAX;
-    return pace.spend(1 + unitsOf(steps * 16));
+    const { limit = STEPS_MAX, left } = context.meter;
+    context.meter.left = limit;
+    return pace.spend(1 + unitsOf((limit - left) * 16));
   };
   for await (const documents of inputsOf(process, job)) {
+    context.meter.left = context.meter.limit = stepLimitFor(documents);
     const results = expression(documents);
     await pay();
     for (const node of results) {
