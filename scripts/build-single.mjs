@@ -55,22 +55,23 @@ async function buildPage() {
   return { html: textOf('index.html'), style: textOf('.css'), script, output };
 }
 
-function policyFor(script) {
-  const hash = createHash('sha256').update(script).digest('base64');
-  return `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; worker-src blob:; img-src data:; connect-src 'self' data:; base-uri 'none'; form-action 'none'`;
+function policyFor(...scripts) {
+  const hashes = scripts.map((script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`);
+  return `default-src 'none'; script-src ${hashes.join(' ')}; style-src 'unsafe-inline'; worker-src blob:; img-src data:; connect-src 'self' data:; base-uri 'none'; form-action 'none'`;
 }
 
 disableInlining();
 const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
 const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
 const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
+const browserCheck = readFileSync(join(root, 'public/browser-check.js'), 'utf8').replaceAll('\r', '');
 const added = {
   '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
-  '</body>': `<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
+  '</body>': `<script>${browserCheck}</script>\n<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
 };
 const whole = html
   .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')
-  .replace(/default-src [^"]+/, policyFor(script))
+  .replace(/default-src [^"]+/, policyFor(browserCheck, script))
   .replace(/<\/(head|body)>/g, (end) => added[end] + end);
 mkdirSync(dirname(file), { recursive: true });
 writeFileSync(file, whole);

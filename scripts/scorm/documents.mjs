@@ -61,6 +61,7 @@ export function launchPage(title, described) {
   </head>
   <body data-package="${escaped(JSON.stringify(described))}">
     <script src="scorm.js"></script>
+    <script src="browser-check.js"></script>
   </body>
 </html>
 `;

@@ -8,7 +8,7 @@ import { UNVERSIONED } from '#releases';
 import { ignoreFailure, serveNumbered } from '#stdlib';
 import { addMachine, removeMachine, type MachineChanges } from './machines/add-and-remove.ts';
 import { createCertificates, freshCertificates, type Certificates } from './machines/certificates.ts';
-import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
+import { frontOf, lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
 import { createClockSkews } from './machines/clock-skews.ts';
 import { ClusterBoot } from './clusters/cluster-boot.ts';
 import type { ClusterParts } from './machines/cluster-parts.ts';
@@ -321,7 +321,7 @@ interface LabInternals {
 }
 
 /** Returns what a course may do with a lab from `createLab` beyond its public API. */
-export const internalsOf = (lab: Lab): LabInternals => RunningLab.clustersOf(lab as RunningLab);
+export const internalsOf = (lab: Lab): LabInternals => RunningLab.clustersOf(frontOf(lab) as RunningLab);
 
 /** Sets the clocks of a paused lab from `createLab` to the device's time, unless they're ahead of it. */
 export const catchUpClock = (lab: Lab): Promise<void> => RunningLab.clustersOf(lab as RunningLab).catchUp();

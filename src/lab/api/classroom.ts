@@ -78,6 +78,11 @@ function following<T extends object>(present: () => T): T {
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
+const FRONT = Symbol('front');
+
+/** Returns the cluster that a lab with lessons is acting on, or any other lab itself. */
+export const frontOf = (lab: Lab & { readonly [FRONT]?: Lab }): Lab => lab[FRONT] ?? lab;
+
 /** What the classroom does with the learner's own cluster. */
 interface OwnCluster {
   start(): void;
@@ -219,6 +224,6 @@ export async function withLessons(own: Lab, clusterOf: (own: Lab) => OwnCluster,
   if (front === own) bootOwn();
   return Object.defineProperties(
     following(() => front),
-    Object.getOwnPropertyDescriptors(lasting),
+    { ...Object.getOwnPropertyDescriptors(lasting), [FRONT]: { get: () => front } },
   );
 }

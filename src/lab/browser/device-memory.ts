@@ -2,8 +2,12 @@
 
 const LITTLE_GIB = 4;
 
-/** Firefox and Safari don't say how much memory the device has, so it counts as neither spare nor little. */
-const memoryGiB = (): number => (navigator as { readonly deviceMemory?: number }).deviceMemory ?? NaN;
+/**
+ * Firefox and Safari don't say how much memory the device has, so it counts as neither spare nor little. On plain HTTP, even a small
+ * Chromebook doesn't say, so the lab assumes little.
+ */
+const memoryGiB = (): number =>
+  (navigator as { readonly deviceMemory?: number }).deviceMemory ?? (globalThis.isSecureContext === false ? LITTLE_GIB : NaN);
 
 export const hasSpareMemory = (): boolean => memoryGiB() > LITTLE_GIB;
 export const hasLittleMemory = (): boolean => memoryGiB() <= LITTLE_GIB;

@@ -93,9 +93,11 @@ export abstract class LabElement extends HTMLElement {
 
   #address(): string | undefined {
     const source = this.getAttribute('src') || this.defaultSource;
-    const address = URL.canParse(source, document.baseURI) ? new URL(source, document.baseURI) : undefined;
+    // A browser without `URL.canParse` has to reach the frame, which says that it's too old. An invalid link has no protocol.
+    const link = Object.assign(document.createElement('a'), { href: source });
     // A `javascript:` address would run in the page around the lab.
-    if (!address || !/^(https?|file):$/.test(address.protocol)) return undefined;
+    if (!/^(https?|file):$/.test(link.protocol)) return undefined;
+    const address = new URL(link.href);
     const query = address.searchParams;
     query.set('embed', '');
     query.set('compat', '0');

@@ -1,10 +1,10 @@
-/** Asks before a reload would lose work, and brings the editor's tabs back when the learner returns to a cluster. */
+/** Asks before a reload would lose work, saves it where the page can't ask, and brings the editor's tabs back when the learner returns to a cluster. */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Views } from '../../state/context.ts';
 import { platformProgress } from '../../state/device/platform-progress.ts';
-import { placeOf } from '../../state/place.ts';
+import { isTemporary, placeOf } from '../../state/place.ts';
 
 function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOwnChanged: boolean): boolean {
   const { course, attempt, task } = learning;
@@ -20,6 +20,40 @@ function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOw
   )
     return false;
   return course?.isUnsaved || (!isGuest && storage.isInMemory && isOwnChanged);
+}
+
+/** iOS never sends `beforeunload`, and Android closes tabs without it. */
+const mayCloseUnasked = (): boolean => !('onbeforeunload' in window) || matchMedia('(any-pointer: coarse)').matches;
+
+/** Keeps what the question on `beforeunload` protects, as far as it can be stored. */
+function saveUnasked(views: Views): void {
+  const { lab, learning, recovered, storage } = views;
+  const report = (error: unknown): void => lab.notify(() => reasonOf(error), 'bad');
+
+  function onChange(): void {
+    // The attempt has counted this change by the time the module is there.
+    if (mayCloseUnasked() && isTemporary(views) && storage.refusal === undefined)
+      import('./copy-home-files.ts')
+        .then(({ copyHomeFiles }) => (lab.lab && wouldLoseWork(views, !learning.session) ? copyHomeFiles(views, lab.lab) : undefined))
+        .catch(report);
+  }
+
+  /** A hidden tab's timers may never fire again. */
+  function onVisibilityChange(): void {
+    const { course } = learning;
+    if (!document.hidden || !course?.isUnsaved) return;
+    course.progress.refresh();
+    course.save().catch(report);
+  }
+
+  $effect(() => lab.lab?.on('change', onChange));
+  $effect(() => on(document, 'visibilitychange', onVisibilityChange));
+  // An attempt that ends hands over its files itself.
+  const attempt = $derived(learning.attempt);
+  $effect(() => {
+    const head = attempt?.head;
+    return () => head && recovered.keepCopies([], head);
+  });
 }
 
 /** Its effects last as long as the component that calls it. */
@@ -49,6 +83,7 @@ export function keepWork(views: Views): void {
       (learning.task ?? learning.watch(learning.lesson)?.session.state)?.phase !== 'preparing',
   );
 
+  saveUnasked(views);
   $effect(() => lab.lab?.on('change', () => (isOwnChanged ||= !learning.session)));
   $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views, isOwnChanged) && event.preventDefault()));
   $effect(() => {

@@ -46,6 +46,7 @@ export class RecoveredFiles {
   /** An editor of this page still has these drafts. */
   readonly #editing = new SvelteSet<string>();
   readonly #values: ValueStore | undefined;
+  readonly #pageId = newFileId();
   #hasFailed = $state(false);
   #isWriteDue = false;
   #retry: number | undefined;
@@ -99,6 +100,17 @@ export class RecoveredFiles {
   keepDraft(draft: Omit<RecoveredFile, 'atMs'>): void {
     this.#editing.add(draft.id);
     this.put({ ...draft, path: draft.path.replace(/^\/home\/student\//, ''), atMs: nowMs() });
+  }
+
+  /** Replaces this page's copies of the files on a cluster that isn't stored. They're listed only once the page is gone. */
+  keepCopies(files: readonly HomeFile[], { key, title }: { readonly key: string; readonly title: string }): void {
+    const prefix = `${this.#pageId}\n${key}\n`;
+    const copies = files
+      .map(({ path, data }) => ({ id: prefix + path, path, data, origin: title, atMs: 0, draft: { place: key } }))
+      .sort((a, b) => a.data.length - b.data.length);
+    const kept = copies.slice(0, copies.length - beyond(copies, 1 / 2).length);
+    for (const { id } of this.all) if (id.startsWith(prefix) && !kept.some((copy) => copy.id === id)) this.remove(id);
+    for (const copy of kept) if (!isSameData(copy.data, this.#files.get(copy.id)?.data)) this.keepDraft(copy);
   }
 
   /** The editor is gone, and its text was neither saved nor discarded. */

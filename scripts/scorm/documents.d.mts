@@ -1,0 +1,1 @@
+export function launchPage(title: string, described: object | null): string;
