@@ -74,3 +74,13 @@ test.skipIf(!firefoxPath)('in Firefox it boots, explains, keeps its cluster and 
   onTestFinished(() => browser.close(), PATIENCE_MS);
   await study(await browser.newPage());
 });
+
+test('its policy lets it say that a browser is too old', async () => {
+  const profile = await createProfile();
+  const { context, page } = await profile.launch();
+  onTestFinished(() => context.close().then(profile.remove));
+  await page.addInitScript('delete AbortSignal.any');
+  await page.goto(`${pathToFileURL(file).href}?start=click&lang=en`);
+  await page.getByRole('button', { name: 'Try anyway' }).click();
+  await page.getByRole('button', { name: 'Start the cluster' }).click({ trial: true });
+});

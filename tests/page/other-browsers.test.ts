@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { launchPage } from '../../scripts/scorm/documents.mjs';
-import { openLab, storedValues, until, type LabPage } from './lab-page.ts';
+import { openLab, storedValues, type LabPage } from './lab-page.ts';
 import { learnerIn } from './learner.ts';
 
 const TINY = '?controlPlanes=1&workers=0';
@@ -64,7 +64,9 @@ test('a cluster keeps storing after it has lost every connection, and says so wh
   const { page, says } = learnerIn(open.page);
   await open.open(TINY);
   await open.ready();
-  await Promise.all([page.evaluate(dropConnections), ...page.workers().map((worker) => worker.evaluate(dropConnections))]);
+  await page.evaluate(dropConnections);
+  // A spare worker may end at any moment.
+  await Promise.allSettled(page.workers().map((worker) => worker.evaluate(dropConnections)));
   await open.sh('kubectl create configmap kept; echo kept > a.txt; sync');
   await says('.notices').toBe('');
   await open.reload();
@@ -82,8 +84,8 @@ test('without beforeunload, the files of a temporary cluster survive', async () 
   await open.open(`${TINY}&ephemeral`);
   await open.ready();
   for (const text of ['first', 'second']) {
-    await open.sh(`rm -f first; echo ${text} | tee a.txt ${text}`);
-    await until('the copy is stored', async () => JSON.stringify(await storedValues(page, 'files', '')).includes(`${text}\\n`));
+    await open.sh(`rm -f first; touch ${text}; echo ${text} > a.txt`);
+    await expect.poll(() => storedValues(page, 'files', ''), { timeout: 20_000 }).toMatchObject([{ data: `${text}\n` }, { path: text }]);
   }
   await says('.work-notices').toBe('');
   await open.reload();

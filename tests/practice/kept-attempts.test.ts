@@ -177,7 +177,8 @@ test('a task that was dropped returns with its variant and a notice', async () =
 });
 
 test.each(['task', 'lesson'])("the attempt that 46c39c91 stored at a teacher's %s resumes, and then survives rewording", async (kind) => {
-  const { files, bodies } = JSON.parse(brotliDecompressSync(readFileSync('tests/fixtures/old-data/46c39c91-attempts.json.br')).toString());
+  const json = brotliDecompressSync(readFileSync('tests/fixtures/old-data/46c39c91-attempts.json.br')).toString();
+  const { files, bodies } = JSON.parse(json, (_, value) => (value?.$map ? new Map(value.$map) : value?.$set ? new Set(value.$set) : value));
   const { openTab, storage } = createDevice({ files });
   for (const body of bodies) storage.values.set(`head/${body.head.key}`, body.head).set(`body/${body.head.key}`, body);
   const { settle, course, practice, run } = await openTab();

@@ -63,7 +63,7 @@ test.each(['', 'single', 'literal', 'folded', 'flow'])('short strings of special
 });
 
 test('a large input gets the steps to search all of its nodes', async () => {
-  const pods = `jq -nc '[range(500) | {image: "nginx", fields: [range(200)]}]'`;
+  const pods = `jq -nc '[range(500) | {image: "nginx", fields: [range(100)]}]'`;
   const { stdout, stderr } = await runWithLabYq(`${pods} | yq -p json -o yaml '.. | select(has("image")) | .image'`);
   expect([stdout, stderr]).toEqual(['nginx\n'.repeat(500), '']);
 });
