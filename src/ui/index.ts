@@ -230,7 +230,6 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
     else if ((parameters.task || parameters.lesson !== undefined) && parameters.speed !== lab.time.rate)
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();
-    if (allowed.length > 0) terminals.choose(terminals.tabs[0]!.id);
     if (parameters.panels.includes('terminal')) terminals.queue(allowed);
     else for (const line of allowed) await lab.run(line);
   } catch (error) {

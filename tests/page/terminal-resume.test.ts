@@ -70,3 +70,13 @@ test("offers another embedded page's commands", async () => {
   expect(await button('Review the commands').count()).toBe(0);
   expect(open.errors).toEqual([]);
 });
+
+test("runs a page's commands in a new tab if a resumed proxy has the first one", async () => {
+  await type('kubectl proxy\n', /8001$/);
+  await open.page.waitForTimeout(SAVED_MS);
+  await open.open(`${TINY}&embed=1&panels=terminal&run=${Buffer.from('A=healthz\ncurl localhost:8001/$A').toString('base64url')}`);
+  await button('Review the commands').click();
+  await button('Run on my cluster').click();
+  await screen().toMatch(/\$A ok\S+$/);
+  expect(open.errors).toEqual([]);
+});

@@ -51,7 +51,6 @@
       isCovered={showsPanel}
       firstLine={tab.line}
       isShown={tab.id === terminals.shown}
-      isFirst={tab.id === terminals.tabs[0]?.id}
       title={tab.title}
       onFocus={unfold}
     />

@@ -49,6 +49,8 @@ export class Terminals {
   heightPx = $state<number>();
   /** Lines to type into the first terminal once there is one; taken by it. */
   waitingLines = $state.raw<readonly string[]>([]);
+  /** The tab that was added for them, because the first one was busy. */
+  #addedForLines = $state<number>();
   isTranscript = $state(false);
   isScreenReaderMode = $state(false);
   /** A new shell takes the keyboard, and so does the one that is shown after another was closed. */
@@ -252,10 +254,20 @@ export class Terminals {
     this.heightPx = Math.round(pagePx * (this.#session ? GROWN_IN_LESSON : GROWN));
   }
 
-  /** Hands out the lines that wait, once. */
-  takeLines(): readonly string[] {
+  /** The ID of the tab that takes the waiting lines. */
+  get tabForLines(): number {
+    return (this.tabs.find(({ id }) => id === this.#addedForLines) ?? this.tabs[0]!).id;
+  }
+
+  /** Hands out the waiting lines once, and shows their tab. A busy shell leaves them to a new tab if there is room for one. */
+  takeLines(isBusy = false): readonly string[] {
+    if (isBusy && this.tabs.length < TERMINALS_MAX) {
+      this.add();
+      this.#addedForLines = this.shown;
+      return [];
+    }
     const lines = this.waitingLines;
-    this.waitingLines = [];
+    [this.shown, this.waitingLines, this.#addedForLines] = [this.tabForLines, [], undefined];
     return lines;
   }
 }

@@ -14,4 +14,4 @@
   setViews({ ...outer, lab: side.view, terminals });
 </script>
 
-<Shell {isShown} isFirst {title} />
+<Shell {isShown} {title} />

@@ -18,7 +18,6 @@
     /** It's missing outside the terminal panel. */
     tabId?: number;
     isShown: boolean;
-    isFirst: boolean;
     /** Its cluster is not the one in front. */
     isAside?: boolean;
     title: string;
@@ -27,7 +26,7 @@
     isCovered?: boolean;
     onFocus?: () => void;
   }
-  const { tabId, isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
+  const { tabId, isShown, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
   const views = getViews();
   const { lab, router, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
@@ -98,9 +97,8 @@
   $effect(() => session.setScreenReaderMode(terminals.isScreenReaderMode && session.state !== 'loading'));
   $effect(() => session.read(terminals.isTranscript && isShown));
   $effect(() => {
-    if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
-      session.typeLines(terminals.takeLines());
-    }
+    if (tabId !== terminals.tabForLines || session.state !== 'open' || lab.phase !== 'ready' || terminals.waitingLines.length === 0) return;
+    if (session.hasPrompted || session.tracker?.current) session.typeLines(terminals.takeLines(!session.hasPrompted));
   });
   $effect(() => {
     if (session.state === 'open') untrack(() => firstLine && session.send(`${firstLine}\r`));

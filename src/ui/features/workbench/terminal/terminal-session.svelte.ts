@@ -32,6 +32,8 @@ export class ShellSession implements Shell {
   isFullScreen = $state(false);
   /** No shell has written to the screen yet. */
   isBlank = $state(true);
+  /** A resumed shell has no prompt until its port-forward or ssh login ends. */
+  hasPrompted = $state(false);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
   #screen: Screen | undefined;
@@ -47,7 +49,6 @@ export class ShellSession implements Shell {
   /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
   #hasSentAhead = false;
   #waitingLines: string[] = [];
-  #hasPrompted = false;
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
   readonly #batch = createFrameBatch(() => {
@@ -169,13 +170,13 @@ export class ShellSession implements Shell {
 
   /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
   typeLines(lines: readonly string[]): void {
-    const isIdle = this.#hasPrompted && this.#waitingLines.length === 0;
+    const isIdle = this.hasPrompted && this.#waitingLines.length === 0;
     this.#waitingLines.push(...lines);
     if (isIdle) this.#typeNextLine();
   }
 
   #typeNextLine(): void {
-    this.#hasPrompted = true;
+    this.hasPrompted = true;
     const line = this.#waitingLines.shift();
     if (line !== undefined) this.send(`${line}\r`);
   }
