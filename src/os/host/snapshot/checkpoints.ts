@@ -55,7 +55,10 @@ export class CheckpointGroup {
     for (const [name, texts] of this.saved) for (const [key, text] of texts) values.set(prefixOf(name) + key, new SavedText(text));
     for (const name of this.#collections.keys()) {
       const prefix = prefixOf(name);
-      for (const [key, value] of this.#living(name).at(-1)?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
+      const collection = this.#living(name).at(-1);
+      // A name that contains a process ID is never used again.
+      if (!collection) this.#collections.delete(name);
+      for (const [key, value] of collection?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
     }
   }
 
