@@ -45,7 +45,7 @@ export const tokensFrom = (lesson: Lesson, from: number): Set<string> =>
       .flatMap((step) => [...linesOf(step, unfilled), ...checkTexts(step)]),
   );
 
-/** Whether the setup or a step before `step` starts a background job. A snapshot doesn't hold one. */
+/** Whether the setup or a step before `step` starts a background job. A restore ends most of them. */
 export function hasBackgroundJob(lesson: Lesson, step: number): boolean {
   const lines = [...setupLines(lesson), ...lesson.steps.slice(0, step).flatMap((each) => linesOf(each, unfilled))];
   return lines.some((line) => /[^&|>]&(?:\s|["')]|$)/.test(line));
