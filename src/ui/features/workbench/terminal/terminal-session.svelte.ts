@@ -16,6 +16,8 @@ import type { EditorDrafts } from './editor-drafts.ts';
 const TYPED_AHEAD_MAX = 1_000_000;
 /** A shell turns bracketed paste on at each prompt. */
 const PROMPT_START = '\x1b[?2004h';
+/** A compared cluster continues the first shell of its snapshot, on an empty screen. */
+const FIRST_SHELL = { tab: { number: 1, title: '' }, showsEarlierOutput: false };
 
 /** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
@@ -118,7 +120,7 @@ export class ShellSession implements Shell {
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
-        chooseTab: chooseShell && ((saved) => ({ tab: chooseShell(saved), showsEarlierOutput: this.isBlank })),
+        chooseTab: (saved) => (chooseShell ? { tab: chooseShell(saved), showsEarlierOutput: this.isBlank } : FIRST_SHELL),
         onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
