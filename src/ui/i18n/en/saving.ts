@@ -27,7 +27,7 @@ export const english = {
   },
   discard: {
     title: (title: string) => `Discard your work on “${title}”?`,
-    byLink: 'This link opens another step or variant than your saved attempt. To continue that attempt instead, cancel.',
+    byLink: 'This link leads to a different step or variant. If you cancel, you continue your saved attempt.',
     means: 'The lab deletes its cluster, with your changes. Your results stay, and the files in your home directory go to Recovered files.',
     act: 'Discard my work',
   },

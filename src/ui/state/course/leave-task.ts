@@ -7,7 +7,7 @@ import { examTexts } from '../../i18n/en/exam.ts';
 
 export async function confirmDiscard(attemptTitle: string, isByLink = false): Promise<boolean> {
   const { title, byLink, means, act } = savingTexts().discard;
-  const lines = isByLink ? [byLink, means] : [means];
+  const lines = isByLink ? [means, byLink] : [means];
   return (await ask({ title: title(attemptTitle), lines, answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== '';
 }
 
