@@ -44,6 +44,9 @@ export { newClusterSpec, readParameters, type PageParameters } from './state/par
 /** The text of a teacher's own lesson, by its address on this site or as the file that was chosen. Rejects with a sentence. */
 export const ownText = async (id: string): Promise<string> => (await import('./features/course/teach/own-lessons.ts')).ownText(id);
 
+export const mayFollowLink = async (title: string): Promise<boolean> =>
+  (await import('./state/course/leave-task.ts')).confirmDiscard(title, true);
+
 /** What `teach` needs, which isn't part of the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
@@ -224,7 +227,6 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
     else if ((parameters.task || parameters.lesson !== undefined) && parameters.speed !== lab.time.rate)
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();
-    if (allowed.length > 0) terminals.choose(terminals.tabs[0]!.id);
     if (parameters.panels.includes('terminal')) terminals.queue(allowed);
     else for (const line of allowed) await lab.run(line);
   } catch (error) {

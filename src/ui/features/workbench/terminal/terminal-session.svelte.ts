@@ -16,6 +16,8 @@ import type { EditorDrafts } from './editor-drafts.ts';
 const TYPED_AHEAD_MAX = 1_000_000;
 /** A shell turns bracketed paste on at each prompt. */
 const PROMPT_START = '\x1b[?2004h';
+/** A compared cluster continues the first shell of its snapshot, on an empty screen. */
+const FIRST_SHELL = { tab: { number: 1, title: '' }, showsEarlierOutput: false };
 
 /** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
@@ -32,6 +34,8 @@ export class ShellSession implements Shell {
   isFullScreen = $state(false);
   /** No shell has written to the screen yet. */
   isBlank = $state(true);
+  /** A resumed shell has no prompt until its port-forward or ssh login ends. */
+  hasPrompted = $state(false);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
   #screen: Screen | undefined;
@@ -47,7 +51,6 @@ export class ShellSession implements Shell {
   /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
   #hasSentAhead = false;
   #waitingLines: string[] = [];
-  #hasPrompted = false;
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
   readonly #batch = createFrameBatch(() => {
@@ -117,7 +120,7 @@ export class ShellSession implements Shell {
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
-        chooseTab: chooseShell && ((saved) => ({ tab: chooseShell(saved), showsEarlierOutput: this.isBlank })),
+        chooseTab: (saved) => (chooseShell ? { tab: chooseShell(saved), showsEarlierOutput: this.isBlank } : FIRST_SHELL),
         onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
@@ -171,13 +174,13 @@ export class ShellSession implements Shell {
 
   /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
   typeLines(lines: readonly string[]): void {
-    const isIdle = this.#hasPrompted && this.#waitingLines.length === 0;
+    const isIdle = this.hasPrompted && this.#waitingLines.length === 0;
     this.#waitingLines.push(...lines);
     if (isIdle) this.#typeNextLine();
   }
 
   #typeNextLine(): void {
-    this.#hasPrompted = true;
+    this.hasPrompted = true;
     const line = this.#waitingLines.shift();
     if (line !== undefined) this.send(`${line}\r`);
   }
