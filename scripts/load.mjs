@@ -5,7 +5,6 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { apiDescriptions } from './api-descriptions.mjs';
 import { root } from './paths.mjs';
-import { scriptsOnly } from './scripts-only.mjs';
 
 /** Returns the module at `path`, a path from the repository's root, as one script for Node. */
 export async function bundleModule(path) {
@@ -14,7 +13,7 @@ export async function bundleModule(path) {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [apiDescriptions(), scriptsOnly()],
+    plugins: [apiDescriptions()],
     build: {
       ssr: join(root, path),
       write: false,

@@ -12,7 +12,6 @@ import { scriptsInAscii } from './ascii.mjs';
 import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
-import { scriptsOnly } from './scripts-only.mjs';
 import { groupsOf } from './worker-groups.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
@@ -29,7 +28,7 @@ async function bundle(entries, output) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [scriptsOnly(), scriptsInAscii()],
+    plugins: [scriptsInAscii()],
     // As for a server, because Vite then leaves `import()` as it is written.
     ssr: { noExternal: true, target: 'webworker' },
     build: {
