@@ -52,7 +52,7 @@ export function groupsOf(chunks) {
     group('foundation', balancer),
     group('client', client),
     group('node', [...client, ...node]),
-    group('control-plane-parts', [...client, ...shared([...controlPlane, ...graph('all-controllers')], small)]),
+    group('control-plane-parts', [...client, ...shared(controlPlane, small)]),
     // A control plane node boots with this file, so its kubelet gets the defaults of static pods without another request.
     group('schema', [...client, ...schema]),
     group('kinds', [...client, ...shared(controlPlane, graph('tools')).filter((chunk) => !node.includes(chunk))]),

@@ -4,12 +4,11 @@ import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
 import { loadYamlReader } from '#stdlib/yaml';
-import type { Configuration } from './configuration.ts';
+import { readConfiguration, type Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
+import { startScheduler } from './scheduler.ts';
 
 export type * from './framework.ts';
-
-const loadScheduling = () => import('./scheduling.ts');
 
 const flagsOf = (release: Release, argv: readonly string[]): Flags =>
   parseComponentFlags('kube-scheduler', release, argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
@@ -19,7 +18,7 @@ async function configurationOf(process: Process, path: string): Promise<Configur
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
   const text = process.files.readText(path);
-  const [{ readConfiguration }, { readYamlStrict }] = await Promise.all([process.load(loadScheduling), loadYamlReader(process)]);
+  const { readYamlStrict } = await loadYamlReader(process);
   const configuration = readConfiguration(readYamlStrict(text));
   for (const field of configuration.ignored) klogTelemetry(process).log('warning', `"${field}" in ${path} has no effect in this lab`);
   return configuration;
@@ -48,8 +47,6 @@ export const kubeScheduler: Program = async (process) => {
     name: 'kube-scheduler',
     port: 10259,
     lead: async ({ release, client, clientFor, telemetry, signal }) => {
-      const { startScheduler } = await process.load(loadScheduling);
-      if (signal.aborted) return;
       await startScheduler(
         {
           release,

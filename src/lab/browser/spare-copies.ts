@@ -5,8 +5,6 @@ import type { StartWorker } from './start-worker.ts';
 
 /** This leaves connections free for the files that a command is waiting for. */
 const FETCHES_AT_ONCE = 4;
-/** The elected leaders load these during every boot. Fetching them at once saves that boot a round trip. */
-const FOR_LEADERS = /\/(all-controllers|scheduling)-[^/]+$/;
 /** A learner's first commands need these files. */
 const FIRST = /\/(all-commands|basic|utilities)-[^/]+$/;
 
@@ -31,10 +29,7 @@ export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartW
   }
 
   function answer({ data: { lazyFiles, copy }, ports: [port] }: MessageEvent<{ lazyFiles?: string[]; copy?: string }>): void {
-    for (const address of lazyFiles ?? []) {
-      if (FOR_LEADERS.test(address)) void copyOf(address);
-      else waiting[FIRST.test(address) ? 'unshift' : 'push'](address);
-    }
+    for (const address of lazyFiles ?? []) waiting[FIRST.test(address) ? 'unshift' : 'push'](address);
     if (lazyFiles) lastDownloads = lastDownloads.then(downloadAll);
     if (copy) void copyOf(copy).then((blob) => port?.postMessage(blob));
   }

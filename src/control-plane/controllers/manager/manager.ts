@@ -13,7 +13,7 @@ import {
   type LeadingContext,
   type RestClient,
 } from '#client';
-import type { Process, Program, Importer } from '#host';
+import type { Process, Program } from '#host';
 import type { Flags } from '#stdlib';
 import { availableIn, releaseOf, type Release } from '#releases';
 import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
@@ -88,9 +88,7 @@ export function enabledControllers(controllers: readonly ManagerController[], wo
   });
 }
 
-type LoadControllers = Importer<{ readonly controllers: readonly ManagerController[] }>;
-
-async function startAll(process: Process, flags: Flags, leading: LeadingContext, loadControllers: LoadControllers): Promise<void> {
+async function startAll(process: Process, flags: Flags, leading: LeadingContext, controllers: readonly ManagerController[]): Promise<void> {
   const { clock, random, crypto, files, network } = process;
   const { telemetry, signal } = leading;
   const settings = settingsOf(flags, process, leading.release);
@@ -121,8 +119,6 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
     return made;
   };
   const wanted = flags.list('controllers');
-  const { controllers } = await process.load(loadControllers);
-  if (signal.aborted) return;
   const enabled = enabledControllers(availableIn(settings.release, controllers), wanted);
   await Promise.all(
     enabled.map(async (controller) => {
@@ -156,14 +152,14 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
  * `--allocate-node-cidrs`, `--node-cidr-mask-size`, `--node-monitor-period`, `--node-monitor-grace-period`,
  * `--terminated-pod-gc-threshold`, `--use-service-account-credentials`, `--cluster-signing-cert-file`, `--cluster-signing-key-file`.
  */
-export function controllerManager(loadControllers: LoadControllers): Program {
+export function controllerManager(controllers: readonly ManagerController[]): Program {
   return (process) => {
     const tables = [SERVING_FLAGS, LEADER_FLAGS, CONTROLLER_MANAGER_FLAGS];
     const flags = parseComponentFlags('kube-controller-manager', releaseOf(process), process.argv, tables);
     return runLeaderComponent(process, flags, {
       name: 'kube-controller-manager',
       port: 10257,
-      lead: (leading) => startAll(process, flags, leading, loadControllers),
+      lead: (leading) => startAll(process, flags, leading, controllers),
     });
   };
 }

@@ -38,7 +38,7 @@ const component = (program: Program, printsUsage = false): Program =>
 const PROGRAMS: Readonly<Record<string, Program>> = {
   'kube-apiserver': component(kubeApiserver),
   'kube-scheduler': component(kubeScheduler),
-  'kube-controller-manager': component(controllerManager(async () => ({ controllers: [] }))),
+  'kube-controller-manager': component(controllerManager([])),
   'kube-proxy': component(kubeProxy, true),
   etcd,
   coredns: coreDns,
