@@ -1,2 +1,2 @@
-/** Validation and admission share this importer, so that one download serves both. */
+/** The admission plugins share this importer, so that one download serves them all. */
 export const loadChecks = () => import('./lazy-checks.ts');

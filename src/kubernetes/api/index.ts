@@ -7,7 +7,6 @@ export { decodeProtobuf } from './protobuf/decoding.ts';
 export { encodeProtobuf } from './protobuf/encoding.ts';
 export { layoutOf } from './protobuf/wire.ts';
 export * from './strategy.ts';
-export { lazyValidation } from './lazy-validation.ts';
 export { normalizedTemplate } from './stored-objects.ts';
 export { rewordFor } from './error-wording.ts';
 export { tableOf } from './tables.ts';

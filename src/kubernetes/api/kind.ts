@@ -20,8 +20,6 @@ export interface StrategyContext {
   randomSuffix(length: number): string;
   /** Present for a kind whose strategy has `usesRegexps`. */
   regexps?: Regexps | undefined;
-  /** Present for a kind whose strategy has `hasLazyValidation`. */
-  lazyValidation?: <T extends KubeObject>(kind: Kind<T>) => Validation<T>;
   /** Looks up the labels of the object's namespace. */
   namespaceLabels?: () => Readonly<Record<string, string>> | undefined;
   /** Adds a Warning header, even to a refusal. */
@@ -59,9 +57,9 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   validate?(object: T, context: ValidationContext): FieldError[];
   /** Everything wrong with the change, ObjectMeta aside; includes what `validate` finds where Kubernetes looks again. */
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
-  /** The kind's validation is listed in lazy-validation.ts instead of here, and the API server loads it on first use. */
-  hasLazyValidation?: true;
-  /** That lazy validation needs regular expressions, which the API server then loads first. Default false. */
+  /** Validates an update of the status, in place of the subresource's own rule. */
+  validateStatus?(object: T, old: T, context: ValidationContext): FieldError[];
+  /** The validation needs regular expressions, which the API server then loads first. Default false. */
   usesRegexps?: boolean;
   /** Texts for Warning headers. */
   warnings?(object: T, old: T | undefined, release: Release): string[];
@@ -88,10 +86,8 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   prepareForDelete?(object: T, nowMs: number): void;
 }
 
-/** These rules take the place of a strategy's own if it has `hasLazyValidation`. */
-export interface Validation<T extends KubeObject = KubeObject> extends Pick<Strategy<T>, 'validate' | 'validateUpdate'> {
-  validateStatus?(object: T, old: T, context: ValidationContext): FieldError[];
-}
+/** The part of a strategy that a kind with long rules keeps in a separate file. */
+export type Validation<T extends KubeObject = KubeObject> = Pick<Strategy<T>, 'validate' | 'validateUpdate' | 'validateStatus'>;
 
 /** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */
 export interface SubresourceStrategy<T extends KubeObject = KubeObject> {

@@ -3,7 +3,7 @@ import { deepCopy, formatTime, semanticEqual, type FieldError, type KubeObject, 
 import type { Release } from '#releases';
 import { templateWarnings } from './core/pod-warnings.ts';
 import { equalAs } from './schema/semantic-equality.ts';
-import type { Kind, Strategy, StrategyContext, Subresource, Validation } from './kind.ts';
+import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
@@ -18,9 +18,6 @@ const generatedSuffixLength = 5;
 function generateName(prefix: string, context: Pick<StrategyContext, 'randomSuffix'>): string {
   return prefix.slice(0, maxGeneratedPrefix) + context.randomSuffix(generatedSuffixLength);
 }
-
-const validationOf = <T extends KubeObject>(kind: Kind<T>, context: StrategyContext): Validation<T> =>
-  kind.strategy.hasLazyValidation ? context.lazyValidation!(kind) : kind.strategy;
 
 /** Prepares an object to be stored first: generated name, uid, creationTimestamp, generation, the kind's hooks; in place. Answers what is wrong with it. */
 export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
@@ -45,7 +42,7 @@ function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: Strat
   object.metadata = inMetaOrder(object.metadata);
   return rewordFor(context.release, [
     ...validateNewMetadata(kind, object.metadata, context.release),
-    ...(validationOf(kind, context).validate?.(object, context) ?? []),
+    ...(kind.strategy.validate?.(object, context) ?? []),
   ]);
 }
 
@@ -100,7 +97,7 @@ function checkUpdate<T extends KubeObject>(
       ...validateChangedMetadata(kind, now.metadata, before.metadata, context.release),
       ...(rule?.(now, before, context) ?? []),
     ];
-  const { validateUpdate, validateStatus } = validationOf(kind, context);
+  const { validateUpdate, validateStatus } = kind.strategy;
   const isStatus = subresource?.name === 'status';
   const validate = validatorOf((isStatus && validateStatus) || (strategy ? strategy.validateUpdate : validateUpdate));
   if (validate(object, old).length === 0) return [];

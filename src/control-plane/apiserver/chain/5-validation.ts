@@ -4,12 +4,11 @@
  */
 import { beforeCreate, beforeUpdate, kindOf, storageKey, warningsFor, type Kind, type StrategyContext, type Subresource } from '#api';
 import { invalidObject, type KubeObject } from '#apimachinery';
-import { loadRegexps } from '#stdlib';
+import type { Regexps } from '#stdlib';
 import { forbidEscalation } from '../authorization/escalation.ts';
 import type { Core } from '../core.ts';
 import type { WriteContext } from '../registry/write-context.ts';
 import { stagedAtOnce } from '../trace.ts';
-import { loadChecks } from '../load-checks.ts';
 
 const namespaces = kindOf('v1', 'Namespace')!;
 
@@ -17,14 +16,6 @@ const contextOf = (core: Core, { metadata }: KubeObject): StrategyContext => ({
   ...core.strategyContext(),
   namespaceLabels: () => core.caches.of(namespaces).get(storageKey(namespaces, metadata.namespace ?? ''))?.object.metadata.labels,
 });
-
-type LoadedValidation = Pick<StrategyContext, 'lazyValidation' | 'regexps'>;
-
-/** Loads the code for a kind whose strategy has `hasLazyValidation`. */
-export async function loadValidation({ load }: Core, { strategy }: Kind): Promise<LoadedValidation> {
-  const [{ lazyValidation }, regexps] = await Promise.all([load(loadChecks), strategy.usesRegexps ? load(loadRegexps) : undefined]);
-  return { lazyValidation, regexps };
-}
 
 /** Drops owner references that repeat an earlier one, with a warning. */
 function dropRepeatedOwners({ metadata }: KubeObject, warnings: Set<string>): void {
@@ -48,12 +39,12 @@ export function validateNew(
   kind: Kind,
   object: KubeObject,
   { user, warnings }: WriteContext,
-  loaded: LoadedValidation | undefined,
+  regexps: Regexps | undefined,
 ): void {
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, undefined);
     dropRepeatedOwners(object, warnings);
-    const errors = beforeCreate(kind, object, { ...contextOf(core, object), ...loaded, user, warn: (text) => warnings.add(text) });
+    const errors = beforeCreate(kind, object, { ...contextOf(core, object), regexps, user, warn: (text) => warnings.add(text) });
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, object.metadata.name ?? '', errors);
     for (const warning of warningsFor(kind, object, core.config.release)) warnings.add(warning);
   });
@@ -67,7 +58,7 @@ export function validateChange(
   old: KubeObject,
   subresource: Subresource | undefined,
   { user, warnings }: WriteContext,
-  loaded: LoadedValidation | undefined,
+  regexps: Regexps | undefined,
 ): void {
   stagedAtOnce(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, old);
@@ -76,7 +67,7 @@ export function validateChange(
       kind,
       object,
       old,
-      { ...contextOf(core, object), ...loaded, warn: (text) => warnings.add(text) },
+      { ...contextOf(core, object), regexps, warn: (text) => warnings.add(text) },
       subresource,
     );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);

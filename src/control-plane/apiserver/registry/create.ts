@@ -1,9 +1,10 @@
 /** Creating an object: managed fields, mutating admission, strategy, validating admission, then a write guarded by absence. */
 import { storageKey, type Kind } from '#api';
 import { alreadyExists, badRequest, failure, generateNameConflict, type KubeObject } from '#apimachinery';
+import { loadRegexps } from '#stdlib';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
-import { validateNew, loadValidation } from '../chain/5-validation.ts';
+import { validateNew } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeNew } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
@@ -34,7 +35,7 @@ async function createNamed(
   attributes: AdmissionAttributes,
   context: WriteContext,
 ): Promise<KubeObject | undefined> {
-  validateNew(core, kind, object, context, kind.strategy.hasLazyValidation && (await loadValidation(core, kind)));
+  validateNew(core, kind, object, context, kind.strategy.usesRegexps ? await core.load(loadRegexps) : undefined);
   const named = { ...attributes, object, name: object.metadata.name };
   await admitValidating(core, named);
   if (object.metadata.resourceVersion) throw failure(500, '', 'resourceVersion should not be set on objects to be created');

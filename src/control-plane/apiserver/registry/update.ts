@@ -4,9 +4,10 @@
  */
 import { storageKey, type Kind, type Subresource } from '#api';
 import { conflict, deepEqual, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
+import { loadRegexps } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/plugin.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
-import { validateChange, loadValidation } from '../chain/5-validation.ts';
+import { validateChange } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeDecision } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
@@ -96,7 +97,7 @@ async function change(
     warnings,
   };
   await admitMutating(core, attributes);
-  validateChange(core, kind, object, old, subresource, context, kind.strategy.hasLazyValidation && (await loadValidation(core, kind)));
+  validateChange(core, kind, object, old, subresource, context, kind.strategy.usesRegexps ? await core.load(loadRegexps) : undefined);
   await admitValidating(core, attributes);
   const reservation = await core.services.reserve(kind, object, old, dryRun);
   object.metadata.resourceVersion = old.metadata.resourceVersion;

@@ -4,6 +4,7 @@ import { clearStatus, keepOldStatus, statusSubresource } from '../status-subreso
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../types.ts';
 import type { MatchResources } from './matching.ts';
+import { policyValidation, policyBindingValidation } from './policy-validation.ts';
 
 /** Fills in the defaults of a policy's `matchConstraints` or a binding's `matchResources`. */
 function defaultMatchResources(match: MatchResources | null | undefined): void {
@@ -36,7 +37,7 @@ export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
     usesRegexps: true,
-    hasLazyValidation: true,
+    ...policyValidation,
   },
   columns: [
     nameColumn(),
@@ -62,7 +63,7 @@ export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPo
   strategy: {
     tracksGeneration: true,
     setDefaults: ({ spec }) => defaultMatchResources(spec?.matchResources),
-    hasLazyValidation: true,
+    ...policyBindingValidation,
   },
   columns: [
     nameColumn(),

@@ -4,6 +4,7 @@ import { defineKind } from '../define-kind.ts';
 import type { Kind } from '../kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../tables.ts';
 import type { MutatingWebhook, MutatingWebhookConfiguration, ValidatingWebhookConfiguration } from '../types.ts';
+import { webhookValidation } from './webhook-validation.ts';
 
 export type Configuration = KubeObject & { webhooks?: MutatingWebhook[] };
 
@@ -35,7 +36,7 @@ function configuration<T extends Configuration>(kind: string, plural: string, st
       tracksGeneration: true,
       setDefaults,
       usesRegexps: true,
-      hasLazyValidation: true,
+      ...webhookValidation,
     },
     columns: [nameColumn(), integerColumn('Webhooks', 'How many there are.', (object) => object.webhooks?.length ?? 0), ageColumn()],
   });

@@ -21,6 +21,7 @@ import type { CustomResourceDefinition } from '../types.ts';
 import { type JsonSchema, valueAt, usesRegexps } from './json-schema.ts';
 import { resourceFieldsOf } from './structural-fields.ts';
 import { fillSchemaDefaults, pruneBySchema } from './structural-values.ts';
+import { customResourceValidation } from './resource-validation.ts';
 
 type Version = CustomResourceDefinition['spec']['versions'][number];
 /** The order discovery prints the verbs of custom resources in. */
@@ -78,7 +79,6 @@ function strategyOf(schema: JsonSchema, hasStatus: boolean): Strategy {
       if (!deepEqual(desired(object, hasStatus), desired(old, hasStatus))) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
     },
     usesRegexps: usesRegexps(schema),
-    hasLazyValidation: true,
   };
 }
 
@@ -190,6 +190,7 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
   const schema = schemaOfVersion(version);
   const { subresources } = version;
   const hasStatus = subresources?.status !== undefined;
+  const ownSchema = ownSchemaOf(schema, subresources?.scale);
   const deprecation = version.deprecationWarning ?? `${group}/${version.name} ${names.kind} is deprecated`;
   return defineKind<KubeObject>({
     group,
@@ -202,12 +203,12 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
     categories: names.categories ?? [],
     scope: scope === 'Cluster' ? 'Cluster' : 'Namespaced',
     schema: schemaNameOf(group, version.name, names.kind),
-    ownSchema: ownSchemaOf(schema, subresources?.scale),
+    ownSchema,
     storagePrefix: `/registry/${group}/${names.plural}`,
     storageVersionHash,
     verbs,
     subresources: [...(hasStatus ? [statusOf(names.kind)] : []), ...(subresources?.scale ? [scaleOf(subresources.scale)] : [])],
-    strategy: strategyOf(schema, hasStatus),
+    strategy: { ...strategyOf(schema, hasStatus), ...customResourceValidation(ownSchema) },
     columns: columnsOf(version),
     selectableFields: selectable(version),
     storedForm: storedFormOf(crd, version),

@@ -7,6 +7,7 @@ import { nameColumn } from '../tables.ts';
 import type { CustomResourceDefinition } from '../types.ts';
 import { unknownFormats } from './value-formats.ts';
 import type { JsonSchema } from './json-schema.ts';
+import { definitionValidation } from './definition-validation.ts';
 
 /** Holds a definition back until its objects are gone. */
 export const customResourceCleanup = 'customresourcecleanup.apiextensions.k8s.io';
@@ -80,7 +81,7 @@ export const customResourceDefinition = defineKind<CustomResourceDefinition>({
     prepareForUpdate,
     prepareForDelete,
     usesRegexps: true,
-    hasLazyValidation: true,
+    ...definitionValidation,
     warnings: warningsOf,
   },
   columns: [

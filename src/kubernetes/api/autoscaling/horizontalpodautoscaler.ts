@@ -7,6 +7,7 @@ import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerV1, MetricSpec, Me
 import { defaultBehavior } from './scaling-behavior.ts';
 import { validateCounters } from '../apps/status-validation.ts';
 import { cpuMetric, fromV1, toV1 } from './version1.ts';
+import { autoscalerValidation, autoscalerV1Validation } from './validation.ts';
 
 const DEFAULT_CPU_PERCENTAGE = 80;
 
@@ -78,7 +79,7 @@ export const horizontalPodAutoscaler = defineKind<HorizontalPodAutoscaler>({
       object.status = { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>;
     },
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...autoscalerValidation,
   },
   columns,
 });
@@ -113,7 +114,7 @@ export const horizontalPodAutoscalerV1 = defineKind<HorizontalPodAutoscalerV1>({
     },
     prepareForCreate: (object) => combine(object, object),
     prepareForUpdate: (object, old) => combine(object, object, old),
-    hasLazyValidation: true,
+    ...autoscalerV1Validation,
   },
   columns: columns.map((column) => ({ ...column, value: (object, nowMs) => column.value(fromV1(object), nowMs) })),
   storedForm: { group: 'autoscaling', version: 'v2', kind: 'HorizontalPodAutoscaler', toStored: fromV1, fromStored: toV1 },

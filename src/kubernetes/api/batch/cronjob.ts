@@ -6,6 +6,7 @@ import { clearStatus, keepOldStatus, statusSubresource } from '../status-subreso
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import type { CronJob, Job } from '../types.ts';
 import { defaultFailurePolicy } from './job.ts';
+import { cronJobValidation } from './cronjob-validation.ts';
 
 function setDefaults(object: CronJob): void {
   const target = object.spec;
@@ -38,7 +39,7 @@ export const cronJob = defineKind<CronJob>({
     setDefaults,
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...cronJobValidation,
   },
   columns: [
     nameColumn(),

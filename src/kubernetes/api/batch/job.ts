@@ -8,6 +8,7 @@ import { clearStatus, keepOldStatus, statusSubresource } from '../status-subreso
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Job } from '../types.ts';
 import { generatedLabels, uidLabel } from './job-labels.ts';
+import { jobValidation } from './job-validation.ts';
 
 const MAX_INT32 = 2 ** 31 - 1;
 
@@ -89,7 +90,7 @@ export const job = defineKind<Job>({
       keepOldStatus(object, old);
       defaultLabels(object);
     },
-    hasLazyValidation: true,
+    ...jobValidation,
   },
   columns: [
     nameColumn(),

@@ -2,6 +2,7 @@
 import { defineKind } from '../define-kind.ts';
 import { createdAtColumn, nameColumn } from '../tables.ts';
 import type { LimitRange } from '../types.ts';
+import { limitRangeValidation } from './limitrange-validation.ts';
 
 /** A limit is also the default, and the default also the default request, as defaults.go has it; containers only. */
 function setDefaults(object: LimitRange): void {
@@ -26,7 +27,7 @@ export const limitRange = defineKind<LimitRange>({
     prepareForCreate({ metadata }, context) {
       metadata.name ||= context.newUid();
     },
-    hasLazyValidation: true,
+    ...limitRangeValidation,
   },
   columns: [nameColumn(), createdAtColumn()],
 });

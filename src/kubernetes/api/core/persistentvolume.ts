@@ -7,6 +7,7 @@ import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { PersistentVolume } from '../types.ts';
 import { formatAccessModes } from './access-modes.ts';
 import { volumeWarnings } from './storage-warnings.ts';
+import { persistentVolumeValidation } from './persistentvolume-validation.ts';
 
 function claimCell(object: PersistentVolume): string {
   const claim = object.spec?.claimRef;
@@ -53,7 +54,7 @@ export const persistentVolume = defineKind<PersistentVolume>({
       object.status = { phase: 'Pending', lastPhaseTransitionTime: formatTime(nowMs) };
     },
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...persistentVolumeValidation,
   },
   columns: [
     nameColumn(),

@@ -3,6 +3,7 @@ import { defineKind } from '../define-kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ResourceQuota } from '../types.ts';
+import { resourceQuotaValidation } from './resourcequota-validation.ts';
 
 const isLimit = (name: string): boolean => name.startsWith('limits.');
 
@@ -29,7 +30,7 @@ export const resourceQuota = defineKind<ResourceQuota>({
   strategy: {
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...resourceQuotaValidation,
   },
   columns: [
     nameColumn(),

@@ -18,8 +18,9 @@ import { validateFormat } from '../field-rules.ts';
 import type { ValidationContext, Validation } from '../kind.ts';
 import { isServiceName } from '../metadata-rules.ts';
 import type { Ingress, IngressBackend } from '../types.ts';
-import { classAnnotation } from './ingress.ts';
 import { validateResource } from './ingress-resource.ts';
+
+export const classAnnotation = 'kubernetes.io/ingress.class';
 
 const spec = path('spec');
 const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];

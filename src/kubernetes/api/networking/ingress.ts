@@ -3,8 +3,7 @@ import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Ingress } from '../types.ts';
-
-export const classAnnotation = 'kubernetes.io/ingress.class';
+import { classAnnotation, ingressValidation } from './ingress-validation.ts';
 
 const LONGEST_ADDRESS = 16;
 const MOST_HOSTS = 3;
@@ -38,7 +37,7 @@ export const ingress = defineKind<Ingress>({
       object.status = { loadBalancer: {} };
     },
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...ingressValidation,
     warnings: ({ metadata, spec }, old) =>
       !old && metadata.annotations?.[classAnnotation] !== undefined && !spec?.ingressClassName
         ? [`annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`]

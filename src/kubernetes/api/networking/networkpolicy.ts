@@ -4,6 +4,7 @@ import { cidrWarnings } from '../address-rules.ts';
 import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../types.ts';
+import { networkPolicyValidation } from './networkpolicy-validation.ts';
 
 const spec = path('spec');
 
@@ -42,7 +43,7 @@ export const networkPolicy = defineKind<NetworkPolicy>({
   schema: 'io.k8s.api.networking.v1.NetworkPolicy',
   storageVersionHash: 'YpfwF18m1G8=',
   cachedOnDemand: true,
-  strategy: { tracksGeneration: true, setDefaults, hasLazyValidation: true, warnings },
+  strategy: { tracksGeneration: true, setDefaults, ...networkPolicyValidation, warnings },
   columns: [
     nameColumn(),
     textColumn('Pod-Selector', 'The pods it is for.', (object) =>

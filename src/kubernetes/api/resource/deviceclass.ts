@@ -3,6 +3,7 @@ import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn } from '../tables.ts';
 import type { DeviceClass } from '../types.ts';
 import { warnOnCreate } from './warnings.ts';
+import { deviceClassValidation } from './deviceclass-validation.ts';
 
 export const deviceClass = defineKind<DeviceClass>({
   group: 'resource.k8s.io',
@@ -16,7 +17,7 @@ export const deviceClass = defineKind<DeviceClass>({
   strategy: {
     tracksGeneration: true,
     usesRegexps: true,
-    hasLazyValidation: true,
+    ...deviceClassValidation,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), ageColumn()],

@@ -8,6 +8,7 @@ import type { ResourceClaim, ResourceClaimTemplate } from '../types.ts';
 import { warnOnCreate } from './warnings.ts';
 import type { Spec } from './claim-spec.ts';
 import { isAllocated } from './allocated-devices.ts';
+import { claimValidation, claimTemplateValidation } from './resourceclaim-validation.ts';
 
 function defaultClaimSpec({ devices }: Spec): void {
   for (const request of (devices?.requests ?? []).flatMap(({ exactly, firstAvailable = [] }) => [exactly ?? [], firstAvailable].flat())) {
@@ -56,7 +57,7 @@ export const resourceClaim = defineKind<ResourceClaim>({
     setDefaults: ({ spec }) => defaultClaimSpec(spec),
     prepareForCreate: clearStatus,
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...claimValidation,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), textColumn('State', 'Whether the claim is pending, allocated, reserved or deleted.', stateOf), ageColumn()],
@@ -73,7 +74,7 @@ export const resourceClaimTemplate = defineKind<ResourceClaimTemplate>({
   strategy: {
     usesRegexps: true,
     setDefaults: ({ spec }) => defaultClaimSpec(spec.spec),
-    hasLazyValidation: true,
+    ...claimTemplateValidation,
     warnings: warnOnCreate,
   },
   columns: [nameColumn(), ageColumn()],

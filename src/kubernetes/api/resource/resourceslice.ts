@@ -5,6 +5,7 @@ import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ResourceSlice } from '../types.ts';
 import { warnOnCreate } from './warnings.ts';
 import { dropDisabledDeviceFields } from './disabled-fields.ts';
+import { resourceSliceValidation } from './resourceslice-validation.ts';
 
 export const resourceSlice = defineKind<ResourceSlice>({
   group: 'resource.k8s.io',
@@ -25,7 +26,7 @@ export const resourceSlice = defineKind<ResourceSlice>({
       if (!equalAs('resource.v1.ResourceSliceSpec', slice.spec, old.spec)) slice.metadata.generation = (old.metadata.generation ?? 0) + 1;
       dropDisabledDeviceFields(slice);
     },
-    hasLazyValidation: true,
+    ...resourceSliceValidation,
     warnings: warnOnCreate,
   },
   selectableFields: [

@@ -3,6 +3,7 @@ import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { VolumeAttachment } from '../types.ts';
+import { attachmentValidation } from './volumeattachment-validation.ts';
 
 /** The kind VolumeAttachment. */
 export const volumeAttachment = defineKind<VolumeAttachment>({
@@ -22,7 +23,7 @@ export const volumeAttachment = defineKind<VolumeAttachment>({
       object.status = { attached: false };
     },
     prepareForUpdate: keepOldStatus,
-    hasLazyValidation: true,
+    ...attachmentValidation,
   },
   columns: [
     nameColumn(),

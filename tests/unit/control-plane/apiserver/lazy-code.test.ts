@@ -1,18 +1,9 @@
 /** The API server starts without its lazy code, and loads it for the first request that needs it. */
 import { expect, it, vi } from 'vitest';
-import { kinds, lazyValidation } from '#api';
 import { startLab } from './lab/server.ts';
 
-it('validates each kind either in its strategy or lazily', () => {
-  for (const kind of kinds) {
-    const { hasLazyValidation = false, usesRegexps, validate, validateUpdate } = kind.strategy;
-    expect(lazyValidation(kind) !== undefined, kind.kind).toBe(hasLazyValidation);
-    expect(hasLazyValidation ? (validate ?? validateUpdate) : usesRegexps, kind.kind).toBeUndefined();
-  }
-});
-
 it.each([
-  [422, { method: 'POST', path: '/apis/batch/v1/namespaces/default/jobs', body: { metadata: { name: 'x' } } }],
+  [422, { method: 'POST', path: '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', body: { metadata: { name: 'x' } } }],
   [200, { path: '/openapi/v3' }],
   [404, { path: '/api/v1/namespaces/default/pods/x/log' }],
   [200, { path: '/api/v1/namespaces', headers: { accept: 'application/vnd.kubernetes.protobuf' } }],

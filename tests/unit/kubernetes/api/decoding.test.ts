@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyDefaults, beforeUpdate, kinds, decodeObject, type Kind, type StrategyContext, lazyValidation } from '#api';
+import { applyDefaults, beforeUpdate, kinds, decodeObject, type Kind, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { releaseNamed } from '#releases';
 import { dropDisabledFields } from '../../../../src/kubernetes/api/feature-gates.ts';
@@ -39,7 +39,7 @@ describe('decoding', () => {
 });
 
 describe('an object that an earlier version stored', () => {
-  const context = { release: releaseNamed(), lazyValidation, nowMs: 0 } as StrategyContext;
+  const context = { release: releaseNamed(), nowMs: 0 } as StrategyContext;
   const metadata = { name: 'web', namespace: 'default', uid: '1', resourceVersion: '1', generation: 1 };
   const container = { name: 'web', image: 'nginx', ports: [{ containerPort: 80, hostPort: 0 }] };
   const podSpec = { containers: [container], resources: { limits: { cpu: '1' } } };

@@ -10,7 +10,6 @@ import {
   warningsFor,
   type Kind,
   type SchemaNode,
-  lazyValidation,
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
@@ -22,7 +21,6 @@ import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts'
 
 const context = {
   release: releaseNamed(),
-  lazyValidation,
   nowMs: 0,
   newUid: () => 'uid',
   randomSuffix: () => 'abcde',

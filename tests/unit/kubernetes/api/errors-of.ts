@@ -1,7 +1,7 @@
 /** What the strategies of kinds say about objects, for tables of tests. */
 import { formatFieldError, type KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
-import { applyDefaults, decodeObject, kindOf, lazyValidation } from '#api';
+import { applyDefaults, decodeObject, kindOf } from '#api';
 import { releaseNamed } from '#releases';
 
 /** An object as the API server has it once it is decoded and its defaults are filled in. */
@@ -13,7 +13,7 @@ export function defaulted(apiVersion: string, kindName: string, body: object): K
 /** What is wrong with an object, or with its change from `old`. */
 export function errorsOf(apiVersion: string, kindName: string, body: object, old?: object): string[] {
   const kind = kindOf(apiVersion, kindName)!;
-  const strategy = kind.strategy.hasLazyValidation ? lazyValidation(kind) : kind.strategy;
+  const { strategy } = kind;
   const object = defaulted(apiVersion, kindName, body);
   const context = { release: releaseNamed(), regexps: createRegexps() };
   const errors = old

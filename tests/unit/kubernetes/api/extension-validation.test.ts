@@ -5,7 +5,7 @@ import { createRegexps } from '#stdlib/regexp';
 import { validateSchema } from '../../../../src/kubernetes/api/apiextensions/schema-rules.ts';
 import { pruneBySchema } from '../../../../src/kubernetes/api/apiextensions/structural-values.ts';
 import { defaulted, errorsOf } from './errors-of.ts';
-import { beforeUpdate, kindOf, type StrategyContext, lazyValidation } from '#api';
+import { beforeUpdate, kindOf, type StrategyContext } from '#api';
 import { releaseNamed } from '#releases';
 
 const ADMISSION = 'admissionregistration.k8s.io/v1';
@@ -48,7 +48,6 @@ describe('a webhook', () => {
     const decoded = (body: object): KubeObject => defaulted(ADMISSION, kind.kind, body);
     const errors = beforeUpdate(kind, decoded(changed), decoded(configuration(stored)), {
       release: releaseNamed(),
-      lazyValidation,
       regexps: createRegexps(),
     } as StrategyContext);
     expect(errors.map(formatFieldError)).toEqual(only('timeoutSeconds'));
@@ -138,7 +137,7 @@ describe("a definition's schema", () => {
       const spec = { group: 'example.com', scope: 'Cluster', names: { kind: 'Sock', plural: 'socks' }, versions };
       return defaulted('apiextensions.k8s.io/v1', kind.kind, { spec });
     };
-    const context = { release: releaseNamed(), regexps: createRegexps(), lazyValidation } as StrategyContext;
+    const context = { release: releaseNamed(), regexps: createRegexps() } as StrategyContext;
     const errorsWith = (b: object): string[] => beforeUpdate(kind, definition({ b }), definition({}), context).map(formatFieldError);
     expect(errorsWith({ type: 'string' })).toEqual([]);
     expect(errorsWith(costly)).toEqual(only('properties[b].x-kubernetes-validations[0].rule: Forbidden'));

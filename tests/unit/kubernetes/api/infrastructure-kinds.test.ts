@@ -1,12 +1,12 @@
 // Networking, storage and cluster kinds. The expected errors and defaults are those of kube-apiserver 1.33.4.
-import { beforeCreate, beforeUpdate, kindOf, warningsFor, lazyValidation } from '#api';
+import { beforeCreate, beforeUpdate, kindOf, warningsFor } from '#api';
 import { formatFieldError, type KubeObject } from '#apimachinery';
 import { canonicalIp } from '#stdlib';
 import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 import { defaulted } from './errors-of.ts';
 
-const context = { release: releaseNamed(), lazyValidation, nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde' };
+const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid', randomSuffix: () => 'abcde' };
 const ports = [{ port: 80 }];
 const volume = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'] };
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };

@@ -16,7 +16,6 @@ import {
   warningsFor,
   type Kind,
   type StrategyContext,
-  lazyValidation,
 } from '#api';
 import { releaseNamed } from '#releases';
 import { schemaNamed } from '../../../../src/kubernetes/api/schema/compile.ts';
@@ -28,7 +27,6 @@ type Loose = ReturnType<typeof JSON.parse>;
 const nowMs = Date.parse('2026-01-02T03:04:05Z');
 const context: StrategyContext = {
   release: releaseNamed(),
-  lazyValidation,
   nowMs,
   newUid: () => 'uid-1',
   randomSuffix: (length) => 'x'.repeat(length),

@@ -10,7 +10,6 @@ import {
   parseSchedule,
   tableOf,
   type StrategyContext,
-  lazyValidation,
 } from '#api';
 import { releaseNamed } from '#releases';
 
@@ -19,7 +18,6 @@ type Loose = ReturnType<typeof JSON.parse>;
 const nowMs = Date.parse('2026-01-02T03:04:05Z');
 const context: StrategyContext = {
   release: releaseNamed(),
-  lazyValidation,
   nowMs,
   newUid: () => 'uid-1',
   randomSuffix: (length) => 'x'.repeat(length),

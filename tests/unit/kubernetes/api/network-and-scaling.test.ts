@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { beforeCreate, beforeUpdate, kindOf, lazyValidation } from '#api';
+import { beforeCreate, beforeUpdate, kindOf } from '#api';
 import { isStrictSubnet } from '#stdlib';
 import { releaseNamed } from '#releases';
 import { defaulted, errorsOf } from './errors-of.ts';
@@ -117,7 +117,6 @@ test('a volume says when its phase changed', () => {
   const kind = kindOf('v1', 'PersistentVolume')!;
   const context = (seconds: number) => ({
     release: releaseNamed(),
-    lazyValidation,
     nowMs: seconds * 1000,
     newUid: () => 'u',
     randomSuffix: () => 'r',

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { applyDefaults, beforeCreate, beforeUpdate, decodeObject, kinds, type Kind, type StrategyContext, lazyValidation } from '#api';
+import { applyDefaults, beforeCreate, beforeUpdate, decodeObject, kinds, type Kind, type StrategyContext } from '#api';
 import { applyMergePatch, type KubeObject } from '#apimachinery';
 import { releaseNamed } from '#releases';
 
-const context = { release: releaseNamed(), lazyValidation, nowMs: 0, newUid: () => 'uid-1' } as StrategyContext;
+const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid-1' } as StrategyContext;
 const kindNamed = (name: string): Kind => kinds.find(({ kind }) => kind === name)!;
 const decoded = (kind: Kind, body: unknown): KubeObject => applyDefaults(kind, decodeObject(kind, body).object);
 
