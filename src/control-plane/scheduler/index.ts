@@ -3,7 +3,7 @@ import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, S
 import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
-import { loadYamlReader } from '#stdlib/yaml';
+import { readYamlStrict } from '#stdlib/yaml';
 import { readConfiguration, type Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
 import { startScheduler } from './scheduler.ts';
@@ -14,11 +14,10 @@ const flagsOf = (release: Release, argv: readonly string[]): Flags =>
   parseComponentFlags('kube-scheduler', release, argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
 
 /** What the file of `--config` says; undefined without that flag. */
-async function configurationOf(process: Process, path: string): Promise<Configuration | undefined> {
+function configurationOf(process: Process, path: string): Configuration | undefined {
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
   const text = process.files.readText(path);
-  const { readYamlStrict } = await loadYamlReader(process);
   const configuration = readConfiguration(readYamlStrict(text));
   for (const field of configuration.ignored) klogTelemetry(process).log('warning', `"${field}" in ${path} has no effect in this lab`);
   return configuration;
@@ -35,7 +34,7 @@ export const kubeScheduler: Program = async (process) => {
   let flags = flagsOf(release, argv);
   let configuration: Configuration | undefined;
   try {
-    configuration = await configurationOf(process, flags.text('config'));
+    configuration = configurationOf(process, flags.text('config'));
     // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
     if (configuration) flags = flagsOf(release, [...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);

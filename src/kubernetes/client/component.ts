@@ -9,7 +9,7 @@ import { servingIdentity, serveComponent, type ComponentServerOptions } from './
 import { eventRecorder } from './event-recorder.ts';
 import { frontProxyRules } from './front-proxy.ts';
 import { klogTelemetry } from './klog.ts';
-import { inClusterConfig, loadKubeconfig, type RestConfig } from './kubeconfig.ts';
+import { inClusterConfig, readKubeconfig, type RestConfig } from './kubeconfig.ts';
 import { leaderElect } from './leader-election.ts';
 import { releaseOf, type Release } from '#releases';
 import { restClient, type RestClient } from './rest-client.ts';
@@ -44,12 +44,12 @@ export function userAgentOf(component: string, { version }: Release, suffix = ''
 const durationFlag = (flags: Flags, name: string): number | undefined => (flags.given(name) ? flags.durationMs(name) : undefined);
 
 /** The configuration of a kubeconfig, read once for all who ask for the same file. */
-type ConfigAt = (path: string) => Promise<RestConfig>;
+type ConfigAt = (path: string) => RestConfig;
 
 function kubeconfigsOf(process: Process): ConfigAt {
   const read = new Map<string, RestConfig>();
-  return async (path) => {
-    const config = read.get(path) ?? (await loadKubeconfig(process, path));
+  return (path) => {
+    const config = read.get(path) ?? readKubeconfig(process, path);
     read.set(path, config);
     return config;
   };
@@ -79,7 +79,7 @@ async function serve(
   // Both files must load. One client then serves for token reviews and access reviews.
   const configs: RestConfig[] = [];
   for (const path of [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')])
-    if (path) configs.push(await configAt(path));
+    if (path) configs.push(configAt(path));
   const [config] = configs;
   const reviewer = config && restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release) });
   const clientCa = flags.get('client-ca-file');
@@ -174,7 +174,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
     if (!path && !process.env['KUBERNETES_SERVICE_HOST'])
       throw new Error('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
     const configAt = kubeconfigsOf(process);
-    const config = path ? await configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
+    const config = path ? configAt(path) : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
     const clientFor = (suffix: string): RestClient =>
       restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release, suffix) });

@@ -5,7 +5,7 @@
 import type { Certificate, Crypto, Files, Identity, Process } from '#host';
 import { FileError } from '#host';
 import { decodeBase64Text, errorMessage } from '#stdlib';
-import { withYamlReader, type ReadYaml } from '#stdlib/yaml';
+import { readYaml } from '#stdlib/yaml';
 
 /** A cluster entry of a kubeconfig, as it stands in the file. */
 export interface KubeconfigCluster {
@@ -105,7 +105,7 @@ function checkedEntries(list: unknown, section: string, type: string): object[] 
 }
 
 /** Reads a kubeconfig's text. Throws an Error with client-go's `error loading config file` text. */
-export function parseKubeconfig(text: string, path: string, readYaml: ReadYaml): Kubeconfig {
+export function parseKubeconfig(text: string, path: string): Kubeconfig {
   try {
     const config = readYaml(text);
     if (config === null || config === undefined) return {};
@@ -222,12 +222,7 @@ const optionalIdentity = (identity: Identity | undefined): { identity?: Identity
  * Reads the kubeconfig at `path` and answers the configuration of its current context (or what `overrides` choose).
  * Throws Errors with client-go's texts: `stat /x: no such file or directory`, `context "x" does not exist` …
  */
-export function readKubeconfig(
-  { files, crypto }: Process,
-  path: string,
-  readYaml: ReadYaml,
-  overrides: KubeconfigOverrides = {},
-): RestConfig {
+export function readKubeconfig({ files, crypto }: Process, path: string, overrides: KubeconfigOverrides = {}): RestConfig {
   let text: string;
   try {
     text = files.readText(path);
@@ -235,12 +230,8 @@ export function readKubeconfig(
     if (!(error instanceof FileError)) throw error;
     throw new Error(`stat ${path}: ${error.message}`, { cause: error });
   }
-  return restConfigOf(parseKubeconfig(text, path, readYaml), files, path.slice(0, Math.max(path.lastIndexOf('/'), 0)), crypto, overrides);
+  return restConfigOf(parseKubeconfig(text, path), files, path.slice(0, Math.max(path.lastIndexOf('/'), 0)), crypto, overrides);
 }
-
-/** Works like `readKubeconfig`, and loads the full YAML reader if the file needs it. */
-export const loadKubeconfig = (process: Process, path: string): Promise<RestConfig> =>
-  withYamlReader(process, (readYaml) => readKubeconfig(process, path, readYaml));
 
 /** Where a pod finds its own service account. */
 const serviceAccountDirectory = '/var/run/secrets/kubernetes.io/serviceaccount';

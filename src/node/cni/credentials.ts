@@ -3,14 +3,12 @@
  * knows about, so it follows the kubelet instead. It trusts the kubelet's CAs too. Once the kubelet's certificate is from a new CA, it
  * authenticates with that one and impersonates its own user.
  */
-import { loadKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
+import { readKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
 import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
-import { YamlLoadError } from '#stdlib/yaml';
 
 const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 const KUBELET_PKI = '/var/lib/kubelet/pki';
-const LOAD_RETRY_MS = 10_000;
 
 type Credentials = Pick<RestConfig, 'rootCas' | 'identity' | 'impersonate'>;
 
@@ -24,19 +22,18 @@ function rotatedCredentials({ crypto }: Process, kubelet: RestConfig, { rootCas 
 }
 
 /** Returns a client for the kubeconfig at `path` that keeps working through a CA rotation. */
-export async function nodeNetworkClient(process: Process, path: string, userAgent: string): Promise<RestClient> {
+export function nodeNetworkClient(process: Process, path: string, userAgent: string): RestClient {
   const { files, network, clock, telemetry } = process;
-  const own = await loadKubeconfig(process, path);
+  const own = readKubeconfig(process, path);
   const config = { ...own };
   const client = restClient({ network, clock, files, config, userAgent });
   let rotated: Credentials | undefined;
-  const follow = async (): Promise<void> => {
+  const follow = (): void => {
     if (!files.stat(KUBELET_CONF)?.sizeBytes || !files.stat(path)) return;
     let current: Credentials | undefined;
     try {
-      current = rotatedCredentials(process, await loadKubeconfig(process, KUBELET_CONF), own);
+      current = rotatedCredentials(process, readKubeconfig(process, KUBELET_CONF), own);
     } catch (error) {
-      if (error instanceof YamlLoadError) clock.after(LOAD_RETRY_MS, () => void follow());
       return telemetry.log('info', `Keeping the current credentials: ${errorMessage(error)}`);
     }
     if (current === rotated) return;
@@ -44,7 +41,7 @@ export async function nodeNetworkClient(process: Process, path: string, userAgen
     Object.assign(config, { impersonate: undefined }, own, rotated);
     client.close();
   };
-  for (const watched of [KUBELET_CONF, KUBELET_PKI]) files.watch(watched, () => void follow());
-  await follow();
+  for (const watched of [KUBELET_CONF, KUBELET_PKI]) files.watch(watched, follow);
+  follow();
   return client;
 }

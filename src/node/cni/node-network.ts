@@ -66,7 +66,7 @@ export const nodeNetwork: Program = async (process) => {
   const { kernel, files } = process;
   if (!kernel) throw new Error('the node network needs a privileged process');
   const flags = parseFlags(process.argv, declareFlags({ string: 'kubeconfig node-name' }), { keepsUnknown: true });
-  const client = await nodeNetworkClient(process, flags.text('kubeconfig'), `node-network/v${releaseOf(process).minor}.0`);
+  const client = nodeNetworkClient(process, flags.text('kubeconfig'), `node-network/v${releaseOf(process).minor}.0`);
   const givenName = (): string => flags.get('node-name') ?? kernel.facts.hostname;
   let nodeName = givenName();
   /** The range that is written down. Once it is, the file is the administrator's: whoever takes it away has a node without a network. */

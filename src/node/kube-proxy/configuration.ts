@@ -1,6 +1,6 @@
 /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1): the file kube-proxy reads its settings from; fields that the lab's proxy acts on. */
 import { parseDuration } from '#stdlib';
-import type { ReadYaml } from '#stdlib/yaml';
+import { readYaml } from '#stdlib/yaml';
 
 const MODES = ['iptables', 'ipvs', 'nftables'] as const;
 type ProxyMode = (typeof MODES)[number];
@@ -63,7 +63,7 @@ const setFields = (section: object, prefix = ''): string[] =>
   });
 
 /** Reads the configuration. Throws an Error for another kind of file or a mode that does not exist. */
-export function parseProxyConfiguration(text: string, readYaml: ReadYaml): ProxyConfiguration {
+export function parseProxyConfiguration(text: string): ProxyConfiguration {
   const file = (readYaml(text) ?? {}) as ConfigurationFile;
   if (file.kind !== 'KubeProxyConfiguration')
     throw new Error(`no kind "${file.kind ?? ''}" is registered for version "kubeproxy.config.k8s.io/v1alpha1"`);

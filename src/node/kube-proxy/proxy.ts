@@ -9,7 +9,7 @@ import {
   inClusterConfig,
   informerFactory,
   klogTelemetry,
-  loadKubeconfig,
+  readKubeconfig,
   parseComponentFlags,
   resources,
   restClient,
@@ -24,7 +24,6 @@ import {
 import { releaseOf, type Release } from '#releases';
 import type { HttpAnswer, Process, Program, ServiceRule, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
-import { withYamlReader } from '#stdlib/yaml';
 import { parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
 import { ENDPOINT_LOG_LEVEL, endpointLog } from './endpoint-log.ts';
 import { PROXY_FLAGS } from './flag-types.ts';
@@ -47,9 +46,9 @@ interface Health {
   nodeEligible: boolean;
 }
 
-async function restConfigOf(process: Process, configuration: ProxyConfiguration): Promise<RestConfig> {
+function restConfigOf(process: Process, configuration: ProxyConfiguration): RestConfig {
   return configuration.kubeconfig
-    ? await loadKubeconfig(process, configuration.kubeconfig)
+    ? readKubeconfig(process, configuration.kubeconfig)
     : inClusterConfig(process.files, process.env, process.crypto);
 }
 
@@ -196,7 +195,7 @@ export const kubeProxy: Program = async (process) => {
     if (!process.kernel) throw new Error('can only be run by root: operation not permitted');
     const file = flags.get('config');
     const text = file ? process.files.readText(file) : 'kind: KubeProxyConfiguration';
-    const configuration = await withYamlReader(process, (readYaml) => parseProxyConfiguration(text, readYaml));
+    const configuration = parseProxyConfiguration(text);
     const warn = (message: string): void => telemetry.log('warning', message);
     const release = configuredRelease('kube-proxy', releaseOf(process), flags, warn, configuration.featureGates);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
@@ -205,7 +204,7 @@ export const kubeProxy: Program = async (process) => {
       network,
       clock,
       files,
-      config: await restConfigOf(process, configuration),
+      config: restConfigOf(process, configuration),
       userAgent: userAgentOf('kube-proxy', release),
     });
     telemetry.log('info', `Server info version="${release.version}"`);

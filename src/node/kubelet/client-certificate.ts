@@ -3,10 +3,10 @@
  * the old certificate before that one expires. Requests wait for whoever approves them.
  */
 import type { CertificateSigningRequest } from '#api';
-import { createInformer, loadKubeconfig, parseKubeconfig, resources, restClient, type RestClient } from '#client';
+import { createInformer, readKubeconfig, parseKubeconfig, resources, restClient, type RestClient } from '#client';
 import type { Identity, PrivateKey, Process } from '#host';
 import { decodeBase64Text, encodeBase64 } from '#stdlib';
-import { withYamlReader, writeYaml, type ReadYaml } from '#stdlib/yaml';
+import { writeYaml } from '#stdlib/yaml';
 import type { KubeletSettings } from './configuration.ts';
 
 export const DIRECTORY = '/var/lib/kubelet/pki';
@@ -18,9 +18,9 @@ export const RETRY_MS = 10_000;
 /** Looks at the clock between two looks at a certificate that is still good. */
 const LONGEST_SLEEP_MS = 24 * 3_600_000;
 
-async function clientOf(process: Process, kubeconfigPath: string, userAgent: string): Promise<RestClient> {
+function clientOf(process: Process, kubeconfigPath: string, userAgent: string): RestClient {
   const { network, clock, files } = process;
-  return restClient({ network, clock, files, config: await loadKubeconfig(process, kubeconfigPath), userAgent });
+  return restClient({ network, clock, files, config: readKubeconfig(process, kubeconfigPath), userAgent });
 }
 
 /** Waits until a request is answered. Gives the certificate's PEM; rejects with an Error where it is denied, has failed, or nobody answers. */
@@ -93,8 +93,8 @@ export function keepCertificate({ files, crypto, clock }: Process, certificate: 
 }
 
 /** The kubeconfig of a node that has its certificate: the cluster it was bootstrapped with, and the files of the certificate. */
-function nodeKubeconfig({ files }: Process, bootstrapPath: string, readYaml: ReadYaml): string {
-  const { clusters, 'current-context': current, contexts } = parseKubeconfig(files.readText(bootstrapPath), bootstrapPath, readYaml);
+function nodeKubeconfig({ files }: Process, bootstrapPath: string): string {
+  const { clusters, 'current-context': current, contexts } = parseKubeconfig(files.readText(bootstrapPath), bootstrapPath);
   const wanted = contexts?.find(({ name }) => name === current)?.context.cluster;
   const cluster = clusters?.find(({ name }) => name === wanted)?.cluster;
   return writeYaml({
@@ -109,13 +109,10 @@ function nodeKubeconfig({ files }: Process, bootstrapPath: string, readYaml: Rea
 }
 
 /** When the kubeconfig's certificate expired, if it has. Only a kubelet with a bootstrap kubeconfig checks that, in order to start over. */
-export async function expiryOf(
-  process: Process,
-  { kubeconfigPath, bootstrapKubeconfigPath }: KubeletSettings,
-): Promise<string | undefined> {
+export function expiryOf(process: Process, { kubeconfigPath, bootstrapKubeconfigPath }: KubeletSettings): string | undefined {
   const { files, clock } = process;
   if (!kubeconfigPath || !bootstrapKubeconfigPath || !files.stat(kubeconfigPath)) return undefined;
-  const expired = (await loadKubeconfig(process, kubeconfigPath)).identity?.chain.find(({ notAfterMs }) => notAfterMs < clock.wallMs());
+  const expired = readKubeconfig(process, kubeconfigPath).identity?.chain.find(({ notAfterMs }) => notAfterMs < clock.wallMs());
   return expired && `${new Date(expired.notAfterMs).toISOString().slice(0, 19).replace('T', ' ')} +0000 UTC`;
 }
 
@@ -123,7 +120,7 @@ export async function expiryOf(
 export async function bootstrapCertificate(process: Process, settings: KubeletSettings, userAgent: string): Promise<void> {
   const { files, crypto, clock, telemetry } = process;
   telemetry.log('info', 'Kubeconfig does not exist, using bootstrap kubeconfig', { path: settings.bootstrapKubeconfigPath });
-  const client = await clientOf(process, settings.bootstrapKubeconfigPath, userAgent);
+  const client = clientOf(process, settings.bootstrapKubeconfigPath, userAgent);
   const key = crypto.generateKey();
   for (;;) {
     try {
@@ -134,7 +131,7 @@ export async function bootstrapCertificate(process: Process, settings: KubeletSe
       await clock.sleep(RETRY_MS);
     }
   }
-  const kubeconfig = await withYamlReader(process, (readYaml) => nodeKubeconfig(process, settings.bootstrapKubeconfigPath, readYaml));
+  const kubeconfig = nodeKubeconfig(process, settings.bootstrapKubeconfigPath);
   files.write(settings.kubeconfigPath, kubeconfig, { mode: 0o600 });
   client.close();
 }

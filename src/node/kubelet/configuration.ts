@@ -5,7 +5,7 @@ import { releaseNamed, type Release } from '#releases';
 import type { cri } from '#contracts';
 import type { Files, MachineFacts } from '#host';
 import { errorMessage, isIpv4, isIpv6, parseDuration, parseFlags, type Flags } from '#stdlib';
-import type { ReadYaml } from '#stdlib/yaml';
+import { readYaml } from '#stdlib/yaml';
 import { allocatableOf, thresholdsOf } from './allocatable.ts';
 import { ignoredFields, typeProblem, unknownFields } from './configuration-fields.ts';
 import type { Threshold } from './eviction/thresholds.ts';
@@ -93,7 +93,7 @@ const OWN_LABELS =
 export const DEFAULT_RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock';
 
 /** Reads the configuration file. Throws an Error with the kubelet's text; a field it does not know is only told to `warn`. */
-function readConfiguration(files: Files, path: string, readYaml: ReadYaml, warn: (message: string) => void): ConfigurationFile {
+function readConfiguration(files: Files, path: string, warn: (message: string) => void): ConfigurationFile {
   const failure = (reason: string): Error =>
     new Error(`failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error ${reason}`);
   if (!files.stat(path)) throw failure(`failed to read kubelet config file "${path}", error: open ${path}: no such file or directory`);
@@ -234,14 +234,13 @@ function nodeIpOf(flags: Flags, address: string, warn: (message: string) => void
 export function readSettings(
   argv: readonly string[],
   files: Files,
-  readYaml: ReadYaml,
   machine: Pick<MachineFacts, 'hostname' | 'address' | 'cpus' | 'memoryBytes' | 'storageBytes'> & { readonly release?: Release },
   warn: (message: string) => void = () => undefined,
 ): KubeletSettings {
   const { release: installed = releaseNamed() } = machine;
   const flags = readFlags(argv, installed, warn);
   const configPath = flags.get('config');
-  const written = configPath ? readConfiguration(files, configPath, readYaml, warn) : FLAG_DEFAULTS;
+  const written = configPath ? readConfiguration(files, configPath, warn) : FLAG_DEFAULTS;
   const release = gatedRelease(installed, flags, written, warn);
   for (const name of ignoredFields(written, release)) warn(`"${name}" in ${configPath} has no effect in this lab`);
   const file = withFlagValues(written, flags);

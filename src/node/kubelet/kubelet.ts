@@ -8,7 +8,7 @@ import {
   hasFlag,
   eventRecorder,
   klogLine,
-  loadKubeconfig,
+  readKubeconfig,
   observedGenerationOf,
   restClient,
   type EventRecorder,
@@ -17,7 +17,6 @@ import {
 import { releaseOf, type Release } from '#releases';
 import type { nodeInside } from '#contracts';
 import { NetworkError, RpcError, type Identity, type Process } from '#host';
-import { withYamlReader, YamlLoadError } from '#stdlib/yaml';
 import { createAdmission } from './admission.ts';
 import { apiReader } from './api-reader.ts';
 import { bootstrapCertificate, expiryOf, followCertificate, rotateCertificate } from './client-certificate.ts';
@@ -53,10 +52,10 @@ const userAgentOf = ({ version }: Release): string => `kubelet/${version} (linux
 
 const silentRecorder: EventRecorder = { event: () => undefined };
 
-async function createContext(process: Process, settings: KubeletSettings, imageHooks: ImageHooks): Promise<KubeletContext> {
+function createContext(process: Process, settings: KubeletSettings, imageHooks: ImageHooks): KubeletContext {
   let client: RestClient | undefined;
   if (settings.kubeconfigPath) {
-    let config = await loadKubeconfig(process, settings.kubeconfigPath);
+    let config = readKubeconfig(process, settings.kubeconfigPath);
     const made = restClient({
       network: process.network,
       clock: process.clock,
@@ -191,7 +190,7 @@ async function runtimeErrorOf({ clock }: Process, node: NodeReporter): Promise<R
 }
 
 async function run(process: Process, settings: KubeletSettings, imageHooks: ImageHooks): Promise<number> {
-  const context = await createContext(process, settings, imageHooks);
+  const context = createContext(process, settings, imageHooks);
   const terminated = new Promise<number>((resolve) => process.onSignal('TERM', () => resolve(0)));
   const volumes = createVolumes(context);
   const startedMs = process.clock.wallMs();
@@ -279,16 +278,12 @@ export const kubelet = async (process: Process, imageHooks: ImageHooks = {}): Pr
   let settings: KubeletSettings;
   try {
     const machine = { ...kernel.facts, hostname: process.hostname, release: releaseOf(process) };
-    let warnings: string[] = [];
-    settings = await withYamlReader(process, (readYaml) => {
-      warnings = [];
-      return readSettings(process.argv, files, readYaml, machine, (message) => warnings.push(message));
-    }).finally(() => warnings.forEach((message) => void say('warning', 'server.go:290', message)));
+    settings = readSettings(process.argv, files, machine, (message) => void say('warning', 'server.go:290', message));
   } catch (error) {
     return fail(process, (error as Error).message);
   }
   try {
-    const expiry = await expiryOf(process, settings);
+    const expiry = expiryOf(process, settings);
     if (expiry)
       await say(
         'error',
@@ -303,7 +298,6 @@ export const kubelet = async (process: Process, imageHooks: ImageHooks = {}): Pr
     return await run(process, settings, imageHooks);
   } catch (error) {
     if (error instanceof NetworkError && error.code === 'EADDRINUSE') return fail(process, `Failed to listen and serve: ${error.message}`);
-    if (error instanceof YamlLoadError) return fail(process, error.message);
     // A kubeconfig or a certificate that does not read is told as such; anything else is a fault of ours and ends the process as a panic.
     if (!(error instanceof Error) || !/^(stat |error loading|invalid configuration|tls:|context |cluster |auth info )/.test(error.message))
       throw error;

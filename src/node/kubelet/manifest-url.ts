@@ -2,7 +2,7 @@
 import type { Pod } from '#api';
 import { createHttpClient, lookUp } from '#host';
 import { errorMessage } from '#stdlib';
-import { loadYamlReader } from '#stdlib/yaml';
+import { readYaml } from '#stdlib/yaml';
 import type { KubeletContext } from './context.ts';
 import { acceptedPod, loadPodDefaults, podOfManifest } from './static-pods.ts';
 
@@ -32,7 +32,6 @@ async function podsIn(text: string, context: KubeletContext): Promise<Pod[]> {
   const { process, settings } = context;
   if (text === '') return [];
   const { applyPodDefaults } = await process.load(loadPodDefaults);
-  const { readYaml } = await loadYamlReader(process);
   const list = readYaml(text) as { kind?: string; items?: object[] } | null;
   const manifests =
     list?.kind === 'PodList' ? (list.items ?? []).map((item) => JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...item })) : [text];

@@ -7,7 +7,7 @@ import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from
 import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
 import { errorMessage } from '#stdlib';
-import { isSimpleYaml, loadYamlReader, requireSimpleYaml, type ReadYaml } from '#stdlib/yaml';
+import { readYaml } from '#stdlib/yaml';
 import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
 import { referencedResource } from './pod-references.ts';
@@ -107,7 +107,6 @@ export function watchManifests(
   if (!directory) return () => undefined;
   const seen = new Map<string, { text: string; pod: Pod | undefined }>();
   let applyDefaults: ((pod: Pod) => void) | undefined;
-  let readYaml: ReadYaml | undefined;
   // If code fails to load, all pods stay as they are until the next check.
   const readAfter = (loading: Promise<unknown>): void =>
     void loading.then(
@@ -128,10 +127,9 @@ export function watchManifests(
       // What does not read is told again with each look, as long as it stands there.
       const before = seen.get(path);
       if (before?.pod && before.text === text) continue;
-      if (!readYaml && !isSimpleYaml(text)) return readAfter(loadYamlReader(process).then((loaded) => (readYaml = loaded.readYaml)));
       let pod: Pod | undefined;
       try {
-        pod = podOfManifest((readYaml ?? requireSimpleYaml)(text), path, settings.nodeName, process.crypto, clock.wallMs(), applyDefaults);
+        pod = podOfManifest(readYaml(text), path, settings.nodeName, process.crypto, clock.wallMs(), applyDefaults);
       } catch (error) {
         const reason = errorMessage(error);
         onBroken(path, `${path}: couldn't parse as pod(${reason}), please check config file`);

@@ -2,7 +2,6 @@
 import type { Process } from '#host';
 import { isPrintableError, openSession, type Session } from '#kubectl';
 import type { Flags } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
 import type { Invocation } from './command.ts';
 import { connectionFlags, settingsOf } from './settings.ts';
 import { USER_AGENT } from './version.ts';
@@ -23,7 +22,7 @@ export async function withInvocation(
     path,
     settings,
     get session() {
-      return (session ??= openSession(process, connectionFlags(settings, flags), readYaml, undefined, USER_AGENT));
+      return (session ??= openSession(process, connectionFlags(settings, flags), undefined, USER_AGENT));
     },
     get namespace() {
       try {

@@ -5,7 +5,6 @@ import type { Process } from '#host';
 import { releaseOf } from '#releases';
 import { resolvePath } from '#shell';
 import type { Flags } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 
 export const ADMIN_CONF = '/etc/kubernetes/admin.conf';
@@ -33,7 +32,7 @@ export const readingText = (process: Process, prefix: string): string =>
 export function clientAt(process: Process, path: string): RestClient {
   const { network, clock, files } = process;
   if (!files.stat(path)) throw new CommandError(`failed to load admin kubeconfig: open ${path}: no such file or directory`);
-  return restClient({ network, clock, files, config: readKubeconfig(process, path, readYaml), userAgent: userAgentOf(process) });
+  return restClient({ network, clock, files, config: readKubeconfig(process, path), userAgent: userAgentOf(process) });
 }
 
 /** A client for the kubeconfig that the flags name. */

@@ -4,8 +4,6 @@ import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import { jsonComplaint } from './json-syntax.ts';
 
-export { readYaml } from '#stdlib/yaml';
-
 /** The text of a file: UTF-8, or UTF-16 where a byte-order mark says so, as PowerShell writes it. */
 export function manifestText(bytes: Uint8Array): string {
   const [first, second] = bytes;

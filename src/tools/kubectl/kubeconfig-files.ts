@@ -2,16 +2,10 @@
 import { parseKubeconfig, type Kubeconfig, type KubeconfigOverrides } from '#client';
 import type { Process } from '#host';
 import { directoryName, kubeconfigVariable, resolvePath } from '#shell';
-import { isSimpleYaml, writeYaml, type ReadYaml } from '#stdlib/yaml';
+import { writeYaml } from '#stdlib/yaml';
 import { releaseOf } from '#releases';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
-
-/** A session is one. */
-interface ConfigReader {
-  readonly process: Process;
-  readonly readYaml: ReadYaml;
-}
 
 /** The files in order of precedence. */
 function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
@@ -23,15 +17,9 @@ function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; exp
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
 }
 
-/** Returns true if no kubeconfig file needs the full YAML reader. */
-export const hasSimpleConfig = (process: Process, flags: Flags): boolean =>
-  kubeconfigPaths(process, flags).paths.every(
-    (path) => process.files.stat(path)?.kind !== 'file' || isSimpleYaml(process.files.readText(path)),
-  );
-
 /** Reads one file. An entry can consist of only a name, so this adds the fields that kubectl always has. */
-function readConfig({ process, readYaml }: ConfigReader, path: string): Kubeconfig {
-  const config = parseKubeconfig(process.files.readText(path), path, readYaml);
+function readConfig(process: Process, path: string): Kubeconfig {
+  const config = parseKubeconfig(process.files.readText(path), path);
   return {
     ...config,
     clusters: (config.clusters ?? []).map(({ name, cluster }) => ({ name, cluster: { server: '', ...cluster } })),
@@ -83,11 +71,10 @@ export function inClusterConfig({ env, files }: Process): Kubeconfig | undefined
 
 /** The merged configuration of all files; the first that names something wins. Missing files are passed over unless asked for by flag. */
 export function loadConfig(
-  reader: ConfigReader,
+  process: Process,
   flags: Flags,
   { keepsPaths = false } = {},
 ): { kubeconfig: Kubeconfig; directory: string; path: string } {
-  const { process } = reader;
   const { paths, explicit } = kubeconfigPaths(process, flags);
   let merged: Kubeconfig = {};
   for (const path of paths) {
@@ -97,7 +84,7 @@ export function loadConfig(
       if (explicit) throw new CommandError(`stat ${flags.text('kubeconfig')}: no such file or directory`);
       continue;
     }
-    const stored = readConfig(reader, path);
+    const stored = readConfig(process, path);
     const config = keepsPaths ? stored : withAbsolutePaths(stored, directoryName(path));
     merged = {
       ...config,
@@ -171,20 +158,18 @@ export interface EntryName {
 }
 
 /** The file that a change goes to: the first one that has the entry, else the first one that exists. */
-export function fileToChange(reader: ConfigReader, flags: Flags, entry?: EntryName): string {
-  const { process } = reader;
+export function fileToChange(process: Process, flags: Flags, entry?: EntryName): string {
   const { paths } = kubeconfigPaths(process, flags);
   const present = paths.filter((path) => process.files.stat(path));
   const hasEntry = (path: string): boolean =>
-    entry !== undefined && (readConfig(reader, path)[entry.section]?.some(({ name }) => name === entry.name) ?? false);
+    entry !== undefined && (readConfig(process, path)[entry.section]?.some(({ name }) => name === entry.name) ?? false);
   return present.find(hasEntry) ?? present[0] ?? paths[0]!;
 }
 
 /** Reads, changes and writes one kubeconfig file; see `fileToChange`. */
-export function changeConfig(reader: ConfigReader, flags: Flags, change: (config: Kubeconfig) => void, entry?: EntryName): void {
-  const { process } = reader;
-  const path = fileToChange(reader, flags, entry);
-  const config: Kubeconfig = process.files.stat(path) ? readConfig(reader, path) : {};
+export function changeConfig(process: Process, flags: Flags, change: (config: Kubeconfig) => void, entry?: EntryName): void {
+  const path = fileToChange(process, flags, entry);
+  const config: Kubeconfig = process.files.stat(path) ? readConfig(process, path) : {};
   change(config);
   process.files.makeDirectory(directoryName(path), { recursive: true });
   process.files.write(path, writeYaml(asWritten(process, config)), { mode: 0o600 });

@@ -3,7 +3,6 @@ import { BrokenPipeError, lazyProgram, type Process, type Program } from '#host'
 import { isRemovedIn, releaseOf, removalWarning } from '#releases';
 import { missingCopyNote, withStdinFile, type Programs } from '#shell';
 import { FlagError } from '#stdlib';
-import { requireSimpleYaml } from '#stdlib/yaml';
 import type { Command } from './command.ts';
 import { get } from './commands/get.ts';
 import { checkWriteFlags } from './dry-run.ts';
@@ -12,10 +11,8 @@ import { commandsIn, flagsOf, globalFlagsOf, hasKuberc, hasKyaml, withKyamlListe
 import { findCommand, takesValue, type Found } from './find-command.ts';
 import { checkSupport, deprecationNotices, parseCommandFlags, type Flags } from './flags.ts';
 import { helpText, rootHelp, suggestions } from './help.ts';
-import { hasSimpleConfig } from './kubeconfig-files.ts';
 import { mayHavePreferences } from './kuberc/location.ts';
-import { loadDocuments, loadGoTemplate, loadKyaml } from './lazy-parts.ts';
-import { hasFiles } from './manifests.ts';
+import { loadGoTemplate, loadKyaml } from './lazy-parts.ts';
 import { runPlugin } from './plugins.ts';
 import { requireSameVersion } from './same-version.ts';
 import { openSession } from './session.ts';
@@ -80,10 +77,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   if (warnings) await process.stderr.write(warnings);
   const note = process.stderr.terminal && process.stdout.terminal && !flags.given('kubeconfig') && missingCopyNote(process);
   if (note) await process.stderr.write(note);
-  // The other commands come with the full YAML reader anyway.
-  const isSimple = path === 'kubectl get' && !hasFiles(flags) && hasSimpleConfig(process, flags);
-  const readYaml = isSimple ? requireSimpleYaml : (await loadDocuments(process)).readYaml;
-  const session = openSession(process, withoutOwn(flags, command), readYaml, kubectl);
+  const session = openSession(process, withoutOwn(flags, command), kubectl);
   let exitCode = 1;
   try {
     if (flags.text('output') === 'kyaml' && hasKyaml(process)) session.writeKyaml = (await loadKyaml(process)).kyamlWriter(path);

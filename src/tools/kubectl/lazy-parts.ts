@@ -12,7 +12,6 @@ const lazyPart =
     });
 
 export const loadDescriptions = lazyPart(() => import('./describe/index.ts'));
-export const loadDocuments = lazyPart(() => import('./documents.ts'));
 export const loadKustomize = lazyPart(() => import('./kustomize/index.ts'));
 export const loadKyaml = lazyPart(() => import('./printers/kyaml.ts'));
 export const loadGoTemplate = lazyPart(() => import('./printers/go-template.ts'));

@@ -5,9 +5,10 @@ import { joinPath, readBytes, resolvePath } from '#shell';
 import { errorMessage } from '#stdlib';
 import { CommandError } from './errors.ts';
 import { readUrl } from './documentation/read-url.ts';
-import { loadDocuments, loadKustomize } from './lazy-parts.ts';
+import { loadKustomize } from './lazy-parts.ts';
 import type { Flags } from './flags.ts';
 import type { Session } from './session.ts';
+import { manifestText, parseManifest } from './documents.ts';
 
 /** One object of a manifest. */
 export interface Manifest {
@@ -65,8 +66,8 @@ export function hasFiles(flags: Flags): boolean {
 }
 
 /** The objects of a text. Throws CommandError. */
-export const manifestsOf = async ({ process, release }: Session, text: string, source: string): Promise<Manifest[]> =>
-  (await loadDocuments(process)).parseManifest(text, source, release.has('flowYamlManifests')).flatMap((value) => flatten(value, source));
+export const manifestsOf = ({ release }: Session, text: string, source: string): Manifest[] =>
+  parseManifest(text, source, release.has('flowYamlManifests')).flatMap((value) => flatten(value, source));
 
 async function readAllManifests(session: Session, flags: Flags): Promise<Manifest[]> {
   if (flags.text('kustomize') !== '') {
@@ -75,23 +76,20 @@ async function readAllManifests(session: Session, flags: Flags): Promise<Manifes
     const built = await buildKustomization(session.process, flags.text('kustomize'));
     return built.flatMap((object) => flatten(object, flags.text('kustomize')));
   }
-  const { manifestText } = await loadDocuments(session.process);
   const manifests: Manifest[] = [];
   for (const given of flags.list('filename')) {
     if (/^https?:\/\//.test(given)) {
-      manifests.push(...(await manifestsOf(session, await readUrl(session.process, given), given)));
+      manifests.push(...manifestsOf(session, await readUrl(session.process, given), given));
       continue;
     }
     if (given === '-') {
-      manifests.push(...(await manifestsOf(session, manifestText(await readBytes(session.process.stdin, INPUT_LENGTH_MAX)), 'STDIN')));
+      manifests.push(...manifestsOf(session, manifestText(await readBytes(session.process.stdin, INPUT_LENGTH_MAX)), 'STDIN'));
       continue;
     }
     const found = filesOf(session, given, flags.on('recursive'));
     if (found.length === 0) throw new CommandError(`error reading [${given}]: recognized file extensions are [.json .yaml .yml]`);
     for (const path of found)
-      manifests.push(
-        ...(await manifestsOf(session, manifestText(session.process.files.readBytes(resolvePath(session.process.cwd, path))), path)),
-      );
+      manifests.push(...manifestsOf(session, manifestText(session.process.files.readBytes(resolvePath(session.process.cwd, path))), path));
   }
   return manifests;
 }

@@ -4,7 +4,6 @@ import { header, type HttpResponse, type Process, type Program } from '#host';
 import { failure, isStatus, parseJson, StatusError, type KubeObject } from '#apimachinery';
 import { errorMessage } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
-import type { ReadYaml } from '#stdlib/yaml';
 import { createDiscovery, type Discovery } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
@@ -28,8 +27,6 @@ export interface ApiRequest {
 /** One run of kubectl. */
 export interface Session {
   readonly process: Process;
-  /** This reads the kubeconfig files. */
-  readonly readYaml: ReadYaml;
   /** This is kubectl's own release, which can differ from the server's. */
   readonly release: Release;
   /** kubectl loads this before it runs a command with `-o kyaml`, if it has that format. */
@@ -116,17 +113,11 @@ export async function refusalOf(response: HttpResponse, request?: Pick<RawReques
 }
 
 /** Opens a session, which is a span of its own: what it sends can be followed through the cluster. Throws an Error with client-go's text where the configuration cannot be used. */
-export function openSession(
-  process: Process,
-  flags: Flags,
-  readYaml: ReadYaml,
-  program?: Program,
-  userAgent: string = userAgentOf(process),
-): Session {
+export function openSession(process: Process, flags: Flags, program?: Program, userAgent: string = userAgentOf(process)): Session {
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;
-    const { kubeconfig: ofFiles, directory, path } = loadConfig(session, flags);
+    const { kubeconfig: ofFiles, directory, path } = loadConfig(session.process, flags);
     const overrides = overridesOf(flags, process.cwd);
     const isNamed = Boolean(overrides.server) || (ofFiles.clusters?.length ?? 0) > 0;
     const kubeconfig = isNamed ? ofFiles : (inClusterConfig(process) ?? ofFiles);
@@ -150,7 +141,6 @@ export function openSession(
   const told = new Set<string>();
   const session: Session = {
     process,
-    readYaml,
     release: releaseOf(process),
     program,
     get config() {

@@ -2,7 +2,7 @@
  * The second half of `kubeadm init` on the first control plane: waits for the API server, then creates what kubeadm creates through it and marks
  * the control-plane nodes. Level, not edge: what is there is left alone, and a marker says when all is done.
  */
-import { loadKubeconfig, resources, restClient } from '#client';
+import { readKubeconfig, resources, restClient } from '#client';
 import { applyInitObjects, createOrUpdate, markControlPlane } from '#kubeadm';
 import type { Process } from '#host';
 import { releaseOf } from '#releases';
@@ -42,7 +42,7 @@ export const kubeadmInit = (cluster: PlannedCluster, cloudAddress?: string): Uni
     const isInitialized = files.stat(MARKER) !== undefined;
     if (isInitialized && (files.readText(MARKER) === FINISHED || !files.stat(CREDENTIALS))) return 0;
     const own = {
-      ...(await loadKubeconfig(process, CREDENTIALS)),
+      ...readKubeconfig(process, CREDENTIALS),
       server: `https://${process.kernel!.facts.address}:6443`,
     };
     const client = restClient({ network, clock, files, config: own, userAgent: `kubeadm/${cluster.configuration.kubernetesVersion}` });

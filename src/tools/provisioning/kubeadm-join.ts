@@ -3,7 +3,7 @@
  * once anybody can read kube-public/cluster-info, signed. A kubelet that has joined before starts at power-on.
  */
 import { markWorker } from '#kubeadm';
-import { loadKubeconfig, resources, restClient } from '#client';
+import { readKubeconfig, resources, restClient } from '#client';
 import type { Process, Program } from '#host';
 import { releaseOf } from '#releases';
 
@@ -18,7 +18,7 @@ const SIGNATURE = 'jws-kubeconfig-';
 async function discover(process: Process): Promise<void> {
   const { files, network, clock } = process;
   // Anybody may look: without the certificate that joining would bring.
-  const config = { ...(await loadKubeconfig(process, KUBELET_CONF)), identity: undefined };
+  const config = { ...readKubeconfig(process, KUBELET_CONF), identity: undefined };
   const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   try {
     const { data = {} } = await client.get(resources.configmaps, 'cluster-info', 'kube-public');
@@ -32,7 +32,7 @@ async function discover(process: Process): Promise<void> {
 /** Notes on the Node what kubeadm notes, once the kubelet has registered it. */
 async function markNode(process: Process): Promise<void> {
   const { files, network, clock, hostname, telemetry } = process;
-  const config = await loadKubeconfig(process, KUBELET_CONF);
+  const config = readKubeconfig(process, KUBELET_CONF);
   const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   for (;;) {
     try {

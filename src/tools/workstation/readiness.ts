@@ -194,13 +194,13 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
 const ANSWER_RETRY_MS = 100;
 
 /** Resolves to whether an API server has completed a read from etcd within the time. A user may have broken the kubeconfig too. */
-export async function awaitAnswer({ clock }: Process, client: () => Promise<RestClient>, withinMs: number): Promise<boolean> {
+export async function awaitAnswer({ clock }: Process, client: () => RestClient, withinMs: number): Promise<boolean> {
   const endMs = clock.monotonicMs() + withinMs;
   const ask = async (): Promise<number> => {
     // With the page's user agent, no lesson takes this request for the learner's.
     const headers = [['user-agent', 'tabernetes-page']] as const;
     const timeoutMs = endMs - clock.monotonicMs();
-    const response = await (await client()).request({ method: 'GET', path: '/api/v1/namespaces/default', headers, timeoutMs });
+    const response = await client().request({ method: 'GET', path: '/api/v1/namespaces/default', headers, timeoutMs });
     await response.text();
     return response.status;
   };

@@ -3,7 +3,6 @@ import { readKubeconfig, parseKubeconfig, restClient, type RestClient, type Rest
 import type { workstation } from '#contracts';
 import { header, type Duplex, type HeaderPairs, type Process } from '#host';
 import { isValidAt } from '#provisioning';
-import { withYamlReader, type ReadYaml } from '#stdlib/yaml';
 
 /** Names the connection that a client outside has made, so that it gets one of its own here and shares the fate of nobody else's. */
 const CONNECTION_HEADER = 'x-connection';
@@ -27,12 +26,12 @@ const isPassedOn = (name: string): boolean => PASSED_HEADERS.includes(name) || n
 
 /** The clients that requests go through. */
 export interface RequestClients {
-  /** The page's own. Rejects where there is no kubeconfig. */
-  readonly kept: () => Promise<RestClient>;
+  /** The page's own. Throws where there is no kubeconfig. */
+  readonly kept: () => RestClient;
   /** The client for a request with these headers (names in lower case); `release` when it is over. */
-  take(headers: HeaderPairs): Promise<{ readonly client: RestClient; release(): void }>;
+  take(headers: HeaderPairs): { readonly client: RestClient; release(): void };
   /** The server was not believed: where the kubeconfig names other authorities by now (after `kubeadm init`), later requests go by it. */
-  followNewCluster(): Promise<void>;
+  followNewCluster(): void;
 }
 
 interface OwnClient {
@@ -42,18 +41,18 @@ interface OwnClient {
 }
 
 /** The admin's context in a kubeconfig, or else the current one. A cluster must open even if it was left in a restricted user's context. */
-export function adminConfig(process: Process, path: string, readYaml: ReadYaml): RestConfig {
+export function adminConfig(process: Process, path: string): RestConfig {
   const { files } = process;
-  const { contexts, 'current-context': current } = files.stat(path) ? parseKubeconfig(files.readText(path), path, readYaml) : {};
+  const { contexts, 'current-context': current } = files.stat(path) ? parseKubeconfig(files.readText(path), path) : {};
   const names = (contexts ?? []).filter(({ context }) => context?.user === 'kubernetes-admin').map(({ name }) => name);
   const context = names.find((name) => name === current) ?? names[0];
-  return readKubeconfig(process, path, readYaml, context === undefined ? {} : { context });
+  return readKubeconfig(process, path, context === undefined ? {} : { context });
 }
 
 const authoritiesOf = ({ rootCas = [] }: RestConfig): string => rootCas.map(({ der }) => der.join()).join(' ');
 
 /** No client yet. What `config` says for the first is kept until its certificate expires, so that the page still sees when the student changes context. */
-export function createRequestClients(process: Process, config: (readYaml: ReadYaml) => RestConfig): RequestClients {
+export function createRequestClients(process: Process, config: () => RestConfig): RequestClients {
   const { files, network, clock } = process;
   const clients = new Map<string, OwnClient>();
   let loaded: RestConfig | undefined;
@@ -66,16 +65,16 @@ export function createRequestClients(process: Process, config: (readYaml: ReadYa
     clients.clear();
   };
   const hasExpired = ({ identity }: RestConfig): boolean => identity?.chain.some((each) => !isValidAt(each, clock.wallMs())) ?? false;
-  const followRenewal = (readYaml: ReadYaml): void => {
+  const followRenewal = (): void => {
     if (!loaded || !hasExpired(loaded)) return;
-    const current = config(readYaml);
+    const current = config();
     if (!hasExpired(current)) switchTo(current);
   };
-  const clientFor = (key: string, isBare: boolean, readYaml: ReadYaml): OwnClient => {
-    followRenewal(readYaml);
+  const clientFor = (key: string, isBare: boolean): OwnClient => {
+    followRenewal();
     const known = clients.get(key);
     if (known) return known;
-    const whole = (loaded ??= config(readYaml));
+    const whole = (loaded ??= config());
     // With credentials of its own a request goes without certificate, which would be believed before its token.
     const { identity: _, ...bare } = whole;
     const made: OwnClient = {
@@ -92,16 +91,16 @@ export function createRequestClients(process: Process, config: (readYaml: ReadYa
     });
   };
   return {
-    kept: () => withYamlReader(process, (readYaml) => clientFor('admin', false, readYaml).client),
-    async followNewCluster() {
-      const current = await withYamlReader(process, config);
+    kept: () => clientFor('admin', false).client,
+    followNewCluster() {
+      const current = config();
       if (loaded && authoritiesOf(current) !== authoritiesOf(loaded)) switchTo(current);
     },
-    async take(headers) {
+    take(headers) {
       const isBare = header(headers, 'authorization') !== undefined;
       const connection = header(headers, CONNECTION_HEADER);
       const key = [isBare ? 'bare' : 'admin', ...(connection === undefined ? [] : [connection])].join(' ');
-      const own = await withYamlReader(process, (readYaml) => clientFor(key, isBare, readYaml));
+      const own = clientFor(key, isBare);
       own.requests++;
       own.stopIdle?.();
       return {
@@ -125,7 +124,7 @@ export function createFetches(
       const aborter = new AbortController();
       fetches.set(id, aborter);
       const lowered = headers.map(([name, value]): [string, string] => [name.toLowerCase(), value]);
-      const { client, release } = await clients.take(lowered);
+      const { client, release } = clients.take(lowered);
       try {
         const response = await client.request({
           method,
@@ -140,7 +139,7 @@ export function createFetches(
         onHead({ status: response.status, headers: response.headers });
         for await (const chunk of response.chunks()) await onChunk(chunk);
       } catch (error) {
-        if (error instanceof Error && error.message.includes('x509:')) await clients.followNewCluster();
+        if (error instanceof Error && error.message.includes('x509:')) clients.followNewCluster();
         throw error;
       } finally {
         fetches.delete(id);

@@ -240,8 +240,8 @@ export async function createWorkstation(
     loaded.provideAddonFiles(files, HOME, loaded.addonManifests);
   }
   // The page and outside clients make their requests on a user's behalf.
-  const clients = createRequestClients({ ...init, network: { ...network, noteChange: init.kernel!.noteChange } }, (readYaml) =>
-    adminConfig(init, `${HOME}/.kube/config`, readYaml),
+  const clients = createRequestClients({ ...init, network: { ...network, noteChange: init.kernel!.noteChange } }, () =>
+    adminConfig(init, `${HOME}/.kube/config`),
   );
   let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
   const programs = (): Programs => programsWith((request) => askLab(request));
@@ -258,11 +258,11 @@ export async function createWorkstation(
     ...createTerminals(startHolder, programs, completer),
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
-    awaitReady: async (expected) => awaitClusterReady(init, await clients.kept(), expected),
+    awaitReady: async (expected) => awaitClusterReady(init, clients.kept(), expected),
     awaitAnswer: (withinMs) => awaitAnswer(init, clients.kept, withinMs),
     async startAddons(names, expected) {
       const { addonManifests } = await init.load(homeFiles);
-      return startAddons({ init, client: await clients.kept(), run: runs.run, addonManifests }, names, expected);
+      return startAddons({ init, client: clients.kept(), run: runs.run, addonManifests }, names, expected);
     },
     renewObjectCertificates: (authorities) => renewObjectCertificates(init, clients.kept, signersWith(authorities)),
     async dialCall(address, port, method, request) {

@@ -1,4 +1,4 @@
-/** A boot has only the simple YAML reader, so hand-edited files make machines load the full one. */
+/** Edited files leave the plain style that the YAML reader's fast path handles. */
 import { expect, onTestFinished, test } from 'vitest';
 import { preparedCluster } from './resumed.ts';
 

@@ -81,14 +81,12 @@ describe('the reader', () => {
   });
 });
 
-test('kubectl, the API server and kubeconfig files share the limits', async () => {
+test('kubectl, the API server and kubeconfig files share the limits', () => {
   expect(() => parseManifest(ALIAS_BOMB, 'bomb.yaml')).toThrow(
     'error parsing bomb.yaml: error converting YAML to JSON: yaml: document contains excessive aliasing',
   );
-  await expect(parseYamlBody({ load: (importer) => importer() }, ALIAS_BOMB)).rejects.toThrow(
-    'error converting YAML to JSON: yaml: document contains excessive aliasing',
-  );
-  expect(() => parseKubeconfig(ALIAS_BOMB, 'config', readYaml)).toThrow(
+  expect(() => parseYamlBody(ALIAS_BOMB)).toThrow('error converting YAML to JSON: yaml: document contains excessive aliasing');
+  expect(() => parseKubeconfig(ALIAS_BOMB, 'config')).toThrow(
     'error loading config file "config": yaml: document contains excessive aliasing',
   );
   expect(() => parseManifest(`{"a": ${'['.repeat(20_000)}`, 'deep.json')).toThrow(

@@ -32,8 +32,8 @@ export function parseJsonBody(text: string): ParsedBody {
 }
 
 /** Parses a body of any accepted format. `wanted` names the kind in messages. Throws 400 and 415. */
-export async function parseBody(exchange: Exchange, text: string, wanted: string): Promise<ParsedBody> {
-  if (bodyFormat(header(exchange.headers, 'content-type')) === 'yaml') return parseYamlBody(exchange, text);
+export function parseBody(exchange: Exchange, text: string, wanted: string): ParsedBody {
+  if (bodyFormat(header(exchange.headers, 'content-type')) === 'yaml') return parseYamlBody(text);
   try {
     return parseJsonBody(text);
   } catch (error) {
@@ -105,6 +105,6 @@ function decodeValue(
 export async function decodeBody(exchange: Exchange, kind: Kind, validation: WriteOptions['fieldValidation']): Promise<KubeObject> {
   bodyFormat(header(exchange.headers, 'content-type'));
   return staged(exchange.trace, 'decode and default', async () => {
-    return decodeValue(exchange, kind, await parseBody(exchange, await exchange.readBody(), kind.kind), validation);
+    return decodeValue(exchange, kind, parseBody(exchange, await exchange.readBody(), kind.kind), validation);
   });
 }

@@ -57,7 +57,7 @@ const answersObject: ReadonlySet<string> = new Set([
 export async function readDeleteOptions(exchange: Exchange): Promise<DeleteOptions> {
   const { query } = exchange.info;
   const text = await exchange.readBody();
-  const body = (text === '' ? {} : (await parseBody(exchange, text, 'DeleteOptions')).value) as Record<string, unknown>;
+  const body = (text === '' ? {} : parseBody(exchange, text, 'DeleteOptions').value) as Record<string, unknown>;
   if (typeof body !== 'object' || body === null) throw badRequest('the body of a delete must be DeleteOptions');
   const grace = query.get('gracePeriodSeconds');
   if (grace !== null && !/^-?\d+$/.test(grace)) throw badRequest(`strconv.ParseInt: parsing "${grace}": invalid syntax`);

@@ -90,14 +90,9 @@ function unknownInOperations(operations: readonly object[]): string[] {
 }
 
 /** Reads a patch body of a kind. Throws 400. */
-export async function parsePatch(
-  exchange: Exchange,
-  kind: Pick<Kind, 'schema'> & Kind,
-  type: PatchType,
-  text: string,
-): Promise<ParsedPatch> {
+export function parsePatch(kind: Pick<Kind, 'schema'> & Kind, type: PatchType, text: string): ParsedPatch {
   if (type === 'apply') {
-    const { value, duplicates } = await parseYamlBody(exchange, text);
+    const { value, duplicates } = parseYamlBody(text);
     return { type, value, faults: duplicates, apply: (document) => document };
   }
   const body = decodePatchText(text, type);
@@ -274,7 +269,7 @@ export async function patchObject(core: Core, exchange: Exchange, kind: Kind, su
   const type = patchTypeOf(exchange, kind);
   const options = readWriteOptions(exchange, 'PatchOptions');
   const text = await exchange.readBody();
-  const patch = await parsePatch(exchange, kind, type, text);
+  const patch = parsePatch(kind, type, text);
   const context: WriteContext = {
     user: exchange.user,
     manager: options.manager,

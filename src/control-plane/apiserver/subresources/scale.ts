@@ -54,7 +54,7 @@ async function readChange(
     return { change: () => body };
   }
   const type = patchTypeOf(exchange, kind);
-  const patch = await parsePatch(exchange, scaleKind, type, await exchange.readBody());
+  const patch = parsePatch(scaleKind, type, await exchange.readBody());
   if (type !== 'apply')
     return {
       change: (current) => decodePatched(exchange, scaleKind, patch, patch.apply(deepCopy(fieldsOf(current))), validation) as Scale,

@@ -3,7 +3,6 @@ import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { readKubeconfig, resources } from '#client';
 import { decodeBase64Text, humanDuration } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
 import { clientOf, kubeconfigPath, persist } from '../api-access.ts';
 import { bootstrapTokenSecret } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
@@ -32,7 +31,7 @@ async function create({ process, flags, args, isDryRun, timeouts }: Invocation):
     await persist(process, () => client.create(resources.secrets, secret as unknown as Secret), timeouts.kubernetesAPICall);
   }
   if (!flags.on('print-join-command')) return `${value}\n`;
-  const config = readKubeconfig(process, kubeconfigPath(process, flags), readYaml);
+  const config = readKubeconfig(process, kubeconfigPath(process, flags));
   const hash = caCertHash(process.crypto, config.rootCas![0]!.publicKey);
   const certificateKey = flags.get('certificate-key');
   const more = certificateKey === undefined ? '' : `--control-plane --certificate-key ${certificateKey}`;

@@ -1,7 +1,6 @@
 /** `kubectl __complete WORDS`: what may stand in place of the last word, one per line, then what a shell should do with it (cobra's protocol). */
 import type { Process } from '#host';
 import { FlagError } from '#stdlib';
-import { readYaml } from '#stdlib/yaml';
 import type { Command } from '../command.ts';
 import { isPrintableError } from '../errors.ts';
 import { flagsOf, hasKuberc, withKyamlListed } from '../features.ts';
@@ -69,7 +68,7 @@ async function offer(process: Process, commands: readonly Command[], line: reado
     return { choices: choices.sort((a, b) => (a.text < b.text ? -1 : 1)), directive: 4 };
   }
   if ((!command && !open) || dashAt >= 0) return files();
-  const session = openSession(process, flags, readYaml);
+  const session = openSession(process, flags);
   try {
     return open
       ? await completeFlagValue(session, open.spec, open.typed, args)

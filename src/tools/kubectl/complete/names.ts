@@ -24,7 +24,7 @@ export function configNames(session: Session, what: string): string[] {
     given: () => false,
     entries: [],
   };
-  return (ENTRIES[what]?.(loadConfig(session, noFlags).kubeconfig) ?? []).map(({ name }) => name).sort();
+  return (ENTRIES[what]?.(loadConfig(session.process, noFlags).kubeconfig) ?? []).map(({ name }) => name).sort();
 }
 
 /** Names of the containers of the pod a word means. */

@@ -4,7 +4,6 @@ import { isNotFound, reasonOf, StatusError, type KubeObject } from '#apimachiner
 import { RequestError, resources, type Resource, type RestClient } from '#client';
 import type { Process } from '#host';
 import { decodeBase64Text, encodeBase64 } from '#stdlib';
-import { YamlLoadError } from '#stdlib/yaml';
 import { certificatesIn, reissue, renewal, type Policy, type Signers } from './reissue.ts';
 
 interface Trust {
@@ -122,19 +121,17 @@ async function renewObjects(work: Renewal): Promise<void> {
 }
 
 /** Waits for the API server and renews what is due. Resolves to whether an object changed. Rejects if the API server keeps refusing. */
-export async function renewObjectCertificates(process: Process, clientOf: () => Promise<RestClient>, signers: Signers): Promise<boolean> {
+export async function renewObjectCertificates(process: Process, clientOf: () => RestClient, signers: Signers): Promise<boolean> {
   const policy = renewal(process.kernel!.facts.bootedWallMs);
   let hasChanged = false;
   for (let refusals = 0; ; await process.clock.sleep(RETRY_MS)) {
     try {
-      await renewObjects({ process, client: await clientOf(), signers, policy, onChanged: () => void (hasChanged = true) });
+      await renewObjects({ process, client: clientOf(), signers, policy, onChanged: () => void (hasChanged = true) });
       return hasChanged;
     } catch (error) {
       // While the workstation's own certificate is expired, this waits for the learner to renew it.
       const canRetry =
-        error instanceof StatusError
-          ? reasonOf(error) === 'Unauthorized' || ++refusals < REFUSALS_MAX
-          : error instanceof RequestError || error instanceof YamlLoadError;
+        error instanceof StatusError ? reasonOf(error) === 'Unauthorized' || ++refusals < REFUSALS_MAX : error instanceof RequestError;
       if (!canRetry) throw error;
     }
   }

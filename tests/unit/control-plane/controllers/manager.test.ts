@@ -4,7 +4,6 @@ import type { ConfigMap, Endpoints, EndpointSlice, Event, Namespace, Node, Pod }
 import type { Program } from '#host';
 import { kubeControllerManager } from '#controllers';
 import { readKubeconfig, resources, restClient } from '#client';
-import { readYaml } from '#stdlib/yaml';
 import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
 
 const FLAGS = [
@@ -70,7 +69,7 @@ describe('kube-controller-manager', () => {
       const client = restClient({
         network: process.network,
         clock: process.clock,
-        config: readKubeconfig(process, '/kubeconfig', readYaml),
+        config: readKubeconfig(process, '/kubeconfig'),
         userAgent: 'test',
       });
       await client.delete(resources.namespaces, 'team');

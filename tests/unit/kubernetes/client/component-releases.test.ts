@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Service } from '#api';
 import { configuredRelease, featureMetric, parseComponentFlags, podKnownTo } from '#client';
 import { gatesOf, MINORS, releaseNamed, type Change } from '#releases';
-import { readYaml } from '#stdlib/yaml';
 import { planHints } from '../../../../src/control-plane/controllers/services/topology-hints.ts';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { FEATURE_GATES } from '../../../../src/kubernetes/releases/changes/feature-gates.ts';
@@ -86,7 +85,7 @@ describe('flags and feature gates', () => {
     const files = createFileTree({ nowMs: () => 0 });
     files.write('/config', `apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n${line}`);
     const machine = { hostname: 'node', address: '10.0.0.2', cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 36 };
-    const read = (minor: string) => readSettings(['--config=/config'], files, readYaml, { ...machine, release: releaseNamed(minor) });
+    const read = (minor: string) => readSettings(['--config=/config'], files, { ...machine, release: releaseNamed(minor) });
     expect(read('1.34').maxRestartDelayMs).toBe(300_000);
     expect(() => read('1.35')).toThrow(message);
   });

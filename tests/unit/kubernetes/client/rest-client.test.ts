@@ -17,7 +17,6 @@ import {
 } from '#client';
 import { leaderElect } from '../../../../src/kubernetes/client/leader-election.ts';
 import { FileError, type Process } from '#host';
-import { readYaml } from '#stdlib/yaml';
 import { fakeCluster, podOf } from './fake-api.ts';
 
 /** A process on the second machine and a client in it. */
@@ -34,7 +33,7 @@ async function clientCluster(seed: string) {
     network: given.network,
     clock: given.clock,
     files: given.files,
-    config: readKubeconfig(given, '/kubeconfig', readYaml),
+    config: readKubeconfig(given, '/kubeconfig'),
     userAgent: 'test/1',
   });
   const settled = <T>(promise: Promise<T>, limitMs = 120_000): Promise<T> => fake.simulation.settle(promise, limitMs, 'the answer');
@@ -49,24 +48,24 @@ const failure = (promise: Promise<unknown>): Promise<unknown> =>
 describe('a kubeconfig', () => {
   it('that is missing, or whose context is, is refused in the words of client-go', async () => {
     const { process } = await clientCluster('kubeconfig');
-    expect(() => readKubeconfig(process, '/nowhere', readYaml)).toThrow('stat /nowhere: no such file or directory');
-    expect(() => readKubeconfig(process, '/kubeconfig', readYaml, { context: 'other' })).toThrow('context "other" does not exist');
+    expect(() => readKubeconfig(process, '/nowhere')).toThrow('stat /nowhere: no such file or directory');
+    expect(() => readKubeconfig(process, '/kubeconfig', { context: 'other' })).toThrow('context "other" does not exist');
     process.files.write('/bad', 'clusters: a\nb: c: d\n');
-    expect(() => readKubeconfig(process, '/bad', readYaml)).toThrow(
+    expect(() => readKubeconfig(process, '/bad')).toThrow(
       /^error loading config file "\/bad": yaml: line 2: mapping values are not allowed in this context$/,
     );
     process.files.write('/no-server', 'kind: Config');
-    expect(() => readKubeconfig(process, '/no-server', readYaml)).toThrow(
+    expect(() => readKubeconfig(process, '/no-server')).toThrow(
       'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
     );
     process.files.write(
       '/no-cert',
       'current-context: c\ncontexts: [{name: c, context: {cluster: k, user: u}}]\nclusters: [{name: k, cluster: {server: "https://x:1"}}]\nusers: [{name: u, user: {client-certificate: pki/a.crt, client-key: pki/a.key}}]',
     );
-    expect(() => readKubeconfig(process, '/no-cert', readYaml)).toThrow(
+    expect(() => readKubeconfig(process, '/no-cert')).toThrow(
       'invalid configuration: unable to read client-cert /pki/a.crt for u due to open /pki/a.crt: no such file or directory',
     );
-    expect(() => parseKubeconfig('- 1', '/list', readYaml)).toThrow('error loading config file "/list"');
+    expect(() => parseKubeconfig('- 1', '/list')).toThrow('error loading config file "/list"');
   });
 
   it('gives namespace, token, inline certificates and overrides', async () => {
@@ -79,7 +78,7 @@ describe('a kubeconfig', () => {
       '/full',
       `current-context: c\ncontexts: [{name: c, context: {cluster: k, user: u, namespace: team}}]\nclusters: [{name: k, cluster: {server: "https://x:1", certificate-authority-data: ${btoa(pem)}}}]\nusers: [{name: u, user: ${user}}]`,
     );
-    const config = readKubeconfig(process, '/full', readYaml, { server: 'https://y:2' });
+    const config = readKubeconfig(process, '/full', { server: 'https://y:2' });
     expect(config).toMatchObject({ server: 'https://y:2', namespace: 'team' });
     expect(config.token?.()).toBe('abc');
     expect(config.identity?.chain[0]?.subject.commonName).toBe('admin');

@@ -1,7 +1,6 @@
 /** What keeps a kubelet from starting, in its own words, and what it only warns of. */
 import { describe, expect, it } from 'vitest';
 import { createCrypto, seededRandom, type Files } from '#host';
-import { readYaml } from '#stdlib/yaml';
 import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
 import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
 import { startProblem } from '../../../../src/node/kubelet/start-problems.ts';
@@ -23,7 +22,7 @@ function filesWith(text: string): Files {
 function start(text: string, ...flags: readonly string[]): string | undefined {
   const files = filesWith(text);
   try {
-    return startProblem(readSettings([`--config=${PATH}`, ...flags], files, readYaml, machine), files, crypto);
+    return startProblem(readSettings([`--config=${PATH}`, ...flags], files, machine), files, crypto);
   } catch (error) {
     return (error as Error).message;
   }
@@ -98,13 +97,13 @@ describe('a kubelet', () => {
 
   it('prefers a flag to the field of its file', () => {
     const files = filesWith('clusterDomain: file.local\nauthentication: {anonymous: {enabled: false}, x509: {clientCAFile: /ca}}');
-    const settings = readSettings([`--config=${PATH}`, '--cluster-domain=flag.local', '--anonymous-auth'], files, readYaml, machine);
+    const settings = readSettings([`--config=${PATH}`, '--cluster-domain=flag.local', '--anonymous-auth'], files, machine);
     expect(settings).toMatchObject({ clusterDomain: 'flag.local', allowsAnonymous: true, clientCaPath: '/ca' });
   });
 
   it('offers pods what the reservations and the hard thresholds leave', () => {
     const files = filesWith('kubeReserved: {cpu: 500m}\nsystemReserved: {memory: 1Gi}\nevictionHard: {memory.available: 25%}');
-    expect(readSettings([`--config=${PATH}`], files, readYaml, machine).allocatable).toEqual({
+    expect(readSettings([`--config=${PATH}`], files, machine).allocatable).toEqual({
       cpuMillis: 1500,
       memoryBytes: 2 * 1024 ** 3,
       storageBytes: machine.storageBytes,
@@ -115,7 +114,7 @@ describe('a kubelet', () => {
     const files = filesWith('');
     files.makeDirectory('/proc');
     files.write('/proc/swaps', 'Filename Type Size Used Priority\n/swapfile file 1020 0 -2\n');
-    const problem = (...flags: string[]) => startProblem(readSettings(flags, files, readYaml, machine), files, crypto);
+    const problem = (...flags: string[]) => startProblem(readSettings(flags, files, machine), files, crypto);
     expect(problem()).toContain('running with swap on is not supported');
     expect(problem('--fail-swap-on=false')).toBeUndefined();
   });
@@ -123,13 +122,13 @@ describe('a kubelet', () => {
   it('warns of a field that has no effect, unless it only asks for the default', () => {
     const warnings: string[] = [];
     const files = filesWith('cpuManagerPolicy: static\nshutdownGracePeriod: 0s\nmemorySwap: {}\nmaxPods: 5');
-    readSettings([`--config=${PATH}`], files, readYaml, machine, (message) => void warnings.push(message));
+    readSettings([`--config=${PATH}`], files, machine, (message) => void warnings.push(message));
     expect(warnings).toEqual([`"cpuManagerPolicy" in ${PATH} has no effect in this lab`]);
   });
 
   it('starts with a field it does not know, and warns of it', () => {
     const warnings: string[] = [];
-    readSettings([`--config=${PATH}`], filesWith('maxPodz: 3'), readYaml, machine, (message) => void warnings.push(message));
+    readSettings([`--config=${PATH}`], filesWith('maxPodz: 3'), machine, (message) => void warnings.push(message));
     expect(warnings).toEqual([
       '"Using lenient decoding as strict decoding failed" err="strict decoding error: unknown field \\"maxPodz\\""',
     ]);
@@ -155,7 +154,7 @@ describe('a mistake in the settings', () => {
   ])('%j is no configuration', (text, message) => {
     const files = filesWith('');
     files.write(PATH, text);
-    expect(() => readSettings([`--config=${PATH}`], files, readYaml, machine)).toThrow(message);
+    expect(() => readSettings([`--config=${PATH}`], files, machine)).toThrow(message);
   });
 
   it.each([
@@ -165,7 +164,7 @@ describe('a mistake in the settings', () => {
     ['', ['--node-ip=10.9.9.9'], "not found in the host's network interfaces"],
   ])('%s%s is logged and left out', (text, flags, message) => {
     const warnings: string[] = [];
-    const settings = readSettings([`--config=${PATH}`, ...flags], filesWith(text), readYaml, machine, (warning) => warnings.push(warning));
+    const settings = readSettings([`--config=${PATH}`, ...flags], filesWith(text), machine, (warning) => warnings.push(warning));
     expect(warnings).toEqual([expect.stringContaining(message)]);
     expect(settings).toMatchObject({ nodeIp: machine.address, clusterDns: [], clientCaPath: '' });
   });

@@ -15,7 +15,6 @@ import { apiServerPod, etcdPod } from '../../../../src/tools/kubeadm/static-pods
 import { kubeProxyConfiguration } from '../../../../src/tools/kubeadm/addons/kube-proxy.ts';
 import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
 import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
-import { readYaml } from '#stdlib/yaml';
 
 const nowMs = Date.UTC(2026, 0, 5, 9);
 const cluster: ClusterConfiguration = { ...defaultClusterConfiguration, controlPlaneEndpoint: '10.0.0.10:6443' };
@@ -188,7 +187,7 @@ describe('the other machines', () => {
       '--hostname-override=control-plane-1',
     ];
     expect(
-      readSettings(flags, files, readYaml, { hostname: 'x', address: '10.0.0.11', cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 36 }),
+      readSettings(flags, files, { hostname: 'x', address: '10.0.0.11', cpus: 2, memoryBytes: 2 ** 32, storageBytes: 2 ** 36 }),
     ).toMatchObject({
       nodeName: 'control-plane-1',
       nodeIp: '10.0.0.11',

@@ -48,7 +48,7 @@ function fileFields(invocation: Invocation, flag: string, entry: EntryName): Ent
   if (path === '' && !flags.on('embed-certs')) return { [flag]: undefined };
   const absolute = resolvePath(cwd, path);
   if (!flags.on('embed-certs'))
-    return { [flag]: relativePath(directoryName(fileToChange(session, flags, entry)), absolute), [`${flag}-data`]: undefined };
+    return { [flag]: relativePath(directoryName(fileToChange(session.process, flags, entry)), absolute), [`${flag}-data`]: undefined };
   if (files.stat(absolute)?.kind !== 'file')
     throw new CommandError(`could not stat ${flag} file ${path}: stat ${path}: no such file or directory`);
   const bytes = files.readBytes(absolute);
@@ -74,7 +74,7 @@ async function setCluster(invocation: Invocation): Promise<void> {
     ...(flags.given('insecure-skip-tls-verify') ? { 'insecure-skip-tls-verify': insecure || undefined } : {}),
     ...(insecure ? { 'certificate-authority': undefined, 'certificate-authority-data': undefined } : {}),
   };
-  changeConfig(session, flags, (config) => setFields(config, 'clusters', entry.name, fields), entry);
+  changeConfig(session.process, flags, (config) => setFields(config, 'clusters', entry.name, fields), entry);
   await session.out(`Cluster "${args[0]!}" set.\n`);
 }
 
@@ -97,13 +97,12 @@ async function setCredentials(invocation: Invocation): Promise<void> {
   };
   if (credentialPluginFlags.some(({ name }) => flags.given(name))) {
     const { files } = session.process;
-    const path = fileToChange(session, flags, entry);
-    const known =
-      files.stat(path) && parseKubeconfig(files.readText(path), path, session.readYaml).users?.find(({ name }) => name === entry.name);
+    const path = fileToChange(session.process, flags, entry);
+    const known = files.stat(path) && parseKubeconfig(files.readText(path), path).users?.find(({ name }) => name === entry.name);
     Object.assign(fields, changedCredentialPlugins(flags, (known?.user ?? {}) as CredentialPlugins));
     await session.err("Warning: the lab doesn't support credential plugins: kubectl stores these settings, but never runs the plugin\n");
   }
-  changeConfig(session, flags, (config) => setFields(config, 'users', entry.name, fields), entry);
+  changeConfig(session.process, flags, (config) => setFields(config, 'users', entry.name, fields), entry);
   await session.out(`User "${args[0]!}" set.\n`);
 }
 
@@ -112,17 +111,17 @@ async function renameContext(invocation: Invocation): Promise<void> {
   const [from, to] = args;
   if (from === undefined || to === undefined || args.length > 2) return rejectArgs(invocation);
   if (to === '') throw new CommandError('You must specify a new non-empty context name');
-  const { kubeconfig } = loadConfig(session, flags);
+  const { kubeconfig } = loadConfig(session.process, flags);
   const entry: EntryName = { section: 'contexts', name: from };
-  const file = fileToChange(session, flags, entry);
+  const file = fileToChange(session.process, flags, entry);
   const has = (name: string): boolean => kubeconfig.contexts?.some((context) => context.name === name) ?? false;
   if (!has(from)) throw new CommandError(`cannot rename the context "${from}", it's not in ${file}`);
   if (has(to)) throw new CommandError(`cannot rename the context "${from}", the context "${to}" already exists in ${file}`);
   const rename = (config: Kubeconfig): void => {
     for (const context of config.contexts ?? []) if (context.name === from) context.name = to;
   };
-  changeConfig(session, flags, rename, entry);
-  if (kubeconfig['current-context'] === from) changeConfig(session, flags, (config) => void (config['current-context'] = to));
+  changeConfig(session.process, flags, rename, entry);
+  if (kubeconfig['current-context'] === from) changeConfig(session.process, flags, (config) => void (config['current-context'] = to));
   await session.out(`Context "${from}" renamed to "${to}".\n`);
 }
 
@@ -186,15 +185,15 @@ async function setProperty(invocation: Invocation): Promise<void> {
   const [property, value] = args;
   if (property === undefined || value === undefined || args.length > 2) return rejectArgs(invocation);
   if (value === '') throw new CommandError('you cannot use set to unset a property');
-  if (property === 'current-context') changeConfig(session, flags, (config) => void (config['current-context'] = value));
+  if (property === 'current-context') changeConfig(session.process, flags, (config) => void (config['current-context'] = value));
   else if (property === 'preferences.colors') {
     const preferences = fieldValue(invocation, 'colors', value) ? { colors: true } : {};
-    changeConfig(session, flags, (config) => void (config.preferences = preferences));
+    changeConfig(session.process, flags, (config) => void (config.preferences = preferences));
   } else {
     const { section, name, field } = propertyOf(property);
     if (field === undefined || !name) throw new CommandError(`can't set a map to a value: ${property}`);
     const fields = { [field]: fieldValue(invocation, field, value) };
-    changeConfig(session, flags, (config) => setFields(config, section, name, fields), { section, name });
+    changeConfig(session.process, flags, (config) => setFields(config, section, name, fields), { section, name });
   }
   await session.out(`Property "${property}" set.\n`);
 }
@@ -203,21 +202,21 @@ function removeEntry({ session, flags }: Invocation, entry: EntryName): void {
   const remove = (config: Kubeconfig): void => {
     (config as Entry)[entry.section] = entriesOf(config, entry.section).filter((one) => one['name'] !== entry.name);
   };
-  changeConfig(session, flags, remove, entry);
+  changeConfig(session.process, flags, remove, entry);
 }
 
 async function unsetProperty(invocation: Invocation): Promise<void> {
   const { session, flags, args } = invocation;
   const [property] = args;
   if (property === undefined || args.length > 1) return rejectArgs(invocation);
-  if (property === 'current-context') changeConfig(session, flags, (config) => void (config['current-context'] = ''));
-  else if (property === 'preferences.colors') changeConfig(session, flags, (config) => void (config.preferences = {}));
+  if (property === 'current-context') changeConfig(session.process, flags, (config) => void (config['current-context'] = ''));
+  else if (property === 'preferences.colors') changeConfig(session.process, flags, (config) => void (config.preferences = {}));
   else {
     const { section, name, field } = propertyOf(property);
-    if (name === undefined) changeConfig(session, flags, (config) => void (config[section] = []));
+    if (name === undefined) changeConfig(session.process, flags, (config) => void (config[section] = []));
     else if (field === undefined) removeEntry(invocation, { section, name });
-    else if (entriesOf(loadConfig(session, flags).kubeconfig, section).some((entry) => entry['name'] === name))
-      changeConfig(session, flags, (config) => setFields(config, section, name, { [field]: undefined }), { section, name });
+    else if (entriesOf(loadConfig(session.process, flags).kubeconfig, section).some((entry) => entry['name'] === name))
+      changeConfig(session.process, flags, (config) => setFields(config, section, name, { [field]: undefined }), { section, name });
     else throw new CommandError(`current map key \`${name}\` is invalid`);
   }
   await session.out(`Property "${property}" unset.\n`);
@@ -233,8 +232,8 @@ const remover = (what: 'context' | 'cluster' | 'user'): Command => ({
     const [name] = args;
     if (name === undefined || args.length > 1) return session.out(helpText(invocation.command, invocation.path));
     const section: Section = `${what}s`;
-    const file = fileToChange(session, flags, { section, name });
-    const { kubeconfig } = loadConfig(session, flags);
+    const file = fileToChange(session.process, flags, { section, name });
+    const { kubeconfig } = loadConfig(session.process, flags);
     if (!entriesOf(kubeconfig, section).some((entry) => entry['name'] === name))
       throw new CommandError(`cannot delete ${what} ${name}, not in ${file}`);
     if (what === 'context' && kubeconfig['current-context'] === name)

@@ -67,7 +67,7 @@ function flattened({ files }: Process, kubeconfig: Kubeconfig): Kubeconfig {
 async function view(invocation: Invocation): Promise<void> {
   const { session, flags } = invocation;
   if (!flags.on('merge') && flags.text('kubeconfig') === '') throw new CommandError('if merge==false a precise file must be specified');
-  const { kubeconfig } = loadConfig(session, flags, { keepsPaths: !flags.on('flatten') });
+  const { kubeconfig } = loadConfig(session.process, flags, { keepsPaths: !flags.on('flatten') });
   const wanted = flags.on('minify') ? minified(kubeconfig, flags.text('context') || (kubeconfig['current-context'] ?? '')) : kubeconfig;
   const chosen = flags.on('flatten') ? flattened(session.process, wanted) : wanted;
   const shown = flags.on('raw') || flags.on('flatten') ? chosen : redacted(chosen);
@@ -77,7 +77,7 @@ async function view(invocation: Invocation): Promise<void> {
 }
 
 async function getContexts({ session, flags, args }: Invocation): Promise<void> {
-  const { kubeconfig } = loadConfig(session, flags);
+  const { kubeconfig } = loadConfig(session.process, flags);
   const contexts = [...(kubeconfig.contexts ?? [])]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .filter(({ name }) => args.length === 0 || args.includes(name));
@@ -93,7 +93,7 @@ async function getContexts({ session, flags, args }: Invocation): Promise<void> 
 }
 
 async function currentContext({ session, flags }: Invocation): Promise<void> {
-  const name = loadConfig(session, flags).kubeconfig['current-context'];
+  const name = loadConfig(session.process, flags).kubeconfig['current-context'];
   if (!name) throw new CommandError('current-context is not set');
   await session.out(`${name}\n`);
 }
@@ -103,9 +103,9 @@ async function useContext(invocation: Invocation): Promise<void> {
   const [name] = args;
   if (name === undefined || args.length > 1) return rejectArgs(invocation);
   if (name === '') throw new CommandError('empty context names are not allowed');
-  if (!loadConfig(session, flags).kubeconfig.contexts?.some((context) => context.name === name))
+  if (!loadConfig(session.process, flags).kubeconfig.contexts?.some((context) => context.name === name))
     throw new CommandError(`no context exists with the name: "${name}"`);
-  changeConfig(session, flags, (changed) => void (changed['current-context'] = name));
+  changeConfig(session.process, flags, (changed) => void (changed['current-context'] = name));
   await session.out(`Switched to context "${name}".\n`);
 }
 
@@ -113,7 +113,7 @@ async function setContext(invocation: Invocation): Promise<void> {
   const { session, flags, args, path } = invocation;
   if (args.length > 1) return rejectArgs(invocation);
   const current = flags.on('current');
-  const name = current ? (loadConfig(session, flags).kubeconfig['current-context'] ?? '') : args[0];
+  const name = current ? (loadConfig(session.process, flags).kubeconfig['current-context'] ?? '') : args[0];
   if (current && args.length > 0) throw new UsageError('cannot use both --current and a context name', path);
   if (!name) throw new CommandError(current ? 'no current context is set' : 'you must specify a non-empty context name or --current');
   let existed = false;
@@ -126,7 +126,7 @@ async function setContext(invocation: Invocation): Promise<void> {
     if (known) known.context = context;
     else changed.contexts = [...(changed.contexts ?? []), { name, context }];
   };
-  changeConfig(session, flags, change, { section: 'contexts', name });
+  changeConfig(session.process, flags, change, { section: 'contexts', name });
   await session.out(`Context "${name}" ${existed ? 'modified' : 'created'}.\n`);
 }
 
@@ -138,7 +138,7 @@ const lister = (name: string, header: string, of: (config: Kubeconfig) => readon
     session.out(
       [
         header,
-        ...of(loadConfig(session, flags).kubeconfig)
+        ...of(loadConfig(session.process, flags).kubeconfig)
           .map((entry) => entry.name)
           .sort(),
       ]

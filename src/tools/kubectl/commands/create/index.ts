@@ -78,7 +78,7 @@ async function editAndCreate(invocation: Invocation, manifests: readonly Manifes
   const editable = { header: EDIT_HEADER, body, extension: `.${format}`, isWindows: flags.on('windows-line-endings') };
   await editUntilSaved(session, editable, async (content, path) => {
     try {
-      await createAll(invocation, await manifestsOf(invocation.session, content, path), dryRun);
+      await createAll(invocation, manifestsOf(invocation.session, content, path), dryRun);
     } catch (error) {
       await session.err(`A copy of your changes has been stored to "${path}"\n`);
       throw error;
