@@ -38,7 +38,7 @@ describe('the architecture', () => {
     expect(product.flatMap(contractProblems)).toEqual([]);
   });
 
-  test('no module holds state, and importing one does nothing', () => {
+  test('no module outside the page holds state, and importing a module does nothing', () => {
     expect(product.flatMap(stateProblems)).toEqual([]);
   });
 

@@ -149,8 +149,13 @@ describe('state at module level', () => {
 
   test('what starts things may do so, and of a component only the module script is module level', () => {
     expect(stateProblems(parse('workers/control-plane-host.ts', `expose(machine);`))).toEqual([]);
-    expect(stateProblems(parse('src/ui/Map.svelte', `<script lang="ts">\n  let open = $state(false);\n</script>`))).toEqual([]);
-    expect(stateProblems(parse('src/ui/Map.svelte', `<script module lang="ts">\n  let open = 0;\n</script>`))).toHaveLength(1);
+    expect(stateProblems(parse('src/ui/Map.svelte', `<script lang="ts">\n  start();\n</script>`))).toEqual([]);
+    expect(stateProblems(parse('src/ui/Map.svelte', `<script module lang="ts">\n  start();\n</script>`))).toHaveLength(1);
+  });
+
+  test('only the page may hold state', () => {
+    expect(stateProblems(parse('src/ui/a.ts', `let open = 0;`))).toEqual([]);
+    expect(stateProblems(parse('src/lab/a.ts', `let open = 0;`))).toHaveLength(1);
   });
 });
 

@@ -23,8 +23,8 @@ const changing = new Set([
   'delete',
   'clear',
 ]);
-/** A document speaks one language, whatever labs it holds. */
-const ofTheDocument = ['src/ui/i18n/active-language.svelte.ts'];
+/** A document has one page, so the page's modules may hold state. */
+const PAGE = 'src/ui/';
 const startsThings = ['src/main.ts', 'src/start/', 'workers/'];
 
 function typeText(declaration: ts.VariableDeclaration, file: SourceFile): string {
@@ -116,6 +116,7 @@ function regexpProblem(name: string, literal: string, file: SourceFile): string 
 }
 
 function statementProblems(statement: ts.Statement, file: SourceFile, changed: ReadonlySet<string>): string[] {
+  if (file.path.startsWith(PAGE) && !runs(statement)) return [];
   if (ts.isVariableStatement(statement)) {
     if ((ts.getModifiers(statement) ?? []).some(({ kind }) => kind === ts.SyntaxKind.DeclareKeyword)) return [];
     const isConst = (statement.declarationList.flags & ts.NodeFlags.BlockScoped) === ts.NodeFlags.Const;
@@ -147,7 +148,6 @@ function staticProblems(declaration: ts.ClassDeclaration, file: SourceFile): str
 
 /** State and work at module level, as `path:line: what`. Of a component only `<script module>` is module level. */
 export function stateProblems(file: SourceFile): string[] {
-  if (ofTheDocument.includes(file.path)) return [];
   const module = file.path.endsWith('.svelte') ? parse(`${file.path}.ts`, scriptsOf(file.text, true)) : file;
   const changed = changedNames(module);
   return module.tree.statements.flatMap((statement) => statementProblems(statement, module, changed));
