@@ -117,7 +117,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
   let made: { config: RestConfig; client: RestClient } | undefined;
   const connect = (): { config: RestConfig; client: RestClient } => {
     if (made) return made;
-    const { kubeconfig: ofFiles, directory, path } = loadConfig(session.process, flags);
+    const { kubeconfig: ofFiles, directory, path } = loadConfig(process, flags);
     const overrides = overridesOf(flags, process.cwd);
     const isNamed = Boolean(overrides.server) || (ofFiles.clusters?.length ?? 0) > 0;
     const kubeconfig = isNamed ? ofFiles : (inClusterConfig(process) ?? ofFiles);

@@ -1,4 +1,4 @@
-// This file validates both kinds of webhook configuration. The API server loads it on first use.
+// Validates both kinds of webhook configuration.
 import { duplicate, invalid, isDns1123Subdomain, path, required, type FieldError, type FieldPath } from '#apimachinery';
 import type { ValidationContext, Validation } from '../kind.ts';
 import type { MutatingWebhook } from '../types.ts';

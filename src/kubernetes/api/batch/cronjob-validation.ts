@@ -1,4 +1,4 @@
-// This file validates CronJobs. The API server loads it on first use.
+// Validates CronJobs.
 import { invalid, notSupported, path, required, type FieldError } from '#apimachinery';
 import { timeZoneNamed } from '#stdlib';
 import type { Release } from '#releases';

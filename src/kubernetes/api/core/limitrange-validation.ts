@@ -1,4 +1,4 @@
-// This file validates LimitRanges. The API server loads it on first use.
+// Validates LimitRanges.
 import {
   compareQuantity,
   duplicate,

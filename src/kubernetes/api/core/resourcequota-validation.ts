@@ -1,4 +1,4 @@
-// This file validates ResourceQuotas. The API server loads it on first use.
+// Validates ResourceQuotas.
 import { immutableFieldMessage, invalid, path, required, semanticEqual, type FieldError, type FieldPath } from '#apimachinery';
 import { goSyntax } from '../go/syntax.ts';
 import type { ResourceQuota } from '../types.ts';

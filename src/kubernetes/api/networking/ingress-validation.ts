@@ -1,4 +1,4 @@
-// This file validates Ingresses. The API server loads it on first use.
+// Validates Ingresses.
 import {
   goValue,
   invalid,

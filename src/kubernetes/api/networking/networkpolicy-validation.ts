@@ -1,4 +1,4 @@
-// This file validates NetworkPolicies. The API server loads it on first use.
+// Validates NetworkPolicies.
 import {
   forbiddenField,
   invalid,

@@ -1,4 +1,4 @@
-// This file validates DeviceClasses. The API server loads it on first use.
+// Validates DeviceClasses.
 import { path, type FieldError } from '#apimachinery';
 import type { ValidationContext, Validation } from '../kind.ts';
 import type { DeviceClass } from '../types.ts';

@@ -1,4 +1,4 @@
-// This file validates ResourceClaims and their templates. The API server loads it on first use.
+// Validates ResourceClaims and their templates.
 import { immutableFieldMessage, invalid, path, type FieldError } from '#apimachinery';
 import { validateTemplateMetadata } from '../core/volume-validation.ts';
 import { goSyntax } from '../go/syntax.ts';

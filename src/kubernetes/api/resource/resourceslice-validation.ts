@@ -1,4 +1,4 @@
-// This file validates ResourceSlices. The API server loads it on first use.
+// Validates ResourceSlices.
 import { invalid, isDns1123Label, isDns1123Subdomain, path, required, type FieldError, type FieldPath } from '#apimachinery';
 import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { validateNodeSelector } from '../core/scheduling-validation.ts';

@@ -1,4 +1,4 @@
-// This file validates VolumeAttachments. The API server loads it on first use.
+// Validates VolumeAttachments.
 import { forbiddenField, immutableFieldMessage, invalid, isDns1123Subdomain, path, required, type FieldError } from '#apimachinery';
 import { validateDriverName } from '../core/shared-volume-sources.ts';
 import { validateInlineVolume } from '../core/persistentvolume-validation.ts';
