@@ -16,6 +16,7 @@ export async function visit(
     keepsAttempts?: boolean;
     link?: string;
     after?: Device['after'];
+    picture?: Device['picture'];
     kubernetesVersion?: string;
     nowMs?: number;
     files?: Record<string, string>;
@@ -44,6 +45,7 @@ export async function visit(
         keepsAttempts: device.keepsAttempts ?? false,
         link: device.link,
         ...(device.after && { after: device.after }),
+        ...(device.picture && { picture: device.picture }),
       }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,

@@ -115,6 +115,9 @@ test('a command is saved without counting as work, and only an attempt without n
   const timers = new Set<{ ms: number; callback: () => void }>();
   const { openTab, storage } = createDevice({
     files: { 'a.md': OWN, 'b.md': OWN },
+    picture() {
+      throw new Error('no save may depend on the picture');
+    },
     after(ms, callback) {
       const timer = { ms, callback };
       timers.add(timer);

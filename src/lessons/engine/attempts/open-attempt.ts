@@ -1,7 +1,7 @@
 /** Saves the attempt that is on screen right after each change, for as long as this tab has its lock. */
 import { internalsOf, type HomeFile, type Lab } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { timeAfter } from '../progress/records.ts';
+import { problemOf, timeAfter } from '../progress/records.ts';
 import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView, type StoredAttempt } from './attempt-store.ts';
 import type { Claim, Device } from './device.ts';
 
@@ -40,6 +40,13 @@ export interface AttemptHost {
   readonly store: AttemptStore;
   realWallMs(): number;
   onChange(): void;
+}
+
+/** A malformed object that was written straight to etcd can break the picture. The attempt is then saved without one. */
+function pictureFrom(device: Device): string | undefined {
+  let picture: string | undefined;
+  problemOf(() => (picture = device.picture?.()));
+  return picture;
 }
 
 export class OpenAttempt {
@@ -204,7 +211,7 @@ export class OpenAttempt {
       if (this.#phase === 'ended') return;
       this.isBusy = isBusy;
       this.head = { ...this.head, atMs: timeAfter(this.head, this.host.realWallMs()) };
-      const attempt = { head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs), picture: device.picture?.() };
+      const attempt = { head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs), picture: pictureFrom(device) };
       const view = JSON.stringify(this.head.view);
       const hasNews = this.isUnsaved || hadNewCommand || view !== this.#savedView;
       this.writePostponed();
