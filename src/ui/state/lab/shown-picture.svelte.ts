@@ -10,6 +10,8 @@ import type { BootStatus } from './boot-status.svelte.ts';
 
 /** A broken cluster never catches up with its picture. It's shown after this many ticks in which all of its machines were up. */
 const TICKS_MAX = { booting: 16, ready: 3 };
+/** The previous cluster stays on the map for at most this many ticks while the next one's picture is loading. */
+const LOADING_TICKS_MAX = 3;
 
 interface DrawnList<T> {
   readonly items: ReadonlyMap<string, T>;
@@ -81,7 +83,7 @@ function hasCaughtUp(live: DrawnCluster, { machines }: DrawnCluster): boolean {
 export class ShownPicture {
   cluster = $state.raw<DrawnCluster>();
   readonly #live: LiveCluster;
-  #ticks = { booting: 0, ready: 0 };
+  #ticks = { loading: 0, booting: 0, ready: 0 };
   #awaited: unknown;
 
   constructor(live: LiveCluster) {
@@ -91,11 +93,11 @@ export class ShownPicture {
   /** Without a picture, the map draws the live cluster. */
   show(picture: MapPicture | undefined): void {
     this.cluster = picture && clusterOf(picture);
-    this.#ticks = { booting: 0, ready: 0 };
+    this.#ticks = { loading: 0, booting: 0, ready: 0 };
     this.#awaited = undefined;
   }
 
-  /** The map draws `meanwhile` until then, so that it isn't torn down. A picture that arrives after its cluster's pods is dropped. */
+  /** The map draws `meanwhile` at first, so that it isn't torn down. A picture that arrives after its cluster's pods is dropped. */
   async showWhenLoaded(loading: Promise<MapPicture | undefined>, meanwhile?: MapPicture): Promise<void> {
     this.show(meanwhile);
     this.#awaited = loading;
@@ -106,6 +108,7 @@ export class ShownPicture {
   tick(): void {
     const { phase, machines, isRestoring } = this.#live;
     if (!this.cluster) return;
+    if (this.#awaited && ++this.#ticks.loading >= LOADING_TICKS_MAX) this.cluster = undefined;
     const areUp = !isRestoring && [...machines.values()].every(({ state }) => state !== 'booting');
     if (areUp && (phase === 'booting' || phase === 'ready') && ++this.#ticks[phase] >= TICKS_MAX[phase]) this.show(undefined);
   }

@@ -23,7 +23,7 @@ test('a picture keeps how a pod looks, and nothing that could hold a secret', ()
 
 test.each([
   ['is missing', undefined],
-  ['is no text', {}],
+  ['is not a string', {}],
   ['is cut off', text.slice(0, -9)],
   ['has changed', text.replace('"pods"', '"pots"')],
   ['has another format', text.replace(/^1/, '2')],
