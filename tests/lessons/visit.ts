@@ -1,7 +1,7 @@
 /** A learner's visit with the whole course, as `lab.lessons` gives it. */
 import { setImmediate } from 'node:timers/promises';
 import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type LessonOptions } from '#lab';
-import { Course } from '#lessons';
+import { Course, type Device } from '#lessons';
 import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
 import { prepared } from '../simulation/student.ts';
@@ -16,6 +16,8 @@ export async function visit(
     keepsAttempts?: boolean;
     link?: string;
     mayReplace?: () => Promise<boolean>;
+    after?: Device['after'];
+    picture?: Device['picture'];
     kubernetesVersion?: string;
     nowMs?: number;
     files?: Record<string, string>;
@@ -44,6 +46,8 @@ export async function visit(
         keepsAttempts: device.keepsAttempts ?? false,
         link: device.link,
         mayReplace: device.mayReplace,
+        ...(device.after && { after: device.after }),
+        ...(device.picture && { picture: device.picture }),
       }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,

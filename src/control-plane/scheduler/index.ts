@@ -3,23 +3,21 @@ import { klogTelemetry, LEADER_FLAGS, parseComponentFlags, runLeaderComponent, S
 import type { Process, Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { releaseOf, type Release } from '#releases';
-import { loadYamlReader } from '#stdlib/yaml';
-import type { Configuration } from './configuration.ts';
+import { readYamlStrict } from '#stdlib/yaml';
+import { readConfiguration, type Configuration } from './configuration.ts';
 import { SCHEDULER_FLAGS } from './flag-types.ts';
+import { startScheduler } from './scheduler.ts';
 
 export type * from './framework.ts';
-
-const loadScheduling = () => import('./scheduling.ts');
 
 const flagsOf = (release: Release, argv: readonly string[]): Flags =>
   parseComponentFlags('kube-scheduler', release, argv, [SERVING_FLAGS, LEADER_FLAGS, SCHEDULER_FLAGS]);
 
 /** What the file of `--config` says; undefined without that flag. */
-async function configurationOf(process: Process, path: string): Promise<Configuration | undefined> {
+function configurationOf(process: Process, path: string): Configuration | undefined {
   if (!path) return undefined;
   if (!process.files.stat(path)) throw new Error(`open ${path}: no such file or directory`);
   const text = process.files.readText(path);
-  const [{ readConfiguration }, { readYamlStrict }] = await Promise.all([process.load(loadScheduling), loadYamlReader(process)]);
   const configuration = readConfiguration(readYamlStrict(text));
   for (const field of configuration.ignored) klogTelemetry(process).log('warning', `"${field}" in ${path} has no effect in this lab`);
   return configuration;
@@ -36,7 +34,7 @@ export const kubeScheduler: Program = async (process) => {
   let flags = flagsOf(release, argv);
   let configuration: Configuration | undefined;
   try {
-    configuration = await configurationOf(process, flags.text('config'));
+    configuration = configurationOf(process, flags.text('config'));
     // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
     if (configuration) flags = flagsOf(release, [...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);
@@ -48,8 +46,6 @@ export const kubeScheduler: Program = async (process) => {
     name: 'kube-scheduler',
     port: 10259,
     lead: async ({ release, client, clientFor, telemetry, signal }) => {
-      const { startScheduler } = await process.load(loadScheduling);
-      if (signal.aborted) return;
       await startScheduler(
         {
           release,
