@@ -85,9 +85,10 @@ interface RecordedEvent {
 
 /** Returns a snapshot in the saved state. */
 function snapshotIn(machine: AnyStateMachine, { state, context }: SavedLifecycle, input: unknown): AnyMachineSnapshot {
-  const fresh = createActor(machine, { input }).getSnapshot() as AnyMachineSnapshot;
+  const initial = machine.config.context as object | undefined;
+  const fresh = typeof initial === 'function' ? (initial({ input }) as object) : initial;
   const value = (state.split('.') as StateValue[]).reduceRight((inner, name) => ({ [name as string]: inner }));
-  return machine.resolveState({ value, context: { ...(fresh.context as object), ...context } });
+  return machine.resolveState({ value, context: { ...fresh, ...context } });
 }
 
 class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActor<Machine> {

@@ -5,6 +5,7 @@
 import { ecdsa as ecdsaOver, weierstrass } from '@noble/curves/abstract/weierstrass.js';
 import { p256 as curve } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { memoize } from '#stdlib';
 import { createNewest, type Newest } from './newest.ts';
 
 /** Bytes that a secret key is drawn from: so many more than its own that reducing them favours no key noticeably. */
@@ -38,7 +39,8 @@ function unblinded() {
   p256.Point.BASE.precompute(WINDOW_BITS, true);
   return p256;
 }
-const p256 = unblinded();
+/** Most resumed machines neither sign nor verify, so the curve is set up on first use. */
+const p256 = memoize<void, ReturnType<typeof unblinded>>(unblinded);
 
 const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
 
@@ -59,7 +61,7 @@ function cached(cache: Newest<Uint8Array>, key: string, compute: () => Uint8Arra
   return value.slice();
 }
 
-const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textOf(secret), () => p256.getPublicKey(secret, false));
+const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textOf(secret), () => p256().getPublicKey(secret, false));
 
 function wasSignedHere(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
   const secret = signers.get(textOf(hash, signature));
@@ -68,17 +70,17 @@ function wasSignedHere(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8
 
 function isValid(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
   const key = textOf(hash, signature, publicKey);
-  const verdict = verdicts.get(key) ?? p256.verify(signature, hash, publicKey, options);
+  const verdict = verdicts.get(key) ?? p256().verify(signature, hash, publicKey, options);
   verdicts.set(key, verdict);
   return verdict;
 }
 
 /** Hashes have 32 bytes, signatures are r‖s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
 export const ecdsa = {
-  secretFrom: (seed: Uint8Array): Uint8Array => p256.utils.randomSecretKey(seed),
+  secretFrom: (seed: Uint8Array): Uint8Array => p256().utils.randomSecretKey(seed),
   publicKeyOf,
   sign(hash: Uint8Array, secret: Uint8Array): Uint8Array {
-    const signature = cached(signatures, textOf(hash, secret), () => p256.sign(hash, secret, options));
+    const signature = cached(signatures, textOf(hash, secret), () => p256().sign(hash, secret, options));
     signers.set(textOf(hash, signature), secret.slice());
     return signature;
   },
