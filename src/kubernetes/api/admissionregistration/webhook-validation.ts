@@ -1,10 +1,11 @@
 // This file validates both kinds of webhook configuration. The API server loads it on first use.
-import { duplicate, invalid, isDns1123Subdomain, path, required, type FieldError, type FieldPath } from '#apimachinery';
+import { duplicate, invalid, isDns1123Subdomain, path, required, type FieldError, type FieldPath, type KubeObject } from '#apimachinery';
 import type { ValidationContext, Validation } from '../kind.ts';
 import type { MutatingWebhook } from '../types.ts';
 import { validateClientConfig, validateReviewVersions } from './client-config.ts';
 import { validateMatchConditions, validateOneOf, validateRule, validateSelectors, type CelScope } from './matching.ts';
-import type { Configuration } from './webhookconfiguration.ts';
+
+export type Configuration = KubeObject & { webhooks?: MutatingWebhook[] };
 
 function validateName(name: string | undefined, at: FieldPath): FieldError[] {
   if (!name) return [required(at)];

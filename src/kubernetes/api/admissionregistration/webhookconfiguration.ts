@@ -1,12 +1,9 @@
 // Mutating- and ValidatingWebhookConfiguration: programs outside the API server that have a say in writes (registry/admissionregistration).
-import type { KubeObject } from '#apimachinery';
 import { defineKind } from '../define-kind.ts';
 import type { Kind } from '../kind.ts';
 import { ageColumn, integerColumn, nameColumn } from '../tables.ts';
-import type { MutatingWebhook, MutatingWebhookConfiguration, ValidatingWebhookConfiguration } from '../types.ts';
-import { webhookValidation } from './webhook-validation.ts';
-
-export type Configuration = KubeObject & { webhooks?: MutatingWebhook[] };
+import type { MutatingWebhookConfiguration, ValidatingWebhookConfiguration } from '../types.ts';
+import { webhookValidation, type Configuration } from './webhook-validation.ts';
 
 function setDefaults(object: Configuration): void {
   for (const webhook of object.webhooks ?? []) {
