@@ -11,8 +11,8 @@ export interface Notice {
   /** The text follows the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
-  /** Retry repeats these actions, which failed because a file was missing. */
-  readonly retries: (() => unknown)[];
+  /** Repeats the last action that failed with this text because a file was missing. */
+  retry: (() => unknown) | undefined;
   readonly action?: { readonly label: () => string; readonly run: () => void } | undefined;
 }
 
@@ -22,16 +22,17 @@ export class Notices {
   all = $state.raw<readonly Notice[]>([]);
   #lastId = 0;
   #own: readonly Notice[] = [];
+  readonly #failedLoads: { text(): string; load(): unknown }[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
   add(message: Translatable, tone: Notice['tone'] = 'plain', action?: Notice['action'], retry?: () => unknown): void {
     const current = textOf(message);
     const shown = this.all.find(({ text }) => text === current);
-    if (shown) return void (retry && shown.retries.push(retry));
+    if (shown) return void (shown.retry = retry ?? shown.retry);
     const notice: Notice = {
       id: ++this.#lastId,
       tone,
-      retries: retry ? [retry] : [],
+      retry,
       action,
       get text() {
         return textOf(message);
@@ -43,27 +44,32 @@ export class Notices {
   /** Reports a part of the page that has no room for a message. It's also retried when the network comes back. */
   addNotLoaded(error: unknown, load: () => unknown): void {
     const text = (): string => frameTexts().notLoaded(reasonOf(error));
-    const retry = (): void => {
-      removeEventListener('online', retry);
+    this.#failedLoads.push({ text, load });
+    addEventListener('online', this.#retryLoads, { once: true });
+    this.add(text, 'bad', undefined, this.#retryLoads);
+  }
+
+  readonly #retryLoads = (): void => {
+    for (const { text, load } of this.#failedLoads.splice(0)) {
       this.dismiss(text());
       load();
-    };
-    addEventListener('online', retry);
-    this.add(text, 'bad', undefined, retry);
-  }
+    }
+  };
 
   /** Reports each failure of `load`, and resolves when a retry succeeds. */
   untilLoaded<T>(load: () => Promise<T>): Promise<T> {
     return load().catch((error: unknown) => new Promise((resolve) => this.addNotLoaded(error, () => resolve(this.untilLoaded(load)))));
   }
 
-  retry({ text, retries }: Notice): void {
+  retry({ text, retry }: Notice): void {
     this.dismiss(text);
-    for (const retry of retries) retry();
+    retry?.();
   }
 
   /** The notices about the learner's own cluster wait while a lesson or task is in front. */
   changeCluster(wasLesson: boolean, isLesson: boolean): void {
+    // These parts would otherwise stay missing, without a notice that offers Retry.
+    this.#retryLoads();
     if (!wasLesson) this.#own = this.all;
     this.all = isLesson ? [] : this.#own;
   }
