@@ -5,7 +5,6 @@ import { countedWorkers } from './counted-workers.ts';
 import { hasSpareMemory } from './device-memory.ts';
 import { withEarlyWorkers } from './early-workers.ts';
 import { siteWorkers } from './site-workers.ts';
-import { withSpareCopies } from './spare-copies.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
 
 /** A page from disk lets its workers import nothing, so the single file holds the pieces of plain scripts (scripts/build-single.mjs). */
@@ -19,7 +18,7 @@ function workerSource(idle: Promise<void>): StartWorker {
   const packed = document.getElementById('packed-workers')?.textContent;
   if (packed) return packedWorkers(packed);
   if (import.meta.hot) return startWorker;
-  return window.origin === 'null' ? siteWorkers(idle) : withSpareCopies(siteWorkers(idle), idle);
+  return siteWorkers(idle);
 }
 
 /** The workers of all labs of one page. Nothing is fetched until one of these is called. */

@@ -3,15 +3,16 @@
  * Chromium caches nothing for it. There, the page downloads each file once, and the workers import it from a blob.
  */
 import type { WorkerEntry } from '#host/browser';
-import { download, missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
+import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
 import { errorMessage, ignoreFailure } from '#stdlib';
+import { spareCopies } from './spare-copies.ts';
 import type { StartWorker } from './start-worker.ts';
 
 /** In each attempt, a worker has this long to run the files that have arrived. */
 const START_LIMITS_MS = [10_000, 20_000, 40_000] as const;
 
 /** A worker sends `earlyFiles` when its entry runs, and `lazyFiles` when it's ready for messages. */
-type LoaderMessage = MessageEvent<{ earlyFiles?: string[]; lazyFiles?: string[]; copy?: string }>;
+type LoaderMessage = MessageEvent<{ earlyFiles?: string[]; lazyFiles?: string[] }>;
 
 /** Holds back messages until a worker has loaded, because a port can be sent only once. */
 class SiteWorker extends EventTarget {
@@ -98,7 +99,7 @@ class SiteWorker extends EventTarget {
   }
 }
 
-/** A sandboxed frame has no offline copy, so it downloads the machines' lazy code after `idle`. */
+/** The page downloads the machines' lazy code after `idle`. */
 export function siteWorkers(idle: Promise<void>): StartWorker {
   const entries: Record<WorkerEntry, URL> = {
     'control-plane-host': new URL('../../../workers/control-plane-host.ts', import.meta.url),
@@ -109,20 +110,7 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
     clock: new URL('../../../workers/clock.ts', import.meta.url),
   };
   const isSandboxed = window.origin === 'null';
-  const copies = new Map<string, Promise<Blob>>();
-
-  function copyOf(url: string): Promise<Blob> {
-    const copy = copies.get(url) ?? download(url).then((response) => response.blob());
-    const forget = (): boolean => copies.delete(url);
-    copies.set(url, copy);
-    copy.then(() => isSandboxed || forget(), forget);
-    return copy;
-  }
-
-  function answer({ data: { copy, lazyFiles }, ports: [port] }: LoaderMessage): void {
-    if (copy) void ignoreFailure(copyOf(copy), 'the worker reports it').then((blob) => port?.postMessage(blob));
-    if (lazyFiles && isSandboxed) void idle.then(() => Promise.allSettled(lazyFiles.map(copyOf)));
-  }
+  const { copyOf, answer } = spareCopies(idle);
 
   /** A worker from a blob can't start as a module. */
   async function fromBlob(url: string, name: string): Promise<Worker> {

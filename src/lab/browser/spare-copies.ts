@@ -1,29 +1,28 @@
 /** Machines load some code late (workers/lean/loader.ts). The page keeps a copy of it, so that a lab that is open needs its server no more. */
 import { ignoreFailure } from '#stdlib';
 import { download } from '#loader';
-import type { StartWorker } from './start-worker.ts';
 
 /** This leaves connections free for the files that a command is waiting for. */
 const FETCHES_AT_ONCE = 4;
 /** A learner's first commands need these files. */
 const FIRST = /\/(all-commands|basic|utilities)-[^/]+$/;
 
-/** Returns `start`, whose workers can ask for a copy. The copies are downloaded after `idle`, or when a worker asks. */
-export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartWorker {
+/** `answer` listens to a worker. The copies are downloaded after `idle`, or when a worker asks. */
+export function spareCopies(idle: Promise<void>): { copyOf(url: string): Promise<Blob>; answer(event: MessageEvent): void } {
   const copies = new Map<string, Promise<Blob>>();
   const waiting: string[] = [];
   let lastDownloads: Promise<unknown> = idle;
 
-  function copyOf(address: string): Promise<Blob | undefined> {
-    const copy = copies.get(address) ?? download(address, { priority: 'low' }).then((response) => response.blob());
+  function copyOf(address: string, priority: RequestPriority = 'auto'): Promise<Blob> {
+    const copy = copies.get(address) ?? download(address, { priority }).then((response) => response.blob());
     copies.set(address, copy);
     copy.catch(() => copies.delete(address));
-    return ignoreFailure(copy, 'a machine reports the file when it needs it');
+    return copy;
   }
 
   function downloadAll(): Promise<unknown> {
     const work = async (): Promise<void> => {
-      while (waiting.length > 0) await copyOf(waiting.shift()!);
+      while (waiting.length > 0) await ignoreFailure(copyOf(waiting.shift()!, 'low'), 'a machine asks again when it needs the file');
     };
     return Promise.all(Array.from({ length: FETCHES_AT_ONCE }, work));
   }
@@ -31,12 +30,8 @@ export function withSpareCopies(start: StartWorker, idle: Promise<void>): StartW
   function answer({ data: { lazyFiles, copy }, ports: [port] }: MessageEvent<{ lazyFiles?: string[]; copy?: string }>): void {
     for (const address of lazyFiles ?? []) waiting[FIRST.test(address) ? 'unshift' : 'push'](address);
     if (lazyFiles) lastDownloads = lastDownloads.then(downloadAll);
-    if (copy) void copyOf(copy).then((blob) => port?.postMessage(blob));
+    if (copy) void ignoreFailure(copyOf(copy), 'the worker reports it').then((blob) => port?.postMessage(blob));
   }
 
-  return (entry, name) => {
-    const worker = start(entry, name);
-    worker.addEventListener('message', answer);
-    return worker;
-  };
+  return { copyOf: (url) => copyOf(url), answer };
 }
