@@ -11,19 +11,27 @@ const IMAGES = /!\[[^\]]*\]\(\s*([^\s)]+)/g;
 export const isOnSite = (url: string): boolean => url.startsWith(`${location.origin}/`);
 export const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
 
-export const keptOwnFile = (url: string): Promise<Response | undefined> => caches.match(withoutQuery(url), { cacheName, ignoreVary: true });
+const lastResponse = (url: string): Promise<Response | undefined> => caches.match(withoutQuery(url), { cacheName, ignoreVary: true });
 
-/** Stores the server's response, or deletes the copy of a file that is gone. */
+export const keptOwnFile = (url: string): Promise<Response | undefined> => lastResponse(url).then((last) => (last?.ok ? last : undefined));
+
+/** Stores the server's response, or records that it doesn't have the file. */
 export async function remember(url: string, response: Response): Promise<void> {
   if (isTemporaryFailure(response)) return;
   const cache = await caches.open(cacheName);
-  if (!response.ok) return void (await cache.delete(withoutQuery(url), { ignoreVary: true }));
-  await cache.put(withoutQuery(url), response);
+  await cache.put(withoutQuery(url), response.ok ? response : new Response(null, { status: 404 }));
   for (const oldest of (await cache.keys()).slice(0, -OWN_FILES_MAX)) await cache.delete(oldest);
 }
 
 async function keep(url: string): Promise<void> {
-  if (isOnSite(url) && !(await keptOwnFile(url))) await remember(url, await downloadOptional(url, { mode: 'same-origin' }));
+  const last = await lastResponse(url);
+  if (!isOnSite(url) || last?.ok) return;
+  try {
+    await remember(url, await downloadOptional(url, { mode: 'same-origin' }));
+  } catch (error) {
+    // The copy is complete without a file that the server didn't have either.
+    if (!last) throw error;
+  }
 }
 
 /** Downloads the images of a stored lesson or task that have no copy yet. */
