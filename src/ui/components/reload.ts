@@ -6,7 +6,7 @@ const RESPONSE_LIMIT_MS = 10_000;
 /** Requests the page as a reload would, so a complete offline copy counts too. */
 export async function canReload(): Promise<boolean> {
   if (location.protocol === 'file:') return true;
-  const fetching = fetch(location.href.replace(/[?#].*/, ''), { cache: 'no-store', signal: AbortSignal.timeout(RESPONSE_LIMIT_MS) });
+  const fetching = fetch(location.href, { cache: 'no-store', signal: AbortSignal.timeout(RESPONSE_LIMIT_MS) });
   return (await ignoreFailure(fetching, 'the answer is no'))?.ok ?? false;
 }
 
