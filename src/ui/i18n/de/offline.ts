@@ -8,6 +8,6 @@ export const offline: Catalogue['offline'] = {
   saved: 'Das Lab und alle Lektionen sind offline verfügbar.',
   failed: 'Die Offline-Kopie ist noch nicht vollständig. Das Lab versucht es weiter.',
   denied: 'Das Lab ist offline nicht verfügbar. Der Browser erlaubt an dieser Adresse keinen Service Worker.',
-  incomplete: 'Nicht alle seine Dateien ließen sich laden und speichern.',
+  incomplete: 'Einige Dateien konnten nicht heruntergeladen werden.',
   update: 'Es gibt eine neue Version des Labs. Lade die Seite neu, wann es dir passt.',
 };
