@@ -23,7 +23,7 @@ async function type(keys: string, result: RegExp): Promise<void> {
 async function typeEarly(query: string, keys: string, preview: RegExp): Promise<void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
-  await open.page.route('**/page/lab-*.js', (route) => released.then(() => route.continue()), { times: 1 });
+  await open.page.route('**/page/lab-*.js', (route) => released.then(() => route.continue()));
   await open.page.goto(open.url + query, { waitUntil: 'commit' });
   await type(keys, preview);
   release();
