@@ -28,14 +28,14 @@ const mayCloseUnasked = (): boolean => !('onbeforeunload' in window) || matchMed
 /** Keeps what the question on `beforeunload` protects, as far as it can be stored. */
 function saveUnasked(views: Views): void {
   const { lab, learning, recovered, storage } = views;
-  const report = (error: unknown): void => lab.notify(() => reasonOf(error), 'bad');
+  const report = (error: unknown, retry?: () => void): void => lab.notify(() => reasonOf(error), 'bad', retry);
 
   function onChange(): void {
     // The attempt has counted this change by the time the module is there.
     if (mayCloseUnasked() && isTemporary(views) && storage.refusal === undefined)
       import('./copy-home-files.ts')
         .then(({ copyHomeFiles }) => (lab.lab && wouldLoseWork(views, !learning.session) ? copyHomeFiles(views, lab.lab) : undefined))
-        .catch(report);
+        .catch((error: unknown) => report(error, onChange));
   }
 
   /** A hidden tab's timers may never fire again. */
@@ -73,7 +73,7 @@ export function keepWork(views: Views): void {
     if (attempt && !attempt.subject.isResumed)
       return drafts.forEach((file) => recovered.put({ ...file, draft: { place: attempt.head.key } }));
     if (drafts.length + paths.length === 0) return;
-    const { openFilesOf } = await import('../../features/workbench/workspace/open-files.svelte.ts');
+    const { openFilesOf } = await lab.notices.untilLoaded(() => import('../../features/workbench/workspace/open-files.svelte.ts'));
     if (attempt === learning.attempt) await openFilesOf(views).reopen(paths, drafts, shows);
   }
 
