@@ -35,7 +35,9 @@ function ownFile(event: FetchEvent): Promise<Response> {
   const { url } = event.request;
   const fetching = fetch(event.request);
   event.waitUntil(fetching.then((response) => remember(url, response.clone())).then(() => keepImages(url)));
-  return newest(fetching, async () => (await keptOwnFile(url)) ?? keptFile(pathOf(url)));
+  // A slow server must not bring back an origin that the teacher has removed.
+  const waited = pathOf(url) === 'embed.json' ? Promise.allSettled([fetching]) : Promise.resolve();
+  return waited.then(() => newest(fetching, async () => (await keptOwnFile(url)) ?? keptFile(pathOf(url))));
 }
 
 /** A lab names one of its scripts, and what it may have fetched before this worker was there. Gives whether it runs this build. */

@@ -93,6 +93,7 @@ describe('a stored cluster', () => {
     await visit.settle(visit.lab.machines.freeze('control-plane', 'kube-apiserver'));
     await visit.simulation.run(1_000);
     await expect(visit.reload()).rejects.toThrow('no response from the API server');
+    expect(visit.errors.splice(0)).toHaveLength(1);
     await visit.powerOff('control-plane');
     await expect(visit.reload()).rejects.toThrow('no quorum');
   });
