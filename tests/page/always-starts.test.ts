@@ -9,6 +9,8 @@ import { PATIENCE_MS } from './lab-page.ts';
 import { serveLab } from './serve.ts';
 
 const TINY = '?controlPlanes=1&workers=0';
+/** Chromium would start a renderer for each of these parts of its window, which nobody sees here. */
+const BROWSER_UI = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,InitialWebUI,PreloadTopChromeWebUI';
 const CALM = 'Your browser can’t store data here.';
 const LESSON = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!.replace('workers: 2', 'workers: 1');
 
@@ -31,7 +33,7 @@ async function browserWith(storage: 'allowed' | 'partitioned' | 'blocked'): Prom
   const preferences = { profile: { cookie_controls_mode: storage === 'allowed' ? 0 : 1, content_settings: { exceptions: { cookies } } } };
   mkdirSync(`${profile.folder}/Default`);
   writeFileSync(`${profile.folder}/Default/Preferences`, JSON.stringify(preferences));
-  const args = storage === 'allowed' ? [] : ['--disable-features=Translate,OptimizationHints,MediaRouter,HttpsUpgrades'];
+  const args = storage === 'allowed' ? [] : [`--disable-features=Translate,OptimizationHints,MediaRouter,HttpsUpgrades,${BROWSER_UI}`];
   const { context, page } = await profile.launch({ args, wholeBrowser: true });
   onTestFinished(() => context.close().then(profile.remove), PATIENCE_MS);
   return page;

@@ -16,9 +16,9 @@ const isTest = process.env['VITEST'] !== undefined;
 const lightPath = (isTest && findHeadlessShell()) || browserPath;
 
 /** A test's workers live for seconds, so most optimizing and many garbage collections wouldn't pay off. */
-const ENGINE_ARGS = isTest
-  ? ['--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000 --min-semi-space-size=16']
-  : [];
+const TIERING_FLAGS = '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000';
+const HEAP_FLAGS = '--min-semi-space-size=16 --initial-old-space-size=256 --no-memory-reducer --single-threaded-gc --expose-gc';
+const ENGINE_ARGS = isTest ? [`--js-flags=${TIERING_FLAGS} ${HEAP_FLAGS}`] : [];
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;

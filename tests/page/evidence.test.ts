@@ -41,7 +41,10 @@ describe('in the page', () => {
     tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
     await tab.page.emulateMedia({ reducedMotion: 'reduce' });
     await tab.page.route(`${tab.url}evidence.md`, (route) => route.fulfill({ body }));
-    await tab.open('?lesson=evidence.md');
+    await tab.open('?lesson=evidence.md&ephemeral=1');
+    await new LessonPage(tab.page).atStep(1);
+    const files = [...recorded].flatMap(([id, runs]) => runs.map(({ output }, at) => [`${id}-${at}`, output] as const));
+    await tab.page.evaluate((all) => Promise.all(all.map(([file, text]) => lab.files.write(file, text))), files);
   });
   afterAll(() => tab?.close());
 
@@ -51,9 +54,8 @@ describe('in the page', () => {
     const shown = new LessonPage(tab.page);
     if (step > 0) await shown.button('continue').click();
     await shown.atStep(step + 1);
-    for (const [at, { line, output, marked }] of recorded.get(id)!.entries()) {
+    for (const [at, { line, marked }] of recorded.get(id)!.entries()) {
       const command = shown.commands.nth(at);
-      await tab.page.evaluate(([file, text]) => lab.files.write(file, text), [`${id}-${at}`, output] as const);
       await shown.run(command);
       expect(await command.locator('mark').count(), line).toBe(marked.length);
       await expect.poll(() => clippedEvidence(command), { message: line }).toEqual([]);

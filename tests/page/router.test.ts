@@ -92,6 +92,8 @@ test.each([
   const chunks: string[] = [];
   devTools.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk));
   async function clustersInHeap(): Promise<number> {
+    // A reused worker's garbage keeps objects of the page alive until it's collected. A worker may end meanwhile.
+    await Promise.allSettled(tab.page.workers().map((worker) => worker.evaluate('gc()')));
     await devTools.send('HeapProfiler.takeHeapSnapshot');
     const { edges, strings, snapshot } = JSON.parse(chunks.splice(0).join(''));
     // Class names are minified, so this counts a property that each cluster has once.

@@ -1,6 +1,7 @@
 /** Undo on a stored cluster, with real keys and clicks. */
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { seriousViolations } from './axe.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 import { openTab } from './dock.ts';
@@ -37,7 +38,7 @@ describe('undo', () => {
   }
 
   beforeAll(async () => {
-    tab = await openLab('', { viewport: { width: 1280, height: 900 } });
+    tab = await openLab(`?controlPlanes=3&workers=1&kubernetesVersion=${CURRENT}`, { viewport: { width: 1280, height: 900 } });
     tab.page.setDefaultTimeout(WAIT_MS);
     await tab.ready();
     await tab.sh('kubectl create ns shop && kubectl -n shop create cm stock');
