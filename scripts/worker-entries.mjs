@@ -42,9 +42,7 @@ export async function withEntries(chunks) {
   const entries = chunks.filter(({ isEntry }) => isEntry);
   const isAlone = ({ isEntry, imports }) => isEntry && imports.length === 0;
   return {
-    shared: chunks
-      .filter((chunk) => !isAlone(chunk))
-      .map(({ name, fileName, code }) => ({ name, fileName, code: withLazyImports(code) })),
+    shared: chunks.filter((chunk) => !isAlone(chunk)).map(({ name, fileName, code }) => ({ name, fileName, code: withLazyImports(code) })),
     whole: entries.map((entry) => (isAlone(entry) ? fileOf('workers', entry.name, entry.code) : wholeEntry(entry, chunks))),
     lean: entries.filter((entry) => !isAlone(entry)).map((entry) => leanEntry(entry, chunks, loader)),
   };

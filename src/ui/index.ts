@@ -240,7 +240,9 @@ function observeVisibility(target: HTMLElement, { pace }: LabView): () => void {
 
 /** Answers the page around this one; gives what ends that. */
 function joinParent(views: Views): () => void {
-  const serving = views.lab.notices.untilLoaded(() => import('./app/embed/serve-parent.svelte.ts')).then(({ serveParent }) => serveParent(views));
+  const serving = views.lab.notices
+    .untilLoaded(() => import('./app/embed/serve-parent.svelte.ts'))
+    .then(({ serveParent }) => serveParent(views));
   serving.catch((error: unknown) => views.lab.notify(reasonOf(error), 'bad'));
   return () => void serving.then((end) => end());
 }

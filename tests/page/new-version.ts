@@ -12,4 +12,3 @@ export async function publishNewVersion(site: string): Promise<void> {
   for (const name of scripts) renameSync(join(site, 'page', name), join(site, 'page', renamed(name)));
   await writeServiceWorker(site);
 }
-

@@ -35,5 +35,7 @@ async function loadStyle(url: string): Promise<void> {
 export function installLoader(): void {
   if (typeof PAGE_MANIFEST === 'undefined') return;
   const downloadText = async (url: string): Promise<string> => (await download(url)).text();
-  Object.assign(window, { importLazy: moduleLoader({ manifest: PAGE_MANIFEST, base: import.meta.url, importFile, downloadText, loadStyle }) });
+  Object.assign(window, {
+    importLazy: moduleLoader({ manifest: PAGE_MANIFEST, base: import.meta.url, importFile, downloadText, loadStyle }),
+  });
 }

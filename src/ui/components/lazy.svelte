@@ -38,6 +38,7 @@
 
 {#if result?.of === loader}
   {#if result.Part}<ErrorBoundary class={failedClass}><result.Part {...props as Props} /></ErrorBoundary>{:else}<Failure
-      error={result.error} {retry}
+      error={result.error}
+      {retry}
     />{/if}
 {/if}

@@ -6,7 +6,10 @@ import type { StoredClusters } from './lab/stored-clusters.ts';
 import { ignoreFailure } from '#stdlib';
 
 export type LoadStoredClusters = () => Promise<StoredClusters>;
-type OfflineCopy = { readonly phase: 'saved' | 'denied' } | { readonly phase: 'saving'; readonly percent: number } | { readonly phase: 'failed'; readonly reason: string; retry(): unknown };
+type OfflineCopy =
+  | { readonly phase: 'saved' | 'denied' }
+  | { readonly phase: 'saving'; readonly percent: number }
+  | { readonly phase: 'failed'; readonly reason: string; retry(): unknown };
 type Activity = 'writing' | 'opening';
 
 export class StorageStatus {

@@ -112,8 +112,7 @@ export function createOpenApiDocuments(
     },
     async version2Protobuf() {
       const { hash, text } = await version2();
-      if (protobuf?.hash !== hash)
-        protobuf = { hash, bytes: encodeVersion2(JSON.parse(text) as Parameters<typeof encodeVersion2>[0]) };
+      if (protobuf?.hash !== hash) protobuf = { hash, bytes: encodeVersion2(JSON.parse(text) as Parameters<typeof encodeVersion2>[0]) };
       return protobuf.bytes;
     },
   };

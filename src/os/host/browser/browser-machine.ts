@@ -133,9 +133,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     asset(name) {
       const url = options.assets[name];
       if (url === undefined) return Promise.reject(new Error(`no asset ${name}`));
-      const known =
-        assets.get(name) ??
-        download(url).then((response) => response.text());
+      const known = assets.get(name) ?? download(url).then((response) => response.text());
       assets.set(name, known);
       known.catch(({ message }: Error) => assets.delete(name) && options.onFailure(message));
       return known;

@@ -26,7 +26,11 @@
       await switchLanguage(language);
       keepChoice('language', language);
     } catch (error) {
-      lab.notify(() => frameTexts().looks.notLoaded(LANGUAGES[language], reasonOf(error)), 'bad', () => chooseLanguage(language));
+      lab.notify(
+        () => frameTexts().looks.notLoaded(LANGUAGES[language], reasonOf(error)),
+        'bad',
+        () => chooseLanguage(language),
+      );
     } finally {
       requestedLanguage = undefined;
     }

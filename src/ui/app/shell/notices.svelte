@@ -41,7 +41,9 @@
   </div>
   {#if storage.fullWhile && !learning.session}<Lazy load={loadStorageFull} />{/if}
   {#if isFileMissing}
-    <Notice isBanner tone="error"><p><FailureText text={texts.notReady(lab.problem)} retry={learning.session ? undefined : reloadIfPossible} /></p></Notice>
+    <Notice isBanner tone="error"
+      ><p><FailureText text={texts.notReady(lab.problem)} retry={learning.session ? undefined : reloadIfPossible} /></p></Notice
+    >
   {:else if lab.phase === 'failed'}
     <Notice isBanner tone="error">
       <p><Marked text={texts.notReady(lab.problem)} /></p>

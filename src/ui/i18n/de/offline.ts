@@ -2,7 +2,12 @@
 import type { Catalogue } from '../catalogue.ts';
 
 export const offline: Catalogue['offline'] = {
-  labels: { saving: 'Offline-Kopie lädt', saved: 'Offline verfügbar', failed: 'Offline-Kopie unvollständig', denied: 'Keine Offline-Kopie' },
+  labels: {
+    saving: 'Offline-Kopie lädt',
+    saved: 'Offline verfügbar',
+    failed: 'Offline-Kopie unvollständig',
+    denied: 'Keine Offline-Kopie',
+  },
   percent: (percent) => `${percent} %`,
   saving: 'Das Lab wird für die Offline-Nutzung gespeichert …',
   saved: 'Das Lab und alle Lektionen sind offline verfügbar.',

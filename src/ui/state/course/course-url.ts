@@ -28,7 +28,15 @@ async function switchCluster(course: Course, views: Views, open: () => Promise<u
   let unsubscribe: (() => void) | undefined;
   await Promise.race([
     new Promise<void>((resolve) => (unsubscribe = course.subscribe(() => learning.session !== session && resolve()))),
-    open().catch((error: unknown) => error instanceof TaskLeft || lab.notify(() => reasonOf(error), 'bad', () => switchCluster(course, views, open))),
+    open().catch(
+      (error: unknown) =>
+        error instanceof TaskLeft ||
+        lab.notify(
+          () => reasonOf(error),
+          'bad',
+          () => switchCluster(course, views, open),
+        ),
+    ),
   ]);
   unsubscribe?.();
 }

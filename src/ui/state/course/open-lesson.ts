@@ -15,6 +15,11 @@ export async function openLesson(views: Views, id: string, step?: number): Promi
     await (step === undefined ? learning.course?.choose(id) : learning.course?.open(id, step));
   } catch (error) {
     // A lesson that is on screen tells of its failure itself.
-    if (!hasFailed()) lab.notify(() => frameTexts().lessons.notOpened(reasonOf(error)), 'bad', () => openLesson(views, id, step));
+    if (!hasFailed())
+      lab.notify(
+        () => frameTexts().lessons.notOpened(reasonOf(error)),
+        'bad',
+        () => openLesson(views, id, step),
+      );
   }
 }

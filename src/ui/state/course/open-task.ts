@@ -18,6 +18,10 @@ export async function openTask(views: Views, id: string, seed?: number): Promise
     if (error instanceof TaskLeft) return;
     // A task that is on screen reports its own failure.
     if (learning.session === before || learning.task?.phase !== 'failed')
-      lab.notify(() => practiceTexts().task.notOpened(reasonOf(error)), 'bad', () => openTask(views, id, seed));
+      lab.notify(
+        () => practiceTexts().task.notOpened(reasonOf(error)),
+        'bad',
+        () => openTask(views, id, seed),
+      );
   }
 }

@@ -34,8 +34,8 @@ export class PathView {
   }
 
   async load(): Promise<void> {
-const language = activeLanguage();
-this.failure = undefined;
+    const language = activeLanguage();
+    this.failure = undefined;
     const { lab, learning } = this.#views;
     try {
       // Asking the lab brings the course, and the progress with it.

@@ -18,8 +18,8 @@ export class TaskList {
   }
 
   async load(): Promise<void> {
-const language = activeLanguage();
-this.failure = undefined;
+    const language = activeLanguage();
+    this.failure = undefined;
     try {
       const heads = await this.#views.learning.course!.practice.heads();
       if (language === activeLanguage()) this.heads = heads;

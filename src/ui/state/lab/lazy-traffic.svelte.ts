@@ -22,13 +22,13 @@ export class LazyTraffic {
     const early = this.#early;
     if (this.loaded) this.loaded.note(span);
     else if (early.length < EARLY_MAX && early.push(span) === 1)
-      void this.#source.notices.untilLoaded(() => import('./traffic.svelte.ts')).then(
-        ({ Traffic }) => {
+      void this.#source.notices
+        .untilLoaded(() => import('./traffic.svelte.ts'))
+        .then(({ Traffic }) => {
           if (early !== this.#early) return;
           this.loaded = new Traffic(this.#source);
           for (const each of early) this.note(each);
-        },
-      );
+        });
   }
 
   /** The cluster ends. */

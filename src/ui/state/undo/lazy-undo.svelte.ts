@@ -17,9 +17,9 @@ export class LazyUndo {
     this.#loading ??= import('./undo.svelte.ts').then(
       ({ Undo }) => (this.loaded = new Undo(view, lab, isLesson)),
       (error: unknown) => {
-this.#loading = undefined;
-view.notices.addNotLoaded(error, () => this.start(view, lab, this.#isLesson));
-},
+        this.#loading = undefined;
+        view.notices.addNotLoaded(error, () => this.start(view, lab, this.#isLesson));
+      },
     );
   }
 
@@ -49,7 +49,7 @@ view.notices.addNotLoaded(error, () => this.start(view, lab, this.#isLesson));
 
   /** A lesson's cluster has come to the front, or the learner's own is back. */
   changeCluster(isLesson: boolean): void {
-this.#isLesson = isLesson;
+    this.#isLesson = isLesson;
     void this.#loading?.then((undo) => undo?.changeCluster(isLesson));
   }
 }

@@ -51,7 +51,11 @@ export class ExamView {
     try {
       await this.exam.start(kind, TEST_QUESTIONS);
     } catch (error) {
-      this.#views.lab.notify(() => examTexts().start.notStarted(reasonOf(error)), 'bad', () => this.start(kind));
+      this.#views.lab.notify(
+        () => examTexts().start.notStarted(reasonOf(error)),
+        'bad',
+        () => this.start(kind),
+      );
     }
     this.isStarting = false;
     this.#showWithoutCluster();

@@ -5,7 +5,6 @@
   import type { LessonHead } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
-  import { frameTexts } from '../../../i18n/en/frame.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import GlossaryPage from './glossary-page.svelte';
   import HandbookNav from './handbook-nav.svelte';
@@ -34,7 +33,9 @@
   // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
   $effect(() => {
     const language = activeLanguage();
-    void lab.notices.untilLoaded(async () => (await import('#lessons')).lessonHeads(language)).then((loaded) => language === activeLanguage() && (heads = loaded));
+    void lab.notices
+      .untilLoaded(async () => (await import('#lessons')).lessonHeads(language))
+      .then((loaded) => language === activeLanguage() && (heads = loaded));
   });
   $effect(() => {
     const { topic } = router;

@@ -29,7 +29,9 @@
   const opening = (id: string, withSeed?: number) => (event: MouseEvent) => event.detail <= 1 && openTask(views, id, withSeed);
 </script>
 
-{#if phase === 'failed'}<Notice tone="error"><FailureText text={texts.notOpened(open.problem)} retry={() => openTask(views, task.id)} /></Notice>{/if}
+{#if phase === 'failed'}<Notice tone="error"
+    ><FailureText text={texts.notOpened(open.problem)} retry={() => openTask(views, task.id)} /></Notice
+  >{/if}
 {#if grading.errorText}<Notice tone="error">{texts.notGraded(grading.errorText)}</Notice>{/if}
 {#if list?.problem && storage.refusal === undefined}<Notice role="status">
     {practiceTexts().list.notKept(list.problem)}

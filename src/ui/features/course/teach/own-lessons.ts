@@ -23,11 +23,11 @@ async function fetched(address: string): Promise<Blob> {
   const named = address.slice(0, 120);
   if (url?.origin !== location.origin) throw new Error(texts.otherSite(named));
   if (!/\.md$/i.test(url.pathname)) throw new Error(texts.noMarkdown(named));
-    // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
-    const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
-const response = await downloadOptional(url.href, ownSite);
-if (!response.ok) throw new Error(texts.notFetched(named, `HTTP ${response.status}`));
-return response.blob();
+  // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
+  const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
+  const response = await downloadOptional(url.href, ownSite);
+  if (!response.ok) throw new Error(texts.notFetched(named, `HTTP ${response.status}`));
+  return response.blob();
 }
 
 /** The text of the lesson with this id, as it is now. Rejects with a sentence. */

@@ -20,7 +20,9 @@
     // The items are gone once this event has ended.
     const sources = [...dataTransfer.items].flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
     const isOnTerminal = !!target.closest?.('.terminal');
-    void views.lab.notices.untilLoaded(() => import('./upload.ts')).then(({ uploadDrop }) => uploadDrop(views, into, sources, isOnTerminal));
+    void views.lab.notices
+      .untilLoaded(() => import('./upload.ts'))
+      .then(({ uploadDrop }) => uploadDrop(views, into, sources, isOnTerminal));
   }
 </script>
 
