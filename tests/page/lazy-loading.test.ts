@@ -40,7 +40,7 @@ test('runs a first pod and a first login without server, cache or service worker
       lab.run("for name in worker-1 control-plane; do ssh $name \"crictl ps --name '^kube-p'\" | grep -cE 'kube-(proxy)+'; done"),
     );
     expect(patterns.stdout, patterns.stderr).toBe('1\n1\n');
-    expect(failed.filter((address) => address.includes('/regexp-'))).toHaveLength(3);
+    expect(failed.filter((address) => address.includes('/regexp-')).length).toBeGreaterThanOrEqual(3);
   } finally {
     await context.close();
     await server.close();

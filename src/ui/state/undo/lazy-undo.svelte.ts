@@ -1,9 +1,10 @@
 /** Undo as the rest of the page uses it. Its code is fetched after the first paint, and only by a page that has a time bar. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { Translatable } from '../../i18n/text-of.ts';
-import type { Notices } from '../lab/notices.svelte.ts';
 import type { Action } from './history.svelte.ts';
 import type { Undo, UndoView } from './undo.svelte.ts';
+
+type View = UndoView & { readonly notices: { addNotLoaded(error: unknown, retry: () => void): void } };
 
 /** Until it's started, actions run without a snapshot. */
 export class LazyUndo {
@@ -12,7 +13,7 @@ export class LazyUndo {
   #loading: Promise<Undo | void> | undefined;
   #isLesson = false;
 
-  start(view: UndoView & { readonly notices: Notices }, lab: Lab, isLesson: boolean): void {
+  start(view: View, lab: Lab, isLesson: boolean): void {
     this.#isLesson = isLesson;
     this.#loading ??= import('./undo.svelte.ts').then(
       ({ Undo }) => (this.loaded = new Undo(view, lab, isLesson)),
