@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { memoryStore, type ClusterSpec, type LabFact } from '#lab';
-import { simulatedLab, type SimulatedLab } from '#lab/simulated';
+import { simulatedLab } from '#lab/simulated';
 import { CURRENT } from '#releases';
+import type { SimulatedLab } from '../data-centre.ts';
 import { isSampled } from '../sample.ts';
 import { busybox, prepared, travelerAt, versionsOf, type Traveler } from './resumed.ts';
 
