@@ -15,6 +15,7 @@ import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
 import { STARTUP_FLAGS } from './scripts/engine-flags.mjs';
+import { lazyImports } from './scripts/lazy-imports.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
 import { stillHeads } from './scripts/still-heads.ts';
@@ -32,7 +33,7 @@ const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes|large-scenes)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -57,6 +58,7 @@ export default defineConfig({
     preparedClusters(),
     stillHeads(),
     elementScript(),
+    lazyImports(),
     scriptsInAscii(),
     bridgePlugin(),
     worksOffline(),
@@ -137,7 +139,7 @@ export default defineConfig({
           isolate: false,
           name: 'simulation',
           include: filesOf('simulation'),
-          // Bounds for what hangs: beside two browsers a simulation has a third of a core.
+          // These only catch what hangs, even on a slow and busy computer.
           testTimeout: 360_000,
           hookTimeout: 360_000,
         },

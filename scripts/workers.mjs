@@ -12,7 +12,6 @@ import { scriptsInAscii } from './ascii.mjs';
 import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { licencesOf } from './licences.mjs';
 import { root } from './paths.mjs';
-import { scriptsOnly } from './scripts-only.mjs';
 import { groupsOf } from './worker-groups.mjs';
 
 /** The entries among workers/*.ts: all but what they share. */
@@ -29,7 +28,7 @@ async function bundle(entries, output) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [scriptsOnly(), scriptsInAscii()],
+    plugins: [scriptsInAscii()],
     // As for a server, because Vite then leaves `import()` as it is written.
     ssr: { noExternal: true, target: 'webworker' },
     build: {
@@ -105,7 +104,7 @@ export function workersInOneBuild() {
           /(new Worker\()?new URL\('(?:\.\.\/)+workers\/([\w-]+)\.ts', import\.meta\.url\)/g,
           (written, starting = '', entry) => {
             if (isSingle) return `${starting}new URL('about:blank')`;
-            const chunk = [...(starting ? files.lean : []), ...files.whole].find(({ name }) => name === entry);
+            const chunk = [...files.lean, ...files.whole].find(({ name }) => name === entry);
             if (!chunk) this.error(`there is no worker ${entry}: ${written}`);
             return `${starting}new URL(/* @vite-ignore */ '${fromPage(chunk.fileName)}', import.meta.url)`;
           },

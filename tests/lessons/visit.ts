@@ -15,7 +15,9 @@ export async function visit(
     storage?: FakeDevice;
     keepsAttempts?: boolean;
     link?: string;
+    mayReplace?: () => Promise<boolean>;
     after?: Device['after'];
+    picture?: Device['picture'];
     kubernetesVersion?: string;
     nowMs?: number;
     files?: Record<string, string>;
@@ -43,7 +45,9 @@ export async function visit(
       ...(device.storage ??= new FakeDevice()).tab({
         keepsAttempts: device.keepsAttempts ?? false,
         link: device.link,
+        mayReplace: device.mayReplace,
         ...(device.after && { after: device.after }),
+        ...(device.picture && { picture: device.picture }),
       }),
       openLab,
       kubernetesVersion: device.kubernetesVersion,

@@ -8,17 +8,17 @@ import {
   type ClusterSpec,
   type PreparedClusters,
 } from '#lab';
-import { fetchFile } from './fetch-file.ts';
+import { download } from '#loader';
 
 /** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */
 export type PreparedAddresses = Readonly<Record<string, { readonly files: readonly string[]; readonly picture: string }>>;
 
 async function gunzipped(address: string): Promise<Uint8Array> {
-  const { body } = await fetchFile(address);
+  const { body } = await download(address);
   return new Uint8Array(await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
 }
 
-async function download(addresses: readonly string[]): Promise<ClusterSnapshot> {
+async function downloadCluster(addresses: readonly string[]): Promise<ClusterSnapshot> {
   const files = await Promise.all(addresses.map(gunzipped));
   const json = files.reduce((base, packed) => restoreRepeats(packed, base), new Uint8Array());
   return decodeSnapshot(JSON.parse(new TextDecoder().decode(json)) as unknown[]);
@@ -37,5 +37,5 @@ export const preparedClustersAt =
   (addresses: PreparedAddresses): PreparedClusters =>
   (spec) => {
     const files = addresses[shapeKey(spec)]?.files;
-    return files === undefined ? undefined : () => download(files);
+    return files === undefined ? undefined : () => downloadCluster(files);
   };

@@ -1,7 +1,7 @@
 /** Saves the attempt that is on screen right after each change, for as long as this tab has its lock. */
 import { internalsOf, type HomeFile, type Lab } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { timeAfter } from '../progress/records.ts';
+import { problemOf, timeAfter } from '../progress/records.ts';
 import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView, type StoredAttempt } from './attempt-store.ts';
 import type { Claim, Device } from './device.ts';
 
@@ -42,6 +42,13 @@ export interface AttemptHost {
   onChange(): void;
 }
 
+/** A malformed object that was written straight to etcd can break the picture. The attempt is then saved without one. */
+function pictureFrom(device: Device): string | undefined {
+  let picture: string | undefined;
+  problemOf(() => (picture = device.picture?.()));
+  return picture;
+}
+
 export class OpenAttempt {
   head: AttemptHead;
   /** With `elsewhere` and `moved`, another tab has the lock, and this one shows a copy that isn't saved. */
@@ -79,7 +86,7 @@ export class OpenAttempt {
   ) {
     const { key, title, seed, fingerprint, from } = subject;
     const { keepsAttempts } = host.device;
-    this.head = { key, seed, fingerprint, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title };
+    this.head = { key, seed, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, fingerprint };
     this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
     // An exam has one lock for all of its tasks.
     this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
@@ -204,7 +211,7 @@ export class OpenAttempt {
       if (this.#phase === 'ended') return;
       this.isBusy = isBusy;
       this.head = { ...this.head, atMs: timeAfter(this.head, this.host.realWallMs()) };
-      const attempt = { head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs), picture: device.picture?.() };
+      const attempt = { head: this.head, snapshot, state: this.subject.state(snapshot.state.lastWallMs), picture: pictureFrom(device) };
       const view = JSON.stringify(this.head.view);
       const hasNews = this.isUnsaved || hadNewCommand || view !== this.#savedView;
       this.writePostponed();

@@ -1,6 +1,7 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
+import { download } from '#loader';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
@@ -138,13 +139,9 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     asset(name) {
       const url = options.assets[name];
       if (url === undefined) return Promise.reject(new Error(`no asset ${name}`));
-      const known =
-        assets.get(name) ??
-        fetch(url).then((response) =>
-          response.ok ? response.text() : Promise.reject(new Error(`asset ${name}: ${response.status} ${response.statusText}`)),
-        );
+      const known = assets.get(name) ?? download(url).then((response) => response.text());
       assets.set(name, known);
-      known.catch(() => assets.delete(name));
+      known.catch(({ message }: Error) => assets.delete(name) && options.onFailure(message));
       return known;
     },
     onTimerSet: () => driver.onTimerSet(),

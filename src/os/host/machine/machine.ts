@@ -44,7 +44,7 @@ import { MachineSnapshots, savedKernelIn } from '../snapshot/machine-snapshots.t
 import type { Disk } from '../storage/disk.ts';
 
 /** Identity of a machine and of this life of it. */
-export interface MachineOptions extends MachineStart {
+export interface MachineOptions extends MachineStart, Pick<management.BootMessage, 'startFirst'> {
   readonly name: string;
   readonly address: Address;
   readonly zone: string;
@@ -188,7 +188,7 @@ function createKernel(
       return table.processes.get(pid)?.exit;
     },
     spawnDetached: (program, options) => spawnAs(1, program, options),
-    resumable: (prefix) => parts.checkpoints.resumable(prefix),
+    resumable: (prefix, namePrefix) => parts.checkpoints.resumable(prefix, namePrefix),
     noteChange: parts.recorder.noteChange,
     onComponentEvent: (listener) => parts.recorder.onComponentEvent(listener),
     namespaces: {
@@ -252,7 +252,8 @@ function createParts(
       layerBytes: () => space.measure().usedBytes - durable.usedBytes,
       clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
       flush: () => durable.flush(),
-      put: (records) => writeBack.records(FILES).put(records),
+      put: (records) => underWay.count(body.disk.records(FILES).put(records)),
+      writeDelayMs: () => body.writeDelayMs?.() ?? 0,
       after: body.afterRealTime,
       afterLabTime: (ms, run) => void timers.set(ms, run),
       nextTurn: () => underWay.count(new Promise((resolve) => body.afterRealTime(0, resolve))),
@@ -293,8 +294,14 @@ function createParts(
   return { parts, facts, clock, underWay, writeBack, card, tracker };
 }
 
+/** Returns the uptime at which a resumed process starts. Shims don't wait, because they start the components that come first. */
+function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidNamespace }: SpawnOptions): number {
+  const waits = component === undefined ? pidNamespace !== undefined : !startFirst?.components.includes(component);
+  return waits && startFirst && resume ? resume.uptimeMs + startFirst.aheadMs : 0;
+}
+
 /** Returns the kernel, and the function that starts a process as the child of another. */
-function startKernel(parts: Parts, facts: MachineFacts) {
+function startKernel(parts: Parts, facts: MachineFacts, options: MachineOptions) {
   const { table, checkpoints, timers } = parts;
   const limits = createProcessLimits(table.processes);
   const pidNamespaces = createPidNamespaces(table.processes);
@@ -302,7 +309,7 @@ function startKernel(parts: Parts, facts: MachineFacts) {
     const isSystem = parentPid === 0 || spawnOptions.component !== undefined || spawnOptions.isSystem === true;
     const parent = table.processes.get(parentPid);
     const own = spawnOptions.checkpointKey === undefined ? undefined : checkpoints.open(spawnOptions.checkpointKey);
-    const pid = own?.owner?.pid ?? table.nextPid;
+    const pid = own?.owner?.pid ?? spawnOptions.resumedPid ?? table.nextPid;
     const admission = isSystem ? undefined : limits.admit(pid, parentPid, timers.nowMs);
     if (!own?.owner) table.nextPid++;
     const running = createProcess({
@@ -314,7 +321,7 @@ function startKernel(parts: Parts, facts: MachineFacts) {
       parentPid,
       program,
       isSystem,
-      delayMs: admission?.delayMs ?? 0,
+      delayMs: Math.max(admission?.delayMs ?? 0, own?.owner ? resumeAtMs(options, spawnOptions) - timers.nowMs : 0),
       checkpoints: own ?? (parent?.isSystem ? undefined : parent?.checkpoints),
       spawnOptions,
       spawnAs,
@@ -343,7 +350,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   });
   const { queue, timers, stack, durable, space, recorder, table, wallMs, autosave } = parts;
   followParameters(durable.files, stack.podLinks, facts);
-  const { kernel, spawnAs } = startKernel(parts, facts);
+  const { kernel, spawnAs } = startKernel(parts, facts, options);
   recorder.inspectors.set('kernel', (ports) =>
     Array.isArray(ports) ? ports.map(stack.portState) : { serviceRules: stack.serviceRules('kube-proxy') },
   );

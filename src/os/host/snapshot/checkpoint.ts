@@ -15,6 +15,8 @@ export interface Checkpoint {
   keepEach<T>(name: string, list: () => Iterable<readonly [key: string, value: T]>): ReadonlyMap<string, T>;
   /** Returns a map that is kept as with `keepEach`, and that holds what it held before the resume. */
   map<T>(name: string): Map<string, T>;
+  /** Returns what `keep` saved under the names with this prefix, as long as no process has asked for it. */
+  unclaimed<T>(prefix: string): ReadonlyMap<string, T>;
   /** What is kept now holds a write that will be acknowledged. In a stored cluster, the machine saves it before it sends anything. */
   noteWrite(): void;
   /** Returns a part of this checkpoint whose names can't clash with other parts. */
@@ -31,6 +33,7 @@ export const NO_CHECKPOINT: Checkpoint = Object.freeze({
   keep: () => undefined,
   keepEach: () => new Map(),
   map: () => new Map(),
+  unclaimed: () => new Map(),
   noteWrite: () => undefined,
   within: () => NO_CHECKPOINT,
 });

@@ -55,7 +55,10 @@ export class CheckpointGroup {
     for (const [name, texts] of this.saved) for (const [key, text] of texts) values.set(prefixOf(name) + key, new SavedText(text));
     for (const name of this.#collections.keys()) {
       const prefix = prefixOf(name);
-      for (const [key, value] of this.#living(name).at(-1)?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
+      const collection = this.#living(name).at(-1);
+      // A name that contains a process ID is never used again.
+      if (!collection) this.#collections.delete(name);
+      for (const [key, value] of collection?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
     }
   }
 
@@ -99,6 +102,11 @@ export class ProcessCheckpoint implements Checkpoint {
     return map;
   }
 
+  unclaimed<T>(prefix: string): Map<string, T> {
+    const saved = [...this.group.saved].filter(([name]) => name.startsWith(this.prefix + prefix));
+    return new Map(saved.map(([name, texts]) => [name.slice(this.prefix.length), JSON.parse(texts.get('')!) as T]));
+  }
+
   within(part: string): Checkpoint {
     return new ProcessCheckpoint(this.group, this.process, `${this.prefix}${part}/`, this.noteWrite);
   }
@@ -120,8 +128,9 @@ export class Checkpoints {
   }
 
   /** Lists the keys with this prefix whose processes haven't been started again yet. */
-  resumable(prefix: string): string[] {
-    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix));
+  resumable(prefix: string, namePrefix = ''): string[] {
+    const hasName = (key: string): boolean => [...this.#unclaimed.get(key)!.keys()].some((name) => name.startsWith(namePrefix));
+    return [...this.#unclaimed.keys()].filter((key) => key.startsWith(prefix) && hasName(key));
   }
 
   /** Only the first process with a key continues the one in the snapshot. */

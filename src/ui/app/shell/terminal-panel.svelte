@@ -46,11 +46,11 @@
   <p class="visually-hidden">{texts.wayOut}</p>
   {#each [...terminals.tabs, ...terminals.aside] as tab (tab.id)}
     <Shell
+      tabId={tab.id}
       isAside={terminals.aside.includes(tab)}
       isCovered={showsPanel}
       firstLine={tab.line}
       isShown={tab.id === terminals.shown}
-      isFirst={tab.id === terminals.tabs[0]?.id}
       title={tab.title}
       onFocus={unfold}
     />

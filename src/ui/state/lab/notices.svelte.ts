@@ -1,4 +1,6 @@
 /** The messages at the top of the page. Each stays until the user dismisses it. */
+import { frameTexts } from '../../i18n/en/frame.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
 import { textOf, type Translatable } from '../../i18n/text-of.ts';
 
 const NOTICES_MAX = 6;
@@ -9,6 +11,9 @@ export interface Notice {
   /** The text follows the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
+  /** Repeats the last action that failed with this text because a file was missing. */
+  retry: (() => unknown) | undefined;
+  readonly action?: { readonly label: () => string; readonly run: () => void } | undefined;
 }
 
 /** The notices of one page. */
@@ -17,14 +22,18 @@ export class Notices {
   all = $state.raw<readonly Notice[]>([]);
   #lastId = 0;
   #own: readonly Notice[] = [];
+  readonly #failedLoads: { text(): string; load(): unknown }[] = [];
 
   /** Adds a notice unless the same text is already shown. Pass a text from the catalog as a function, so that it follows the language. */
-  add(message: Translatable, tone: Notice['tone'] = 'plain'): void {
+  add(message: Translatable, tone: Notice['tone'] = 'plain', action?: Notice['action'], retry?: () => unknown): void {
     const current = textOf(message);
-    if (this.all.some(({ text }) => text === current)) return;
+    const shown = this.all.find(({ text }) => text === current);
+    if (shown) return void (shown.retry = retry ?? shown.retry);
     const notice: Notice = {
       id: ++this.#lastId,
       tone,
+      retry,
+      action,
       get text() {
         return textOf(message);
       },
@@ -32,8 +41,35 @@ export class Notices {
     this.all = [...this.all, notice].slice(-NOTICES_MAX);
   }
 
+  /** Reports a part of the page that has no room for a message. It's also retried when the network comes back. */
+  addNotLoaded(error: unknown, load: () => unknown): void {
+    const text = (): string => frameTexts().notLoaded(reasonOf(error));
+    this.#failedLoads.push({ text, load });
+    addEventListener('online', this.#retryLoads, { once: true });
+    this.add(text, 'bad', undefined, this.#retryLoads);
+  }
+
+  readonly #retryLoads = (): void => {
+    for (const { text, load } of this.#failedLoads.splice(0)) {
+      this.dismiss(text());
+      load();
+    }
+  };
+
+  /** Reports each failure of `load`, and resolves when a retry succeeds. */
+  untilLoaded<T>(load: () => Promise<T>): Promise<T> {
+    return load().catch((error: unknown) => new Promise((resolve) => this.addNotLoaded(error, () => resolve(this.untilLoaded(load)))));
+  }
+
+  retry({ text, retry }: Notice): void {
+    this.dismiss(text);
+    retry?.();
+  }
+
   /** The notices about the learner's own cluster wait while a lesson or task is in front. */
   changeCluster(wasLesson: boolean, isLesson: boolean): void {
+    // These parts would otherwise stay missing, without a notice that offers Retry.
+    this.#retryLoads();
     if (!wasLesson) this.#own = this.all;
     this.all = isLesson ? [] : this.#own;
   }

@@ -85,7 +85,7 @@
         {@attach boxes.surface}
       >
         {#if balancer && station}
-          {#await import('./links.svelte') then { default: Links }}
+          {#await lab.notices.untilLoaded(() => import('./links.svelte')) then { default: Links }}
             <ErrorBoundary
               ><Links
                 {boxes}
@@ -98,7 +98,7 @@
                 {textWidth}
               /></ErrorBoundary
             >
-          {:catch error}<NotLoaded {error} />{/await}
+          {/await}
         {/if}
         <div class="head">
           <div class="caption"><Note isShown={layout.notes} text={mapTexts().notes.workstation} /></div>
@@ -117,7 +117,7 @@
   </div>
   {#if lab.isResuming}<p class="resuming">{mapTexts().resuming}</p>{/if}
   {#if frame}<MenuHost surface={frame} />{/if}
-  {#await import('./legend.svelte') then { default: Legend }}
+  {#await lab.notices.untilLoaded(() => import('./legend.svelte')) then { default: Legend }}
     <ErrorBoundary
       ><Legend
         {zoom}
@@ -128,7 +128,7 @@
         onFilled={(isFilled) => (hasFoot = isFilled)}
       /></ErrorBoundary
     >
-  {:catch error}<NotLoaded {error} />{/await}
+  {/await}
 </section>
 
 <style>

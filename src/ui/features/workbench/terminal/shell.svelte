@@ -15,8 +15,9 @@
   import { editorDrafts } from './editor-drafts.ts';
 
   interface Props {
+    /** It's missing outside the terminal panel. */
+    tabId?: number;
     isShown: boolean;
-    isFirst: boolean;
     /** Its cluster is not the one in front. */
     isAside?: boolean;
     title: string;
@@ -25,7 +26,7 @@
     isCovered?: boolean;
     onFocus?: () => void;
   }
-  const { isShown, isFirst, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
+  const { tabId, isShown, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
   const views = getViews();
   const { lab, router, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
@@ -48,10 +49,7 @@
   const hasHint = $derived(
     isWelcoming(views) && session.state === 'open' && session.tracker?.status === 'ready' && !terminals.isTranscript,
   );
-  /** The machines are started first: they take longer than the screen. */
-  const isScreenDue = $derived(lab.phase !== 'starting');
   const screen: Attachment<HTMLElement> = (element) => {
-    if (!isScreenDue) return;
     void session.load(element, parameters.readonly, {
       drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
@@ -75,8 +73,12 @@
     });
   };
 
+  function open(): void {
+    if (lab.lab) void session.open(lab.lab, tabId === undefined ? undefined : terminals.shellChooser({ id: tabId, title }));
+  }
+
   function openAgain(): void {
-    if (lab.lab) void session.open(lab.lab);
+    open();
     session.focus();
   }
 
@@ -88,7 +90,7 @@
     isAway = isAside || (isAway && (lab.spec === otherSpec || !station || station.state === 'booting'));
     // During a restore, the view still shows the old workstation.
     if (isAway || lab.isRestoring) return;
-    if (isReachable && session.state === 'waiting' && lab.lab) void session.open(lab.lab);
+    if (isReachable && session.state === 'waiting') open();
     if (!isReachable && session.state === 'open') session.end(() => terminalTexts().station.gone);
     if (!isReachable) session.awaitWorkstation();
   });
@@ -101,9 +103,8 @@
   $effect(() => session.setScreenReaderMode(terminals.isScreenReaderMode && session.state !== 'loading'));
   $effect(() => session.read(terminals.isTranscript && isShown));
   $effect(() => {
-    if (isFirst && session.state === 'open' && lab.phase === 'ready' && terminals.waitingLines.length > 0) {
-      session.typeLines(terminals.takeLines());
-    }
+    if (tabId !== terminals.tabForLines || session.state !== 'open' || lab.phase !== 'ready' || terminals.waitingLines.length === 0) return;
+    if (session.hasPrompted || session.tracker?.current) session.typeLines(terminals.takeLines(!session.hasPrompted));
   });
   $effect(() => {
     if (session.state === 'open') untrack(() => firstLine && session.send(`${firstLine}\r`));

@@ -1,5 +1,5 @@
 /** One shell of the workstation on one screen: opened when both are there, ended with its machine, opened again on request. */
-import type { Lab, pageRequests, TerminalSession as LabTerminal } from '#lab';
+import type { Lab, pageRequests, TerminalSession as LabTerminal, TerminalTab } from '#lab';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { Translatable } from '../../../i18n/text-of.ts';
@@ -16,6 +16,8 @@ import type { EditorDrafts } from './editor-drafts.ts';
 const TYPED_AHEAD_MAX = 1_000_000;
 /** A shell turns bracketed paste on at each prompt. */
 const PROMPT_START = '\x1b[?2004h';
+/** A compared cluster continues the first shell of its snapshot, on an empty screen. */
+const FIRST_SHELL = { tab: { number: 1, title: '' }, showsEarlierOutput: false };
 
 /** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
@@ -30,6 +32,10 @@ export class ShellSession implements Shell {
   isControlHeld = $state(false);
   /** A program such as vim has the whole screen. */
   isFullScreen = $state(false);
+  /** No shell has written to the screen yet. */
+  isBlank = $state(true);
+  /** A resumed shell has no prompt until its port-forward or ssh login ends. */
+  hasPrompted = $state(false);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
   #screen: Screen | undefined;
@@ -45,7 +51,6 @@ export class ShellSession implements Shell {
   /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
   #hasSentAhead = false;
   #waitingLines: string[] = [];
-  #hasPrompted = false;
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
   readonly #batch = createFrameBatch(() => {
@@ -87,6 +92,7 @@ export class ShellSession implements Shell {
       if (this.#isClosed) return screen.close();
       screen.setReadonly(isReadonly);
       this.#screen = screen;
+      this.#preview();
       this.state = 'waiting';
     } catch (error) {
       this.#fail(error);
@@ -94,16 +100,18 @@ export class ShellSession implements Shell {
   }
 
   /** Opens a shell in it. */
-  async open(lab: Lab): Promise<void> {
+  async open(lab: Lab, chooseShell?: (saved: readonly TerminalTab[]) => TerminalTab): Promise<void> {
     const screen = this.#screen;
     if (!screen || this.state === 'open') return;
     const opening = ++this.#opening;
     this.state = 'open';
     this.problem = '';
     // A new shell begins on a line of its own.
-    if (opening > 1) await screen.write('\r\n');
+    if (!this.isBlank) await screen.write('\r\n');
     const show = async (data: string): Promise<void> => {
       if (this.#isClosed || opening !== this.#opening) return;
+      if (this.isBlank) void screen.preview('');
+      this.isBlank = false;
       await screen.write(data);
       this.tracker?.read(data);
       if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
@@ -112,6 +120,7 @@ export class ShellSession implements Shell {
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
+        chooseTab: (saved) => (chooseShell ? { tab: chooseShell(saved), showsEarlierOutput: this.isBlank } : FIRST_SHELL),
         onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
@@ -147,6 +156,7 @@ export class ShellSession implements Shell {
 
   /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
   noteRestore(restored: string): void {
+    // The restored shell knows nothing of the jobs that were started after its snapshot.
     const note = this.tracker?.hasStartedJob ? `${restored}. ${terminalTexts().jobsEnded}` : restored;
     if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
@@ -164,25 +174,30 @@ export class ShellSession implements Shell {
 
   /** Types one line at each of the shell's prompts, so that a command that reads its input doesn't take the next lines. */
   typeLines(lines: readonly string[]): void {
-    const isIdle = this.#hasPrompted && this.#waitingLines.length === 0;
+    const isIdle = this.hasPrompted && this.#waitingLines.length === 0;
     this.#waitingLines.push(...lines);
     if (isIdle) this.#typeNextLine();
   }
 
   #typeNextLine(): void {
-    this.#hasPrompted = true;
+    this.hasPrompted = true;
     const line = this.#waitingLines.shift();
     if (line !== undefined) this.send(`${line}\r`);
   }
 
   /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
   send(keys: string, isTyped = false): void {
-    const isOpening = this.#opening <= 1 || this.state === 'open';
+    const isOpening = this.isBlank || this.state === 'open';
     if (this.#terminal) this.#commands?.type(keys, isTyped);
     else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) {
       this.#typedAhead += keys;
       this.#hasSentAhead ||= !isTyped;
+      this.#preview();
     }
+  }
+
+  #preview(): void {
+    if (this.isBlank && this.#typedAhead !== '') void this.#screen?.preview(this.#typedAhead).then(() => this.#batch.request());
   }
 
   /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */
