@@ -30,7 +30,7 @@ const word = /\p{L}[\p{L}-]*\p{L}/gu;
 const phrase = /\p{L}{2,}[,.:;]? \p{L}{2,}/u;
 /** Phrases that nobody reads as such: command lines, manifests, selectors and media queries. */
 const notRead =
-  /^\s*(kubectl|etcdctl|source|endpoint status|snapshot save|lease list|\$\()\b|^\s*\$\(|^\s*- \w+: |:\n|^\[data-|^\(prefers-/;
+  /^\s*(kubectl|etcdctl|source|endpoint status|snapshot save|lease list|\$\()\b|^\s*\$\(|^\s*- \w+: |:\n|^\[data-|^\((prefers|any)-/;
 
 /** A node of Svelte's tree, as far as it is looked at. */
 interface Node {

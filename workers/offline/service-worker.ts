@@ -35,9 +35,10 @@ function ownFile(event: FetchEvent): Promise<Response> {
   const { url } = event.request;
   const fetching = fetch(event.request);
   event.waitUntil(fetching.then((response) => remember(url, response.clone())).then(() => keepImages(url)));
+  const kept = async (): Promise<Response | undefined> => (await keptOwnFile(url)) ?? keptFile(pathOf(url));
+  const respond = (): Promise<Response> => newest(fetching, kept);
   // A slow server must not bring back an origin that the teacher has removed.
-  const waited = pathOf(url) === 'embed.json' ? Promise.allSettled([fetching]) : Promise.resolve();
-  return waited.then(() => newest(fetching, async () => (await keptOwnFile(url)) ?? keptFile(pathOf(url))));
+  return pathOf(url) === 'embed.json' ? fetching.then(respond, respond) : respond();
 }
 
 /** A lab names one of its scripts, and what it may have fetched before this worker was there. Gives whether it runs this build. */

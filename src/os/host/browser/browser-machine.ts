@@ -1,5 +1,4 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
-import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
 import { download } from '#loader';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
@@ -9,12 +8,12 @@ import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
 import { DiskError } from '../storage/disk.ts';
 import { openIndexedDbDisk, STORAGE_FULL, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
-import { findStart } from '../snapshot/memory-journal.ts';
+import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createTimeDriver } from './time-driver.ts';
 import { createTurns, type BrowserTurns } from './turns.ts';
 
 /** What a worker is told to become. */
-export interface BrowserMachineOptions extends MachineOptions, Pick<management.BootMessage, 'memory'> {
+export interface BrowserMachineOptions extends MachineOptions, Pick<StartRequest, 'memory'> {
   readonly cluster: string;
   readonly disk: string;
   readonly storage: 'indexeddb' | 'memory';

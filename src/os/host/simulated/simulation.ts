@@ -2,7 +2,6 @@
  * A whole data centre in one thread, on a virtual clock, from a seed: machines, links with faults, disks that outlive power cuts.
  * After each simulated instant every machine drains fully before the next, so one seed gives one history, and its trace hash.
  */
-import type { management } from '#contracts';
 import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
 import type { LinkFaultState } from '../network/network-card.ts';
 import type { Address } from '../network/network.ts';
@@ -10,7 +9,7 @@ import type { LinkFrame } from '../network/packets.ts';
 import { seededRandom, type Random } from '../machine/random.ts';
 import type { Turn } from '../machine/run-queue.ts';
 import { createTimerHeap } from '../machine/timers.ts';
-import { findStart } from '../snapshot/memory-journal.ts';
+import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
 import { clonePlain, createTraceHash, type TraceHash } from './plain-clone.ts';
 
@@ -29,7 +28,7 @@ export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation
   Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>> & {
     /** The disk has the machine's name by default. */
     readonly disk?: string;
-    readonly memory?: management.BootMessage['memory'];
+    readonly memory?: StartRequest['memory'];
   };
 
 /** What has happened so far. */

@@ -91,6 +91,8 @@ export class MemoryJournal {
   }
 }
 
+export type StartRequest = Pick<management.BootMessage, 'resume' | 'memory'>;
+
 /** What a machine starts from. */
 export interface MachineStart {
   readonly resume?: StoredMemory | undefined;
@@ -100,10 +102,7 @@ export interface MachineStart {
 }
 
 /** Decides whether a machine resumes. Memory that it won't keep up to date is deleted before any program can change the disk. */
-export async function findStart(
-  disk: Disk,
-  { resume: given, memory }: Pick<management.BootMessage, 'resume' | 'memory'>,
-): Promise<MachineStart> {
+export async function findStart(disk: Disk, { resume: given, memory }: StartRequest): Promise<MachineStart> {
   if (memory === undefined) return { resume: given };
   const [journal, records] = [new MemoryJournal(), disk.records(FILES)];
   const found = await journal.load(records);
