@@ -24,7 +24,7 @@ import { createStreamingService } from './streaming-service.ts';
 const CRI_PORT: cri.Port = 10010;
 
 /** Changes so close together are one write, as in bolt's batches. A write costs more on a full node, so it waits longer there. */
-const SYNC_AFTER_MS = { least: 50, perSandbox: 10, most: 500 } as const;
+const SYNC_AFTER_MS = { least: 50, perSandbox: 25, most: 700 } as const;
 
 /** Opens what containerd keeps on its disk. Each change is synced; a disk that takes nothing any more is told of in the log, and the record stays in memory until it does. */
 const openStores = ({ files, telemetry, clock }: Process) => {

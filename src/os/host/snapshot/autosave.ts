@@ -10,12 +10,14 @@ import { fileChanges, type NodeCopies } from './file-entries.ts';
 import { isForOutages } from './machine-image.ts';
 import type { MachineStart, MemoryClock, MemoryJournal, RecordChanges } from './memory-journal.ts';
 
-const SAVE_AFTER_MS = 400;
+/** A save follows the first period without a change, or this many periods with some. */
+const PERIOD_MS = 300;
+const BUSY_PERIODS_MAX = 8;
 /** Countdowns, such as the one to an eviction, advance without any change. */
 const SAVE_EVERY_MS = 30_000;
 const RETRY_AFTER_MS = 5_000;
 /** A large save postpones the next one, so that a growing file doesn't keep the machine busy. */
-const CHARACTERS_PER_MS = 10_000;
+const CHARACTERS_PER_MS = 20_000;
 /** Containers' layers and files in memory may hold this much together. */
 const MEMORY_BYTES_MAX = 32 * 1024 ** 2;
 
@@ -48,7 +50,8 @@ export class Autosave implements FlushCompanion {
   /** Once there is memory on the disk, no file may be written without it. */
   #includesMemory: boolean;
   #timer: 'off' | 'idle' | 'set' | 'ended' = 'off';
-  #delayMs = SAVE_AFTER_MS;
+  #delayMs = PERIOD_MS;
+  #isBusy = false;
   #hasFailed = false;
   #hasWrite = false;
   /** What waits for the newest save. */
@@ -90,15 +93,20 @@ export class Autosave implements FlushCompanion {
   }
 
   readonly noteChange = (): void => {
-    this.hasChanges = true;
-    if (this.#timer !== 'idle') return;
+    this.hasChanges = this.#isBusy = true;
+    if (this.#timer === 'idle') this.#saveWhenCalm(BUSY_PERIODS_MAX);
+  };
+
+  #saveWhenCalm(periods: number): void {
     this.#timer = 'set';
+    this.#isBusy = false;
     this.machine.after(this.#hasFailed ? RETRY_AFTER_MS : this.#delayMs, () => {
       if (this.#timer === 'ended') return;
+      if (this.#isBusy && periods > 1) return this.#saveWhenCalm(periods - 1);
       this.#timer = 'idle';
       void this.#save();
     });
-  };
+  }
 
   /** Notes a change that `afterWrites` waits for. */
   readonly noteWrite = (): void => {
@@ -143,7 +151,7 @@ export class Autosave implements FlushCompanion {
     if (!this.#includesMemory) return this.#put(files);
     try {
       const records = { ...files, ...this.#memoryRecords() };
-      this.#delayMs = SAVE_AFTER_MS + sumOf(Object.values(records), (value) => value?.length ?? 0) / CHARACTERS_PER_MS;
+      this.#delayMs = PERIOD_MS + sumOf(Object.values(records), (value) => value?.length ?? 0) / CHARACTERS_PER_MS;
       await this.machine.put(records);
       this.#hasFailed = false;
     } catch (error) {

@@ -32,7 +32,9 @@ export function savingWrites(files: Files, autosave: Autosave, { isUser, exit, c
       if (!countsAtExit) void exit.then(autosave.noteWrite);
       countsAtExit = true;
     };
-  return { ...files, ...Object.fromEntries(FILE_CHANGES.map((name) => [name, wrap(name)])) };
+  const saving = { ...files };
+  for (const name of FILE_CHANGES) saving[name] = wrap(name);
+  return saving;
 }
 
 /** Returns the same disk, whose logs wait like packets do. Otherwise etcd could record that a Job on its own node has written a file. */
