@@ -278,7 +278,8 @@ export class LabView {
     // Without a story or a fault, only a machine's report can begin a failover.
     if (this.failover.story || this.faults.length > 0) this.#updateFailover();
     if (!this.clock.tick(this.pace.isInView)) return;
-    for (const list of this.#lists.all) list.nudge();
+    // While a picture stands in for them, the lists would only compete with the first command.
+    if (this.phase !== 'booting' || !this.picture.cluster) for (const list of this.#lists.all) list.nudge();
     if (!this.pace.passSecond()) return;
     this.clock.flush();
     if (!this.pace.isYielding) this.#everySecond.show();
