@@ -48,7 +48,7 @@ export interface BootMessage {
    */
   readonly memory?: 'resume' | 'save' | 'discard' | undefined;
   /** In a resume, these components start at once, and the others and all containers this much later. */
-  readonly startFirst?: { readonly components: readonly string[]; readonly aheadMs: number };
+  readonly startFirst?: { readonly components: readonly string[]; readonly aheadMs: number } | undefined;
   /** Where lazy data of the built lab can be fetched: asset name → absolute URL. */
   readonly assets: Readonly<Record<string, string>>;
 }

@@ -47,13 +47,19 @@ export class ClusterBoot {
     this.ready.catch(() => undefined);
   }
 
+  /** A restore or a lesson gets warm workers, and is ready sooner if everything starts together. */
+  get #startFirst(): typeof START_FIRST | undefined {
+    const { from, mayStart } = this.parts.options;
+    return this.#generation === 1 && !from && !mayStart ? START_FIRST : undefined;
+  }
+
   /** Returns what a machine resumes from. It applies to one power-on only. */
   takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
     const { resume } = this.parts.options;
     const memory = this.#memories.get(name);
     this.#memories.delete(name);
-    if (memory === 'stored') return { startFirst: START_FIRST, memory: 'resume' };
-    return { startFirst: START_FIRST, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
+    if (memory === 'stored') return { startFirst: this.#startFirst, memory: 'resume' };
+    return { startFirst: this.#startFirst, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
   }
 
   /** Has the running machines of a stored cluster keep their memory on their disks. They don't during a boot, which that would slow down. */
@@ -238,7 +244,9 @@ export class ClusterBoot {
   async #awaitAnswer(on: readonly PlannedMachine[], withinMs = ANSWER_WITHIN_MS): Promise<boolean> {
     const { power, certificates, roster } = this.parts;
     if (roster.machines.get('workstation')?.state !== 'running') return false;
-    const answer = power.workstation().awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, START_FIRST.aheadMs + 1);
+    const answer = power
+      .workstation()
+      .awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, this.#startFirst ? this.#startFirst.aheadMs + 1 : 0);
     const [hasAnswered] = await Promise.allSettled([answer]);
     // The workstation may have been switched off. The cluster has resumed all the same.
     if (hasAnswered.status === 'rejected') return false;

@@ -196,7 +196,8 @@ export async function createWorkstation(
     ...createFetches(clients),
     fileOperation: serveFiles(machine, init, HOME),
     awaitReady: async (expected) => awaitClusterReady(init, clients.kept(), expected),
-    awaitAnswer: async (withinMs, atLeastMs) => (await Promise.all([awaitAnswer(init, clients.kept, withinMs), clock.sleep(atLeastMs)]))[0],
+    awaitAnswer: async (withinMs, atLeastMs) =>
+      (await Promise.all([awaitAnswer(init, clients.kept, withinMs), atLeastMs && clock.sleep(atLeastMs)]))[0],
     async startAddons(names, expected) {
       const { addonManifests } = await init.load(homeFiles);
       return startAddons({ init, client: clients.kept(), run: runs.run, addonManifests }, names, expected);
