@@ -5,13 +5,13 @@ import { openLab, type LabPage } from './lab-page.ts';
 
 const TINY = '?controlPlanes=1&workers=0';
 const WAIT = { timeout: 30_000 };
-/** A stored cluster has saved its shells after this long. */
-const SAVED_MS = 1_000;
 
 let open: LabPage;
 const rows = () => open.page.locator('.xterm-rows:visible > div').allTextContents();
 const screen = () => expect.poll(async () => (await rows()).join(' ').replace(/\s+/g, ' ').trim(), WAIT);
 const button = (name: string) => open.page.getByRole('button', { name, exact: true });
+/** A write returns once the whole workstation has been saved. */
+const untilSaved = () => open.sh('sleep 0.2; touch /tmp/saved');
 
 async function type(keys: string, result: RegExp): Promise<void> {
   await open.page.locator('.xterm:visible').click();
@@ -48,7 +48,7 @@ test('brings back the open tabs with their shells, output and proxy', async () =
   await terminalMenu(open.page, 'New shell');
   await open.page.locator('.terminal .close').first().click();
   await type('cd /tmp; A=third; sleep 999\n', /999$/);
-  await open.page.waitForTimeout(SAVED_MS);
+  await untilSaved();
   await typeEarly(TINY, 'echo $A $PWD\n', /^echo \$A \$PWD$/);
   await screen().toMatch(/Ended when .* sleep 999 \S+ echo \$A \$PWD third \/tmp \S+$/);
   expect(await open.page.locator('.xterm').count()).toBe(2);
@@ -62,7 +62,7 @@ test('brings back the open tabs with their shells, output and proxy', async () =
 });
 
 test("offers another embedded page's commands", async () => {
-  await open.page.waitForTimeout(SAVED_MS);
+  await untilSaved();
   await open.open(`${TINY}&embed=1&panels=terminal&run=${Buffer.from('echo $A page').toString('base64url')}`);
   await button('Review the commands').click();
   await button('Run on my cluster').click();
@@ -73,7 +73,7 @@ test("offers another embedded page's commands", async () => {
 
 test("runs a page's commands in a new tab if a resumed proxy has the first one", async () => {
   await type('kubectl proxy\n', /8001$/);
-  await open.page.waitForTimeout(SAVED_MS);
+  await untilSaved();
   await open.open(`${TINY}&embed=1&panels=terminal&run=${Buffer.from('A=healthz\ncurl localhost:8001/$A').toString('base64url')}`);
   await button('Review the commands').click();
   await button('Run on my cluster').click();

@@ -168,7 +168,7 @@ test('the offline copy continues after an outage, and the header shows it on a p
   ).toBe(360);
   await retry.click();
   outage = undefined;
-  await button('Available offline').waitFor();
+  await page.getByRole('img', { name: 'Available offline' }).waitFor();
 });
 
 test('while the server answers 503, the copy has every teacher’s file that the URL named', async () => {
