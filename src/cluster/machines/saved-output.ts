@@ -16,7 +16,7 @@ export function withSavedOutput(workstation: Workstation, { autosave }: Machine)
       const result = await workstation.run(id, line, settings, (fd, text) => afterWrites(() => onOutput(fd, text)));
       return afterWrites(() => Promise.resolve(result));
     },
-    openTerminal: (id, options, onOutput, ...rest) =>
-      workstation.openTerminal(id, options, (...output) => afterWrites(() => onOutput(...output)), ...rest),
+    openTerminal: (id, options, onOutput, onExit, onRequest) =>
+      workstation.openTerminal(id, options, (...output) => afterWrites(() => onOutput(...output)), onExit, onRequest),
   };
 }

@@ -17,6 +17,7 @@ describe('the address', () => {
       readonly: false,
       ephemeral: false,
       keepAttempts: false,
+      resume: true,
       cluster: 'default',
       speed: 1,
       run: [],

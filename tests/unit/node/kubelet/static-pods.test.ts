@@ -73,7 +73,7 @@ describe('a kubelet without API server', () => {
     );
   });
 
-  it('keeps a pod while the reader for its edited manifest fails to load, and tries again', async () => {
+  it('reads a manifest that was edited in flow style while no code can be loaded', async () => {
     const bench = await createBench();
     const { files } = bench.machine;
     let isOffline = false;
@@ -87,9 +87,6 @@ describe('a kubelet without API server', () => {
     const pid = nginxPid(bench);
     isOffline = true;
     files.write('/manifests/web.yaml', manifest('nginx:1.27', '    env: [{name: A, value: b}]'));
-    await bench.simulation.run(30_000);
-    expect([running(bench, 'nginx'), nginxPid(bench)]).toEqual([1, pid]);
-    isOffline = false;
     await bench.simulation.run(30_000);
     expect(running(bench, 'nginx')).toBe(1);
     expect(nginxPid(bench)).not.toBe(pid);

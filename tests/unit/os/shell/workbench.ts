@@ -70,7 +70,7 @@ export async function createWorkbench(
     {
       turn: (callback) => void setImmediate(callback),
       disk: emptyDisk(),
-      afterRealTime: (ms, run) => void setTimeout(run, ms),
+      afterRealTime: (_ms, run) => void setImmediate(run),
       readDisk: () => Promise.reject(new Error('the workbench takes no snapshots')),
       transmit: () => false,
       requestLink: () => undefined,
