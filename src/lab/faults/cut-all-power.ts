@@ -10,7 +10,7 @@ export const cutAllPower: Fault = {
       does: 'The machines lose everything in memory and boot from their disks. etcd keeps its data, and containers restart.',
     },
     de: {
-      title: 'Strom für alle Maschinen unterbrechen',
+      title: 'Stromausfall auf allen Maschinen',
       does: 'Die Maschinen verlieren ihren Arbeitsspeicher und booten von ihren Festplatten. etcd behält seine Daten, und Container starten neu.',
     },
   },

@@ -79,4 +79,7 @@
   select {
     max-width: 190px;
   }
+  select:only-child {
+    max-width: 100%;
+  }
 </style>
