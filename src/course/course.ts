@@ -1,0 +1,45 @@
+/** An author's course, as `tabernetes build` hands it to the lab. */
+import type { ClusterSpec } from '#lab';
+
+/** File contents by relative path, with forward slashes. */
+export type CourseFiles = Readonly<Record<string, Uint8Array>>;
+
+/** What `course.yaml` says, with the defaults filled in. */
+export interface CourseSettings {
+  /** The name of the course's stored cluster. It stays the same from build to build. */
+  readonly id: string;
+  readonly title?: string;
+  /** `url` is like `https://github.com/OWNER/NAME`. `folder` is where the course's files are in it, or empty for its root. */
+  readonly repository?: { readonly url: string; readonly folder: string };
+  /** The spec of a new cluster. It has a version only if the author named one. */
+  readonly cluster: Partial<ClusterSpec>;
+  /** Whether the ports of NodePort and LoadBalancer Services answer on the workstation's `localhost`. */
+  readonly servicesOnLocalhost: boolean;
+  /** The paths of the author's lessons and tasks, in their order. */
+  readonly content: readonly { readonly kind: 'lesson' | 'task'; readonly path: string }[];
+  readonly builtInContent: boolean;
+  /** The language tag of the author's interface texts. */
+  readonly language?: string;
+  /** The paths of the files that are executable. */
+  readonly executables: readonly string[];
+}
+
+/**
+ * - `files` go into the home directory.
+ * - `content` has the lessons and tasks, with their translations and images.
+ * - `texts` has `texts.json`, which maps the keys of interface texts to their translations.
+ */
+export type CoursePart = 'files' | 'content' | 'texts';
+
+/** The JSON in the element `#course` of a built `index.html`. */
+export interface CourseManifest extends CourseSettings {
+  /** Each part is a zip archive, because site generators convert or drop loose files. `url` is relative to the page, or a `data:` URL. */
+  readonly archives: Partial<Record<CoursePart, { readonly url: string; readonly hash: string }>>;
+}
+
+export interface AuthorCourse extends CourseSettings {
+  /** Changes whenever the `files` part does. */
+  readonly filesHash: string;
+  /** A part that the course lacks has no files. */
+  read(part: CoursePart): Promise<CourseFiles>;
+}

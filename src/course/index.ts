@@ -1,0 +1,1 @@
+export type { AuthorCourse, CourseFiles, CourseManifest, CoursePart, CourseSettings } from './course.ts';
