@@ -28,6 +28,7 @@ export { commandsIn, markedLines } from './engine/file/commands.ts';
 export { readsGuess, stepAt } from './engine/file/lesson.ts';
 export { shownChoices } from './engine/file/guesses.ts';
 export type { Explanation } from './engine/findings/explanation.ts';
+export { LessonError, problemText, type Problem } from './engine/file/lesson-error.ts';
 export { readLesson } from './engine/file/read-lesson.ts';
 export { LessonSession } from './engine/session.ts';
 export type { Lesson } from './engine/file/lesson.ts';

@@ -113,7 +113,7 @@ function blockOf(token: Token, place: Place): Block[] {
     case 'code': {
       const { lang, text } = token as Tokens.Code;
       if (!SHELL.includes(lang ?? '')) return [{ kind: 'sample', text }];
-      return splitCommands(text).map((command) => ({ kind: 'commands', text: readTemplate(command, place) }));
+      return splitCommands(text).map((command) => ({ kind: 'commands', text: readTemplate(command, place), line: place.line + 1 }));
     }
     default:
       return [{ kind: 'paragraph', parts: inlineOf(token, place) }];

@@ -13,13 +13,29 @@ const END_LETTERS = 200;
 const shortened = (text: string): string =>
   text.length > 2 * END_LETTERS ? `${text.slice(0, END_LETTERS)} … ${text.slice(-END_LETTERS)}` : text;
 
-/** Thrown for a file that is no lesson, with a sentence that names file and line. */
+/** A mistake or a warning. */
+export interface Problem {
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
+}
+
+export const problemAt = ({ file, line }: Place, reason: string): Problem => ({ file, line, message: shortened(reason) });
+
+export const problemText = ({ file, line, message }: Problem): string => `${file}, line ${line}: ${message}`;
+
+/** Thrown for a file that can't be opened. Its message has one line for each of its `problems`. */
 export class LessonError extends Error {
+  readonly problems: readonly Problem[];
+
   constructor(
-    readonly place: Place,
+    place: Place,
     readonly reason: string,
+    others: readonly Problem[] = [],
   ) {
-    super(`${place.file}, line ${place.line}: ${shortened(reason)}`);
+    const problems = [problemAt(place, reason), ...others];
+    super(problems.map(problemText).join('\n'));
     this.name = 'LessonError';
+    this.problems = problems;
   }
 }

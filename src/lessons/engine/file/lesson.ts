@@ -2,6 +2,7 @@
 import type { CelProgram } from '#apimachinery';
 import type { ClusterSpec } from '#lab';
 import type { Domain } from './curriculum.ts';
+import type { Problem } from './lesson-error.ts';
 
 /** Text with live values in it: letters as they stand, and expressions whose value is shown. */
 export type Template = readonly (string | CelProgram)[];
@@ -31,6 +32,10 @@ export interface Command {
   readonly kind: 'commands';
   readonly text: Template;
   readonly output?: Output;
+  /** Where it starts in its file, from 1. */
+  readonly line: number;
+  /** What the learner has to replace before it can run, such as `<pod-name>`. */
+  readonly placeholders?: readonly string[];
 }
 
 /** A block of text. A command has a Run button, and a `sample` is only read. */
@@ -201,6 +206,10 @@ export interface LessonHead {
   readonly question: string;
   readonly minutes: number;
   readonly part: Part;
+  /** The file's `part`, if that isn't one of the built-in ones, such as `week-1`. */
+  readonly ownPart?: string;
+  /** The language tag of its text. */
+  readonly lang?: string;
   /** Its place among the core lessons of its part, from 1; undefined: deeper. */
   readonly core?: number;
   /** The components it is about: drawn in its small map, and their panels lead to it. */
@@ -227,8 +236,8 @@ export interface Lesson extends LessonHead, Frame {
   readonly yourTurn?: YourTurn;
   /** The plurals of the custom resources that its expressions may name. */
   readonly resources: readonly string[];
-  /** What is probably a mistake, but doesn't keep the lesson from opening. Each names its file and line. */
-  readonly warnings: readonly string[];
+  /** What is probably a mistake, but doesn't keep the lesson from opening. */
+  readonly warnings: readonly Problem[];
   /** Not for the learner's eyes: it may be the answer. */
   readonly variant?: Variant;
 }

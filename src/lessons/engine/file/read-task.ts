@@ -97,6 +97,7 @@ function readPlain(text: string, file: string): Task {
     tricks: blocksOf(section, 'trick').map(readActions),
     expendable: expendable?.list().map((each) => each.text()) ?? [],
     resources,
+    warnings: [],
   };
 }
 

@@ -3,9 +3,10 @@ import type { ClusterSpec } from '#lab';
 import type { Domain } from './curriculum.ts';
 import type { Block, Hint, Inline, LessonHead, Play, Variant } from './lesson.ts';
 import type { CommonCheck } from './checks.ts';
+import type { Problem } from './lesson-error.ts';
 
 /** What the list of tasks shows. */
-export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes'> {
+export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes' | 'ownPart' | 'lang'> {
   readonly domain: Domain;
   readonly competencies: readonly string[];
   /** The ID of the lesson to revisit. */
@@ -36,6 +37,7 @@ export interface Task extends TaskHead {
   readonly expendable: readonly string[];
   /** The plurals of the custom resources that its expressions may name. */
   readonly resources: readonly string[];
+  readonly warnings: readonly Problem[];
   readonly variant?: Variant;
 }
 

@@ -61,7 +61,8 @@ function withOutputs(told: readonly Block[], original: readonly Block[], outputs
     const fields = field?.fields(...(mark ? ['says' as const] : []), ...(ready ? ['waiting' as const] : []));
     const label = (name: 'says' | 'waiting'): string =>
       field?.need(fields!, name).text() ?? head.fail(`a command lacks its "output" block with "${name}": ${String(block.text[0])}`);
-    if (!command?.output) return { kind: 'commands', text: block.text };
+    const { output: _placeholder, ...plain } = block;
+    if (!command?.output) return plain;
     const labels = {
       ...(mark ? { mark: { ...mark, says: label('says') } } : {}),
       ...(ready ? { ready: { ...ready, says: label('waiting') } } : {}),

@@ -80,7 +80,7 @@ function readLines<T>(lines: readonly Line[], file: string, read: (text: string)
     return read(lines.map(({ text }) => text).join('\n'));
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
-    throw new LessonError({ file, line: lines[error.place.line - 1]?.line ?? 1 }, error.reason);
+    throw new LessonError({ file, line: lines[error.problems[0]!.line - 1]?.line ?? 1 }, error.reason);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Finds names in a lesson's file that the map doesn't know. They don't keep the lesson from opening. */
+import type { Problem } from './lesson-error.ts';
 
 const COMPONENTS = [
   ...['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager', 'etcd'],
@@ -32,14 +33,14 @@ function isKnown(target: string, commands: ReadonlySet<string>): boolean {
   return target.split('/').every((name) => COMPONENTS.includes(name) || MACHINE.test(name) || commands.has(name));
 }
 
-export function warningsOf(text: string, file: string, about: readonly string[]): string[] {
+export function warningsOf(text: string, file: string, about: readonly string[]): Problem[] {
   const lines = text.split(/\r\n?|\n/);
   const commands = new Set(
     lines
       .filter((line) => /\b(?:kubectl|kubeadm|lab) |\bname: /.test(line))
       .flatMap((line) => line.replace(/\]\(#.*?\)/g, '').split(/[^a-z0-9-]+/)),
   );
-  const warning = (at: number, reason: string): string => `${file}, line ${at + 1}: ${reason}`;
+  const warning = (at: number, message: string): Problem => ({ file, line: at + 1, message });
   const links = lines.flatMap((line, at) =>
     [...line.matchAll(/\]\(#([a-z0-9/-]+)\)/g)]
       .filter(([, target]) => !isKnown(target!, commands))

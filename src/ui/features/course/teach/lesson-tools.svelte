@@ -1,6 +1,6 @@
 <!-- For authors, below the open lesson: what its checks see, its solution, its file read again, and the lesson on paper. -->
 <script lang="ts">
-  import { isOwnLesson, tryExpression } from '#lessons';
+  import { isOwnLesson, problemText, tryExpression } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
@@ -39,7 +39,7 @@
 
 {#if view.lesson.warnings.length > 0}
   <h3>{texts.author.warnings}</h3>
-  {#each view.lesson.warnings as warning, index (index)}<Notice data-warning>{warning}</Notice>{/each}
+  {#each view.lesson.warnings as warning, index (index)}<Notice data-warning>{problemText(warning)}</Notice>{/each}
 {/if}
 <h3>{texts.author.title}</h3>
 {#each checks as check, index (check.id)}
