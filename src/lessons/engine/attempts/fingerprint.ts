@@ -1,6 +1,7 @@
 /** Notices when a lesson or task has changed so much that a stored attempt no longer fits it. Wording and language don't count. */
 import { isOwnLesson } from '../course/course-options.ts';
 import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
+import { problemText } from '../file/lesson-error.ts';
 import type { Task } from '../file/task.ts';
 import { rankOf } from '../file/variants.ts';
 
@@ -35,6 +36,23 @@ export function fingerprintOf(file: Lesson | Task): number {
   return hashOf(isOwnLesson(file.id) ? [parts, detailsOf(file)] : parts);
 }
 
+/** The fields that blocks and their text have gained since the first release that stored attempts, by `kind`. */
+const LATER_FIELDS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  commands: ['line', 'placeholders'],
+  sample: ['shownAs', 'fileName'],
+  list: ['start'],
+  table: ['align'],
+  text: ['isBreak'],
+};
+
+/** Returns the JSON of a file as that release parsed it. */
+function firstJsonOf(file: Lesson | Task): string {
+  const warnings = 'steps' in file ? file.warnings.map(problemText) : undefined;
+  return JSON.stringify({ ...file, ownPart: undefined, warnings }, function (this: { kind?: unknown }, key, value: unknown) {
+    return typeof this.kind === 'string' && LATER_FIELDS[this.kind]?.includes(key) ? undefined : value;
+  });
+}
+
 /** The first release that stored attempts hashed all of a teacher's file, as it was parsed. The next save replaces that hash. */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
-  stored === fingerprintOf(file) || (isOwnLesson(file.id) && stored === hashOf(file));
+  stored === fingerprintOf(file) || (isOwnLesson(file.id) && stored === rankOf(firstJsonOf(file)));

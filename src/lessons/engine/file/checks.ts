@@ -1,5 +1,5 @@
 /** Reads and translates the fields that the checks of lessons and tasks have in common. */
-import { readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import type { Check, Inline } from './lesson.ts';

@@ -15,11 +15,12 @@ export function splitCommands(script: string): string[] {
   return [0, ...starts].map((start, at) => script.slice(start, starts[at]).trim());
 }
 
-/** Returns the commands among these blocks in reading order, including those in lists and quotes. */
+/** Returns the commands among these blocks in reading order, including those inside other blocks. */
 export function commandsIn(blocks: readonly Block[]): Command[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'commands') return block;
-    return commandsIn(block.kind === 'quote' ? block.blocks : block.kind === 'list' ? (block.nested?.flat() ?? []) : []);
+    if (block.kind === 'sample') return commandsIn(block.shownAs ?? []);
+    return commandsIn('blocks' in block ? block.blocks : block.kind === 'list' ? (block.nested?.flat() ?? []) : []);
   });
 }
 

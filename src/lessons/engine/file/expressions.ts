@@ -4,6 +4,7 @@ import { createRegexps } from '#stdlib/regexp';
 import { RESOURCES } from '../resources.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Template } from './lesson.ts';
+import { recover } from './reading.ts';
 
 /** What an expression may name, beside the resources of the API by their plural. docs/teach/AUTHORING.md explains each. */
 const FACTS = [
@@ -32,8 +33,7 @@ const KNOWN = [...FACTS, ...RESOURCES.keys()];
 /** A longer chain of operators could exhaust the stack. */
 const LETTERS_MAX = 5_000;
 
-/** Reads an expression; a wrong one is told with its place. */
-export function readExpression(text: string, place: Place): CelProgram {
+function compile(text: string, place: Place): CelProgram {
   if (text.length > LETTERS_MAX) throw new LessonError(place, `an expression has at most ${LETTERS_MAX} characters`);
   try {
     return compileCel(text.trim(), [...KNOWN, ...(place.resources ?? [])], createRegexps());
@@ -46,6 +46,9 @@ export function readExpression(text: string, place: Place): CelProgram {
     throw new LessonError(place, `"${text.trim()}" isn't a valid expression: ${reason}${help}`);
   }
 }
+
+/** A wrong expression is reported, and `false` takes its place so that the rest of the file can be checked. */
+export const readExpression = (text: string, place: Place): CelProgram => recover(place, () => compile(text, place)) ?? compile('false', place);
 
 /** The identifiers in an expression, outside its strings. With `withFields`, those after a dot count too, as in `before.pods`. */
 export function namesIn(text: string, withFields = false): ReadonlySet<string> {
@@ -63,12 +66,21 @@ export function readTemplate(text: string, place: Place): Template {
   const parts = text.split(/(?<!\\)\{\{((?:(?!\{\{).)*?)\}\}/s);
   const isGoTemplate = parts.some((part, index) => index % 2 === 1 && GO_ACTION.test(part));
   const template: (string | CelProgram)[] = [];
+  let { line } = place;
   for (const [index, part] of parts.entries()) {
     const isValue = index % 2 === 1 && !GO_ACTION.test(part) && !(isGoTemplate && STRING.test(part));
     const literal = index % 2 === 1 ? `{{${part}}}` : part.replaceAll('\\{{', '{{');
-    if (isValue) template.push(readExpression(part, place));
+    if (isValue) template.push(readExpression(part, { ...place, line }));
     else if (typeof template.at(-1) === 'string') template.push(`${template.pop() as string}${literal}`);
     else if (literal !== '') template.push(literal);
+    line += part.split('\n').length - 1;
   }
   return template;
+}
+
+/** Reads text that the learner sees, in which `{{ … }}` may belong to another tool. */
+export function readShownText(text: string, place: Place, dialect = place.reading?.dialect): Template {
+  if (dialect === 'page') return [text];
+  if (dialect !== 'walk-through') return readTemplate(text, place);
+  return recover(place, () => readTemplate(text, { ...place, reading: undefined }), 'warnings') ?? [text];
 }

@@ -1,6 +1,6 @@
 /** Reads YAML field by field, so that whatever is missing, unknown or of the wrong type is told with its line. */
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, visit, type Document, type Node, type Pair, type Scalar } from 'yaml';
-import { LessonError, type Place } from './lesson-error.ts';
+import { LessonError, problemAt, type Place } from './lesson-error.ts';
 
 /** Where the text of a block begins. */
 interface Source {
@@ -38,6 +38,12 @@ export class Field {
   get place(): Place {
     const { place, lines } = this.#source;
     return { ...place, line: place.line + lines.linePos(this.#node?.range?.[0] ?? this.offset).line - 1 };
+  }
+
+  /** Where its name is. A value with several lines starts below that. */
+  get keyPlace(): Place {
+    const { place, lines } = this.#source;
+    return { ...place, line: place.line + lines.linePos(this.offset).line - 1 };
   }
 
   fail(reason: string): never {
@@ -102,8 +108,10 @@ export class Field {
   /** The fields of these names; any other one is a mistake. */
   fields<Name extends string>(...known: readonly Name[]): Partial<Record<Name, Field>> {
     const entries = this.entries();
-    for (const [name, field] of entries)
-      if (!known.some((each) => each === name)) field.fail(`there is no field "${name}" here; the fields are ${known.join(', ')}`);
+    const [first, ...others] = entries
+      .filter(([name]) => !known.some((each) => each === name))
+      .map(([name, field]) => problemAt(field.keyPlace, `there is no field "${name}" here; the fields are ${known.join(', ')}`));
+    if (first) throw new LessonError(first, first.message, others);
     return Object.fromEntries(entries) as Partial<Record<Name, Field>>;
   }
 

@@ -3,12 +3,13 @@ import { LessonError, type Place } from './lesson-error.ts';
 
 /** Longer than any lesson; a larger file is none. */
 export const LETTERS_MAX = 200_000;
-/** Of a paragraph, a list or a table. Markdown's parser takes time by the square of both. */
-const PARAGRAPH_LETTERS_MAX = 5_000;
-const PARAGRAPH_MARKS_MAX = 150;
+/** These bound the text between two empty lines, and how deeply it's nested. The parser's time grows with the square of each. */
+const PARAGRAPH_LETTERS_MAX = 50_000;
+const PARAGRAPH_LINES_MAX = 500;
+const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){40}/;
 
 /** An embedded image doesn't count toward these limits. */
-const withoutImages = (text: string): string => text.replace(/\(data:image\/[a-z+]+;base64,[A-Za-z0-9+/=]+\)/g, '()');
+export const withoutImages = (text: string): string => text.replace(/\(data:image\/[a-z+]+;base64,[A-Za-z0-9+/=]+\)/g, '()');
 
 /** The line on which a text ends. */
 const lastLine = (text: string): number => text.split('\n').length;
@@ -33,37 +34,37 @@ export function plainText(saved: string, file: string): string {
   return text;
 }
 
-/** The fields between the two lines of `---`, and all below. Throws LessonError. */
+/** Returns the front matter, which may be empty, and the text below it. Throws LessonError. */
 export function splitFile(saved: string, file: string): { readonly head: Piece; readonly body: Piece } {
   const lines = plainText(saved, file).split('\n');
-  const first = lines.findIndex((line) => line.trim() !== '');
-  const last = lines.findIndex((line, at) => at > first && line.trimEnd() === '---');
-  if (lines[first]?.trimEnd() !== '---' || last < 0)
-    throw new LessonError({ file, line: 1 }, 'a lesson begins with its fields between two lines of ---');
   const piece = (from: number, to?: number): Piece => ({ text: lines.slice(from, to).join('\n'), place: { file, line: from + 1 } });
-  return { head: piece(first + 1, last), body: piece(last + 1) };
+  const first = lines.findIndex((line) => line.trim() !== '');
+  const marker = lines[first]?.trimEnd();
+  const last = lines.findIndex((line, at) => at > first && line.trimEnd() === marker);
+  const head = piece(first + 1, last < 0 ? first + 2 : last);
+  // Of Hugo's TOML, only the title is read.
+  if (marker === '+++' && last > 0)
+    return { head: { ...head, text: /^title *= *(["']).*\1/m.exec(head.text)?.[0].replace('=', ': ') ?? '' }, body: piece(last + 1) };
+  // A page may also start with a rule.
+  const hasFields = /^[ {"']*[\w-]+["']? *:/m.test(head.text) || last === first + 1;
+  if (marker !== '---' || !hasFields) return { head: piece(0, 0), body: piece(0) };
+  if (last < 0) throw new LessonError({ file, line: first + 1 }, 'the front matter has no end: close it with a line of ---');
+  return { head, body: piece(last + 1) };
 }
 
-/** Refuses a paragraph that nobody would read, and a block that never ends and would swallow the steps below it. */
+/** Refuses text that would keep the parser busy for long. */
 export function demandReadable({ text, place }: Piece): void {
   const fail = (at: number, reason: string): never => {
     throw new LessonError({ file: place.file, line: place.line + at }, reason);
   };
-  let open: { readonly fence: string; readonly at: number } | undefined;
-  let letters = 0;
-  let marks = 0;
+  let open: string | undefined;
+  let [letters, lines] = [0, 0];
   for (const [at, line] of withoutImages(text).split('\n').entries()) {
     const [, fence, name = ''] = /^ {0,3}(`{3,}|~{3,})([^`~]*)$/.exec(line) ?? [];
-    if (open) {
-      if (!fence?.startsWith(open.fence)) continue;
-      if (name.trim() !== '') break;
-      open = undefined;
-    } else if (fence) open = { fence, at };
-    const isBetween = fence !== undefined || /^ *$/.test(line);
-    letters = isBetween ? 0 : letters + line.length;
-    marks = isBetween ? 0 : marks + (line.match(/[*_~[<>]|[-+] |\d[.)] /g)?.length ?? 0);
-    if (letters > PARAGRAPH_LETTERS_MAX || marks > PARAGRAPH_MARKS_MAX)
-      fail(at, `a paragraph has at most ${PARAGRAPH_LETTERS_MAX} characters and ${PARAGRAPH_MARKS_MAX} Markdown marks: split it`);
+    open = open && fence?.startsWith(open) && name.trim() === '' ? undefined : (open ?? fence);
+    [letters, lines] = open || /^ *$/.test(line) ? [0, 0] : [letters + line.length, lines + 1];
+    if (letters > PARAGRAPH_LETTERS_MAX || lines > PARAGRAPH_LINES_MAX)
+      fail(at, `a paragraph has at most ${PARAGRAPH_LETTERS_MAX} characters and ${PARAGRAPH_LINES_MAX} lines: split it`);
+    if (!open && TOO_DEEP.test(line) && /[^-*\s]/.test(line)) fail(at, 'these quotes or lists are nested too deeply');
   }
-  if (open) fail(open.at, `this block has no end: close it with ${open.fence.slice(0, 9)}`);
 }

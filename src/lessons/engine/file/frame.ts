@@ -1,22 +1,25 @@
 /** Reads the fields of the front matter that frame a lesson, and a step's scene. */
-import { HTTPS_URL, readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import { COMPETENCIES, DOMAINS } from './curriculum.ts';
 import { readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
+import { asText, readDetail } from './front-matter.ts';
 import { REPLAYS, SCENES, type Frame, type Inline, type Scene } from './lesson.ts';
 
 /** A translation has these fields too. */
 export const FRAME_TEXTS = ['objectives', 'remember', 'terms'] as const;
 export const FRAME = [...FRAME_TEXTS, 'domain', 'competencies', 'docs', 'author'] as const;
 
+const HTTPS_URL = /^https:\/\/[^\s"<>]+$/;
+
 type Fields = Partial<Record<(typeof FRAME)[number], Field>>;
 
 const line = (field: Field): Inline[] => readLine(field.text(), field.place);
 const pairs = (field: Field | undefined): (readonly [Inline[], Inline[]])[] =>
-  field?.entries().map(([name, value]) => [readLine(name, value.place), line(value)] as const) ?? [];
+  readDetail(field, (all) => all.entries().map(([name, value]) => [readLine(name, value.place), line(value)] as const)) ?? [];
 
 export const readFrameTexts = (fields: Fields): Pick<Frame, (typeof FRAME_TEXTS)[number]> => ({
-  objectives: fields.objectives?.list().map(line) ?? [],
+  objectives: readDetail(fields.objectives, (all) => all.list().map(line)) ?? [],
   remember: pairs(fields.remember).map(([point, detail]) => ({ point, detail })),
   terms: pairs(fields.terms).map(([idea, term]) => ({ idea, term })),
 });
@@ -24,15 +27,18 @@ export const readFrameTexts = (fields: Fields): Pick<Frame, (typeof FRAME_TEXTS)
 const urlOf = (field: Field): string => (HTTPS_URL.test(field.text()) ? field.text() : field.fail(`"${field.text()}" isn't an https URL`));
 
 export const readCompetencies = (field: Field | undefined): string[] =>
-  field?.list().map((each) => each.oneOf(COMPETENCIES.map(({ id }) => id))) ?? [];
+  readDetail(field, (all) => all.list().map((each) => each.oneOf(COMPETENCIES.map(({ id }) => id)))) ?? [];
 
-export const readFrame = (fields: Fields): Omit<Frame, 'introduction'> => ({
-  ...readFrameTexts(fields),
-  competencies: readCompetencies(fields.competencies),
-  docs: fields.docs?.entries().map(([title, field]) => ({ title, address: urlOf(field) })) ?? [],
-  ...(fields.domain ? { domain: fields.domain.oneOf(DOMAINS) } : {}),
-  ...(fields.author ? { author: fields.author.text() } : {}),
-});
+export function readFrame(fields: Fields): Omit<Frame, 'introduction'> {
+  const [domain, author] = [readDetail(fields.domain, (field) => field.oneOf(DOMAINS)), readDetail(fields.author, asText)];
+  return {
+    ...readFrameTexts(fields),
+    competencies: readCompetencies(fields.competencies),
+    docs: readDetail(fields.docs, (all) => all.entries().map(([title, field]) => ({ title, address: urlOf(field) }))) ?? [],
+    ...(domain && { domain }),
+    ...(author !== undefined && { author }),
+  };
+}
 
 /** A step's scene that doesn't say what to show adds to the lesson's. */
 export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }): Scene {

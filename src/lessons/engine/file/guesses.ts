@@ -1,5 +1,5 @@
 /** Reads what a step asks before the act. Its form follows from its fields: `rows`, `order`, `number`, `choices`, or only a `truth`. */
-import { readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import { readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import type { Choice, Guess, Template } from './lesson.ts';

@@ -1,11 +1,28 @@
 /** What is wrong with a lesson's file, and where. */
 
+/**
+ * - A `lesson` has checks, guesses or buttons. Whatever looks like the lab's syntax has to be right.
+ * - A `walk-through` has only a lesson's front matter. It may use the lab's syntax, and a `{{ … }}` that isn't an expression is text.
+ * - A `page` is ordinary Markdown, in which nothing is the lab's syntax.
+ */
+export type Dialect = 'lesson' | 'walk-through' | 'page';
+
+/** What is shared while one file is being read. */
+export interface Reading {
+  readonly dialect: Dialect;
+  readonly errors: Problem[];
+  readonly warnings: Problem[];
+  /** Maps a line of a variant's text to the line of the file. */
+  readonly lineOf: (line: number) => number;
+}
+
 /** A place in a file; lines count from 1. */
 export interface Place {
   readonly file: string;
   readonly line: number;
   /** The custom resources that an expression at this place may name. */
   readonly resources?: readonly string[];
+  readonly reading?: Reading | undefined;
 }
 
 /** A sentence may quote the file; of a long one so many letters are kept at each end. */

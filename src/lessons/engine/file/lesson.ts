@@ -7,12 +7,16 @@ import type { Problem } from './lesson-error.ts';
 /** Text with live values in it: letters as they stand, and expressions whose value is shown. */
 export type Template = readonly (string | CelProgram)[];
 
+export type Style = 'strong' | 'emphasis' | 'del' | 'sub' | 'sup';
+
 /** A piece of a line. `see` leads to a thing of the lab: a component, a machine, `machine/component`, a view. */
 export type Inline =
-  | { readonly kind: 'text' | 'code'; readonly text: Template }
-  | { readonly kind: 'strong' | 'emphasis'; readonly parts: readonly Inline[] }
+  | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true }
+  | { readonly kind: Style; readonly parts: readonly Inline[] }
   | { readonly kind: 'see'; readonly target: string; readonly parts: readonly Inline[] }
   | { readonly kind: 'link'; readonly address: string; readonly parts: readonly Inline[] }
+  /** A link to another page, a file or a folder. `path` starts where the lesson's own path does. */
+  | { readonly kind: 'file'; readonly path: string; readonly parts: readonly Inline[] }
   /** `address` is a `data:` URL or is on the lab's own site, and `parts` is the alternative text. */
   | { readonly kind: 'image'; readonly address: string; readonly parts: readonly Inline[] };
 
@@ -47,12 +51,23 @@ export type Block =
       readonly items: readonly (readonly Inline[])[];
       /** For each item, what follows its first paragraph, such as a nested list. It's missing if no item has more. */
       readonly nested?: readonly (readonly Block[])[];
+      readonly start?: number;
+      /** In a task list, whether each item is checked. It's null for an item without a box. */
+      readonly checked?: readonly (boolean | null)[];
     }
+  | { readonly kind: 'heading'; readonly depth: number; readonly parts: readonly Inline[] }
+  | { readonly kind: 'details'; readonly summary: readonly Inline[]; readonly isOpen: boolean; readonly blocks: readonly Block[] }
   | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
   | { readonly kind: 'rule' }
-  | { readonly kind: 'table'; readonly head: readonly (readonly Inline[])[]; readonly rows: readonly (readonly (readonly Inline[])[])[] }
+  | { readonly kind: 'table'; readonly head: readonly (readonly Inline[])[]; readonly rows: readonly (readonly (readonly Inline[])[])[]; readonly align?: readonly string[] }
   | Command
-  | { readonly kind: 'sample'; readonly text: string };
+  | {
+      readonly kind: 'sample'; readonly text: string;
+      /** If it holds commands, these blocks are shown in its place: the commands, and the comments and outputs between them. */
+      readonly shownAs?: readonly Block[];
+      /** If it's a manifest, it opens in the editor under this name. */
+      readonly fileName?: string;
+    };
 
 /** One thing that is done to the cluster: by the step's button, before the lesson begins, or by whoever plays a solution. */
 export type Play =
@@ -206,7 +221,7 @@ export interface LessonHead {
   readonly question: string;
   readonly minutes: number;
   readonly part: Part;
-  /** The file's `part`, if that isn't one of the built-in ones, such as `week-1`. */
+  /** The file's `part` as it's written, such as `week-1`. `part` is always a built-in one. */
   readonly ownPart?: string;
   /** The language tag of its text. */
   readonly lang?: string;
@@ -238,6 +253,8 @@ export interface Lesson extends LessonHead, Frame {
   readonly resources: readonly string[];
   /** What is probably a mistake, but doesn't keep the lesson from opening. */
   readonly warnings: readonly Problem[];
+  /** Its file is ordinary Markdown. */
+  readonly isPage?: true;
   /** Not for the learner's eyes: it may be the answer. */
   readonly variant?: Variant;
 }

@@ -20,16 +20,19 @@ export function lineText(parts: readonly Inline[], fill: Fill = unfilled): strin
 function blockText(block: Block, fill: Fill): string {
   switch (block.kind) {
     case 'paragraph':
+    case 'heading':
       return lineText(block.parts, fill);
     case 'list':
       return block.items
         .map((item, at) => {
           const lines = [lineText(item, fill), ...(block.nested?.[at] ?? []).map((each) => blockText(each, fill))].join('\n');
-          return `${block.isOrdered ? `${at + 1}.` : '-'} ${lines.replaceAll('\n', '\n  ')}`;
+          return `${block.isOrdered ? `${at + (block.start ?? 1)}.` : '-'} ${lines.replaceAll('\n', '\n  ')}`;
         })
         .join('\n');
     case 'quote':
       return blocksText(block.blocks, fill).replace(/^/gm, '> ');
+    case 'details':
+      return `${lineText(block.summary, fill)}\n\n${blocksText(block.blocks, fill)}`;
     case 'rule':
       return '---';
     case 'table':

@@ -5,6 +5,7 @@ import { readCluster } from './cluster.ts';
 import type { Field } from './fields.ts';
 import { readExpression, readTemplate } from './expressions.ts';
 import type { Play } from './lesson.ts';
+import { readOptional } from './reading.ts';
 
 const WAIT_MAX_MS = 60 * 60 * 1_000;
 
@@ -73,4 +74,4 @@ function readPlay(field: Field): Play {
 }
 
 /** A list of them, or a single one. */
-export const readPlays = (field: Field): Play[] => (field.isList ? field.list() : [field]).map(readPlay);
+export const readPlays = (field: Field): Play[] => (field.isList ? field.list() : [field]).flatMap((each) => readOptional(each, readPlay) ?? []);

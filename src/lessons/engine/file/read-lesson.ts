@@ -1,21 +1,23 @@
 /** Reads a lesson's file: Markdown with fields. Everything is checked here, so that a lesson that opens can be played. */
-import { readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import { readCluster } from './cluster.ts';
 import { readExpression } from './expressions.ts';
 import type { Fenced } from './fences.ts';
 import type { Field } from './fields.ts';
 import { FRAME, readFrame, readScene } from './frame.ts';
 import { readGuess } from './guesses.ts';
-import { LessonError } from './lesson-error.ts';
+import { asText, asTexts, dialectOf, headFields, readCommonHead, readDetail, readHead } from './front-matter.ts';
+import { isTaskFile } from './read-task.ts';
+import { LessonError, type Place } from './lesson-error.ts';
+import { isPage, readOptional, readWhole, report } from './reading.ts';
 import { PARTS, type Check, type Lesson, type LessonHead, type Scene, type Step, type YourTurn } from './lesson.ts';
 import { readDuration, readPlays } from './plays.ts';
 import { readReviewQuestion } from './review-question.ts';
-import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
+import { blocksBefore, fieldsOf, lacks, readFirstHeading, readSections, type Section } from './sections.ts';
 import { readVariant } from './variants.ts';
 import { warningsOf } from './warnings.ts';
 import { CHECK_FIELDS, readCommonCheck } from './checks.ts';
 
-const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const HEAD = [
   'id',
   'number',
@@ -23,6 +25,7 @@ const HEAD = [
   'question',
   'minutes',
   'part',
+  'lang',
   'core',
   'about',
   'cluster',
@@ -33,30 +36,30 @@ const HEAD = [
   ...FRAME,
 ] as const;
 
-export const readId = (id: Field): string =>
-  ID.test(id.text()) ? id.text() : id.fail(`"${id.text()}" isn't a valid ID: use lowercase letters, digits and hyphens`);
+type Fields = Partial<Record<(typeof HEAD)[number], Field>>;
 
-function headOf(head: Field): LessonHead {
-  const fields = head.fields(...HEAD);
+function headOf(fields: Fields, { id, title, minutes, ...own }: ReturnType<typeof readCommonHead>): LessonHead {
+  const core = readDetail(fields.core, (field) => field.number(1));
   return {
-    id: readId(head.need(fields, 'id')),
-    number: fields.number?.number(0) ?? 0,
-    title: head.need(fields, 'title').text(),
-    question: fields.question?.text() ?? '',
-    minutes: head.need(fields, 'minutes').number(1),
-    part: fields.part?.oneOf(PARTS) ?? 'control-plane',
-    ...(fields.core ? { core: fields.core.number(1) } : {}),
-    about: fields.about?.list().map((each) => each.text()) ?? [],
+    id,
+    number: readDetail(fields.number, (field) => field.number(0)) ?? 0,
+    title,
+    question: readDetail(fields.question, asText) ?? '',
+    minutes,
+    part: PARTS.find((part) => part === own.ownPart) ?? 'control-plane',
+    ...(core ? { core } : {}),
+    about: readDetail(fields.about, asTexts) ?? [],
+    ...own,
   };
 }
 
 function readCheck(id: string, field: Field, known: readonly string[]): Check {
   const fields = field.fields(...CHECK_FIELDS, 'never', 'after', 'holds');
   const after = fields.after?.text();
-  if (after !== undefined && !known.includes(after)) fields.after!.fail(`there is no check "${after}" before this one`);
+  if (after !== undefined && !known.includes(after)) report(fields.after!.place, `there is no check "${after}" before this one`);
   return {
     ...readCommonCheck(id, field, fields),
-    holdsMs: fields.holds ? readDuration(fields.holds) : 0,
+    holdsMs: readOptional(fields.holds, readDuration) ?? 0,
     ...(fields.never ? { never: readExpression(fields.never.text(), fields.never.place) } : {}),
     ...(after === undefined ? {} : { after }),
   };
@@ -64,98 +67,110 @@ function readCheck(id: string, field: Field, known: readonly string[]): Check {
 
 function readChecks(field: Field): Check[] {
   const known: string[] = [];
-  return field.entries().map(([id, check]) => {
-    const read = readCheck(id, check, known);
+  return field.entries().flatMap(([id, check]) => {
+    const read = readOptional(check, () => readCheck(id, check, known));
     known.push(id);
-    return read;
+    return read ?? [];
   });
 }
 
-function stepOf({ title, place, text, hints, why, fenced }: Section, lessonScene: Scene | undefined): Step {
-  const of = (name: Fenced): Field[] => fenced.filter((each) => each.name === name).map(({ field }) => field);
+function readButton(field: Field): Step['act'] {
+  const fields = field.fields('says', 'do');
+  return { says: readLine(field.need(fields, 'says').text(), field.place), plays: readPlays(field.need(fields, 'do')) };
+}
+
+function stepOf(section: Section, lessonTitle: string, lessonScene: Scene | undefined): Step {
+  const { title = lessonTitle, place, text, hints, why } = section;
+  const of = (name: Fenced): Field[] => fieldsOf(section, name);
   for (const name of ['guess', 'act', 'checks', 'scene', 'task', 'review'] as const)
-    of(name)[1]?.fail(`a step can have only one "${name}" block`);
-  const [guess] = of('guess');
-  const [review] = of('review');
-  if (!guess) review?.fail('a "review" block needs a guess in its step');
-  const [act] = of('act');
-  const [checks] = of('checks');
-  const [scene = lessonScene] = of('scene').map((field) => readScene(field, lessonScene));
-  const button = act?.fields('says', 'do');
+    for (const extra of of(name).slice(1)) report(extra.place, `a step can have only one "${name}" block`);
+  if (lacks(section, 'guess')) for (const each of of('review')) report(each.place, 'a "review" block needs a guess in its step');
+  const guess = readOptional(of('guess')[0], readGuess);
+  const review = readOptional(of('review')[0], readReviewQuestion);
+  const act = readOptional(of('act')[0], readButton);
+  const checks = readOptional(of('checks')[0], readChecks) ?? [];
+  const scene = readOptional(of('scene')[0], (field) => readScene(field, lessonScene)) ?? lessonScene;
   const solutions = of('solution').map(readPlays);
-  const read = checks ? readChecks(checks) : [];
-  if (read.length > 0 && !act && solutions.length === 0)
-    throw new LessonError(place, 'a step with checks and without a button needs a solution');
+  if (checks.length > 0 && lacks(section, 'act') && lacks(section, 'solution'))
+    report(place, 'a step with checks and without a button needs a solution');
   return {
     title,
     text,
-    before: blocksBefore({ text, fenced }),
-    ...(guess ? { guess: readGuess(guess) } : {}),
-    ...(review ? { review: readReviewQuestion(review) } : {}),
-    ...(act && button
-      ? { act: { says: readLine(act.need(button, 'says').text(), act.place), plays: readPlays(act.need(button, 'do')) } }
-      : {}),
-    checks: read,
+    before: blocksBefore(section),
+    ...(guess && { guess }),
+    ...(review && { review }),
+    ...(act && { act }),
+    checks,
     hints,
     why,
     solutions: solutions.length > 0 ? solutions : act ? [[{ do: 'act' }]] : [],
     tricks: of('trick').map(readPlays),
-    ...(scene ? { scene } : {}),
+    ...(scene && { scene }),
   };
 }
 
-const taskOf = ({ fenced }: Section): Field | undefined => fenced.find(({ name }) => name === 'task')?.field;
-
-function yourTurnOf(sections: readonly Section[], scene: Scene | undefined): YourTurn | undefined {
-  const section = sections.find(taskOf);
-  const task = section && taskOf(section);
-  if (!section || !task) return undefined;
-  if (section !== sections.at(-1) || sections.length === 1) task.fail('the section with the "task" block must come last, after the steps');
-  const step = stepOf(section, scene);
-  if (step.guess || step.act || step.checks.length === 0) task.fail('a task needs checks, and it can have neither a guess nor a button');
-  return { ...step, setup: readPlays(task.need(task.fields('setup'), 'setup')) };
+function yourTurnOf(sections: readonly Section[], last: Step): YourTurn | undefined {
+  const section = sections.find((each) => fieldsOf(each, 'task').length > 0);
+  if (!section) return undefined;
+  return readOptional(fieldsOf(section, 'task')[0], (task) => {
+    if (section !== sections.at(-1) || sections.length === 1) task.fail('the section with the "task" block must come last, after the steps');
+    if (last.guess || last.act || lacks(section, 'checks') || fieldsOf(section, 'checks')[0]?.entries().length === 0)
+      task.fail('a task needs checks, and it can have neither a guess nor a button');
+    return { ...last, setup: readPlays(task.need(task.fields('setup'), 'setup')) };
+  });
 }
 
 /** Events, results and `lab.lessons.state()` name a check without its step. */
 function demandUniqueChecks(steps: readonly Section[]): void {
   const lines = new Map<string, number>();
-  const blocks = steps.flatMap(({ fenced }) => fenced.filter(({ name }) => name === 'checks'));
-  for (const [id, check] of blocks.flatMap(({ field }) => field.entries())) {
-    if (lines.has(id)) check.fail(`there is a check "${id}" already, in line ${lines.get(id)}`);
-    lines.set(id, check.place.line);
+  const blocks = steps.flatMap((section) => fieldsOf(section, 'checks'));
+  for (const [id, { place }] of blocks.flatMap((block) => readOptional(block, () => block.entries()) ?? [])) {
+    if (lines.has(id)) report(place, `there is a check "${id}" already, in line ${lines.get(id)}`);
+    else lines.set(id, place.reading?.lineOf(place.line) ?? place.line);
   }
 }
 
-/** What the path shows of a lesson; cheap, for only the head of the file is read. Throws LessonError. */
-export const readLessonHead = (text: string, file: string): LessonHead => headOf(readHead(text, file));
+/** Returns what the path shows of a lesson. If the front matter has a title, the rest isn't parsed. Throws LessonError. */
+export const readLessonHead = (text: string, file: string): LessonHead =>
+  readWhole(file, dialectOf(text, file), (start) => {
+    const fields = headFields(readHead(text, start), HEAD);
+    return headOf(fields, readCommonHead(fields, text, file, () => readFirstHeading(text, start)));
+  }).value;
 
 /** Reads only the shape of a lesson's cluster, which is much quicker than reading the lesson. Throws LessonError. */
 export function readLessonCluster(text: string, file: string): Lesson['cluster'] {
-  const { cluster } = readHead(text, file).fields(...HEAD);
+  const { cluster } = headFields(readHead(text, { file, line: 1 }), HEAD);
   return cluster ? readCluster(cluster) : {};
 }
 
-/** The whole lesson; of a file with variants, the one of this seed. Throws LessonError with file, line and a sentence. */
+/** Returns the whole lesson, as it is for this seed. Throws a LessonError that lists all mistakes. */
 export function readLesson(text: string, file: string, seed = 0): Lesson {
-  const lesson = readVariant(text, file, seed, (plain) => readPlain(plain, file));
-  return { ...lesson, warnings: warningsOf(text, file, lesson.about) };
+  const { value: lesson, warnings, variant } = readVariant(text, file, seed, (plain, lineOf) =>
+    readWhole(file, dialectOf(plain, file), (start) => readPlain(plain, start), lineOf),
+  );
+  const all = [...warnings, ...(lesson.isPage ? [] : warningsOf(text, file, lesson.about))];
+  return { ...lesson, ...(variant && { variant }), warnings: all.sort((a, b) => a.line - b.line) };
 }
 
-function readPlain(text: string, file: string): Omit<Lesson, 'warnings'> {
-  const { head, introduction, steps, resources } = readSections(text, file);
-  demandUniqueChecks(steps);
-  const fields = head.fields(...HEAD);
-  const scene = fields.scene && readScene(fields.scene);
-  const yourTurn = yourTurnOf(steps, scene);
+function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
+  if (isTaskFile(text, start.file)) throw new LessonError(start, 'this file has "kind: task", so open it as a task');
+  const { head, firstHeading, introduction, steps: sections, resources } = readSections(text, start);
+  demandUniqueChecks(sections);
+  const fields = readOptional(head, (all) => headFields(all, HEAD)) ?? {};
+  const lessonHead = headOf(fields, readCommonHead(fields, text, start.file, firstHeading));
+  const scene = readOptional(fields.scene, readScene);
+  const steps = sections.map((section) => stepOf(section, lessonHead.title, scene));
+  const yourTurn = yourTurnOf(sections, steps.at(-1)!);
   return {
-    ...headOf(head),
+    ...lessonHead,
     ...readFrame(fields),
     introduction,
     resources,
-    cluster: fields.cluster ? readCluster(fields.cluster) : {},
-    setup: fields.setup ? readPlays(fields.setup) : [],
-    covers: fields.covers?.list().map((each) => each.text()) ?? [],
-    steps: steps.slice(0, yourTurn ? -1 : undefined).map((section) => stepOf(section, scene)),
-    ...(yourTurn ? { yourTurn } : {}),
+    cluster: readOptional(fields.cluster, readCluster) ?? {},
+    setup: readOptional(fields.setup, readPlays) ?? [],
+    covers: readDetail(fields.covers, asTexts) ?? [],
+    steps: yourTurn ? steps.slice(0, -1) : steps,
+    ...(yourTurn && { yourTurn }),
+    ...(isPage(start) && { isPage: true }),
   };
 }

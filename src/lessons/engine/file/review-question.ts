@@ -1,5 +1,5 @@
 /** Reads a step's `review` block: its prediction as a question that stands on its own. */
-import { readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import type { Field } from './fields.ts';
 import type { Inline, ReviewQuestion } from './lesson.ts';
 

@@ -1,21 +1,27 @@
 /** Splits a lesson's file: the fields at its head, then a section for each step with its text, its hints, its why, and its fenced blocks of fields. */
-import type { Tokens } from 'marked';
-import { readBlocks, readLine, tokensOf } from './blocks.ts';
-import { readOutput } from './commands.ts';
+import { commandsIn, readOutput } from './commands.ts';
 import { fencedAs, type Fenced } from './fences.ts';
 import { readFields, type Field } from './fields.ts';
-import { demandReadable, splitFile } from './file-text.ts';
+import { splitFile } from './file-text.ts';
+import { asTexts, readDetail, readHead } from './front-matter.ts';
 import { LessonError, type Place } from './lesson-error.ts';
 import type { Block, Hint, Output, Step } from './lesson.ts';
+import { headingText, readBlocks } from './markdown/blocks.ts';
+import { readLine } from './markdown/inlines.ts';
+import { headingDepth, readTree, type Code, type TreeNode } from './markdown/tree.ts';
+import { isPage, readOptional, recover, report, warn } from './reading.ts';
 
 /** A step as it stands in the file. */
 export interface Section {
-  readonly title: string;
+  /** It's undefined for text that has no heading of its own. */
+  readonly title: string | undefined;
   readonly place: Place;
   readonly text: readonly Block[];
   readonly hints: readonly Hint[];
   readonly why: readonly Block[];
   readonly fenced: readonly { readonly name: Fenced; readonly field: Field; readonly blocksBefore: number }[];
+  /** These blocks have been reported as wrong, so they aren't also missing. */
+  readonly broken: readonly Fenced[];
 }
 
 /** Where guess and button stand in the text of a step; at its end where there is none. */
@@ -25,83 +31,136 @@ export function blocksBefore({ text, fenced }: Pick<Section, 'text' | 'fenced'>)
   return { guess: Math.min(before('guess') ?? act, act), act };
 }
 
+export const fieldsOf = ({ fenced }: Section, name: Fenced): Field[] => fenced.filter((each) => each.name === name).map(({ field }) => field);
+
+export const lacks = (section: Section, name: Fenced): boolean => fieldsOf(section, name).length === 0 && !section.broken.includes(name);
+
 /** A file in its parts. */
-export interface Sections {
-  readonly head: Field;
+interface Sections {
+  /** It's undefined if it has been reported as wrong. */
+  readonly head: Field | undefined;
+  readonly firstHeading: () => string | undefined;
   readonly introduction: readonly Block[];
   readonly steps: readonly Section[];
   readonly resources: readonly string[];
 }
 
-/** The fields at the head, alone: all that the path needs of a lesson. */
-export function readHead(text: string, file: string): Field {
-  const { head } = splitFile(text, file);
-  return readFields(head.text, head.place, 'the head');
+interface Options {
+  /** A task has one section, whatever headings it has. */
+  readonly isTask?: boolean;
+  /** Reads the `output` block of a command. */
+  readonly outputOf?: (field: Field) => Output;
+  /** The custom resources of a translation's original. */
+  readonly resources?: readonly string[];
 }
 
-interface Draft {
-  readonly title: string;
-  readonly place: Place;
-  readonly text: Block[];
-  readonly hints: { readonly title: Hint['title']; readonly text: Block[] }[];
-  readonly why: Block[];
-  readonly fenced: { readonly name: Fenced; readonly field: Field; readonly blocksBefore: number }[];
+const WHY = /^why\??$/i;
+const HINT = /^hint:\s*(.+)$/i;
+
+const sourceOf = (heading: TreeNode): string => (heading.type === 'element' ? heading.attributes.source : undefined) ?? headingText(heading);
+
+const isHintOrWhy = (node: TreeNode): boolean => headingDepth(node) > 0 && !isPage(node.place) && [WHY, HINT].some((name) => name.test(sourceOf(node)));
+
+/** Returns the names of the lab's blocks in a node and inside it. */
+const fencedIn = (node: TreeNode): Fenced[] =>
+  node.type === 'element' ? node.children.flatMap(fencedIn) : node.type === 'code' ? [fencedAs(node.token, node.place) ?? []].flat() : [];
+
+/** A block without an end swallows the steps below it, so in a lesson nothing after it can be checked. */
+function checkEnd({ token: { raw }, place }: Code): void {
+  const [first = '', ...lines] = raw.split('\n');
+  const fenceOf = (line: string): string[] => /^ {0,3}(`{3,}|~{3,})([^`~]*)$/.exec(line.trimEnd())?.slice(1) ?? [];
+  const [fence] = fenceOf(first);
+  if (!fence || lines.map(fenceOf).find(([each]) => each?.startsWith(fence))?.[1] === '') return;
+  const reason = `this block has no end: close it with ${fence.slice(0, 9)}`;
+  if (place.reading?.dialect === 'lesson') throw new LessonError(place, reason);
+  warn(place, reason);
 }
 
-/** Where the text below a heading of the third level goes. */
-function openPart(heading: string, draft: Draft, place: Place): Block[] {
-  if (/^why\??$/i.test(heading)) return draft.why;
-  const [, title] = /^hint:\s*(.+)$/i.exec(heading) ?? [];
-  if (title === undefined) throw new LessonError(place, `the headings in a step are "### Why" and "### Hint: …", not "${heading}"`);
-  const hint = { title: readLine(title, place), text: [] };
-  draft.hints.push(hint);
-  return hint.text;
+function addOutput(blocks: Block[], place: Place, output: Output | undefined): void {
+  const last = blocks.at(-1);
+  const shown = last?.kind === 'sample' ? (last.shownAs ?? []) : blocks.slice(-1);
+  const command = shown.findLast((block) => block.kind === 'commands');
+  if (!command || command.output) report(place, 'an "output" block must come right after an "sh" block');
+  else if (output) blocks.splice(-1, 1, ...shown.map((block) => (block === command ? { ...command, output } : block)));
+}
+
+function readSection(title: string | undefined, start: Place, nodes: readonly TreeNode[], { outputOf = readOutput }: Options): Section {
+  const [text, why, hints, fenced, broken]: [Block[], Block[], Hint[], Section['fenced'][number][], Fenced[]] = [[], [], [], [], []];
+  let [open, openDepth] = [text, 0];
+  for (const node of nodes) {
+    const [{ place }, depth, names] = [node, headingDepth(node), fencedIn(node)];
+    const [name] = names;
+    if (node.type === 'code' && name) {
+      const field = recover(place, () => readFields(node.token.text, { ...place, line: place.line + 1 }, name));
+      if (name === 'output') addOutput(open, place, readOptional(field, outputOf));
+      else if (field) fenced.push({ name, field, blocksBefore: text.length });
+      else broken.push(name);
+    } else if (isHintOrWhy(node)) {
+      const hint = HINT.exec(sourceOf(node))?.[1];
+      [open, openDepth] = [hint === undefined ? why : [], depth];
+      if (hint !== undefined) hints.push({ title: readLine(hint, place), text: open });
+    } else {
+      // What follows Why may give the answer away, so only a hint ends at the next heading.
+      if (depth > 0 && depth <= openDepth && open !== why) open = text;
+      if (depth > 0 && place.reading?.dialect === 'lesson' && /^(?:hints?\b|why\W+$)/i.test(sourceOf(node)))
+        warn(place, 'students see this text at once; to hide it, write "### Hint: …" or "### Why"');
+      broken.push(...names);
+      open.push(...readBlocks(node));
+    }
+  }
+  return { title, place: start, text, hints, why, fenced, broken };
+}
+
+/** Returns the indexes of the headings that start steps. Those are the first two levels, or else the highest one of a file without checks. */
+function stepStarts(nodes: readonly TreeNode[], { reading }: Place): number[] {
+  const depths = nodes.map((node) => (headingDepth(node) !== 2 && isHintOrWhy(node) ? 0 : headingDepth(node)));
+  const highest = [1, 2, 3, 4, 5, 6].find((depth) => depths.includes(depth)) ?? 2;
+  const deepest = reading?.dialect === 'lesson' ? 2 : Math.max(2, highest);
+  return depths.flatMap((depth, at) => (depth > 0 && depth <= deepest ? at : []));
+}
+
+/** Removes the heading that is the file's title. In a lesson, that's every `# Heading` before the first `## Step`. */
+function withoutTitle(nodes: readonly TreeNode[], start: Place): TreeNode[] {
+  const firstStep = isPage(start) ? -1 : nodes.findIndex((node) => headingDepth(node) === 2);
+  const last = Math.max(firstStep, nodes.findIndex(headingDepth));
+  return nodes.filter((node, at) => at > last || headingDepth(node) !== 1);
 }
 
 /** The plurals that the front matter lists under `resources`, and those of the CustomResourceDefinitions that the file contains. */
-function customResources(text: string, head: Field): string[] {
-  const listed = head.entries().find(([name]) => name === 'resources')?.[1];
+function customResources(text: string, start: Place): string[] {
+  const listed = recover(start, () => readHead(text, start).entries())?.find(([name]) => name === 'resources')?.[1];
   const defined = [...text.matchAll(/\bplural["']?: *["']?([a-z][a-z0-9]*)/g)].map(([, plural]) => plural!);
-  return [...new Set([...(listed?.list().map((each) => each.text()) ?? []), ...defined])];
+  return [...new Set([...(readDetail(listed, asTexts) ?? []), ...defined])];
 }
 
-/**
- * Reads the whole file. `outputOf` reads the `output` block of a command, and `inherited` holds the custom resources of a translation's
- * original. Throws LessonError.
- */
-export function readSections(
-  text: string,
-  file: string,
-  outputOf: (field: Field) => Output = readOutput,
-  inherited?: readonly string[],
-): Sections {
-  const resources = inherited ?? customResources(text, readHead(text, file));
-  const { head, body } = splitFile(text, file);
-  demandReadable(body);
-  const steps: Draft[] = [];
-  const introduction: Block[] = [];
-  let open = introduction;
-  for (const { token, place } of tokensOf(body.text, { ...body.place, resources })) {
-    const heading = token.type === 'heading' ? (token as Tokens.Heading) : undefined;
-    const draft = steps.at(-1);
-    const name = token.type === 'code' ? fencedAs(token as Tokens.Code, place) : undefined;
-    const field = name && readFields((token as Tokens.Code).text, { ...place, line: place.line + 1 }, name);
-    // The front matter has the title already.
-    if (heading?.depth === 1 && !draft) continue;
-    if (heading?.depth === 2) {
-      steps.push({ title: heading.text, place, text: [], hints: [], why: [], fenced: [] });
-      open = steps.at(-1)!.text;
-    } else if (!heading && !field) open.push(...readBlocks({ token, place }));
-    else if (!draft) throw new LessonError(place, 'this must come after the title of a step ("## …")');
-    else if (heading) open = openPart(heading.text, draft, place);
-    else if (name !== 'output') draft.fenced.push({ name: name!, blocksBefore: draft.text.length, field: field! });
-    else {
-      const command = open.pop();
-      if (command?.kind !== 'commands' || command.output)
-        throw new LessonError(place, 'an "output" block must come right after an "sh" block');
-      open.push({ ...command, output: outputOf(field!) });
-    }
-  }
-  if (steps.length === 0) throw new LessonError({ file, line: 1 }, 'a lesson has at least one step ("## …")');
-  return { head: readFields(head.text, { ...head.place, resources }, 'the head'), introduction, steps, resources };
+function bodyOf(text: string, start: Place): TreeNode[] {
+  const { body } = splitFile(text, start.file);
+  return readTree(body.text, { ...start, ...body.place });
+}
+
+const firstHeadingIn = (nodes: readonly TreeNode[]): string | undefined => nodes.filter(headingDepth).slice(0, 1).map(headingText)[0];
+
+export const readFirstHeading = (text: string, start: Place): string | undefined => firstHeadingIn(bodyOf(text, start));
+
+/** Reads the whole file. It always has a step. */
+export function readSections(text: string, firstLine: Place, options: Options = {}): Sections {
+  const resources = options.resources ?? customResources(text, firstLine);
+  const start = { ...firstLine, resources };
+  const head = recover(start, () => readHead(text, start));
+  const all = bodyOf(text, start);
+  if (all.length === 0) throw new LessonError(start, 'this file has no text');
+  for (const node of all) if (node.type === 'code') checkEnd(node);
+  const nodes = withoutTitle(all, start);
+  const starts = stepStarts(nodes, start).slice(0, options.isTask ? 1 : undefined);
+  const steps = starts.map((from, at) => {
+    const heading = nodes[from]!;
+    return readSection((isPage(start) ? headingText : sourceOf)(heading), heading.place, nodes.slice(from + 1, starts[at + 1]), options);
+  });
+  const leading = nodes.slice(0, starts[0]);
+  const common = { head, resources, firstHeading: () => firstHeadingIn(all) };
+  const first = readSection(undefined, all[0]!.place, leading, options);
+  if (steps.length === 0 || (isPage(start) && commandsIn(first.text).length > 0)) return { ...common, introduction: [], steps: [first, ...steps] };
+  const misplaced = leading.filter((node) => isHintOrWhy(node) || fencedIn(node).length > 0);
+  for (const { place } of misplaced.slice(0, 1)) report(place, 'this must come after the title of a step ("## …")');
+  return { ...common, introduction: first.text, steps };
 }

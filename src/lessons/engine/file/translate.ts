@@ -1,5 +1,5 @@
 /** Puts the texts of another language into a lesson. The file of a translation has the same steps, and of each block only what a reader sees. */
-import { readLine } from './blocks.ts';
+import { readLine } from './markdown/inlines.ts';
 import type { Field } from './fields.ts';
 import { FRAME_TEXTS, readFrameTexts } from './frame.ts';
 import {
@@ -14,11 +14,14 @@ import {
   type Step,
 } from './lesson.ts';
 import { readReviewQuestion } from './review-question.ts';
-import { blocksBefore, readHead, readSections, type Section } from './sections.ts';
+import { headFields, readCommonHead, readHead } from './front-matter.ts';
+import type { Place } from './lesson-error.ts';
+import { readWhole, recover } from './reading.ts';
+import { blocksBefore, readFirstHeading, readSections, type Section } from './sections.ts';
 import { readTranslatedVariant } from './variants.ts';
 import { translateChecks } from './checks.ts';
 
-const HEAD = ['title', 'question', ...FRAME_TEXTS] as const;
+const HEAD = ['title', 'question', 'lang', ...FRAME_TEXTS] as const;
 
 const says = (field: Field): Inline[] => readLine(field.text(), field.place);
 
@@ -71,7 +74,7 @@ function withOutputs(told: readonly Block[], original: readonly Block[], outputs
   });
 }
 
-function stepIn<S extends Step>(step: S, { title, place, text, hints, why, fenced }: Section, head: Field, outputs: OutputFields): S {
+function stepIn<S extends Step>(step: S, { title, place, text, hints, why, fenced }: Section & { title: string }, head: Field, outputs: OutputFields): S {
   const of = (name: 'guess' | 'act' | 'checks' | 'review', isThere: boolean): Field | undefined => {
     const field = fenced.find((each) => each.name === name)?.field;
     if (isThere !== (field !== undefined))
@@ -102,41 +105,50 @@ function stepIn<S extends Step>(step: S, { title, place, text, hints, why, fence
 
 /** The head of a lesson in the words of a translation's head. */
 export function translateHead<Head extends LessonHead>(lesson: Head, text: string, file: string): Head {
-  const head = readHead(text, file);
-  const fields = head.fields(...HEAD);
+  const start = { file, line: 1 };
+  const head = readHead(text, start);
+  const fields = headFields(head, HEAD);
+  const { title, lang } = readCommonHead(fields, text, file, () => readFirstHeading(text, start));
   return {
     ...lesson,
-    title: head.need(fields, 'title').text(),
+    title,
+    ...(lang && { lang }),
     question: lesson.question === '' ? '' : head.need(fields, 'question').text(),
   };
 }
 
 /** The lesson in the words of a translation. Throws LessonError for one that does not fit. */
 export function translateLesson(lesson: Lesson, text: string, file: string): Lesson {
-  return readTranslatedVariant(text, file, lesson.variant, (plain) => translatePlain(lesson, plain, file));
+  const hasBlocks = allSteps(lesson).some(({ checks, guess, act }) => checks.length > 0 || guess || act);
+  const dialect = lesson.isPage ? 'page' : hasBlocks ? 'lesson' : 'walk-through';
+  return readTranslatedVariant(text, file, lesson.variant, (plain, lineOf) => readWhole(file, dialect, (start) => translatePlain(lesson, plain, start), lineOf)).value;
 }
 
-function translatePlain(lesson: Lesson, text: string, file: string): Lesson {
+function translatePlain(lesson: Lesson, text: string, start: Place): Lesson {
   const outputs: OutputFields = new Map();
   const placeholderOf = (field: Field): Output => {
     const placeholder = { fails: false, runsUntilStopped: false };
     outputs.set(placeholder, field);
     return placeholder;
   };
-  const { head, introduction, steps } = readSections(text, file, placeholderOf, lesson.resources);
+  const { head, introduction, steps } = readSections(text, start, { outputOf: placeholderOf, resources: lesson.resources });
+  if (!head || steps.some(({ broken }) => broken.length > 0)) return lesson;
   const { length } = allSteps(lesson);
   if (steps.length !== length) head.fail(`the lesson has ${length} steps, its translation ${steps.length}`);
-  const frame = readFrameTexts(head.fields(...HEAD));
+  const frame = readFrameTexts(headFields(head, HEAD));
   for (const name of FRAME_TEXTS)
     if (frame[name].length !== lesson[name].length)
       head.fail(`the lesson has ${lesson[name].length} entries in "${name}", its translation ${frame[name].length}`);
   if (introduction.length > 0 !== lesson.introduction.length > 0)
     head.fail('only one of the lesson and its translation has an introduction');
+  const translated = translateHead(lesson, text, start.file);
+  const translate = <S extends Step>(step: S, section: Section): S =>
+    recover(start, () => stepIn(step, { ...section, title: section.title ?? translated.title }, head, outputs)) ?? step;
   return {
-    ...translateHead(lesson, text, file),
+    ...translated,
     ...frame,
     introduction,
-    steps: lesson.steps.map((step, index) => stepIn(step, steps[index]!, head, outputs)),
-    ...(lesson.yourTurn ? { yourTurn: stepIn(lesson.yourTurn, steps.at(-1)!, head, outputs) } : {}),
+    steps: lesson.steps.map((step, index) => translate(step, steps[index]!)),
+    ...(lesson.yourTurn ? { yourTurn: translate(lesson.yourTurn, steps.at(-1)!) } : {}),
   };
 }

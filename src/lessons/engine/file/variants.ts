@@ -75,14 +75,10 @@ function filled(lines: readonly Line[], values: Values, file: string): Line[] {
   return lines.flatMap(fill);
 }
 
-function readLines<T>(lines: readonly Line[], file: string, read: (text: string) => T): T {
-  try {
-    return read(lines.map(({ text }) => text).join('\n'));
-  } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
-    throw new LessonError({ file, line: lines[error.problems[0]!.line - 1]?.line ?? 1 }, error.reason);
-  }
-}
+/** `lineOf` maps a line of the text to the line of the file. */
+type Read<T> = (text: string, lineOf?: (line: number) => number) => T;
+
+const readLines = <T>(lines: readonly Line[], read: Read<T>): T => read(lines.map(({ text }) => text).join('\n'), (line) => lines[line - 1]?.line ?? 1);
 
 /** FNV-1a: an order in which neighbours of the file do not follow each other. */
 export const rankOf = (id: string): number =>
@@ -96,7 +92,7 @@ export function readVariant<T extends object>(
   text: string,
   file: string,
   seed: number,
-  read: (text: string) => T,
+  read: Read<T>,
 ): T & { readonly variant?: Variant } {
   const parts = split(text, file);
   if (!parts) return read(text);
@@ -106,16 +102,16 @@ export function readVariant<T extends object>(
   const id = ids.at(seed % ids.length) ?? parts.block.fail('there is no variant in this block');
   const values = valuesOf(parts.block, id);
   const variant = { id, ids, values: Object.fromEntries([...values].map(([name, { data }]) => [name, data])) };
-  return { ...readLines(filled(parts.lines, values, file), file, read), variant };
+  return { ...readLines(filled(parts.lines, values, file), read), variant };
 }
 
 /** Reads a translation for the variant of its lesson. Values that it does not give, such as commands, are the lesson's. */
-export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: (text: string) => T): T {
+export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: Read<T>): T {
   if (!variant) return read(text);
   const parts = split(text, file);
   if (!parts) throw new LessonError({ file, line: 1 }, 'the lesson has a block "variants", its translation has none');
   const fields = parts.block.fields(ALL, ...variant.ids);
   for (const id of variant.ids) parts.block.need(fields, id);
   const original = Object.entries(variant.values).map(([name, data]) => [name, { data }] as const);
-  return readLines(filled(parts.lines, new Map([...original, ...valuesOf(parts.block, variant.id)]), file), file, read);
+  return readLines(filled(parts.lines, new Map([...original, ...valuesOf(parts.block, variant.id)]), file), read);
 }
