@@ -14,6 +14,8 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'stdlib/zip': [],
   apimachinery: [],
   raft: [],
+  'code-blocks': [],
+  live: ['code-blocks', 'lab/embedding'],
   releases: [],
   lifecycle: ['contracts'],
   host: ['contracts'],

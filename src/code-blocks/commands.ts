@@ -1,0 +1,117 @@
+/** Finds the commands among a block's prompts, comments and sample output. */
+import { indentOf, isBlankOrComment } from './lines.ts';
+import { isPowerShell, rate, RATED_LENGTH } from './programs.ts';
+import { Scanner } from './scanner.ts';
+
+interface Command {
+  readonly text: string;
+  readonly line: number;
+}
+
+/** Returns the column at which a line's command starts, or undefined if it has none. */
+type FindStart = (line: string, index: number, previous: Command | undefined) => number | undefined;
+
+/** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
+const PROMPT = /^ *(\(\S+\) )?([$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]+[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
+/** These also start other lines, such as those of `curl -v`. */
+const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
+const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal)$/;
+const UNLABELED = /^(|te?xt|plain(text)?|none|default|fallback)$/;
+const OPENS_SHELL = /^(ssh|su|sudo (su|-[is]))\b| -(it|ti|i)\b/;
+/** More lines than these without one known program are output, such as that of `env`. */
+const MAX_DOUBTFUL_LINES = 3;
+
+const isLikely = (line: string): boolean => ['known', 'likely'].includes(rate(line) ?? '');
+
+function afterPrompt(whole: string): number | undefined {
+  const line = whole.slice(0, RATED_LENGTH);
+  const certain = PROMPT.exec(line)?.[0].length;
+  // In `./setup # first` and `/bin/sh # a shell`, the sign starts a comment.
+  if (certain && (!/^ *[~/]\S+ #/.test(line) || isLikely(line.slice(certain)))) return certain;
+  const doubtful = DOUBTFUL_PROMPT.exec(line)?.[0].length;
+  return doubtful && !isPowerShell(line) && isLikely(line.slice(doubtful)) ? doubtful : undefined;
+}
+
+const afterRootPrompt = (line: string): number | undefined => (line.startsWith('# ') && isLikely(line.slice(2)) ? 2 : undefined);
+
+/** Reads one command with all its lines. */
+function readCommand(lines: readonly string[], first: number, column: number): string[] {
+  const indent = indentOf(lines[first]!);
+  const hasSecondPrompt = column > indent && /^ *>( |$)/.test(lines[first + 1] ?? '');
+  const scanner = new Scanner();
+  const taken: string[] = [];
+  do {
+    const whole = lines[first + taken.length]!;
+    let line = whole.slice(taken.length === 0 ? column : Math.min(indent, indentOf(whole)));
+    if (hasSecondPrompt) line = line.replace(/^ *> ?/, '');
+    if (!scanner.isData(line)) line = line.trimEnd();
+    scanner.read(line);
+    taken.push(line);
+  } while (!scanner.isComplete && first + taken.length < lines.length);
+  return taken;
+}
+
+function collect(lines: readonly string[], findStart: FindStart): Command[] {
+  const commands: Command[] = [];
+  for (let line = 0; line < lines.length; line++) {
+    const column = findStart(lines[line]!, line, commands.at(-1));
+    if (column === undefined || isBlankOrComment(lines[line]!.slice(column))) continue;
+    const taken = readCommand(lines, line, column);
+    commands.push({ text: taken.join('\n').trimEnd(), line });
+    line += taken.length - 1;
+  }
+  return commands;
+}
+
+/** After a prompt, every line without one is output. Before it, a line's rating decides, more strictly once output has begun. */
+function startFinder(lines: readonly string[], isForced: boolean, isShell: boolean): FindStart {
+  const lastLikely = lines.findLastIndex(isLikely);
+  let hasPrompts = false;
+  let isOutput = false;
+  return (line, index, previous) => {
+    const before = previous?.text.slice(0, RATED_LENGTH) ?? '';
+    const column = afterPrompt(line);
+    hasPrompts ||= column !== undefined;
+    if (hasPrompts) return column ?? (OPENS_SHELL.test(before) || lines[previous?.line ?? -1]?.[0] === '#' ? afterRootPrompt(line) : undefined);
+    if (isBlankOrComment(line)) return undefined;
+    const rating = rate(line);
+    const followsGap = isBlankOrComment(lines[index - 1] ?? '');
+    if (isForced || isPowerShell(line) || opensGroup(lines, index)) isOutput = false;
+    else if (isOutput) isOutput = indentOf(line) > 0 || !(followsGap ? isLikely(line) : rating === 'known' && /^exit| /.test(line));
+    else if (rating !== 'possible') isOutput = !rating;
+    else if (/\b(env|printenv|cat|logs|echo)\b[^>]*$/.test(before) && !followsGap) isOutput = true;
+    else isOutput = index > lastLikely && !isShell;
+    return isOutput ? undefined : indentOf(line);
+  };
+}
+
+const opensGroup = (lines: readonly string[], index: number): boolean =>
+  /^[{(] *$/.test(lines[index]!) && lines.slice(index + 1, index + 5).some((line) => rate(line) === 'known');
+
+/** Output and source code can quote commands, so the block's first line has to fit. */
+function startsWithCommand(lines: readonly string[], commands: readonly Command[], language: string): boolean {
+  const content = lines.filter((line) => !isBlankOrComment(line));
+  const first = lines[commands[0]!.line]!;
+  const hasPrompt = afterPrompt(first) !== undefined;
+  if (!SHELL.test(language) && !UNLABELED.test(language)) return first === content[0] && (hasPrompt || rate(first) === 'known');
+  if (hasPrompt) return first === content[0] || indentOf(first) === 0;
+  if (first !== content[0]) return indentOf(first) === 0 && commands.filter(({ text }) => /^\S+ /.test(text) && rate(text) === 'known').length * 2 >= content.length;
+  // A list of names may start with that of a program.
+  if (commands.every(({ text }) => !/\s/.test(text)) && content.length > commands.length) return /^(ls|pwd|env|\.\/.*)$/.test(first);
+  const hasLikely = commands.some(({ line }) => isLikely(lines[line]!) || opensGroup(lines, line));
+  return hasLikely || (commands.length === content.length && commands.length <= MAX_DOUBTFUL_LINES);
+}
+
+export function findCommands(lines: readonly string[], language: string, isForced: boolean): Command[] {
+  // A script is meant for a file: its `exit` or `set -e` would end the reader's shell.
+  if (!isForced && (lines[0]!.startsWith('#!') || /^(output|log|diff)$/.test(language))) return [];
+  const commands = collect(lines, startFinder(lines, isForced, SHELL.test(language)));
+  if (isForced && commands.length > 0) return commands;
+  if (commands.length === 0 || !startsWithCommand(lines, commands, language)) {
+    const isRootSession = (SHELL.test(language) || UNLABELED.test(language)) && afterRootPrompt(lines.find(Boolean) ?? '');
+    return isRootSession ? collect(lines, afterRootPrompt) : [];
+  }
+  const portable = commands.filter(({ text }) => !isPowerShell(text.split('\n', 1)[0]!));
+  const hasBothVariants = lines.some((line) => line.includes('#') && /linux|mac|bash|nix/i.test(line));
+  return portable.length === commands.length || hasBothVariants ? portable : [];
+}

@@ -1,0 +1,3 @@
+/** Decides from its text what a course's code block holds. `live.js`, lessons and `tabernetes check` share it, so they agree. */
+export { fillPlaceholders } from './placeholders.ts';
+export { markerIn, readBlock, type Block } from './read-block.ts';

@@ -1,0 +1,29 @@
+/** Tells inline code that can run, such as `kubectl get pods`, from code that only names a command, such as `kubectl apply`. */
+import { isTool, rate } from './programs.ts';
+
+const LACKS_VALUE = / (-[fklnoc]|--(filename|namespace|output|selector|image)?|\S*=)$/;
+const NEEDS_NO_OPERAND = /^(version|cluster-info|api-\w+|proxy|events|view|get-\w+|current-context|whoami|list|ls|ps|images|info|update)$/;
+const SUBCOMMAND_GROUPS = /^(repo|search|show|get|plugin|dependency|image|container|compose|addons|token|certs|upgrade|snapshot|remote)$/;
+
+/** The number of words that kubectl needs, counting its verb. */
+function wordsNeeded([verb = '', object = '']: readonly string[]): number {
+  if (/^(get|top|explain|logs|attach|drain|(un)?cordon|kustomize|completion)$/.test(verb)) return 2;
+  if (verb === 'describe' && /[^s]s$/.test(object)) return 2;
+  return /^(rollout|set|label|annotate|taint)$/.test(verb) || /^create (secret|service)$/.test(`${verb} ${object}`) ? 4 : 3;
+}
+
+export function isWholeCommand(command: string): boolean {
+  const [name = '', ...args] = command.replace(/^sudo /, '').split(/ +/);
+  if (name.startsWith('./')) return args.length > 0 || name.endsWith('.sh');
+  if (rate(command) !== 'known' || args.length === 0) return false;
+  if (/^(ls|df|ps|free|uname|ss|netstat)$/.test(name) || / (--help|-h|--version)$/.test(command)) return true;
+  const operands = args.filter((word, at) => !word.startsWith('-') && !/^-[no]$/.test(args[at - 1] ?? ''));
+  if (!isTool(name)) return args.some((word) => !word.startsWith('-'));
+  const [verb = '<'] = operands;
+  if (verb.startsWith('<') || (LACKS_VALUE.test(command) && verb !== 'logs' && !command.includes(' -- '))) return false;
+  if (NEEDS_NO_OPERAND.test(operands.at(-1)!) || / -[fku] [^-]/.test(command)) return true;
+  if (name === 'minikube' && /^(start|stop|status|ip|ssh|tunnel|dashboard)$/.test(verb)) return true;
+  if (!/^(kubectl|k|oc)$/.test(name)) return operands.length > (SUBCOMMAND_GROUPS.test(verb) ? 2 : 1);
+  const selectors = args.filter((word) => /^(\w[\w.]*\/|--(all$|image=|selector=))/.test(word));
+  return operands.length + selectors.length >= wordsNeeded(operands);
+}

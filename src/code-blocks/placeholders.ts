@@ -1,0 +1,56 @@
+/** Finds and fills the parts of a command that the reader has to replace. */
+import { contextsOf, unquotedPart } from './scanner.ts';
+
+const CANDIDATE =
+  /(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{3,60}(?![\w=])/gu;
+const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
+/** A placeholder is judged by this many characters before it. */
+const LOOK_BEHIND = 200;
+
+/** Calls `replace` with each placeholder and its context, as `contextsOf` gives it. */
+function replacePlaceholders(command: string, replace: (placeholder: string, context: string) => string): string {
+  const contexts = contextsOf(command);
+  const closingTags = new Set(command.match(/(?<=<\\?\/)[\w:-]+/g));
+
+  function isPlaceholder(found: string, at: number): boolean {
+    if (contexts[at] === '#' || NOT_PLACEHOLDERS.test(found)) return false;
+    const before = command.slice(Math.max(0, at - LOOK_BEHIND), at);
+    // `sed s/<name>/web/` replaces a placeholder in a file.
+    if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
+    if (found[0] === '<') {
+      const isRedirection = /\.\w+>$| \d>$/.test(found) && /[\w/&]/.test(command[at + found.length] ?? '');
+      return !isRedirection && !closingTags.has(found.slice(1, -1).split(' ')[0]!);
+    }
+    if (/^(YOUR[_-]|(REPLACE|CHANGE)[_-]?(ME|WITH))|[_-]HERE$/.test(found)) return true;
+    if (contexts[at] !== '.') return false;
+    if (!/^\w/.test(found)) return !/(jsonpath|template|--set \S+)=$/.test(before);
+    // After a pipe or `--`, such a word is the name of a variable, as in `printenv POD_NAME`.
+    return /[_-](NAME|IP|ID|PORT)$/.test(found) && /^(kubectl|helm|curl|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
+  }
+
+  return command.replace(CANDIDATE, (found, at: number) => (isPlaceholder(found, at) ? replace(found, contexts[at]!) : found));
+}
+
+export function placeholdersIn(command: string): string[] {
+  const found: string[] = [];
+  replacePlaceholders(command, (placeholder) => {
+    found.push(placeholder);
+    return placeholder;
+  });
+  return found;
+}
+
+/** Each value is escaped for its place. It stays one word, unless the placeholder stands for several, as `<command>` does. */
+export const fillPlaceholders = (command: string, values: ReadonlyMap<string, string>): string =>
+  replacePlaceholders(command, (placeholder, context) => {
+    const value = values.get(placeholder);
+    if (value === undefined || context === 'H') return value ?? placeholder;
+    if (context === "'") return value.replaceAll("'", "'\\''");
+    if (context !== '.') return value.replace(context === '"' ? /["$`\\]/g : /[$`\\]/g, '\\$&');
+    const escaped = value.replace(/["'$`\\;&|<>(){}[\]*?!#]/g, '\\$&');
+    return /\b(command|cmd|args|arguments|options|flags)\b/i.test(placeholder) ? escaped : escaped.replace(/\s/g, '\\$&');
+  });
+
+/** A synopsis shows a command's form, as in `kubectl get TYPE [-o wide] ...`. */
+export const isSynopsis = (command: string): boolean =>
+  !/\becho /.test(command) && / (\[(--?[a-z]|flags\]|options\]|\.{3})|(\.{3}|…)(\s|$)|\(-[a-z])/i.test(unquotedPart(command));

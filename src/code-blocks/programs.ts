@@ -1,0 +1,61 @@
+/** Rates how much one line looks like a command. Whether the lab has the program doesn't matter. */
+import { unquotedPart } from './scanner.ts';
+
+const words = (list: string): ReadonlySet<string> => new Set(list.split(/\s+/));
+
+/** These programs take a subcommand. */
+const TOOLS = words(`kubectl k oc helm kubeadm minikube kind k3d k3s microk8s kustomize kompose kops docker docker-compose podman
+  buildah skopeo ctr git gh gcloud gsutil az aws terraform vagrant multipass argocd argo flux linkerd cilium hubble velero skaffold tkn kn
+  trivy cosign vault apt apt-get apt-mark apt-cache apt-key apk yum dnf snap brew choco winget pip pip3 npm npx yarn cargo mvn gradle dotnet openssl`);
+
+const PROGRAMS = words(`ab alias awk base64 bash cat cd cfssl chmod chown clear cp curl df diff dig dmesg dpkg du echo egrep env envsubst
+  eval exit export gpg grep gunzip gzip hey hostname htop htpasswd ifconfig iptables iptables-save jq k9s kill killall kubectx kubens kubeseal
+  ln logout ls lsblk lsmod lsof md5sum mkdir modprobe mv nano nc netstat nohup nsenter nslookup ping pkill popd printenv printf ps psql pushd pwd
+  python python3 rm rmdir rsync scp sed seq sh sha256sum sleep ss ssh ssh-keygen stern su sudo swapoff tail tar tcpdump tee telnet tmux touch
+  tr traceroute tree umount uname unset unzip uptime useradd usermod vi vim wc wget which whoami xargs yq zsh`);
+
+/** These names are also ordinary words, or common names of pods. */
+const AMBIGUOUS = words(`code command complete cut date dd exec fg file find free go head history host http id install ip java jobs less make
+  man more mount mysql node open read set sort source stat test time timeout top type wait watch .`);
+
+const COMPOUND = /^(for (\w+ in .*[^:{]$|\(\()|(if|while|until) (\[|! |true|:|.*; ?(then|do)\b)|(function )?[\w-]+ ?\(\) ?\{|\[\[? .* \]\]? (&&|\|\|))/;
+const SOURCE_CODE = /^\S+ +(:?=|:|\{$)|^export (default|const|function|class|\{)/;
+const TABLE_ROW = /^\S+\s{2,}[^\s-].*\S\s{2,}[^\s\\|-]|^\S+\s+(\d+\/\d+|Ready|Active)\s|^\S+(\s{3,}|\t)[^\s\\-]/;
+const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that|not|to|of|with|and|from)( |$)|^\S+( \w+){2,}[.:!]$/;
+const MESSAGE = /^\S+ (version:? \D{0,2}\d|v?\d+\.\d+\.\d+( |$)|\w+: )|^\S+( \S+)? ([a-z]{3,}ed|rolled (out|back))$/;
+const ASSIGNMENTS = /^([A-Za-z_]\w*=\S*( +|$))+/;
+
+/** The start of a line decides, which bounds the cost of every pattern. */
+export const RATED_LENGTH = 300;
+
+/** `known` starts with a known program or with shell syntax, `likely` has a command's shape, and `possible` could also be output. */
+export type Rating = 'known' | 'likely' | 'possible' | undefined;
+
+export const isTool = (name: string): boolean => TOOLS.has(name) || /^[a-z][a-z0-9]*(ctl|adm|-cli)$/.test(name);
+
+export function rate(line: string): Rating {
+  const start = line.trim().slice(0, RATED_LENGTH);
+  const code = unquotedPart(start).replace(/<\w[^<>]*>/g, '<_>');
+  if (COMPOUND.test(code) || /^\w+="?(\$\(|`)/.test(start)) return 'known';
+  const command = code.replace(/^[({] ?(?=\w+ )/, '').replace(ASSIGNMENTS, '');
+  if (command === '') return code ? 'possible' : undefined;
+  if (command === '\\' || command.startsWith('&& ')) return command === code ? undefined : 'likely';
+  const name = /^[^\s;|>]*/.exec(command)![0];
+  const hasFlags = / --?[a-zA-Z]| (\||&&) [a-z]| \\$/.test(command);
+  if (name === 'echo' && !/^echo\s{2}/.test(command)) return 'known';
+  if (SOURCE_CODE.test(command) || TABLE_ROW.test(command)) return undefined;
+  const isKnown = isTool(name) || PROGRAMS.has(name);
+  if (SENTENCE.test(command.split(' -')[0]!)) return undefined;
+  if (MESSAGE.test(command) && !(isKnown && /ed$/.test(command))) return undefined;
+  if (isKnown || (AMBIGUOUS.has(name) && (hasFlags || / (kubectl|curl|\S*[/.~$<])/.test(command)))) return 'known';
+  if (/^(\.\.?\/\S*[^\s/:]|\S+\.sh)$/.test(name)) return /\.(ya?ml|json|md|txt)$/.test(name) ? undefined : 'likely';
+  if (/^\S*\bs?bin\/[\w.-]+ /.test(command) || (hasFlags && /^(~\/|\$\w+\/?)?[a-z][\w/-]*$/.test(name))) return 'likely';
+  return AMBIGUOUS.has(name) || /^[a-z][a-z0-9-]* [a-z][a-z-]*( [^\s(){;,]+)*$/.test(command) ? 'possible' : undefined;
+}
+
+export function isPowerShell(line: string): boolean {
+  const code = unquotedPart(line.trim().slice(0, RATED_LENGTH));
+  return /(^|[|(] ?)(Get|Set|New|Remove|Add|Invoke|Select|Write|Out|Start|Install|Where|ForEach|Convert\w*)-[A-Z]\w+( |$)|^\$[\w:]+ ?=|^[^`]* `$|^\.\\|^(\. )?\S+\.(ps1|exe)( |$)/.test(
+    code,
+  );
+}
