@@ -15,6 +15,29 @@ export interface Progress {
   readonly done: boolean;
 }
 
+/** The state of one call of `terminal.run`. It has `failed` if any of its commands has, and `exitCode` is then the first such code. */
+export interface TerminalRun {
+  readonly id: string;
+  readonly state: 'queued' | 'running' | 'done' | 'failed' | 'stopped';
+  /** It's missing if the commands were stopped, or ran in a program that reports none. */
+  readonly exitCode?: number;
+}
+
+export type DockSize = 'collapsed' | 'normal' | 'tall' | 'closed';
+
+/** The host page's CSS colors and `font-family`. */
+export type DockLook = Readonly<Partial<Record<'background' | 'text' | 'accent' | 'font', string>>>;
+
+/** The argument of `dock.set`. A missing field keeps its value. */
+export interface DockSettings {
+  readonly size?: DockSize;
+  /** The dock fills the screen unless it's collapsed. */
+  readonly isNarrow?: boolean;
+  /** Moves the keyboard into the dock. */
+  readonly focus?: boolean;
+  readonly look?: DockLook;
+}
+
 /** Events by name, with their `detail`. */
 export interface FrameEvents extends LabEvents {
   readonly hello: { readonly protocol: number };
@@ -39,6 +62,11 @@ export interface FrameEvents extends LabEvents {
   readonly quorumLost: { readonly members: number; readonly quorum: number; readonly together: number };
   readonly leaderChanged: { readonly machine: string; readonly term: number };
   readonly stateSnapshot: { readonly state: Blob };
+  readonly terminal: TerminalRun;
+  /** The dock asks its host for this size. */
+  readonly dock: { readonly size: DockSize };
+  /** The keyboard should return to the host page. */
+  readonly leave: Record<string, never>;
 }
 
 /** A message that is meant for this protocol. Nothing else is known of it: it comes from another page. */
