@@ -100,5 +100,7 @@ export default ts.config(
       'no-restricted-syntax': ['error', ...always, ...closedSyntax.slice(0, 4)],
     },
   },
+  // live.js runs in a course's page, on the reader's clock.
+  { files: ['src/live/**'], rules: { 'no-restricted-globals': 'off' } },
   { files: ['scripts/**', 'config/**', '*.config.*'], languageOptions: { globals: globals.node } },
 );

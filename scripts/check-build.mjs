@@ -8,10 +8,11 @@ import { dirname, join, posix, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { parseSync } from 'vite';
 import { isMain, root } from './paths.mjs';
-import { ELEMENT_SCRIPT, isDownload, isLinkPreview, SCORM_KIT } from './site-files.mjs';
+import { ELEMENT_SCRIPT, isDownload, isLinkPreview, LIVE_SCRIPT, SCORM_KIT } from './site-files.mjs';
 import { isWholeBuild } from './whole-build.mjs';
 
 const kib = 1024;
+const LIVE_GZIP_BYTES = 15 * kib;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
 export const budgets = { pageBytes: 160 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 6 * kib * kib };
 /** The budget of the element's script is in uncompressed bytes. */
@@ -55,6 +56,8 @@ export function textProblems(name, text) {
     problems.push(`${name} is not in ASCII, so that each of its characters takes two bytes`);
   if (name === ELEMENT_SCRIPT && text.length > ELEMENT_BYTES)
     problems.push(`${name} has ${text.length} bytes, over its budget of ${ELEMENT_BYTES}`);
+  if (name === LIVE_SCRIPT && gzipSync(text).length >= LIVE_GZIP_BYTES)
+    problems.push(`${name} has ${gzipSync(text).length} bytes gzip, over its budget of ${LIVE_GZIP_BYTES}`);
   // A lesson's page names its own site to those who make previews; a browser fetches nothing of that.
   const forBrowsers = name.startsWith('lessons/') ? text.replace(/<(meta property="og:|link rel="alternate" )[^>]*>/g, '') : text;
   for (const [, host] of forBrowsers.matchAll(/\b(?:https?|wss?):\/\/([a-z0-9.-]+|\[[0-9a-f:]+\])/gi)) {

@@ -1,14 +1,15 @@
-/** Builds tabernetes-lab.js. It is a classic script under a name that never changes: any page can load it, without CORS. */
+/** Builds tabernetes-lab.js and live.js. They are classic scripts under names that never change: any page can load them, without CORS. */
 import { plainScript } from './plain-script.mjs';
-import { ELEMENT_SCRIPT } from './site-files.mjs';
+import { ELEMENT_SCRIPT, LIVE_SCRIPT } from './site-files.mjs';
 
-/** Puts the script beside index.html. */
+/** Puts the scripts beside index.html. */
 export function elementScript() {
   return {
     name: 'element-script',
     apply: 'build',
     async generateBundle() {
       this.emitFile({ type: 'asset', fileName: ELEMENT_SCRIPT, source: await plainScript('scripts/element-entry.mjs') });
+      this.emitFile({ type: 'asset', fileName: LIVE_SCRIPT, source: await plainScript('scripts/live-entry.mjs') });
     },
   };
 }

@@ -18,6 +18,7 @@ export function writeZip(path, files) {
 }
 
 export const ELEMENT_SCRIPT = 'tabernetes-lab.js';
+export const LIVE_SCRIPT = 'live.js';
 export const SERVICE_WORKER = 'service-worker.js';
 
 /** Only a teacher who makes a SCORM package in the page fetches this file, so the lab doesn't keep it for offline use. */

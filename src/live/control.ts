@@ -1,0 +1,151 @@
+/** The button and the state that one block or piece of inline code gets. */
+import { fillPlaceholders, type Block } from '#code-blocks';
+import { siteBackground, siteTheme, type TerminalRun } from '#lab/embedding';
+import type { Dock } from './dock.ts';
+import { create, createButton, createHost, setText, setVariables } from './elements.ts';
+import { addFields, labelOf, type Field } from './fields.ts';
+import type { Look } from './look.ts';
+import { boxOf, wrappersOf } from './page-code.ts';
+import { placeBeside } from './placement.ts';
+import type { Texts } from './texts.ts';
+
+export interface ControlOptions {
+  readonly code: HTMLElement;
+  readonly text: string;
+  readonly block: Exclude<Block, { kind: 'text' }>;
+  readonly isMeantToFail: boolean;
+  readonly dock: Dock;
+  readonly texts: Texts;
+  readonly sheet: CSSStyleSheet;
+  onResize(): void;
+}
+
+const ACTIONS = { queued: 'cancel', running: 'stop', done: 'runAgain', failed: 'runAgain', stopped: 'runAgain' } as const;
+/** A button's name for screen readers has this much of its command. */
+const NAME_LENGTH = 80;
+
+export class Control {
+  readonly host: HTMLElement;
+  readonly #options: ControlOptions;
+  readonly #fields: readonly Field[];
+  readonly #status = create('span', { role: 'status' });
+  // The second click of a double click would stop what the first has started.
+  readonly #button = createButton(({ detail }) => detail < 2 && this.#activate());
+  readonly #jump = createButton(() => this.#options.dock.show(this.#button, true), 'jump');
+  readonly #bar = create('span', { className: 'bar' }, this.#status, this.#button, this.#jump);
+  #state: TerminalRun['state'] | undefined;
+  #error: string | undefined;
+  #stop: (() => void) | undefined;
+
+  constructor(options: ControlOptions) {
+    const { code, block, sheet } = (this.#options = options);
+    this.host = createHost('tabernetes-control', sheet, this.#bar);
+    this.host.dataset['place'] = code.matches('pre') ? 'beside' : 'inline';
+    boxOf(code).after(this.host);
+    this.#fields = block.kind === 'commands' ? addFields(code, block.placeholders, block.commands[0]!.line, sheet) : [];
+    for (const field of this.#fields) this.#listenTo(field);
+    this.#render();
+  }
+
+  /** A highlighter that runs later replaces the fields. */
+  get isIntact(): boolean {
+    return [this, ...this.#fields].every(({ host }) => host.isConnected);
+  }
+
+  remove(): void {
+    this.host.remove();
+    for (const { host } of this.#fields) host.replaceWith(...host.childNodes);
+  }
+
+  /** Reads the layout, and returns a function that applies the result. A page with many blocks is then laid out only once. */
+  measure(look: Look): () => void {
+    const { code } = this.#options;
+    const inner = wrappersOf(code)[0]!;
+    const theme = siteTheme(inner);
+    const isBlock = code.matches('pre');
+    const beside = isBlock && placeBeside(code, this.host, this.#bar.offsetWidth);
+    const { marginBottom, marginLeft, marginRight } = getComputedStyle(boxOf(code));
+    const variables = {
+      font: look.font,
+      background: look.background,
+      text: look.text,
+      accent: theme === look.theme ? look.accent : 'var(--done)',
+      code: siteBackground(inner) ?? 'none',
+      margin: `calc(-1 * ${marginBottom}) ${marginRight} ${marginBottom} ${marginLeft}`,
+      inset: beside ? `${beside.top}px ${beside.right}px auto auto` : 'auto',
+    };
+    return () => {
+      setVariables(this.host, variables);
+      if (isBlock) this.host.dataset['place'] = beside ? 'beside' : 'below';
+      for (const { host } of [this, ...this.#fields]) host.dataset['on'] = theme;
+      this.#render();
+    };
+  }
+
+  get #isBusy(): boolean {
+    return this.#state === 'queued' || this.#state === 'running';
+  }
+
+  #emptyField(): Field | undefined {
+    return this.#isBusy ? undefined : this.#fields.find(({ input }) => !input.value.trim());
+  }
+
+  #listenTo({ input, host }: Field): void {
+    input.oninput = () => {
+      setVariables(host, { length: `${input.value.length}ch` });
+      this.#render();
+      this.#options.onResize();
+    };
+    input.onkeydown = (event) => {
+      // Sites have shortcuts such as / and n, and can't see that an input has the focus.
+      event.stopPropagation();
+      if (event.key === 'Enter' && event.isTrusted && !event.isComposing && !this.#isBusy) this.#activate();
+    };
+  }
+
+  #activate(): void {
+    if (this.#isBusy) return this.#stop?.();
+    const empty = this.#emptyField();
+    if (empty) return empty.input.focus();
+    const { block, dock, text } = this.#options;
+    dock.show(this.#button, block.kind === 'manifest');
+    if (block.kind === 'manifest') {
+      const params = [block.name, { text: `${text.trimEnd()}\n` }];
+      dock.link.call('files.open', params, ({ error }) => this.#setState(error ? 'failed' : undefined, error));
+      return;
+    }
+    const values = new Map(this.#fields.map(({ placeholder, input }) => [placeholder, input.value.trim()]));
+    const commands = block.commands.map((command) => fillPlaceholders(command.text, values));
+    this.#stop = dock.link.run(commands, (state, error) => this.#setState(state, error));
+  }
+
+  #setState(state: TerminalRun['state'] | undefined, error?: string): void {
+    [this.#state, this.#error] = [state, error];
+    this.#options.code.toggleAttribute('data-tabernetes-running', state === 'running');
+    this.#render();
+    this.#options.onResize();
+  }
+
+  #describe(): readonly [state: string, text: string] {
+    const { block, texts, isMeantToFail } = this.#options;
+    const empty = this.#emptyField();
+    if (empty) return ['empty', texts.get('fillIn', labelOf(empty.placeholder))];
+    if (this.#error) return ['failed', `${texts.get('failed')}: ${this.#error}`];
+    if (block.kind === 'manifest') return ['file', block.name];
+    if (this.#state === 'failed' && isMeantToFail) return ['done', texts.get('failedAsExpected')];
+    return this.#state ? [this.#state, texts.get(this.#state)] : ['new', ''];
+  }
+
+  #render(): void {
+    const { block, texts } = this.#options;
+    const [state, description] = this.#describe();
+    const action = block.kind === 'manifest' ? 'openInEditor' : this.#state ? ACTIONS[this.#state] : 'run';
+    const subject = block.kind === 'manifest' ? block.name : block.commands[0]!.text.slice(0, NAME_LENGTH);
+    this.#status.className = state;
+    setText(this.#status, description);
+    setText(this.#button, texts.get(action));
+    Object.assign(this.#button, { className: action, ariaLabel: `${texts.get(action)}: ${subject}`, ariaDisabled: `${state === 'empty'}` });
+    setText(this.#jump, texts.get('goToLab'));
+    this.#jump.hidden = !this.#state;
+  }
+}

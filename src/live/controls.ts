@@ -1,0 +1,41 @@
+/** Keeps one control on each piece of the page's code that needs one, while the page changes. */
+import { markerIn, readBlock } from '#code-blocks';
+import { Control, type ControlOptions } from './control.ts';
+import { readLook } from './look.ts';
+import { codeParts, fileNameOf, findCode, languageOf, markerOf, textOf } from './page-code.ts';
+
+type Shared = Pick<ControlOptions, 'dock' | 'texts' | 'sheet' | 'onResize'>;
+
+function createControl(code: HTMLElement, text: string, shared: Shared): Control | undefined {
+  const marker = markerIn(text) ?? markerOf(code);
+  const isMeantToFail = marker === 'fails';
+  const found = readBlock(text, { language: languageOf(code), isInline: !code.matches('pre'), force: isMeantToFail ? undefined : marker });
+  if (found.kind === 'text') return undefined;
+  const block = found.kind === 'manifest' ? { ...found, name: fileNameOf(code) ?? found.name } : found;
+  return new Control({ ...shared, code, text, block, isMeantToFail });
+}
+
+/** Returns a function that brings the controls up to date. */
+export function trackControls(shared: Shared): () => void {
+  const known = new Map<HTMLElement, { readonly text: string; readonly control: Control | undefined }>();
+  // A block in a closed tab gets its size when the tab opens.
+  const sizes = new ResizeObserver(shared.onResize);
+  return () => {
+    // Routers that cache pages as clones lose the shadow roots.
+    for (const host of document.querySelectorAll('tabernetes-control,tabernetes-field')) if (!host.shadowRoot) host.replaceWith(...host.childNodes);
+    for (const [code, { text, control }] of known) {
+      if (code.isConnected && control?.isIntact !== false && textOf(codeParts(code)) === text) continue;
+      control?.remove();
+      sizes.unobserve(code);
+      known.delete(code);
+    }
+    for (const code of findCode().filter((each) => !known.has(each))) {
+      const text = textOf(codeParts(code));
+      const control = createControl(code, text, shared);
+      known.set(code, { text, control });
+      if (control) sizes.observe(code);
+    }
+    const look = readLook();
+    for (const apply of [...known.values()].map(({ control }) => control?.measure(look))) apply?.();
+  };
+}

@@ -1,0 +1,184 @@
+/** The frame at the bottom of the page: its start, size and failures. The lab draws everything inside it. */
+import { isEnvelope, type DockSize, type TerminalRun } from '#lab/embedding';
+import { keepClear } from './clearance.ts';
+import { create, createButton, createHost, createSheet, setText, setVariables } from './elements.ts';
+import { FrameLink, type Reply } from './frame-link.ts';
+import { readLook } from './look.ts';
+import type { Texts } from './texts.ts';
+
+const HEIGHTS = { closed: 0, collapsed: 38, narrow: 44, normal: 224 } as const;
+const TALL_SHARE = 0.65;
+/** A browser reports no error for a frame, so silence is the only sign. A lab that answers later still opens. */
+const HELLO_LIMIT_MS = 20_000;
+
+/** Without storage, the dock opens at the first click on each page. */
+function withStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
+  try {
+    return use(sessionStorage);
+  } catch (error) {
+    if (error instanceof DOMException) return undefined;
+    throw error;
+  }
+}
+
+export class Dock {
+  readonly link = new FrameLink((message) => this.#frame?.contentWindow?.postMessage(message, this.#url.origin));
+  readonly #url: URL;
+  readonly #texts: Texts;
+  readonly #host: HTMLElement;
+  readonly #narrow = matchMedia('(width < 900px), (height < 480px)');
+  /** Routers replace the attributes of the root element, so its variables are in a style sheet. */
+  readonly #pageSheet = createSheet('');
+  readonly #message = create('span', { role: 'alert' });
+  readonly #retry = createButton(() => this.#load());
+  readonly #close = createButton(() => this.#resize('closed'));
+  readonly #notice = create('div', { className: 'notice' }, this.#message, this.#retry, this.#close);
+  /** The last value of each setting, so that only changes are applied. */
+  readonly #applied = new Map<string, string>();
+  #frame: HTMLIFrameElement | undefined;
+  #size: DockSize = 'closed';
+  #opener: HTMLElement | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** `url` is that of the lab's `index.html`. */
+  constructor(url: URL, texts: Texts, sheet: CSSStyleSheet) {
+    this.#url = url;
+    this.#texts = texts;
+    this.#host = createHost('tabernetes-dock', sheet, create('div', { className: 'dock' }, create('slot'), this.#notice));
+    document.adoptedStyleSheets.push(this.#pageSheet);
+    addEventListener('message', (event) => this.#receive(event));
+  }
+
+  /** Opens the dock as the tab's previous page left it. On a phone it stays collapsed, because it would hide the new page. */
+  restore(): void {
+    const stored = withStorage((storage) => storage.getItem(this.#storageKey));
+    const size = (['collapsed', 'normal', 'tall'] as const).find((each) => each === stored);
+    if (size) this.#resize(this.#narrow.matches ? 'collapsed' : size);
+  }
+
+  /** Ends the frame without forgetting the size. */
+  unload(): void {
+    clearTimeout(this.#timer);
+    this.link.close();
+    this.#host.remove();
+    this.#host.replaceChildren();
+    this.#frame = undefined;
+    this.#size = 'closed';
+    this.update();
+  }
+
+  /** The keyboard later returns to `opener`. */
+  show(opener: HTMLElement, takesFocus: boolean): void {
+    this.#opener = opener;
+    this.#resize(this.#size === 'tall' ? 'tall' : 'normal');
+    this.#revealOpener();
+    if (this.#isFullScreen) (this.link.isOpen ? this.#frame : this.#close)?.focus();
+    if (takesFocus) this.link.call('dock.set', [{ focus: true }]);
+  }
+
+  /** Follows the page's layout, colors and language. */
+  update(): void {
+    const { theme, ...look } = readLook();
+    const height = this.#height;
+    const padding = height ? `scroll-padding-bottom:${height + 8}px!important` : '';
+    const rule = `:root{--tabernetes-dock:${height}px;--tabernetes-accent:${look.accent};${padding}}`;
+    if (this.#hasChanged('rule', rule)) this.#pageSheet.replaceSync(rule);
+    if (this.#host.classList.contains('full') !== this.#isFullScreen) document.body.inert = this.#host.classList.toggle('full');
+    setVariables(this.#host, look);
+    keepClear(height);
+    if (!this.link.isOpen) return;
+    const calls = { setTheme: theme, setLang: this.#texts.language(), 'dock.set': { size: this.#size, isNarrow: this.#narrow.matches, look } };
+    for (const [method, value] of Object.entries(calls)) if (this.#hasChanged(method, value)) this.link.call(method, [value]);
+  }
+
+  get #storageKey(): string {
+    return `tabernetes-dock ${this.#url.href}`;
+  }
+
+  get #isFullScreen(): boolean {
+    return this.#narrow.matches && (this.#size === 'normal' || this.#size === 'tall');
+  }
+
+  get #height(): number {
+    if (this.#narrow.matches && this.#size !== 'closed') return HEIGHTS.narrow;
+    return this.#size === 'tall' ? Math.round(innerHeight * TALL_SHARE) : HEIGHTS[this.#size];
+  }
+
+  #hasChanged(setting: string, value: unknown): boolean {
+    const previous = this.#applied.get(setting);
+    return previous !== this.#applied.set(setting, JSON.stringify(value)).get(setting);
+  }
+
+  #revealOpener(): void {
+    this.#opener?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  }
+
+  #resize(size: DockSize): void {
+    const returnsFocus = size === 'closed' || (size === 'collapsed' && this.#isFullScreen);
+    const top = this.#opener?.getBoundingClientRect().top ?? 0;
+    const wasOpenerInView = top > 0 && top < innerHeight - this.#height;
+    this.#size = size;
+    withStorage((storage) => storage.setItem(this.#storageKey, size));
+    if (size === 'closed') this.unload();
+    else if (!this.#frame?.isConnected) this.#load();
+    this.update();
+    if (wasOpenerInView) this.#revealOpener();
+    if (returnsFocus) this.#focusPage();
+  }
+
+  #focusPage(): void {
+    const target = this.#opener?.isConnected ? this.#opener : (document.querySelector<HTMLElement>('h1') ?? document.body);
+    if (target.tabIndex < 0) target.tabIndex = -1;
+    target.focus({ preventScroll: true });
+  }
+
+  #load(): void {
+    const src = `${this.#url.href}?dock&${new URLSearchParams({ theme: readLook().theme, lang: this.#texts.language() })}`;
+    const frame = (this.#frame = create('iframe', { src, title: this.#texts.get('lab'), allow: 'clipboard-write; fullscreen' }));
+    const fail = (): void => this.#showNotice('notLoaded', this.#url.href);
+    // On the page's own origin, an error page can be recognized at once.
+    frame.onload = () => this.#url.origin === origin && !frame.contentDocument?.getElementById('page') && fail();
+    this.link.reset();
+    this.#host.replaceChildren(frame);
+    // Outside the body, the frame survives a router that replaces the body.
+    if (!this.#host.isConnected) document.documentElement.append(this.#host);
+    this.#showNotice('loading');
+    this.#timer = setTimeout(fail, HELLO_LIMIT_MS);
+  }
+
+  #showNotice(key: 'loading' | 'notLoaded' | 'refused', detail?: string): void {
+    clearTimeout(this.#timer);
+    this.#notice.hidden = false;
+    this.#frame!.inert = true;
+    this.#retry.hidden = key === 'loading';
+    setText(this.#message, this.#texts.get(key, detail));
+    setText(this.#retry, this.#texts.get('retry'));
+    setText(this.#close, this.#texts.get('close'));
+  }
+
+  /** The first call shows whether the lab accepts this origin. The lab says hello again after a reload or a takeover. */
+  #greet(): void {
+    const onReply = ({ result, error }: Reply): void => {
+      if (error) this.#showNotice('refused', error);
+      if (result === undefined) return;
+      clearTimeout(this.#timer);
+      this.#notice.hidden = true;
+      this.#frame!.inert = false;
+      if (this.#isFullScreen) this.#frame!.focus();
+      this.#applied.clear();
+      this.link.open(() => this.update());
+    };
+    this.link.reset();
+    this.link.send({ method: 'dock.set', params: [{}], onReply });
+  }
+
+  #receive({ source, origin, data }: MessageEvent<unknown>): void {
+    if (!source || source !== this.#frame?.contentWindow || origin !== this.#url.origin || !isEnvelope(data)) return;
+    if (data.event === undefined) this.link.receiveReply(data.id, data as Reply);
+    else if (data.event === 'hello') this.#greet();
+    else if (data.event === 'terminal') this.link.receiveState(data.detail as TerminalRun);
+    else if (data.event === 'dock') this.#resize((data.detail as { size: DockSize }).size);
+    else if (data.event === 'leave' && this.#isFullScreen) this.#resize('collapsed');
+    else if (data.event === 'leave') this.#focusPage();
+  }
+}

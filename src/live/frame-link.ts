@@ -1,0 +1,84 @@
+/** The page's end of the embedding protocol. Calls wait, in their order, until the lab has accepted the page. */
+import { PROTOCOL, type TerminalRun } from '#lab/embedding';
+
+/** A call that was abandoned has neither field. */
+export interface Reply {
+  readonly result?: unknown;
+  readonly error?: string;
+}
+
+interface Call {
+  readonly method: string;
+  readonly params: readonly unknown[];
+  onReply(reply: Reply): void;
+}
+
+export class FrameLink {
+  readonly #post: (message: unknown) => void;
+  readonly #waiting = new Set<Call>();
+  readonly #sent = new Map<unknown, Call>();
+  readonly #runs = new Map<string, (state: TerminalRun['state']) => void>();
+  #lastId = 0;
+  isOpen = false;
+
+  constructor(post: (message: unknown) => void) {
+    this.#post = post;
+  }
+
+  /** Sends a call ahead of those that are waiting. */
+  send(call: Call): void {
+    this.#sent.set(++this.#lastId, call);
+    this.#post({ tabernetes: PROTOCOL, id: this.#lastId, method: call.method, params: call.params });
+  }
+
+  call(method: string, params: readonly unknown[], onReply: Call['onReply'] = ({ error }) => error && reportError(new Error(error))): Call {
+    const call = { method, params, onReply };
+    if (this.isOpen) this.send(call);
+    else this.#waiting.add(call);
+    return call;
+  }
+
+  /** Returns a function that stops the commands, or takes them out of the queue. */
+  run(commands: readonly string[], onState: (state: TerminalRun['state'], error?: string) => void): () => void {
+    const id = `block-${++this.#lastId}`;
+    const update: typeof onState = (state, error) => {
+      if (this.#runs.has(id)) onState(state, error);
+      if (state !== 'queued' && state !== 'running') this.#runs.delete(id);
+    };
+    this.#runs.set(id, update);
+    update('queued');
+    // A result can't tell a stopped run from one without an exit code, so the last event ends the run.
+    const call = this.call('terminal.run', [commands, { id }], ({ result, error }) => result ?? update(error ? 'failed' : 'stopped', error));
+    return () => (this.#waiting.delete(call) ? update('stopped') : this.call('terminal.interrupt', [id]));
+  }
+
+  receiveReply(id: unknown, reply: Reply): void {
+    const call = this.#sent.get(id);
+    this.#sent.delete(id);
+    call?.onReply(reply);
+  }
+
+  receiveState({ id, state }: TerminalRun): void {
+    this.#runs.get(id)?.(state);
+  }
+
+  /** The calls that `configure` makes go ahead of those that are waiting. */
+  open(configure: () => void): void {
+    this.isOpen = true;
+    configure();
+    for (const call of this.#waiting) this.send(call);
+    this.#waiting.clear();
+  }
+
+  /** Abandons the calls that a former page of the frame received. They aren't repeated, because they may have run. */
+  reset(): void {
+    this.isOpen = false;
+    for (const id of this.#sent.keys()) this.receiveReply(id, {});
+  }
+
+  close(): void {
+    this.reset();
+    for (const call of this.#waiting) call.onReply({});
+    this.#waiting.clear();
+  }
+}

@@ -1,0 +1,83 @@
+/** Reads code out of the markup that site generators make: its text, language and file name, and the author's marker. */
+import { markerIn } from '#code-blocks';
+
+/** Line numbers, annotations and buttons. */
+const NOT_CODE = 'button,.linenos,.lineno,.ln,.line-number,.line-numbers-rows,.md-annotation,.conum,.conum+b,[style*="user-select"]';
+const WRAPPER = /highlight|chroma|language-|code-?block|literal-block|sourceCode/i;
+const TITLE = '.filename,.caption-text,figcaption,[class*=title i]';
+const FILE_NAME = /^(~\/)?[\p{L}\d_.][\p{L}\d_./-]{0,200}\.(ya?ml|json)$/u;
+
+/** Returns every block, and the inline code that isn't part of a link, a heading or another control. */
+export const findCode = (): HTMLElement[] =>
+  [...document.querySelectorAll<HTMLElement>('pre,code:not(pre *)')].filter(
+    (element) => !element.querySelector('pre') && !element.closest('a[href],button,summary,label,nav,h1,h2,h3,h4,h5,h6,[contenteditable]'),
+  );
+
+/** Lists the text nodes of the code, and the line breaks that only its markup has. */
+export function codeParts(element: Element): (Text | '\n')[] {
+  const parts: (Text | '\n')[] = [];
+  function visit(node: Node): void {
+    if (node instanceof Text) parts.push(node);
+    if (!(node instanceof Element) || node.matches(NOT_CODE)) return;
+    node.childNodes.forEach(visit);
+    if (node.matches('br') || (node.matches('div,tr') && !textOf(parts.slice(-1)).endsWith('\n'))) parts.push('\n');
+  }
+  element.childNodes.forEach(visit);
+  return parts;
+}
+
+export const textOf = (parts: readonly (Text | string)[]): string => parts.map((part) => (part instanceof Text ? part.data : part)).join('');
+
+/** The code together with its line numbers, which may be in the neighboring cell of a table. */
+export function boxOf(code: HTMLElement): HTMLElement {
+  const numbers = code.matches('pre') && code.closest('td')?.previousElementSibling?.querySelector('pre');
+  const table = numbers && !/[^\d\s]/.test(numbers.textContent) && code.closest('table');
+  return table ? (table.closest('pre') ?? table) : code;
+}
+
+/** The elements that belong to this block alone, from the inside out. */
+export function wrappersOf(code: HTMLElement): Element[] {
+  const wrappers = [code.querySelector('code') ?? code, code, boxOf(code)];
+  for (let at = wrappers[2]!.parentElement; at && WRAPPER.test(at.className) && !at.querySelector(':scope>p'); at = at.parentElement)
+    wrappers.push(at);
+  return wrappers;
+}
+
+export const languageOf = (code: HTMLElement): string | undefined =>
+  wrappersOf(code)
+    .map((element) => /\b(?:language|lang|highlight)-([\w-]+)/.exec(element.className)?.[1] ?? element.getAttribute('data-language') ?? '')
+    .find(Boolean);
+
+export function markerOf(code: HTMLElement): ReturnType<typeof markerIn> {
+  const wrappers = wrappersOf(code);
+  let before = wrappers.at(-1)!.previousSibling;
+  while (before instanceof Text && !before.data.trim()) before = before.previousSibling;
+  const marked = wrappers[0]!.closest('[data-tabernetes],.tabernetes-run,.tabernetes-skip,.tabernetes-fails');
+  const value = marked && (marked.getAttribute('data-tabernetes') ?? /tabernetes-(\w+)/.exec(marked.className)?.[1]);
+  return markerIn(before instanceof Comment ? before.data : '') ?? markerIn(`tabernetes: ${value}`);
+}
+
+/** The label of a block's tab in one of VitePress's code groups. */
+function tabLabel(block: Element): Element | undefined {
+  return block.closest('.vp-code-group')?.querySelectorAll('label')[[...block.parentElement!.children].indexOf(block)];
+}
+
+/** Looks in the block's title, then in the text before it, and then in what follows, such as `kubectl apply -f web.yaml`. */
+export function fileNameOf(code: HTMLElement): string | undefined {
+  const block = wrappersOf(code).at(-1)!;
+  const namesIn = (text?: string | null): string[] =>
+    (text ?? '')
+      .split(/[\s"'“”„(),]|[.:](?!\S)/)
+      .filter((word) => FILE_NAME.test(word));
+  const contentOf = (element?: Element | null): string => (element ? textOf(codeParts(element.querySelector('pre code') ?? element)) : '');
+  const title = [...block.querySelectorAll(TITLE)].find((element) => !code.contains(element)) ?? tabLabel(block);
+  const before = contentOf(block.previousElementSibling);
+  const next = block.nextElementSibling;
+  // A command that applies a file belongs to the manifest before it, and a sentence to the manifest after it.
+  const after = [contentOf(next), contentOf(next?.nextElementSibling)];
+  return (
+    namesIn(block.getAttribute('title') ?? title?.textContent)[0] ??
+    namesIn(/ -f |apiVersion/.test(before) ? '' : before).at(-1) ??
+    namesIn(after.some((text) => text.includes('apiVersion')) ? '' : after.join(' '))[0]
+  );
+}

@@ -1,0 +1,68 @@
+/** Starts `live.js` in a course's page: it adds buttons to the code, and a dock with the lab at the first click. */
+import { watchSiteTheme } from '#lab/embedding';
+import { trackControls } from './controls.ts';
+import { Dock } from './dock.ts';
+import { create, createSheet } from './elements.ts';
+import pageCss from './page.css?inline';
+import shadowCss from './shadow.css?inline';
+import { createTexts, type CourseTexts } from './texts.ts';
+
+const REFRESH_DELAY_MS = 50;
+/** If a site's own script fails, the buttons still appear after this time. */
+const HYDRATION_LIMIT_MS = 20_000;
+
+/** Vue and React compare the page with what they would render, so nothing may be added until they have. */
+function isHydrating(): boolean {
+  const vueRoot = document.querySelector(':root:has(meta[name=generator]:is([content^=VitePress],[content^="VuePress 2"])) #app,#__nuxt');
+  const waitsForVue = vueRoot !== null && !('__vue_app__' in vueRoot) && document.querySelector('script[type=module]') !== null;
+  return waitsForVue || document.documentElement.dataset['hasHydrated'] === 'false';
+}
+
+function enhancePage(scriptUrl: string, course: CourseTexts): void {
+  const texts = createTexts(course, () => document.documentElement.lang);
+  const sheet = createSheet(shadowCss);
+  const dock = new Dock(new URL('index.html', scriptUrl), texts, sheet);
+  const updateControls = trackControls({ dock, texts, sheet, onResize: schedule });
+  const figureScript = create('script');
+  const changes = new MutationObserver(schedule);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let stopWatching: (() => void) | undefined;
+
+  function schedule(): void {
+    timer ??= setTimeout(refresh, REFRESH_DELAY_MS);
+  }
+
+  function refresh(): void {
+    timer = undefined;
+    stopWatching?.();
+    updateControls();
+    dock.update();
+    if (!figureScript.src && document.querySelector('tabernetes-lab:not(:defined)'))
+      document.head.append(Object.assign(figureScript, { src: new URL('tabernetes-lab.js', scriptUrl).href }));
+    // The changes above need no refresh, and the body may be a new one.
+    changes.takeRecords();
+    stopWatching = watchSiteTheme(document.body, schedule);
+  }
+
+  document.adoptedStyleSheets.push(createSheet(pageCss));
+  changes.observe(document.documentElement, { childList: true, characterData: true, subtree: true });
+  addEventListener('resize', schedule);
+  addEventListener('toggle', schedule, true);
+  // A page in the back/forward cache must not keep the cluster, which the next page needs.
+  addEventListener('pagehide', ({ persisted }) => persisted && dock.unload());
+  addEventListener('pageshow', ({ persisted }) => persisted && dock.restore());
+  refresh();
+  dock.restore();
+}
+
+/** Only the first call in a page has an effect, because some routers run a page's scripts again. */
+export function startLive(scriptUrl: string, course: CourseTexts): void {
+  if (customElements.get('tabernetes-dock')) return;
+  customElements.define('tabernetes-dock', class extends HTMLElement {});
+  function startWhenReady(waitedMs: number): void {
+    if (document.readyState === 'loading' || (isHydrating() && waitedMs < HYDRATION_LIMIT_MS))
+      setTimeout(startWhenReady, REFRESH_DELAY_MS, waitedMs + REFRESH_DELAY_MS);
+    else enhancePage(scriptUrl, course);
+  }
+  startWhenReady(0);
+}
