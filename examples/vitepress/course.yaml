@@ -1,0 +1,7 @@
+id: lunchbox
+title: Lunchbox Workshop
+cluster: { controlPlanes: 1, workers: 1 }
+content:
+  - exercises/lunch-rush.md
+  - exercises/reopen.md
+builtInContent: false

@@ -1,0 +1,16 @@
+const base = '/lunchbox/';
+
+export default {
+  base,
+  title: 'Lunchbox Workshop',
+  head: [['script', { src: `${base}lab/live.js`, defer: '' }]],
+  srcExclude: ['public/**'],
+  themeConfig: {
+    nav: [{ text: 'Exercises', link: '/lab/index.html#learn', target: '_blank' }],
+    sidebar: [
+      { text: 'Open the canteen', link: '/' },
+      { text: 'Write the menu', link: '/menu' },
+      { text: 'Serve lunch', link: '/serve' },
+    ],
+  },
+};

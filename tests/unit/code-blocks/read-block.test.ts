@@ -1,0 +1,98 @@
+/** What code blocks hold, in the styles that courses use. */
+import { expect, test } from 'vitest';
+import { fillPlaceholders, readBlock } from '#code-blocks';
+
+function commandsOf(...args: Parameters<typeof readBlock>): string[] {
+  const block = readBlock(...args);
+  return block.kind === 'commands' ? block.commands.map(({ text }) => text) : [];
+}
+
+const GET = 'kubectl get pods';
+const TABLE = 'NAME    READY   STATUS\nsleep   1/1     Running\ncurl    1/1     Running';
+const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    name: other\n  name: web\nspec:\n  containers:\n  - image: nginx';
+
+test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
+  'strips the prompt "%s" and skips the output', (prompt) => {
+  for (const language of ['', 'bash', 'console'])
+    expect(commandsOf(`${prompt}${GET}\n${TABLE}\n\n${prompt}ls -l\ntotal 0\n`, { language })).toEqual([GET, 'ls -l']);
+});
+
+test.each([
+  `cat <<EOF | kubectl apply -f -\n${POD}\nEOF`,
+  `cat > a.sh << 'END'\n$ ls\n\n# it's\n  END\nEND`,
+  'kubectl run web \\\n  --image=nginx',
+  `kubectl patch pod web -p '{\n  "a": 1\n}'`,
+  'for i in 1 2\ndo\n  echo done\ndone',
+  'if [ -f a ]; then\n  ls\nfi',
+  'if kubectl get ns a; then\n  ls\nfi',
+  '{\n  mkdir a\n  cd a\n}',
+  'greet() {\n  echo "${1}"\n}',
+  `A="$(kubectl get pods \\\n  -o jsonpath="{.a}")"`,
+  'ls |\n  wc -l',
+  "ls # it's short",
+  'echo $((1<<2))',
+  'NAME=web',
+  'gcloud container clusters create demo',
+  'unheard-of sync --all',
+  'ETCDCTL_API=3 etcdctl member list',
+  './setup.sh',
+])('keeps %j whole', (command) => {
+  expect(commandsOf(`${command}\n${GET}`)).toEqual([command, GET]);
+  expect(commandsOf(`$ ${command.replaceAll('\n', '\n> ')}\nok`)).toEqual([command]);
+});
+
+test('counts lines, and ignores a BOM, CRLF and commented commands', () => {
+  expect(readBlock(`\ufeff# kubectl delete ns a\r\n\r\n${GET}\r\n`)).toMatchObject({ commands: [{ text: GET, line: 2 }] });
+});
+
+test.each(['yaml', 'js', 'powershell'])('finds commands that are labeled %s', (language) => {
+  expect(commandsOf(GET, { language })).toEqual([GET]);
+});
+
+test.each([
+  TABLE, '', 'pod/web created', 'service "web" deleted', 'kubectl controls the cluster.', 'git version 2.43.0', 'minikube version: v1.33.0',
+  'A=1\nB=2\nC=3\nD=4', '# watch the pods', '> GET / HTTP/1.1\n> Host: web', 'NOTES:\nTo connect, run:\n  kubectl get svc',
+  'FROM alpine\nRUN apk add \\\n  curl jq', '$pod = kubectl get pods\nkubectl logs $pod', 'kubectl get pods | Select-String web',
+  'export default {\n  a: 1,\n};', 'for pod in pods:\n    print(pod)', '#!/bin/sh\nset -e\nls', 'kubectl get TYPE [-o wide]',
+  'spec:\n  replicas: 2', `${POD}\n  ...`, POD.replace('  name: web', '  name: web\n  uid: 1f'), POD.replace('nginx', '{{ .Values.image }}'),
+])('%j is text', (text) => {
+  for (const language of ['', 'sh']) expect(readBlock(text, { language })).toEqual({ kind: 'text' });
+});
+
+test.each([
+  [`---\n${POD}\n---\n${POD}`, 'web-pod.yaml'],
+  [`# pods/first.yaml\n${POD}`, 'pods/first.yaml'],
+  ['apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [a.yaml]', 'kustomization.yaml'],
+  [JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }, null, 2), 'shop-namespace.json'],
+])('names the manifest %j', (text, name) => expect(readBlock(text, { language: 'sh' })).toEqual({ kind: 'manifest', name }));
+
+test('inline code needs a whole command', () => {
+  const whole = [GET, 'kubectl apply -f .', 'kubectl delete pod/web', 'kubectl logs <pod>', 'helm list', 'cd shop', 'ls -l'];
+  const names = ['kubectl', 'kubectl apply', 'kubectl apply -f', 'kubectl exec -it', 'kubectl rollout undo', 'helm repo add', 'tail -f', 'set image', 'app=web'];
+  expect([...whole, ...names].flatMap((text) => commandsOf(text, { isInline: true }))).toEqual(whole);
+});
+
+test('the author has the last word', () => {
+  expect(commandsOf(GET, { force: 'skip' })).toEqual([]);
+  expect(commandsOf(`# tabernetes: skip\n${GET}`)).toEqual([]);
+  expect(commandsOf('# tabernetes: run\nPING', { force: 'skip' })).toEqual(['PING']);
+  expect(readBlock('replicas: 2', { language: 'yaml', force: 'run' }).kind).toBe('manifest');
+});
+
+test.each<[string, string[]]>([
+  ['kubectl logs <pod-name> -n <your name> # or <other>', ['<pod-name>', '<your name>']],
+  ['kubectl exec [POD] -c CONTAINER_NAME -- printenv POD_NAME', ['[POD]', 'CONTAINER_NAME']],
+  ['export YOUR_ID=YOUR_TOKEN:$YOUR_NAME', ['YOUR_TOKEN']],
+  ['cat <a >b; cat <in.txt>out; diff <(ls) b', []],
+  [`kubectl get pods -o jsonpath='{range .items[*]} {end}' | tr [a-z] [A-Z]`, []],
+  ['cat <<EOF>a\n<title><your name></title><br>\n [INPUT]\nEOF', ['<your name>']],
+  ['sed "s/<name>/web/" a', []],
+])('finds the placeholders of %j', (text, placeholders) => expect(readBlock(text)).toMatchObject({ placeholders }));
+
+test('a value stays text wherever it goes', () => {
+  expect(fillPlaceholders(`echo <a> '<a>' "<a>"`, new Map([['<a>', `it's $&`]]))).toBe(String.raw`echo it\'s\ \$\& 'it'\''s $&' "it's \$&"`);
+});
+
+test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', { timeout: 10_000 }, (piece) => {
+  expect(readBlock(`$ ls ${piece.repeat(100_000)}.`).kind).toBe('commands');
+});
