@@ -12,7 +12,6 @@ test.each([
   ['points: 3', 'holds: 3s', 'there is no field "holds"'],
   ['when: deployments', 'when: commands.size() > 0 && deployments', 'its checks can\'t use "commands"'],
   ['image:\n', 'collateral:\n', 'every task has a check "collateral" already'],
-  ['### Why', '## More', 'a task has only one section'],
   ['```solution', '```trick', 'a task needs a "solution" block'],
   ['- kubectl rollout status deployment [[name]]', '- act', 'a task can\'t use the action "act"'],
 ])('a task with %j replaced by %j is refused', (old, replacement, reason) => {

@@ -15,12 +15,13 @@ export function splitCommands(script: string): string[] {
   return [0, ...starts].map((start, at) => script.slice(start, starts[at]).trim());
 }
 
-/** Returns the commands among these blocks in reading order, including those inside other blocks. */
-export function commandsIn(blocks: readonly Block[]): Command[] {
+/** Returns the commands among these blocks in reading order, including those inside other blocks. `withFolded` includes closed `<details>`. */
+export function commandsIn(blocks: readonly Block[], withFolded = true): Command[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'commands') return block;
+    if (block.kind === 'details' && !block.isOpen && !withFolded) return [];
     if (block.kind === 'sample') return commandsIn(block.shownAs ?? []);
-    return commandsIn('blocks' in block ? block.blocks : block.kind === 'list' ? (block.nested?.flat() ?? []) : []);
+    return commandsIn('blocks' in block ? block.blocks : block.kind === 'list' ? (block.nested?.flat() ?? []) : [], withFolded);
   });
 }
 

@@ -51,6 +51,11 @@ export const learn: Catalogue['learn'] = {
     again: 'Erneut prüfen',
     replay: { election: 'Wahl noch einmal ansehen', request: 'Weg der Anfrage ansehen' },
   },
+  markdown: {
+    details: 'Einzelheiten',
+    replace: (placeholder) => `Ersetze ${placeholder} durch`,
+    noFile: (path) => `Die Datei ${path} gibt es in diesem Lab nicht.`,
+  },
   command: {
     run: 'Ausführen',
     stop: 'Stopp',

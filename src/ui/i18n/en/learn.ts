@@ -50,6 +50,11 @@ export const english = {
     again: 'Check again',
     replay: { election: 'Replay the election', request: 'Replay the request' },
   },
+  markdown: {
+    details: 'Details',
+    replace: (placeholder: string) => `Replace ${placeholder} with`,
+    noFile: (path: string) => `The file ${path} isn’t in this lab.`,
+  },
   command: {
     run: 'Run',
     stop: 'Stop',

@@ -1,5 +1,5 @@
 /** What authors can write besides steps: frames, scenes, outputs, a task, and the rest of everyday Markdown. */
-import { commandsIn, markedLines, readLesson, type Template } from '#lessons';
+import { commandsIn, markedLines, problemText, readLesson, type Template } from '#lessons';
 import { describe, expect, it } from 'vitest';
 import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 import { VIEWS } from '../../../../src/lessons/engine/file/warnings.ts';
@@ -48,9 +48,9 @@ describe('Markdown', () => {
   });
 
   it.each(['https://example.com/a.png', '//example.com/a.png', '/\\example.com/a.png', 'javascript:alert', 'data:text/html,x'])(
-    'refuses the image %s',
+    'never loads the image %s',
     (address) => {
-      expect(() => blocksOf(`![x](${address})`)).toThrow("an image needs a path on the lab's own site");
+      expect(JSON.stringify(blocksOf(`![x](${address})`))).not.toContain('"image"');
     },
   );
 
@@ -59,11 +59,11 @@ describe('Markdown', () => {
     ['echo {{ .Values.name | quote }} {{- end }}', undefined],
     ['echo \\{{ pods }}', 'echo {{ pods }}'],
   ])('keeps the braces of %s', (written, shown) => {
-    expect(blocksOf(fence('sh', written))).toEqual([{ kind: 'commands', text: [shown ?? written] }]);
+    expect(blocksOf(fence('sh', written))).toEqual([{ kind: 'commands', text: [shown ?? written], line: 11 }]);
     expect(blocksOf(`\`${written}\``)).toEqual([{ kind: 'paragraph', parts: [{ kind: 'code', text: [shown ?? written] }] }]);
   });
 
-  it('still refuses a misspelled value', () => expect(() => blocksOf('{{ etdc.leader }}')).toThrow("undeclared reference to 'etdc'"));
+  it('still refuses a misspelled value', () => expect(() => blocksOf(`{{ etdc.leader }}\n${TASK}`)).toThrow("undeclared reference to 'etdc'"));
 
   it('refuses a solution inside a list, where the learner would read it', () => {
     expect(() => blocksOf('- a\n  ~~~solution\n  - ls\n  ~~~')).toThrow(`the block "solution" can't be inside a list`);
@@ -74,7 +74,7 @@ describe('Markdown', () => {
       `## A\n\n[a](#nosuch) [b](#worker-1/kubelet) [c](#web)\n\n[d](#view/nosuch)${fence('sh', 'kubectl run web')}`,
       'about: [deployment]',
     );
-    expect(lesson.warnings.map((each) => /^one\.md, (line \d+).*?"(.*?)"/.exec(each)!.slice(1).join(' '))).toEqual([
+    expect(lesson.warnings.map((each) => /^one\.md, (line \d+).*?"(.*?)"/.exec(problemText(each))!.slice(1).join(' '))).toEqual([
       'line 5 deployment',
       'line 9 nosuch',
       'line 11 view/nosuch',

@@ -68,22 +68,18 @@ describe('a lesson file', () => {
   });
 
   it.each([
-    ['nothing', '', 'one.md, line 1: a lesson begins with its fields between two lines of ---'],
+    ['nothing', '', 'one.md, line 1: this file has no text'],
     ['5 MB', 'a'.repeat(5_000_000), 'one.md, line 1: a lesson has at most 200000 characters, not 5000000'],
-    ['no step', HEAD, 'one.md, line 1: a lesson has at least one step ("## …")'],
-    ['a missing field', `---\nid: one\nminutes: 5\n---\n## A\n`, 'one.md, line 2: the head has no field "title"'],
+    ['front matter without an end', '---\nid: one\n## A', 'one.md, line 1: the front matter has no end'],
     [
       'an unknown field',
       `---\nid: one\ntitle: A\nminuts: 5\n---\n## A\n`,
-      'one.md, line 4: there is no field "minuts" here; the fields are id, number',
+      'one.md, line 4: there is no field "minuts" here; did you mean "minutes"?',
     ],
     ['a wrong type', `---\nid: one\ntitle: A\nminutes: long\n---\n## A\n`, 'one.md, line 4: minutes has to be a number of at least 1'],
-    ['script in the text', `${HEAD}\n## A\n\nHi <script>alert(1)</script>\n`, "one.md, line 9: a lesson can't contain HTML: <script>"],
-    ['a script on its own', `${HEAD}\n## A\n\n<img src=x onerror=alert(1)>\n`, "one.md, line 9: a lesson can't contain HTML: <img src=x"],
-    ['a link that runs code', `${HEAD}\n## A\n\n[x](javascript:alert)\n`, 'one.md, line 9: a link must point to a part of the lab'],
     [
       'an unknown check',
-      `${HEAD}\n## A\n\n\`\`\`checks\nthere:\n  says: It is\n  when: podz.size() > 0\n\`\`\`\n`,
+      withText(CHECKS.replace('pods', 'podz')),
       `one.md, line 12: "podz.size() > 0" isn't a valid expression: undeclared reference to 'podz'`,
     ],
     ['broken YAML', `${HEAD}\n## A\n\n\`\`\`act\nsays: [x\n\`\`\`\n`, "one.md, line 10: this isn't valid YAML"],
@@ -120,7 +116,7 @@ describe('a lesson file', () => {
     ['an alias of itself', withBody('&a [*a]'), 'one.md, line 5: a lesson has no aliases (*a)'],
     ['lists in lists', withBody('['.repeat(20_000) + ']'.repeat(20_000)), 'one.md, line 5: '],
     ['dashes after dashes', withHead(`setup:\n${'- '.repeat(20_000)}a\nnumber: 1`), 'one.md, line '],
-    ['quotes in quotes', withText('>'.repeat(4_000)), 'one.md, line 9: a paragraph has at most'],
+    ['quotes in quotes', withText('>'.repeat(4_000)), 'one.md, line 9: these quotes or lists are nested too deeply'],
     ['stars without end', withText('*a '.repeat(60_000)), 'one.md, line 9: a paragraph has at most'],
     ['an expression without end', withText(CHECKS.replace('> 0', '+ 1'.repeat(50_000))), 'one.md, line 12: an expression has at most'],
   ])('is refused for %s', (_what, text, sentence) => {

@@ -1,21 +1,32 @@
-<!-- The text of step `at`: paragraphs, lists, quotes, tables, samples and commands. -->
+<!-- The text of step `at`: headings, paragraphs, lists, disclosures, quotes, tables, samples and commands. -->
 <script lang="ts">
-  import type { Block } from '#lessons';
+  import { lineText, type Block } from '#lessons';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
   import Command from './command.svelte';
   import Line from './line.svelte';
+  import ManifestButton from './manifest-button.svelte';
   import { getPaper } from './on-paper.ts';
 
   const { blocks, at }: { blocks: readonly Block[]; at: number } = $props();
   const paper = getPaper();
+  const hasCluster = paper?.hasCluster ?? true;
 </script>
 
 {#snippet text(all: readonly Block[])}
   {#each all as block, index (index)}
     {#if block.kind === 'paragraph'}
       <p class="read"><Line parts={block.parts} {at} /></p>
+    {:else if block.kind === 'heading'}
+      <svelte:element this={`h${Math.min(6, Math.max(4, block.depth + 1))}`} class="heading"><Line parts={block.parts} {at} /></svelte:element>
+    {:else if block.kind === 'details'}
+      <details class="lesson-more" open={block.isOpen || !hasCluster}>
+        <summary>{#if block.summary.length > 0}<Line parts={block.summary} {at} isPlain />{:else}{learnTexts().markdown.details}{/if}</summary>
+        {@render text(block.blocks)}
+      </details>
     {:else if block.kind === 'list'}
-      <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="read list">
-        {#each block.items as parts, item (item)}<li>
+      <svelte:element this={block.isOrdered ? 'ol' : 'ul'} class="read list" start={block.start}>
+        {#each block.items as parts, item (item)}{@const checked = block.checked?.[item] ?? undefined}<li class:boxed={checked !== undefined && !block.isOrdered}>
+            {#if checked !== undefined}<input type="checkbox" {checked} aria-label={lineText(parts)} />{/if}
             <Line {parts} {at} />{@render text(block.nested?.[item] ?? [])}
           </li>{/each}
       </svelte:element>
@@ -24,24 +35,27 @@
     {:else if block.kind === 'rule'}
       <hr />
     {:else if block.kind === 'table'}
-      <table>
+      <div class="table"><table>
         <thead
           ><tr
-            >{#each block.head as parts, cell (cell)}<th><Line {parts} {at} /></th>{/each}</tr
+            >{#each block.head as parts, cell (cell)}<th style:text-align={block.align?.[cell]}><Line {parts} {at} /></th>{/each}</tr
           ></thead
         >
         <tbody>
           {#each block.rows as cells, row (row)}<tr
-              >{#each cells as parts, cell (cell)}<td><Line {parts} {at} /></td>{/each}</tr
+              >{#each cells as parts, cell (cell)}<td style:text-align={block.align?.[cell]}><Line {parts} {at} /></td>{/each}</tr
             >{/each}
         </tbody>
-      </table>
+      </table></div>
     {:else if block.kind === 'commands' && paper}
       <pre class="lesson-code">{paper.text(block.text, at)}</pre>
     {:else if block.kind === 'commands'}
       <Command {block} {at} />
+    {:else if block.kind === 'sample' && block.shownAs}
+      {@render text(block.shownAs)}
     {:else if block.kind === 'sample'}
       <pre class="lesson-code">{block.text}</pre>
+      {#if block.fileName && hasCluster}<ManifestButton name={block.fileName} text={block.text} />{/if}
     {/if}
   {/each}
 {/snippet}
@@ -58,6 +72,28 @@
   }
   .list :global(.list) {
     margin: var(--s0h) 0;
+  }
+  .heading {
+    margin: var(--s4) 0 var(--s1);
+    font-size: var(--text-read);
+  }
+  h4.heading {
+    font-size: var(--text-heading);
+  }
+  .boxed {
+    list-style: none;
+  }
+  .boxed > input {
+    margin-left: calc(-1 * var(--s4h));
+  }
+  details {
+    margin: var(--s2) 0;
+    padding: 0 var(--s2);
+    border: 1px solid var(--line-soft);
+    border-radius: var(--radius-small);
+  }
+  .table {
+    overflow-x: auto;
   }
   blockquote {
     margin: var(--s2) 0;

@@ -6,6 +6,7 @@
   import CommandOutput from './command-output.svelte';
   import CommandWait from './command-wait.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
+  import PlaceholderFields from './placeholder-fields.svelte';
   import { focusNext } from './step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
@@ -21,7 +22,7 @@
   const view = getLesson();
   const id = $props.id();
   const texts = $derived(learnTexts().command);
-  const text = $derived(view.text(block.text, at).trimEnd());
+  const text = $derived(view.fill(block, view.text(block.text, at)).trimEnd());
   const key = $derived(view.mayRun ? view.commands.find((each) => each.block === block)?.key : undefined);
   const run = $derived(view.runs.runOf(key));
   const isBusy = $derived(key !== undefined && view.runs.isBusy(key));
@@ -29,12 +30,13 @@
   const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
   const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
   let button = $state<HTMLElement>();
+  let fields = $state<{ reportValidity(): boolean }>();
   let widthPx = $state(0);
   let clickedMs = -Infinity;
   let wasBusy = false;
 
-  function onclick({ timeStamp }: MouseEvent): void {
-    if (key === undefined) return;
+  function onclick({ timeStamp }: Event): void {
+    if (key === undefined || (!isBusy && fields?.reportValidity() === false)) return;
     if (!isBusy) void view.run(key);
     else if (timeStamp - clickedMs > STOPPABLE_AFTER_MS) view.runs.stop(key);
     clickedMs = isBusy ? clickedMs : timeStamp;
@@ -69,6 +71,7 @@
     {/if}
   </div>
   {#if key !== undefined}
+    {#if block.placeholders}<PlaceholderFields bind:this={fields} placeholders={block.placeholders} onEnter={(event) => isBusy || onclick(event)} />{/if}
     <div role="status">
       {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
     </div>

@@ -3,11 +3,14 @@
  * until the learner clicks Continue. The lesson's components share it by context.
  */
 import { createContext, tick, untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import { fillPlaceholders } from '#code-blocks';
 import {
   commandsIn,
   stepAt,
   type Block,
   type Check,
+  type Command,
   type Explanation,
   type Lesson,
   type LessonSession,
@@ -44,6 +47,8 @@ export class LessonView {
   readonly commands: readonly StepCommand[];
   /** What the step asks for after the last thing that the learner did, in order. */
   readonly tasksLeft: readonly Task[];
+  /** What the learner has entered for placeholders. */
+  readonly filledIn = new SvelteMap<string, string>();
   #chosen = $state(0);
   hasSkippedYourTurn = $state(false);
   isTimeBarWanted = $state(false);
@@ -90,18 +95,31 @@ export class LessonView {
     const afterButton = this.isOpen && this.now.isActing ? commandsIn(step.text.slice(step.before.act)) : [];
     const afterGuess = this.needsGuess ? commandsIn(step.text.slice(step.before.guess)) : [];
     const isStarting = !this.isPrepared || this.now.yourTurn === 'preparing';
-    return commandsIn([...step.text, ...step.hints.flatMap(({ text }) => text), ...step.why]).map((block, index) => ({
+    const introduction = at === 0 ? this.lesson.introduction : [];
+    return commandsIn([...step.text, ...step.hints.flatMap(({ text }) => text), ...step.why, ...introduction]).map((block, index) => ({
       key: `${at}/${index}`,
       block,
-      line: this.wholeText(block.text, at)?.trimEnd(),
+      line: this.#lineOf(block),
       awaits: isStarting ? 'start' : afterGuess.includes(block) ? 'guess' : afterButton.includes(block) ? 'button' : undefined,
       isStepPassed: this.isPassed,
     }));
   }
 
-  /** Returns the keys of the commands among these blocks of the step on screen. */
+  #lineOf(block: Command): string | undefined {
+    const text = this.wholeText(block.text, this.at);
+    return text === undefined || block.placeholders?.some((each) => !this.filledIn.get(each)) ? undefined : this.fill(block, text).trimEnd();
+  }
+
+  /** Replaces those of a command's placeholders that the learner has filled in. */
+  fill({ placeholders }: Command, text: string): string {
+    if (!placeholders) return text;
+    const values = [...this.filledIn].filter(([name, value]) => value && placeholders.includes(name));
+    return fillPlaceholders(text, new SvelteMap(values.map(([name, value]) => [name, value.trim()])));
+  }
+
+  /** Returns the keys of the commands among these blocks of the step on screen. Folded ones are optional, so they don't count. */
   keysIn(blocks: readonly Block[]): string[] {
-    const among = commandsIn(blocks);
+    const among = commandsIn(blocks, false);
     return this.mayRun ? this.commands.filter(({ block }) => among.includes(block)).map(({ key }) => key) : [];
   }
 

@@ -4,6 +4,8 @@
   import { activeGlossary } from '../../inspect/glossary/glossary.ts';
   import { markTerms } from '../../inspect/glossary/term-marks.ts';
   import Term from '../../inspect/glossary/term.svelte';
+  import { isLocalUrl } from './course-links.ts';
+  import LabLink from './lab-link.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import { getPaper } from './on-paper.ts';
   import SeeLink from './see-link.svelte';
@@ -25,7 +27,8 @@
 
 {#snippet line(all: readonly Inline[])}
   {#each all as part, index (index)}
-    {#if marks?.has(part)}
+    {#if 'isBreak' in part}<br />
+    {:else if marks?.has(part)}
       {#each marks.get(part) ?? [] as { text, term }, piece (piece)}
         {#if term}<Term id={term} text={view.text(text, at)} isBrief={isPredicting} />{:else}{view.text(text, at)}{/if}
       {/each}
@@ -37,6 +40,9 @@
     {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
+    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}>{@render line(part.parts)}</svelte:element>
+    {:else if part.kind === 'file' || (part.kind === 'link' && isLocalUrl(part.address))}
+      {#if isPlain || paper?.hasCluster === false}{@render line(part.parts)}{:else}<LabLink target={part.kind === 'file' ? part.path : part.address}>{@render line(part.parts)}</LabLink>{/if}
     {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target} isOneWord={!plain(part.parts).includes(' ')}
         >{@render line(part.parts)}</SeeLink
       >

@@ -3,6 +3,8 @@ import { getContext, setContext } from 'svelte';
 import type { Template } from '#lessons';
 
 interface Paper {
+  /** A task's text is beside its cluster, so its links and manifests can open. */
+  readonly hasCluster: boolean;
   text(template: Template, step: number): string;
 }
 
@@ -12,6 +14,7 @@ const BLANK = '________';
 /** For a component and all below it. `fill` returns a text with its values, where those are known. */
 export function putOnPaper(fill?: (template: Template) => string | undefined): void {
   setContext<Paper>(KEY, {
+    hasCluster: fill !== undefined,
     text: (template) => fill?.(template) ?? template.map((part) => (typeof part === 'string' ? part : BLANK)).join(''),
   });
 }

@@ -1,0 +1,79 @@
+/** Decides what a code block is: commands to run, a manifest to open, or a sample to read. */
+import { markerIn, readBlock } from '#code-blocks';
+import { splitCommands } from '../commands.ts';
+import { readShownText } from '../expressions.ts';
+import type { Place } from '../lesson-error.ts';
+import type { Block, Command, Inline, Template } from '../lesson.ts';
+import { lineText } from '../plain-text.ts';
+import { isPage, warn } from '../reading.ts';
+import type { Code } from './tree.ts';
+
+/** In a lesson, all of such a block is commands, unless it has prompts. */
+const SHELL = ['sh', 'bash', 'shell'];
+const FILE_NAME = /(?:\b(?:title|file|filename)=["']?|\[)(\w[\w./-]*\.(?:ya?ml|json))\b/;
+
+const lineCount = (text: string): number => text.split('\n').length;
+
+function placeholdersIn(command: string): readonly string[] {
+  const block = readBlock(command, { force: 'run' });
+  return block.kind === 'commands' ? block.placeholders : [];
+}
+
+const commandOf = (text: Template, { line, reading }: Place, placeholders: readonly string[], option?: string): Command => ({
+  kind: 'commands',
+  text,
+  line: reading?.lineOf(line) ?? line,
+  ...(placeholders.length > 0 && { placeholders }),
+  ...(option === 'fails' && { output: { fails: true, runsUntilStopped: false } }),
+});
+
+/** A script runs as it's written, so only an unquoted `<name>`, which can't run, is a placeholder. */
+function readScript(script: string, start: Place, option: string | undefined): Command[] {
+  let [end, line] = [0, start.line];
+  return splitCommands(script).map((text) => {
+    const from = script.indexOf(text, end);
+    const place = { ...start, line: line + lineCount(script.slice(end, from)) - 1 };
+    [end, line] = [from + text.length, place.line + lineCount(text) - 1];
+    const unquoted = text.split('<<')[0]!.replace(/'[^']*'|"[^"]*"|\{\{[^{}]*\}\}/g, '');
+    const placeholders = unquoted.includes('<') ? placeholdersIn(unquoted).filter((each) => each.startsWith('<')) : [];
+    return commandOf(readShownText(text, place), place, placeholders, option);
+  });
+}
+
+/** Returns the commands, with the comments and sample output between them. */
+function readSession(text: string, commands: readonly { text: string; line: number }[], start: Place, option: string | undefined): Block[] {
+  const lines = text.split('\n');
+  let end = 0;
+  const sampleUntil = (line: number): Block[] => {
+    const between = lines.slice(end, line).filter((each) => !markerIn(each)).join('\n').replace(/^\n+/, '').trimEnd();
+    return between === '' ? [] : [{ kind: 'sample', text: between }];
+  };
+  const blocks = commands.flatMap((command) => {
+    const [before, place] = [sampleUntil(command.line), { ...start, line: start.line + command.line }];
+    end = command.line + lineCount(command.text);
+    // Such a block may have been written as a sample, so its braces are never a mistake.
+    const template = readShownText(command.text, place, isPage(place) ? 'page' : 'walk-through');
+    return [...before, commandOf(template, place, placeholdersIn(command.text), option)];
+  });
+  return [...blocks, ...sampleUntil(lines.length)];
+}
+
+export function readCode({ token: { lang = '', text, codeBlockStyle }, place, option: outer }: Code): Block[] {
+  const start = { ...place, line: place.line + (codeBlockStyle === 'indented' ? 0 : 1) };
+  const option = markerIn(text) ?? /\btabernetes(?:-|=["']?)(\w+)/.exec(lang)?.[1] ?? outer;
+  if (option && !['run', 'skip', 'fails'].includes(option)) warn(place, `"tabernetes: ${option}" has no effect: use run, skip or fails`);
+  const language = /^[{. ]*([\w-]*)/.exec(lang)![1]!;
+  const hasPrompts = /^ *(?:[\w.-]+@\S+[$#]|\$) /m.test(text.split('<<')[0]!);
+  if (option === 'skip' || (!isPage(place) && language === 'text' && !option)) return [{ kind: 'sample', text }];
+  if (!isPage(place) && SHELL.includes(lang) && !hasPrompts) return readScript(text, start, option);
+  const block = readBlock(text, { language, ...(option === 'run' && { force: option }) });
+  if (block.kind === 'manifest') return [{ kind: 'sample', text, fileName: FILE_NAME.exec(lang)?.[1] ?? block.name }];
+  return [{ kind: 'sample', text, ...(block.kind === 'commands' && { shownAs: readSession(text, block.commands, start, option) }) }];
+}
+
+/** A paragraph that is only a command in backticks counts as a block. */
+export function readInlineCommand(parts: readonly Inline[], place: Place): Command[] | undefined {
+  if (parts.length !== 1 || parts[0]!.kind !== 'code') return undefined;
+  const block = readBlock(lineText(parts).slice(1, -1), { isInline: true });
+  return block.kind === 'commands' ? block.commands.map(({ text }) => commandOf([text], place, block.placeholders)) : undefined;
+}

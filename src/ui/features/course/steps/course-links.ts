@@ -1,0 +1,59 @@
+/** Opens what a lesson's text offers: another page, a file of the course, or a manifest. */
+import type { Views } from '../../../state/context.ts';
+import { learnTexts } from '../../../i18n/en/learn.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+import { openLesson } from '../../../state/course/open-lesson.ts';
+import { openTask } from '../../../state/course/open-task.ts';
+import { pageCourse } from '../../../state/course/page-course.ts';
+
+/** These addresses mean the lab's workstation, and not the learner's own computer. */
+export const isLocalUrl = (url: string): boolean => /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);
+
+async function showFile(views: Views, path: string): Promise<void> {
+  const files = (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(views);
+  await files.open(path);
+  files.reveal();
+}
+
+async function openPage(views: Views, id: string): Promise<void> {
+  const isTask = pageCourse()?.content.some(({ kind, path }) => kind === 'task' && path === id);
+  await (isTask ? openTask(views, id) : openLesson(views, id));
+}
+
+async function follow(views: Views, written: string): Promise<void> {
+  const course = pageCourse();
+  const path = course ? written.replace(/^\//, '') : written;
+  if (/\.md$/i.test(path)) return openPage(views, path);
+  const entry = await views.lab.lab?.files.stat(`./${path}`);
+  if (entry?.type === 'file') return showFile(views, `./${path}`);
+  // Site generators link to a page by its folder, or without its extension.
+  const stem = path.replace(/\/$|\.html$/, '');
+  const files = (await course?.read('files')) ?? {};
+  const page = ['.md', '/README.md', '/index.md', '/_index.md']
+    .map((ending) => (stem + ending).replace(/^\//, ''))
+    .find((each) => each in files || course?.content.some((item) => item.path === each));
+  if (page) return openPage(views, page);
+  if (entry) return views.router.go('files');
+  if (course || views.learning.lesson?.lesson.id.startsWith('file:')) return views.lab.notify(() => learnTexts().markdown.noFile(path));
+  // Without a course, the file may be beside the lesson on the lab's site.
+  open(path.startsWith('/') ? location.origin + path : `./${path}`, '_blank', 'noreferrer');
+}
+
+const showFailure = (views: Views) => (error: unknown) => views.lab.notify(() => reasonOf(error), 'bad');
+
+export const followLink = (views: Views, path: string): Promise<void> => follow(views, path).catch(showFailure(views));
+
+/** Returns a function that saves a manifest without replacing a file, and opens it. Later calls return to that file. */
+export function manifestOpener(views: Views, name: string, text: string): () => Promise<void> {
+  let path: string | undefined;
+  async function openManifest(): Promise<void> {
+    const { lab } = views.lab;
+    if (!lab) return;
+    await lab.ready;
+    const bytes = new TextEncoder().encode(`${text}\n`);
+    path ??= await (await import('../../workbench/workspace/restore-files.ts')).freePath(lab.files, name, bytes);
+    if (!(await lab.files.stat(path))) await lab.files.write(path, bytes);
+    await showFile(views, path);
+  }
+  return () => openManifest().catch(showFailure(views));
+}

@@ -1,0 +1,15 @@
+<!-- Opens a manifest of the text in the editor. -->
+<script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import Button from '../../../components/button.svelte';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { manifestOpener } from './course-links.ts';
+
+  const { name, text }: { name: string; text: string } = $props();
+  const views = getViews();
+  const onclick = $derived(manifestOpener(views, name, text));
+</script>
+
+{#if !views.parameters.readonly && views.parameters.panels.includes('terminal')}
+  <Button class="lesson-button" data-does="manifest" {onclick}>{learnTexts().lesson.openFile(name)}</Button>
+{/if}
