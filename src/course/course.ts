@@ -42,4 +42,6 @@ export interface AuthorCourse extends CourseSettings {
   readonly filesHash: string;
   /** A part that the course lacks has no files. */
   read(part: CoursePart): Promise<CourseFiles>;
+  /** Returns the `files` part as a zip archive. A page offers it so that the workstation's worker does the unpacking. */
+  readonly zippedFiles?: () => Promise<Uint8Array>;
 }

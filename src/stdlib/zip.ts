@@ -164,3 +164,7 @@ export function* zipEntries(archive: Uint8Array): Generator<ZipEntry> {
     throw asZipError(error);
   }
 }
+
+/** Unpacks all files of a trusted archive, by their paths. Throws ZipError. */
+export const unzipFiles = (archive: Uint8Array): Record<string, Uint8Array> =>
+  Object.fromEntries([...zipEntries(archive)].filter(({ path }) => !path.endsWith('/')).map((entry) => [entry.path, entry.read()]));

@@ -37,6 +37,7 @@ import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
+export { pageCourse } from './state/course/page-course.ts';
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';

@@ -1,5 +1,6 @@
 /** What a lab is made from, and how a spec is completed. */
 import type { management, workstation } from '#contracts';
+import type { AuthorCourse } from '#course';
 import type { LessonOptions } from './classroom.ts';
 import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -45,6 +46,8 @@ export interface LabOptions extends DownloadOptions {
   readonly fetchThrough: (workstation: () => workstation.WorkstationManagement) => Lab['fetch'];
   /** Of `lab.save` and `lab.load`; from `#lab/file`, which stands on the platform's Blob. */
   readonly file: FileFormat;
+  /** The workstation gets this course's files, URLs and Services on `localhost`. The course's `cluster` isn't applied: pass it as `spec`. */
+  readonly course?: AuthorCourse | undefined;
   /** Without them `lab.lessons` rejects. */
   readonly lessons?: LessonOptions;
   /** New clusters start from these, unless their spec names a seed. */

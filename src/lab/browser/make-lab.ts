@@ -14,7 +14,7 @@ export const realWallMs = (): number => Date.now();
 /** What one lab of this page has of its own. */
 export interface MadeLab extends Pick<
   LabOptions,
-  'from' | 'resume' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl'
+  'from' | 'resume' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'
 > {
   readonly spec: Partial<ClusterSpec>;
   readonly cluster: string;

@@ -56,7 +56,7 @@ export interface SimulatedLab {
 }
 
 /** How a simulated lab starts. Without these, it boots at a fixed date. */
-export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile' | 'resume'> {
+export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile' | 'resume' | 'course'> {
   /** The simulation of a closed lab, whose disks this one takes over. */
   readonly simulation?: Simulation;
   /** The cluster starts from here, unless its spec names a seed. */
@@ -70,7 +70,7 @@ export async function simulatedLab(
   seed: string,
   spec: Partial<ClusterSpec> = {},
   store: LabStore = memoryStore(),
-  { simulation: earlier, resume, prepared, from, downloads, requestFile, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
+  { simulation: earlier, resume, prepared, from, downloads, requestFile, course, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
 ): Promise<SimulatedLab> {
   const simulation = earlier ?? createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
   // Simulated time would run on while another simulation prepares the cluster, so that comes first.
@@ -90,6 +90,7 @@ export async function simulatedLab(
     resume,
     downloads: downloads && ((url) => simulation.outsideTime(async () => await downloads(url))),
     requestFile,
+    course,
     fetchThrough: labFetch,
     file: labFile,
   });

@@ -1,0 +1,25 @@
+/** Downloads and unpacks the archives of the page's course. */
+import type { CourseFiles } from '#course';
+import { download } from '#loader';
+import { decodeBase64 } from '#stdlib';
+
+/** Shares each URL's result. After a failure, the next call tries again. */
+function cached<T>(load: (url: string) => Promise<T>): (url: string) => Promise<T> {
+  const results = new Map<string, Promise<T>>();
+  return (url) => {
+    const result = results.get(url) ?? load(url);
+    results.set(url, result);
+    result.catch(() => results.delete(url));
+    return result;
+  };
+}
+
+export const downloadArchive = cached(async (url): Promise<Uint8Array> => {
+  if (url.startsWith('data:')) return decodeBase64(url.slice(url.indexOf(',') + 1));
+  return new Uint8Array(await (await download(new URL(url, location.href).href)).arrayBuffer());
+});
+
+export const readArchive = cached(async (url): Promise<CourseFiles> => {
+  const [{ unzipFiles }, archive] = await Promise.all([import('#stdlib/zip'), downloadArchive(url)]);
+  return unzipFiles(archive);
+});
