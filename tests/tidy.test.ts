@@ -68,7 +68,7 @@ describe('the architecture', () => {
   });
 
   test('what a reader of the page sees stands in the catalogue of languages', () => {
-    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !path.startsWith('src/ui/i18n/'));
+    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !/^src\/ui\/(i18n|texts)\//.test(path));
     expect(textProblems(page)).toEqual([]);
   });
 

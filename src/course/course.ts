@@ -18,6 +18,8 @@ export interface CourseSettings {
   /** The paths of the author's lessons and tasks, in their order. */
   readonly content: readonly { readonly kind: 'lesson' | 'task'; readonly path: string }[];
   readonly builtInContent: boolean;
+  /** `tabernetes dev` sets it, and the page then shows the author's tools. */
+  readonly isPreview?: boolean;
   /** The language tag of the author's interface texts. */
   readonly language?: string;
   /** The paths of the files that are executable. */

@@ -63,6 +63,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/bridge': ['lab', 'host'],
   'lab/embedding': ['lab', 'lab/bridge', 'loader'],
   ui: ['loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
+  'ui/texts': ['lab/faults'],
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],
@@ -72,7 +73,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Each layer of `src/ui` may import only those before it. */
-export const uiLayers: readonly string[] = ['i18n', 'components', 'model', 'state', 'features', 'app', 'index.ts'];
+export const uiLayers: readonly string[] = ['i18n', 'texts', 'components', 'model', 'state', 'features', 'app', 'index.ts'];
 
 /** Inside these folders, not even whole subfolders may import each other in a cycle. */
 export const layeredFolders: readonly string[] = ['src/ui/', 'src/lab/'];
@@ -100,6 +101,7 @@ export const nestedModules: Readonly<Record<string, { readonly mayUseEnclosing: 
   'host/simulated': { mayUseEnclosing: true },
   'etcd/client': { mayUseEnclosing: false },
   'containerd/oci': { mayUseEnclosing: false },
+  'ui/texts': { mayUseEnclosing: true },
   'lab/faults': { mayUseEnclosing: true },
   'lab/fetch': { mayUseEnclosing: false },
   'lab/file': { mayUseEnclosing: true },

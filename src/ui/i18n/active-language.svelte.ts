@@ -1,32 +1,41 @@
 /**
- * The language that the page speaks at this moment. English comes with the parts that say it; the texts of another one are put here when
- * it is chosen. A document has one language, whatever labs it holds, so this is the one state that all of the page shares.
+ * Holds the page's current language. English comes with the code that shows it, and another language is loaded when it's chosen. A
+ * document has one language, whatever labs it holds, so all of the page shares this state.
  */
+import type { Overlay } from './overlay.ts';
 
-/** A language by its HTML name, and its texts by region; none for English. */
-interface ActiveLanguage {
-  readonly language: string;
-  readonly texts?: Readonly<Record<string, unknown>>;
+interface LoadedTexts {
+  /** The built-in texts by region. English has none. */
+  readonly texts?: Readonly<Record<string, unknown>> | undefined;
+  readonly overlay?: Overlay | undefined;
 }
 
-let active = $state.raw<ActiveLanguage>({ language: 'en' });
-/** Counts what was asked for: texts that come late give way to a later choice. */
+class LanguageState {
+  current = $state.raw<LoadedTexts & { readonly language: string }>({ language: 'en' });
+}
+
+/** The page sets a language before its first paint. The command line never does, so it can read the catalogs without Svelte. */
+let active: LanguageState | undefined;
+/** Texts that arrive late give way to a later choice. */
 let latestRequest = 0;
 
-/** Speaks another language once its texts are there, unless one was chosen since. Rejects where they cannot be had, and everything stays as it was. */
-export async function setActiveLanguage(language: string, texts?: () => Promise<object>): Promise<void> {
+/** Switches once the texts have loaded, unless another language was chosen since. If they can't be loaded, it rejects and nothing changes. */
+export async function setActiveLanguage(language: string, load: () => Promise<LoadedTexts>): Promise<void> {
   const request = ++latestRequest;
-  const next = texts ? { language, texts: { ...(await texts()) } } : { language };
+  active ??= new LanguageState();
+  const loaded = await load();
   if (request !== latestRequest) return;
-  active = next;
+  active.current = { ...loaded, language };
   document.documentElement.lang = language;
 }
 
-/** The language of the moment, by its HTML name. */
-export const activeLanguage = (): string => active.language;
+/** Returns the current language's tag. */
+export const activeLanguage = (): string => active?.current.language ?? 'en';
 
-/** What one region of the page says, in the language of the moment: call it where it is shown, never at module level. */
+export const withCourseTexts: Overlay = (texts, region) => active?.current.overlay?.(texts, region) ?? texts;
+
+/** Returns a getter for one region's texts in the current language. Call that where they're shown, never at module level. */
 export const defineTexts =
   <Texts>(region: string, english: Texts): (() => Texts) =>
   () =>
-    (active.texts?.[region] as Texts | undefined) ?? english;
+    withCourseTexts((active?.current.texts?.[region] as Texts | undefined) ?? english, region);

@@ -1,22 +1,36 @@
-/** The languages there are. A third is a folder beside `en` and `de`, a line in each list here, and its lessons. */
-import type { Catalogue } from './catalogue.ts';
-import { setActiveLanguage, activeLanguage } from './active-language.svelte.ts';
+/** The page's languages: the built-in ones, and the one that a course brings. */
+import type { AuthorCourse } from '#course';
+import { setActiveLanguage, activeLanguage, withCourseTexts } from './active-language.svelte.ts';
+import type { FlatTexts, Overlay } from './overlay.ts';
 
-/** By their HTML names, as they call themselves. */
+/** The built-in languages by their tags, with their own names. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch' } as const;
-/** One of them. */
 export type Language = keyof typeof LANGUAGES;
+
+type CourseLanguage = Pick<AuthorCourse, 'language' | 'read'>;
 
 const known = Object.keys(LANGUAGES) as readonly Language[];
 
-/** English comes with the page; the others when they are chosen. */
-const texts: Readonly<Record<Exclude<Language, 'en'>, () => Promise<Catalogue>>> = {
-  de: () => import('./de/index.ts').then(({ de }) => de),
-};
+export const languagesOf = (course: CourseLanguage | undefined): string[] => [...new Set([course?.language ?? 'en', ...known])];
 
-/** Speaks this language from now on. Rejects where its texts cannot be had, and everything stays as it was. */
-export const switchLanguage = (language: Language): Promise<void> =>
-  setActiveLanguage(language, language === 'en' ? undefined : texts[language]);
+/** Returns what a language calls itself. */
+export function languageName(language: string): string {
+  // eslint-disable-next-line no-restricted-globals -- the name is for the reader, and no cluster depends on it
+  const name = LANGUAGES[language as Language] ?? new Intl.DisplayNames(language, { type: 'language' }).of(language);
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+async function loadOverlay(language: string, course: CourseLanguage): Promise<Overlay | undefined> {
+  const [{ createOverlay }, { 'texts.json': file }] = await Promise.all([import('./overlay.ts'), course.read('texts')]);
+  return file && createOverlay(language, JSON.parse(new TextDecoder().decode(file)) as FlatTexts);
+}
+
+/** If the language's texts can't be loaded, it rejects and nothing changes. */
+export const switchLanguage = (language: string, course?: CourseLanguage): Promise<void> =>
+  setActiveLanguage(language, async () => ({
+    texts: language === 'de' ? { ...(await import('./de/index.ts')).de } : undefined,
+    overlay: language === course?.language ? await loadOverlay(language, course) : undefined,
+  }));
 
 /** The first of the languages that a browser prefers (`de-AT`, `en`) that there is; English where there is none. */
 export function preferredLanguage(preferred: readonly string[]): Language {
@@ -24,5 +38,9 @@ export function preferredLanguage(preferred: readonly string[]): Language {
   return bases.flatMap((base) => known.find((each) => each === base) ?? [])[0] ?? 'en';
 }
 
-/** Of words that stand together in every language, as those of a fault do, the ones of the moment. */
-export const inActiveLanguage = <Texts>(byLanguage: Readonly<Record<Language, Texts>>): Texts => byLanguage[activeLanguage() as Language];
+/** The built-in lessons and tasks are in this language. */
+export const builtInLanguage = (): Language => known.find((each) => each === activeLanguage()) ?? 'en';
+
+/** Chooses among texts that are kept together in both languages. A catalog's `region` is its file's name in camel case. */
+export const inActiveLanguage = <Texts>(byLanguage: Readonly<Record<Language, Texts>>, region?: string): Texts =>
+  withCourseTexts(byLanguage[builtInLanguage()], region);

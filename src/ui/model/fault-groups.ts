@@ -28,7 +28,7 @@ export interface FaultGroup {
 const faultLabel = (present: LabFault): string =>
   everyFault
     .flatMap((fault) => fault.describe?.(present) ?? [])
-    .map(inActiveLanguage)
+    .map((texts) => inActiveLanguage(texts))
     .join(', ');
 
 /** `cut`, `+200 ms`, `30 % lost`, or several of them. */

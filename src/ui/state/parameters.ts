@@ -6,8 +6,9 @@ import type { ClusterSpec } from '#lab';
 import { CURRENT, MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
-import { LANGUAGES, type Language } from '../i18n/languages.ts';
+import { languagesOf } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
+import { pageCourse } from './course/page-course.ts';
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
@@ -61,7 +62,7 @@ export interface PageParameters {
   /** Undefined: as the reader chose before, or as the system prefers. */
   readonly looks: DisplayMode | undefined;
   /** Undefined: as the reader chose before, or as the browser prefers. */
-  readonly language: Language | undefined;
+  readonly language: string | undefined;
   /** No chrome around the panels. */
   readonly embed: boolean;
   /** Look, don't touch. */
@@ -254,7 +255,7 @@ export function readParameters(search: string): PageParameters {
     panels: named.length > 0 ? named : embed ? EMBEDDED_PANELS : PANELS,
     isConfined: embed && named.length > 0,
     start: read.choice('start', STARTS, 'auto') ?? 'auto',
-    language: read.choice('lang', Object.keys(LANGUAGES) as Language[], ({ language }) => language),
+    language: read.choice('lang', languagesOf(pageCourse()), ({ language }) => language),
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,

@@ -2,10 +2,11 @@
 import type { FramedPage } from '#lab/embedding';
 import type { Lab } from '#lab';
 import type { Views } from '../../state/context.ts';
-import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
+import { languagesOf, switchLanguage } from '../../i18n/languages.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { THEMES } from '../../state/parameters.ts';
 import { progressOf } from './lesson-events.svelte.ts';
+import { pageCourse } from '../../state/course/page-course.ts';
 
 function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
   const found = choices.find((choice) => choice === asked);
@@ -29,7 +30,7 @@ export function framedPage(views: Views): FramedPage {
   return {
     lab,
     setTheme: (theme) => preferences.overrideTheme(oneOf(THEMES, theme)),
-    setLanguage: (language) => switchLanguage(oneOf(Object.keys(LANGUAGES) as Language[], language)),
+    setLanguage: (language) => switchLanguage(oneOf(languagesOf(pageCourse()), language), pageCourse()),
     async openLesson(id, step) {
       const { isOwnLesson } = await import('#lessons');
       try {

@@ -8,16 +8,18 @@ import type { ScormPackage } from '../../state/course/scorm-package.ts';
 import type { LabFrame } from '../../state/device/platform-progress.ts';
 import { attend, messageOf, type ShowStatus } from './attendance.ts';
 import { beginSession, findApi } from './run-time.ts';
+import { createOverlay } from '../../i18n/overlay.ts';
 
 /** Fills the page. Without a platform the lab opens all the same, and keeps progress on the device. */
 export function launch(described: ScormPackage): void {
   const preferred = navigator.languages.map((each) => each.split('-')[0] ?? '').find((each): each is Language => each in scormTexts);
   const language = described.language ?? preferred ?? 'en';
   document.documentElement.lang = language;
+  const texts = createOverlay(language, described.texts ?? {})(scormTexts[language as Language] ?? scormTexts.en, 'scorm');
   const line = Object.assign(document.createElement('p'), { role: 'status' });
   const frame: LabFrame = Object.assign(document.createElement('iframe'), { title: document.title });
   const showStatus: ShowStatus = (text, tone) => {
-    const message = text(scormTexts[language]);
+    const message = text(texts);
     if (message !== line.textContent) Object.assign(line, { textContent: message, className: tone ?? '' });
   };
   let { lesson } = described;
@@ -30,7 +32,8 @@ export function launch(described: ScormPackage): void {
       addEventListener('online', attendance.report);
       addEventListener('pagehide', attendance.end);
       frame.platformProgress = attendance.progress;
-      if (!described.assignment) lesson ??= attendance.lesson;
+      const isInCourse = described.isCourse && Object.hasOwn(described.steps, attendance.lesson ?? '');
+      if (!described.assignment || isInCourse) lesson ??= attendance.lesson;
     } else showStatus(({ noPlatform }) => noPlatform, 'problem');
   } catch (error) {
     showStatus(({ notBegun }) => notBegun(messageOf(error)), 'problem');
@@ -39,7 +42,7 @@ export function launch(described: ScormPackage): void {
   const query = new URLSearchParams({ ephemeral: '1' });
   if (described.language) query.set('lang', language);
   if (lesson) query.set('lesson', lesson);
-  for (const [name, ids] of Object.entries({ ...described.assignment })) if (ids.length > 0) query.set(name, ids.join(','));
+  for (const [name, ids] of Object.entries({ ...(described.isCourse ? undefined : described.assignment) })) if (ids.length > 0) query.set(name, ids.join(','));
   frame.src = `index.html?${query}${lesson ? '' : '#learn'}`;
   document.body.append(line, frame);
   // A page that the browser brings back has ended its session.

@@ -3,7 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
-  import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
+  import { languageName, languagesOf, switchLanguage } from '../../i18n/languages.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import { activeLanguage } from '../../i18n/active-language.svelte.ts';
   import { DISPLAY_MODES, THEMES } from '../../state/parameters.ts';
@@ -12,22 +12,23 @@
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
   import Popover from '../../components/popover.svelte';
+  import { pageCourse } from '../../state/course/page-course.ts';
 
   const { lab, preferences } = getViews();
   const id = $props.id();
   const wantsContrast = new MediaQuery(WANTS_CONTRAST);
   /** Until its texts are there, or cannot be had. */
-  let requestedLanguage = $state<Language>();
+  let requestedLanguage = $state<string>();
   const texts = $derived(frameTexts().looks);
 
-  async function chooseLanguage(language: Language): Promise<void> {
+  async function chooseLanguage(language: string): Promise<void> {
     requestedLanguage = language;
     try {
-      await switchLanguage(language);
+      await switchLanguage(language, pageCourse());
       keepChoice('language', language);
     } catch (error) {
       lab.notify(
-        () => frameTexts().looks.notLoaded(LANGUAGES[language], reasonOf(error)),
+        () => frameTexts().looks.notLoaded(languageName(language), reasonOf(error)),
         'bad',
         () => chooseLanguage(language),
       );
@@ -55,7 +56,7 @@
     </Button>{/snippet}
   {@render choices(
     texts.language,
-    Object.entries(LANGUAGES) as [Language, string][],
+    languagesOf(pageCourse()).map((each) => [each, languageName(each)] as const),
     requestedLanguage ?? activeLanguage(),
     chooseLanguage,
   )}

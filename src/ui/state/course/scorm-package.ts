@@ -1,5 +1,5 @@
 /** Describes a SCORM package. The build and the teacher's dialog write this description, and the launch page reads it. */
-import type { Language } from '../../i18n/languages.ts';
+import type { FlatTexts } from '../../i18n/overlay.ts';
 import type { Assignment } from '../parameters.ts';
 
 export type ScormVersion = '1.2' | '2004';
@@ -13,11 +13,15 @@ export type KnownIds = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
 export interface ScormPackage {
   readonly version: ScormVersion;
   /** Without it, the browser's language is used. */
-  readonly language?: Language;
+  readonly language?: string;
+  /** The course's `scorm.*` texts in that language. */
+  readonly texts?: FlatTexts;
   /** Without it, the package has the whole course. */
   readonly lesson?: string;
   readonly steps: Counted;
   /** The student sees this set, and its tasks count too. */
   readonly assignment?: Assignment;
+  /** The assignment is the content of the page's own course, so the lab lists it without being told. */
+  readonly isCourse?: boolean;
   readonly known: KnownIds;
 }

@@ -11,10 +11,12 @@ import type { HandbookBlock, PageTexts } from '../../../i18n/handbook-pages.ts';
 export type Pages = Readonly<Record<string, PageTexts>>;
 
 /** In reading order, without the glossary. */
-export const activePages = (): Pages =>
-  inActiveLanguage<Pages>({ en: { ...englishChapter, ...englishReference }, de: { ...germanChapter, ...germanReference } });
+export const activePages = (): Pages => ({
+  ...inActiveLanguage<Pages>({ en: englishChapter, de: germanChapter }, 'handbookChapter'),
+  ...inActiveLanguage<Pages>({ en: englishReference, de: germanReference }, 'handbookReference'),
+});
 
-export const handbookTexts = (): typeof english => inActiveLanguage({ en: english, de: german });
+export const handbookTexts = (): typeof english => inActiveLanguage({ en: english, de: german }, 'handbook');
 
 /** Every text of a block, with its marks. */
 export function stringsOf(block: HandbookBlock): readonly string[] {

@@ -12,7 +12,7 @@ interface QuestionTexts {
 }
 
 /** In the page's language. */
-export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage({ en: english, de: german })[id];
+export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage({ en: english, de: german }, 'quizQuestions')[id];
 
 /** A question's choices, moved forward by some places. */
 export function rotated(question: Question, places: number): readonly (readonly [id: string, text: string])[] {

@@ -6,7 +6,7 @@ import type { TermId } from './terms.ts';
 
 export type Glossary = Readonly<Record<TermId, Definition>>;
 
-export const activeGlossary = (): Glossary => inActiveLanguage<Glossary>({ en: english, de: german });
+export const activeGlossary = (): Glossary => inActiveLanguage<Glossary>({ en: english, de: german }, 'glossary');
 
 export const docsUrl = (docs: string): string => new URL(docs, 'https://kubernetes.io/docs/').href;
 

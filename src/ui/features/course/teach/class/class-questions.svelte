@@ -15,7 +15,7 @@
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
-  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }) }));
+  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }, 'quizQuestions') }));
 
   /** An ID comes from a student's file, so it's never fetched as a URL. */
   async function lesson(id: string, seed: number) {

@@ -1,0 +1,33 @@
+/** Lays the texts of a course's language file over the catalogs. A key is a text's path, as in `learn.step.of`. Pure. */
+import { messageFormatter, parseMessage } from './message-format.ts';
+
+export type FlatTexts = Readonly<Record<string, string>>;
+
+/** Returns texts of the same shape, with the translated ones replaced. */
+export type Overlay = <Texts>(texts: Texts, region?: string) => Texts;
+
+/** The texts of faults and panels aren't in a catalog, so their keys are made of their first English words. */
+export const labelKey = (english: string): string => `labels.${english.toLowerCase().match(/\w+/g)?.slice(0, 8).join('-')}`;
+
+export function createOverlay(language: string, translations: FlatTexts): Overlay {
+  const format = messageFormatter(language);
+  const texts = new Map(Object.entries(translations));
+  const regions = new Map<string, unknown>();
+
+  function translate(value: unknown, key: string | undefined, args: readonly unknown[]): unknown {
+    if (typeof value === 'function') return (...given: unknown[]) => translate(Reflect.apply(value, undefined, given), key, given);
+    if (typeof value === 'string') {
+      const text = texts.get(key ?? labelKey(value));
+      return text ? format(parseMessage(text), args) : value;
+    }
+    if (typeof value !== 'object' || value === null) return value;
+    const entries = Object.entries(value).map(([name, each]) => [name, translate(each, key && `${key}.${name}`, args)] as const);
+    return Array.isArray(value) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
+  }
+
+  return <Texts>(original: Texts, region?: string): Texts => {
+    if (!region) return translate(original, undefined, []) as Texts;
+    if (!regions.has(region)) regions.set(region, translate(original, region, []));
+    return regions.get(region) as Texts;
+  };
+}

@@ -1,0 +1,95 @@
+/**
+ * Turns a catalog into messages for translators. A text with arguments is a function, so it's called with stand-ins that print as `{0}`,
+ * `{1}` and so on. Each argument is then tried as 1, as 0 and as empty, and a different wording becomes a case of `plural` or `select`.
+ */
+
+type TextFunction = (...args: unknown[]) => unknown;
+type Entry = readonly [key: string, message: string | undefined];
+
+/** As numbers, the stand-ins are this many seconds plus or minus their index, in milliseconds. No text has such a number. */
+const SECONDS = 7_350;
+
+function standIn(index: number, seconds: number): object {
+  const print = (): string => `{${index}}`;
+  return {
+    [Symbol.toPrimitive]: (hint: string) => (hint === 'number' ? seconds * 1_000 : print()),
+    [Symbol.iterator]: () => [print()].values(),
+    join: print,
+    toLowerCase: print,
+  };
+}
+
+/** Returns no texts if the function can't take these arguments. */
+function call(text: TextFunction, key: string, args: readonly unknown[]): Map<string, string | undefined> {
+  try {
+    return new Map(deriveMessages(text(...args), key));
+  } catch (error) {
+    if (error instanceof TypeError) return new Map();
+    throw error;
+  }
+}
+
+/** Splits a message into words, single other characters, and whole placeholders. */
+function tokensOf(message: string): string[] {
+  const tokens: string[] = [];
+  let depth = 0;
+  for (const token of message.match(/[\p{L}\d’']+|[^]/gu) ?? []) {
+    tokens.push(depth > 0 ? tokens.pop()! + token : token);
+    depth += Number(token === '{') - Number(token === '}');
+  }
+  return tokens;
+}
+
+/** Writes a `plural` or `select`. What all cases begin or end with stays outside it. */
+export function choice(head: string, cases: Readonly<Record<string, string>>): string {
+  const lists = Object.values(cases).map(tokensOf);
+  const isShared = (at: number): boolean => lists.every((list) => list.length > 0 && list.at(at) === lists[0]!.at(at));
+  let [before, after] = ['', ''];
+  while (isShared(0)) before += lists.map((list) => list.shift())[0];
+  while (isShared(-1)) after = lists.map((list) => list.pop())[0] + after;
+  const written = Object.keys(cases).map((name, at) => `${name} {${lists[at]!.join('')}}`);
+  return lists.flat().length === 0 ? before : `${before}{${head}, ${written.join(' ')}}${after}`;
+}
+
+function messageOf(print: (args: readonly unknown[]) => string | undefined, args: readonly unknown[], index = 0): string | undefined {
+  if (index === args.length) return print(args);
+  const other = messageOf(print, args, index + 1);
+  if (other === undefined) return undefined;
+  const name = `{${index}}`;
+  const wordingFor = (value: unknown): string | undefined => {
+    const changed = args.with(index, value);
+    return print(changed) === print(args)?.replaceAll(name, String(value)) ? undefined : messageOf(print, changed, index + 1);
+  };
+  if (other.includes(`{${index}, seconds}`)) return other;
+  const [zero, one, none] = [wordingFor(0), wordingFor(1), wordingFor('') ?? wordingFor(undefined)];
+  if (one === undefined && none !== undefined) return choice(`${index}, select`, { none: zero ?? none, other });
+  // In some languages, "one" also covers 0 or 21, so it's only for a wording that shows the number.
+  const singular = other.includes(name) ? one?.replace(/(?<![\w{=.])1(?!\w)/, name) : one;
+  return choice(`${index}, plural`, {
+    ...(zero !== undefined && { '=0': zero }),
+    ...(singular !== undefined && { [singular.includes(name) ? 'one' : '=1']: singular }),
+    other,
+  });
+}
+
+function messagesOf(text: TextFunction, key: string): Entry[] {
+  const argsFor = (step: number): object[] => Array.from({ length: text.length }, (_, at) => standIn(at, SECONDS + step * (at + 1)));
+  const printer = (name: string) => (args: readonly unknown[]) =>
+    call(text, key, args)
+      .get(name)
+      ?.replace(/\b(73\d\d)(\.0+)?\b/g, (_, seconds: string) => `{${Math.abs(Number(seconds) - SECONDS) - 1}, seconds}`);
+  const names = [...call(text, key, argsFor(1)).keys()];
+  if (names.length === 0) return [[key, undefined]];
+  return names.map((name) => {
+    const print = printer(name);
+    const isFaithful = print(argsFor(1)) === print(argsFor(-1)) && !/undefined|NaN/.test(print(argsFor(1))!);
+    return [name, isFaithful ? messageOf(print, argsFor(1)) : undefined];
+  });
+}
+
+/** A message is undefined if its function computes with an argument, or looks it up. */
+export function deriveMessages(texts: unknown, key: string): Entry[] {
+  if (typeof texts === 'string') return [[key, texts]];
+  if (typeof texts === 'function') return messagesOf(texts as TextFunction, key);
+  return Object.entries(texts ?? {}).flatMap(([name, each]) => deriveMessages(each, `${key}.${name}`));
+}

@@ -1,0 +1,30 @@
+/** Lists every interface text in English, by its key. */
+/// <reference types="svelte" />
+/// <reference types="vite/client" />
+import { faults } from '#lab/faults';
+import { labelKey, type FlatTexts } from '../i18n/overlay.ts';
+import { PANEL_TITLES } from '../i18n/panel-titles.ts';
+import { scormTexts } from '../i18n/scorm-texts.ts';
+import { deriveMessages } from './derive-messages.ts';
+import { writtenMessages } from './written-messages.ts';
+
+export function englishCatalogs(): Record<string, unknown> {
+  const files = import.meta.glob('../i18n/en/*.ts', { import: 'english', eager: true });
+  const regionOf = (path: string): string => /([\w-]+)\.ts$/.exec(path)![1]!.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  return { ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])), scorm: scormTexts.en };
+}
+
+function labels(): string[] {
+  const acts = faults.flatMap(({ texts, onLink, remedy }) => [texts, onLink, remedy?.texts]);
+  return [...Object.values(PANEL_TITLES).map(({ en }) => en), ...acts.flatMap((act) => (act ? [act.en.title, act.en.does] : []))];
+}
+
+export function englishTexts(): FlatTexts {
+  const derived = Object.entries(englishCatalogs()).flatMap(([region, texts]) => deriveMessages(texts, region));
+  const all = Object.entries({ ...Object.fromEntries(derived), ...writtenMessages() });
+  return Object.fromEntries([
+    // In the handbook, `figure` is a diagram's ID.
+    ...all.flatMap(([key, message]) => (message && !/^handbook.*\.figure$/.test(key) ? [[key, message] as const] : [])),
+    ...labels().map((text) => [labelKey(text), text] as const),
+  ]);
+}
