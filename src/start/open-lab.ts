@@ -38,8 +38,9 @@ async function untilIdle(page: MountedPage): Promise<void> {
 const { pool: workers, startEarly, endUnused, idle, onIdle } = pageWorkers();
 
 /** Whoever needs one of these files or workers asks again, and reports a failure. */
-export function prefetchLab({ spec, lesson, task }: PageParameters): void {
-  const expectsLoadBalancer = spec.controlPlanes !== 1 && !lesson && !task;
+export function prefetchLab(parameters: PageParameters): void {
+  const { controlPlanes = 1 } = newClusterSpec(parameters, false);
+  const expectsLoadBalancer = controlPlanes !== 1 && !parameters.lesson && !parameters.task;
   void Promise.allSettled([startEarly(expectsLoadBalancer), labParts(), prepared()]);
 }
 
@@ -67,6 +68,8 @@ export async function buildLab(
       else page.storesNothing(error);
     }
   }
+  if ((!store || store.isNew) && !course.lessons?.first)
+    void ignoreFailure(page.labOptions.course?.zippedFiles?.(), 'the workstation asks again, and the lab reports a failure');
   const own = !store || store.isNew ? newPicture : store.loadPicture();
   page.usePictures({ own, save: store?.savePicture, prepared: preparedPicture }, course.lessons !== undefined && !course.lessons.first);
   return makeLab({

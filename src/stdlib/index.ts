@@ -17,6 +17,7 @@ export { editDistance } from './edit-distance.ts';
 export { errorMessage, ignoreFailure } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export { declareFlags, FlagError, parseFlags, type FlagNames, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
+export { fnv1a } from './fnv.ts';
 export { compileGlob, type Glob } from './glob.ts';
 export {
   canonicalIp,

@@ -34,10 +34,11 @@ import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
+import { pageCourse } from './state/course/page-course.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
-export { pageCourse } from './state/course/page-course.ts';
+export { pageCourse };
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
@@ -67,8 +68,8 @@ export interface MountedPage {
   readonly attemptName: string | undefined;
   /** Whether pods have been changing in the last seconds. */
   isBusy(): boolean;
-  /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
-  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
+  /** Every lab of the page gets the files behind outside URLs, the dashboard's address and the author's course from these. */
+  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
@@ -154,7 +155,7 @@ export function mountPage(
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
-    labOptions: { ...fileSourcesOf(views), dashboardUrl },
+    labOptions: { ...fileSourcesOf(views), dashboardUrl, course: pageCourse() },
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);

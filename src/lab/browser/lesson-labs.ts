@@ -1,4 +1,5 @@
 /** What a course needs from the browser: clusters, real timers, and whether there is memory to prepare the next lesson. */
+import { withCourseVersion } from '#course';
 import { collectAfterResume } from '#host/browser';
 import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
 import { download } from '#loader';
@@ -16,10 +17,10 @@ export function after(ms: number, callback: () => void): () => void {
   /* eslint-enable no-restricted-globals */
 }
 
-type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl'>;
+type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
 
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
-export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: boolean) {
+export function lessonLabs({ prepared, course, ...shared }: SharedOptions, isAlone: boolean) {
   /** The browser's cache keeps the files. */
   async function prefetch(spec: Partial<ClusterSpec>): Promise<void> {
     const addresses = addressesOf(await prepared(), spec)?.files;
@@ -31,8 +32,8 @@ export function lessonLabs({ prepared, ...shared }: SharedOptions, isAlone: bool
   }
   return {
     realWallMs,
-    openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab> =>
-      makeLab({ ...shared, prepared, spec, mayStart: makeRoom(mayStart), from, cluster: 'lesson', storage: 'memory' }).finally(
+    openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot, isOwn = false): Promise<Lab> =>
+      makeLab({ ...shared, prepared, ...(isOwn && course ? { course, spec: withCourseVersion(spec, course) } : { spec }), mayStart: makeRoom(mayStart), from, cluster: 'lesson', storage: 'memory' }).finally(
         collectAfterResume,
       ),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),

@@ -2,12 +2,14 @@
  * What the page's address asks for. Pure: text in, validated parameters and notices out. A bad value falls back to its default and
  * says so; names that nobody knows are ignored, so that links made for a later version still open.
  */
+import { withCourseVersion } from '#course';
 import type { ClusterSpec } from '#lab';
 import { CURRENT, MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { LANGUAGES, type Language } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
+import { defaultCluster, pageCourse } from './course/page-course.ts';
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
@@ -192,8 +194,10 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
 }
 
-/** Returns the spec of a new cluster. Only the plain page follows the current release, because other URLs may be older than it. */
+/** Returns the spec of a new cluster. Only a course and the plain page follow the current release, because other URLs may be older than it. */
 export function newClusterSpec({ spec, courseVersion, embed, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const course = pageCourse();
+  if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
   const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
   return { ...FIRST_CLUSTER, ...(isPlain ? { kubernetesVersion: CURRENT, keepsRemoved: true } : spec) };
@@ -225,9 +229,9 @@ function readRun(read: Reader): readonly string[] {
 
 function readCluster(read: Reader): string {
   const name = read.text('cluster');
-  if (name === null || CLUSTER_NAME.test(name)) return name ?? 'default';
-  read.refuse('cluster', name, ({ clusterName }) => clusterName, 'default');
-  return 'default';
+  if (name === null || CLUSTER_NAME.test(name)) return name ?? defaultCluster();
+  read.refuse('cluster', name, ({ clusterName }) => clusterName, defaultCluster());
+  return defaultCluster();
 }
 
 /** The parameters in an address's query (`?a=b`, with or without the question mark). Never throws. */

@@ -17,8 +17,8 @@ export interface CourseOptions {
   readonly language: string;
   /** The URL names this version for lessons and tasks. It wins over their own, and over that of a stored attempt. */
   readonly kubernetesVersion?: string | undefined;
-  /** A cluster that is stored nowhere. Its machines take their workers after `mayStart`. */
-  openLab(spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot): Promise<Lab>;
+  /** A cluster that is stored nowhere. Its machines take their workers after `mayStart`. With `isOwn`, it gets the author's files and version. */
+  openLab(spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot, isOwn?: boolean): Promise<Lab>;
   /** Without it, no lesson is prepared in advance. */
   readonly standby?: StandbyOptions | undefined;
   /** The text of a teacher's own lesson; rejects with a sentence. */

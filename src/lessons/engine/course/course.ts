@@ -283,7 +283,7 @@ export class Course implements Lessons {
 
   async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>, from?: ClusterSnapshot): Promise<StartedLesson> {
     const { openLab, schedule, kubernetesVersion } = this.#options;
-    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from);
+    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from, isOwnLesson(lesson.id));
     const session: LessonSession = new LessonSession({
       lab,
       lesson,

@@ -204,7 +204,7 @@ export class Practice implements Tasks {
     if (!isLatest()) throw new TaskLeft();
     let onWorkersFree = (): void => undefined;
     const lab =
-      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
+      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot, isOwnLesson(task.id)));
     await this.host.attempts.current?.save('leaving');
     if (!isLatest()) {
       if (!parked) lab.close({ isReplaced: true });
@@ -271,7 +271,7 @@ export class Practice implements Tasks {
 
   /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
   async gradeSaved(task: Task, seed: number, { snapshot, state }: StoredTask): Promise<Grade> {
-    const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot);
+    const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot, isOwnLesson(task.id));
     const session = new TaskSession(lab, task, seed, state.baseline);
     try {
       await session.setUp();

@@ -1,6 +1,7 @@
 <!-- The page's header: the skip link, the cluster's status, Settings, and the appearance menu. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
+  import { defaultCluster } from '../../state/course/page-course.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { simulatedText } from '../../model/versions.ts';
   import AppearanceMenu from './appearance-menu.svelte';
@@ -23,7 +24,7 @@
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
-    {#if !learning.session && parameters.cluster !== 'default'}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
+    {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
     <OfflineStatus />
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>

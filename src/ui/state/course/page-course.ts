@@ -1,5 +1,7 @@
 /** Reads the course that `tabernetes build` has put into this page. Its archives are downloaded on first use. */
 import type { AuthorCourse, CourseManifest } from '#course';
+import { fnv1a } from '#stdlib';
+import { scoped } from '../device/scope.ts';
 
 const loadArchives = () => import('./course-archives.ts');
 
@@ -19,4 +21,15 @@ export function pageCourse(): AuthorCourse | undefined {
   if (course) return course;
   const json = globalThis.document?.querySelector?.('script#course')?.textContent;
   return (course = json ? courseOf(JSON.parse(json) as CourseManifest) : undefined);
+}
+
+/** With the hash, the name fits into the stem that `chooseCluster` keeps for a cluster of another shape. */
+const ID_LENGTH_MAX = 27;
+
+/** Returns the name of the stored cluster for a URL without `cluster`. Courses with the same ID differ in their folder or file name. */
+export function defaultCluster(): string {
+  const id = pageCourse()?.id;
+  if (id === undefined) return 'default';
+  const page = location.pathname.replace(/\.html?$/, '').replace(/\/(?:index)?$/, '');
+  return `${id.slice(0, ID_LENGTH_MAX)}-${fnv1a(scoped(id, page)).toString(36)}`;
 }
