@@ -30,10 +30,12 @@ export class Review {
   constructor(
     private readonly progress: ProgressStore,
     readonly nowMs: () => number,
+    private readonly hasBuiltIn = true,
   ) {}
 
   get cards(): ReadonlyMap<string, ReviewCard> {
-    return this.progress.all.cards;
+    const { cards } = this.progress.all;
+    return this.hasBuiltIn ? cards : new Map([...cards].filter(([, { question }]) => question));
   }
 
   /** Adds a card for each missed prediction of a built-in lesson, and for each missed quiz question. */
@@ -57,7 +59,7 @@ export class Review {
 
   /** A question that has a card already keeps its schedule. */
   add(misses: readonly Miss[]): void {
-    const added = misses.filter(([key]) => !this.cards.has(key));
+    const added = misses.filter(([key]) => !this.progress.all.cards.has(key));
     if (added.length > 0)
       this.progress.merge({
         cards: added.map(([key, atMs, question]) => [key, { atMs, dueMs: atMs + FIRST_AFTER_MS, ...(question && { question }) }]),

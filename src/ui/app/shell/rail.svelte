@@ -4,6 +4,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { getViews } from '../../state/context.ts';
   import type { NamedPanel } from '../../state/parameters.ts';
+  import { hasBuiltInContent, hasCourseContent } from '../../state/course/offered.ts';
 
   const ICONS = {
     learn: 'BookOpen',
@@ -27,6 +28,7 @@
 
   function isOffered(view: View): boolean {
     if (view === 'help') return form === 'rail';
+    if (view === 'practice' && !hasBuiltInContent() && !hasCourseContent('task') && !learning.task) return false;
     const isUsable = view === 'terminal' ? layout.isPhone : !learning.isExam || view === 'practice' || view === 'files';
     return isUsable && parameters.panels.some((panel) => panel === view || panel === BROUGHT_BY[view]);
   }

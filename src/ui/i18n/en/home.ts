@@ -8,7 +8,7 @@ export const english = {
     minutes: (minutes: number) => `${minutes} min`,
     done: 'Done',
     atStep: (step: number) => `At step ${step}`,
-    made: 'The lessons were written by a language model and are tested on this simulated cluster.',
+    made: 'The built-in lessons were written by a language model and are tested on this simulated cluster.',
     spent: (minutes: number) => `You’ve studied for ${minutes} min.`,
     saved: 'Progress is saved on this device.',
     reset: 'Reset progress…',

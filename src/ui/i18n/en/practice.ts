@@ -19,7 +19,7 @@ export const english = {
     exam: 'Mock exam',
     allSolved: 'You’ve solved every task.',
     examSize: '16 tasks, 2 hours',
-    made: 'The tasks were written by a language model and are tested on this simulated cluster.',
+    made: 'The built-in tasks were written by a language model and are tested on this simulated cluster.',
     ownFile: 'Open your own task file…',
     notKept: (reason: string) =>
       `Your task results aren’t being saved: ${isStorageBlocked(reason) ? 'your browser blocks storage for this page.' : reason}`,

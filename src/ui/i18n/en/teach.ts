@@ -48,6 +48,7 @@ export const english = {
     lead: 'Choose lessons and tasks. Your students see this set at the top of Learn, with their progress.',
     lessons: 'Lessons',
     tasks: 'Tasks',
+    own: 'Your own files',
     chosen: (lessons: number, tasks: number, minutes: number) =>
       `${counted(lessons, 'lesson', 'lessons')} and ${counted(tasks, 'task', 'tasks')}${minutes > 0 ? `, about ${minutes} min` : ''}`,
     link: 'Link for your students',
@@ -100,7 +101,7 @@ export const english = {
     again: 'Reload the file',
     otherSite: (address: string) =>
       `${address} isn’t on this site, and the lab doesn’t contact other sites. Host the lesson next to the lab, or open it as a file.`,
-    noMarkdown: (address: string) => `${address} isn’t a lesson. A lesson’s URL ends in .md.`,
+    noMarkdown: (address: string) => `${address} isn’t a lesson. A lesson’s URL ends in .md or .txt.`,
     notFetched: (address: string, reason: string) => `${address} couldn’t be loaded: ${reason}`,
     tooLarge: (file: string) => `${file}, line 1: a lesson file can’t be larger than 1 MB.`,
     notHere: (id: string) => `This tab doesn’t have the file for the lesson "${id}". To open it, go to Learn and click “For teachers”.`,
@@ -111,6 +112,7 @@ export const english = {
     none: 'This step has no open checks.',
     spoiled: 'its "never" condition was true',
     expression: 'Try an expression',
+    evaluate: 'Evaluate',
     solve: 'Play the solution',
     solveMeans: 'The results will show this step as skipped.',
   },

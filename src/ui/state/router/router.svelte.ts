@@ -5,6 +5,7 @@ import { BESIDE, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
 import { hashOf } from './hash.ts';
 import { FIRST_ROUTE, type Front, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
+import { hasCourseContent } from '../course/offered.ts';
 
 /** An exam's task has no view that shows the cluster. The browser's Back button may still lead to Learn. */
 const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];
@@ -48,7 +49,7 @@ export class Router {
     this.#reachable = isConfined ? ['selected', ...panels.map((panel) => BESIDE[panel] ?? panel)] : undefined;
     this.home = panels.find(isView) ?? 'map';
     this.#taskHome = hasCourse ? 'task' : this.home;
-    const stage = hasCourse && (panels[0] === 'lesson' || !first || assignment) ? 'learn' : this.home;
+    const stage = hasCourse && (panels[0] === 'lesson' || !first || assignment || hasCourseContent()) ? 'learn' : this.home;
     this.start = {
       route: { ...FIRST_ROUTE, stage, panel: first && BESIDE[first] },
       front: panels[0] === 'terminal' ? 'terminal' : undefined,

@@ -10,6 +10,7 @@
   import Button from '../../../components/button.svelte';
   import EraseButton from '../../workbench/saved-clusters/erase-button.svelte';
   import StorageWarning from './storage-warning.svelte';
+  import { hasBuiltInContent } from '../../../state/course/offered.ts';
 
   const { path }: { path: PathView } = $props();
   const { learning, parameters } = getViews();
@@ -26,7 +27,7 @@
 </script>
 
 <footer class="small-text">
-  <p class="soft">{texts.made} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem || isUncounted() ? '' : storage.saved}</p>
+  <p class="soft">{hasBuiltInContent() ? texts.made : ''} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem || isUncounted() ? '' : storage.saved}</p>
   {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
     <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>

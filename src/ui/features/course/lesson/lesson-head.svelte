@@ -9,6 +9,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import { simulatedText } from '../../../model/versions.ts';
+  import { textLanguage } from '../steps/text-language.ts';
 
   const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
   const { lab, router, layout, parameters } = getViews();
@@ -31,7 +32,7 @@
       >
     {/if}
     <div class="title">
-      <h2 class="truncated" {title}>{title}</h2>
+      <h2 class="truncated" lang={textLanguage(view.lesson)} {title}>{title}</h2>
       {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulatedText(lab.versions)}</Button>{/if}
     </div>
     {#if isPhone && parameters.panels.includes('terminal')}

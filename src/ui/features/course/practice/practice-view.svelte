@@ -22,7 +22,9 @@
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
+  import { hasAuthorTools, hasBuiltInContent, hasCourseContent } from '../../../state/course/offered.ts';
 
+  const loadCourse = () => import('../teach/assignment-card.svelte');
   const loadExam = () => import('../exam/exam-stage.svelte');
 
   const views = getViews();
@@ -49,17 +51,18 @@
   }
 </script>
 
-{#if learning.course && (learning.isExam || router.topic.startsWith('exam'))}
+{#if learning.course && hasBuiltInContent() && (learning.isExam || router.topic.startsWith('exam'))}
   <section class="home-page" aria-label={texts.exam} data-pane><Lazy load={loadExam} /></section>
 {:else}
   <section class="home-page practice" aria-label={frameTexts().views.practice} data-pane>
     <header class="home-title">
       <h2>{frameTexts().views.practice}</h2>
-      <p class="soft">{texts.motto} {texts.lead}</p>
+      {#if hasBuiltInContent()}<p class="soft">{texts.motto} {texts.lead}</p>{/if}
     </header>
     {#if failure !== undefined}<NotLoaded error={failure} retry={() => (path.failure === undefined ? list : path).load()} />{/if}
     {#if list.problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(list.problem)}</Notice>{/if}
-    {#if list.heads.length > 0}
+    {#if learning.course && hasCourseContent('task')}<Lazy load={loadCourse} props={{ only: 'task' }} />{/if}
+    {#if list.heads.length > 0 || learning.task}
       <div class="home-card resume">
         {#if next}
           <div>
@@ -79,8 +82,8 @@
           </Button>
         {:else}<h2><Icon name="Check" /> {texts.allSolved}</h2>{/if}
       </div>
-    {:else if failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
-    {#if learning.course}
+    {:else if hasBuiltInContent() && failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
+    {#if learning.course && hasBuiltInContent()}
       <div class="home-cards others">
         <FaultCard {path} />
       </div>
@@ -94,7 +97,7 @@
       </div>
       <footer class="wrapping-row small-text">
         <p class="soft">{texts.made}</p>
-        {#if !parameters.readonly}<OwnTask onOpen={(id) => openTask(views, id)} />{/if}
+        {#if !parameters.readonly && hasAuthorTools()}<OwnTask onOpen={(id) => openTask(views, id)} />{/if}
       </footer>
     {/if}
   </section>

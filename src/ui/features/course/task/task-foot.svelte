@@ -10,11 +10,15 @@
   import { TaskList } from '../../../state/course/task-list.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
+  import { entriesOf } from '../../../state/course/assigned.ts';
+  import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
+  import { isInCourse } from '../../../state/course/offered.ts';
 
   const { open }: { open: OpenTask } = $props();
   const views = getViews();
   const { router, parameters, storage } = views;
   const list = parameters.embed ? undefined : new TaskList(views);
+  const course = new AssignmentView(views, entriesOf());
   const grading = new Task();
   const texts = $derived(practiceTexts().task);
   const { task, seed, phase, grade } = $derived(open);
@@ -55,6 +59,10 @@
     {#if grade && parameters.assignment}
       <Button variant={isFull && 'primary'} data-does="assignment" onclick={() => router.go('learn')}>{learnTexts().assignment.back}</Button
       >
+    {:else if grade && !parameters.embed && isInCourse(task.id, 'task')}
+      {@const item = course.after(task.id)}
+      <Button variant={isFull && 'primary'} data-does="next-in-course" title={item?.title} onclick={({ detail }) => detail <= 1 && (item ? course.open(item) : router.go('learn'))}
+        >{!item ? learnTexts().course.back : item.kind === 'task' ? practiceTexts().list.next : learnTexts().end.next}</Button>
     {:else if next}
       <Button variant={isFull && 'primary'} data-does="next-task" title={next.title} onclick={opening(next.id)}
         >{practiceTexts().list.next}</Button

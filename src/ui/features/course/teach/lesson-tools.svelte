@@ -4,8 +4,8 @@
   import { getViews } from '../../../state/context.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
-  import FilePicker from '../../../components/file-picker.svelte';
-  import { FROM_FILE, keepFile, OWN_FILE_TYPES } from './own-lessons.ts';
+  import AuthorWarnings from './author-warnings.svelte';
+  import OwnFileButton from './own-file-button.svelte';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
   import { checkText } from './written.ts';
@@ -37,10 +37,7 @@
   }
 </script>
 
-{#if view.lesson.warnings.length > 0}
-  <h3>{texts.author.warnings}</h3>
-  {#each view.lesson.warnings as warning, index (index)}<Notice data-warning>{warning}</Notice>{/each}
-{/if}
+<AuthorWarnings warnings={view.lesson.warnings} />
 <h3>{texts.author.title}</h3>
 {#each checks as check, index (check.id)}
   {@const now = view.now.checks[index]}
@@ -61,15 +58,7 @@
   {#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 {/each}
 <div class="controls">
-  {#if id.startsWith(FROM_FILE)}
-    <FilePicker
-      label="{texts.own.again}…"
-      accept={OWN_FILE_TYPES}
-      onChosen={([file]) => reading.run(async () => readAgain(await keepFile(file)))}
-    />
-  {:else if isOwnLesson(id)}
-    <Button onclick={() => reading.run(() => readAgain(id))}>{texts.own.again}</Button>
-  {/if}
+  {#if isOwnLesson(id)}<OwnFileButton kind="lesson" label={texts.own.again} {id} task={reading} onRead={readAgain} />{/if}
   <PaperButtons {id} {seed} />
 </div>
 

@@ -5,12 +5,14 @@
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import { mayLeaveTask } from '../../../state/course/leave-task.ts';
-  import FilePicker from '../../../components/file-picker.svelte';
-  import { keepFile, OWN_FILE_TYPES } from './own-lessons.ts';
+  import OwnFileButton from './own-file-button.svelte';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
+  import { hasAuthorTools } from '../../../state/course/offered.ts';
+  import { entriesOf } from '../../../state/course/assigned.ts';
+  import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
 
   const EXAMPLE = 'my/lesson.md';
   const DIALOGS = { assign: () => import('./assign-dialog.svelte'), class: () => import('./class/class-view.svelte') };
@@ -20,7 +22,9 @@
   const path = new PathView(views);
   const texts = $derived(teachTexts());
   const task = new Task();
-  let id = $derived(path.core[0]?.id ?? '');
+  const own = new AssignmentView(views, entriesOf());
+  const lessons = $derived([...own.items.filter(({ kind }) => kind === 'lesson'), ...path.core, ...path.deeper]);
+  let id = $derived(lessons[0]?.id ?? '');
   let dialog = $state<keyof typeof DIALOGS>();
   let address = $state('');
 
@@ -40,12 +44,13 @@
   <Button onclick={() => (dialog = 'class')}>{texts.class.title}</Button>
 </div>
 {#if dialog}<Lazy load={DIALOGS[dialog]} props={{ onclose: () => (dialog = undefined) }} />{/if}
+{#if hasAuthorTools()}
 <h3>{texts.paper.title}</h3>
 <div class="controls">
   <label>
     {texts.paper.lesson}
     <select bind:value={id}>
-      {#each [...path.core, ...path.deeper] as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
+      {#each lessons as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
     </select>
   </label>
   <PaperButtons {id} seed={0} />
@@ -54,7 +59,8 @@
 <p class="soft">{texts.own.lead}</p>
 {#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
 <form class="controls" onsubmit={open}>
-  <FilePicker label={texts.own.file} accept={OWN_FILE_TYPES} onChosen={([file]) => task.run(async () => openOwn(await keepFile(file)))} />
+  <OwnFileButton kind="lesson" label={texts.own.file} {task} onRead={openOwn} />
   <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
   <Button type="submit">{texts.own.open}</Button>
 </form>
+{/if}

@@ -1,4 +1,4 @@
-<!-- Check boxes for lessons or tasks, in groups. `onPicked` gets the IDs in the order of the list. -->
+<!-- Check boxes for lessons or tasks, in groups. Picked IDs keep their order, and a new one goes where the list has it. -->
 <script lang="ts" generics="Head extends { readonly id: string; readonly title: string; readonly minutes: number }">
   import { homeTexts } from '../../../i18n/en/home.ts';
 
@@ -14,7 +14,12 @@
   const groups = $derived([...new Set(heads.map(groupOf))]);
 
   function pick(picked: readonly Head[], isOn: boolean): void {
-    onPicked(heads.filter((head) => (picked.includes(head) ? isOn : ids.includes(head.id))).map(({ id }) => id));
+    if (!isOn) return onPicked(ids.filter((id) => !picked.some((head) => head.id === id)));
+    const order = heads.map(({ id }) => id);
+    const next = [...ids];
+    for (const { id } of picked)
+      if (!next.includes(id)) next.splice(next.findLastIndex((each) => order.indexOf(each) < order.indexOf(id)) + 1, 0, id);
+    onPicked(next);
   }
 </script>
 

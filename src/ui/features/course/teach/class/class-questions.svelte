@@ -11,6 +11,7 @@
   import { missedQuestions } from './missed-questions.ts';
   import type { Student } from './students.ts';
   import Notice from '../../../../components/notice.svelte';
+  import { isInCourse } from '../../../../state/course/offered.ts';
 
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
@@ -19,7 +20,7 @@
 
   /** An ID comes from a student's file, so it's never fetched as a URL. */
   async function lesson(id: string, seed: number) {
-    if (!(await course.heads()).some((head) => head.id === id)) return undefined;
+    if (!isInCourse(id, 'lesson') && !(await course.heads()).some((head) => head.id === id)) return undefined;
     // eslint-disable-next-line no-restricted-globals -- the page gets a turn between two lessons
     await new Promise((resolve) => setTimeout(resolve));
     return course.lesson(id, seed);
