@@ -9,12 +9,8 @@ import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { languagesOf } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
-<<<<<<< HEAD
-import { pageCourse } from './course/page-course.ts';
-=======
 import { defaultCluster, pageCourse } from './course/page-course.ts';
 import { hasBuiltInContent } from './course/offered.ts';
->>>>>>> c-files
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
