@@ -18,6 +18,8 @@ export interface CourseSettings {
   /** The paths of the author's lessons and tasks, in their order. */
   readonly content: readonly { readonly kind: 'lesson' | 'task'; readonly path: string }[];
   readonly builtInContent: boolean;
+  /** `tabernetes dev` sets it, and the page then shows the author's tools. */
+  readonly isPreview?: boolean;
   /** The language tag of the author's interface texts. */
   readonly language?: string;
   /** The paths of the files that are executable. */
@@ -42,4 +44,6 @@ export interface AuthorCourse extends CourseSettings {
   readonly filesHash: string;
   /** A part that the course lacks has no files. */
   read(part: CoursePart): Promise<CourseFiles>;
+  /** Returns the `files` part as a zip archive. A page offers it so that the workstation's worker does the unpacking. */
+  readonly zippedFiles?: () => Promise<Uint8Array>;
 }
