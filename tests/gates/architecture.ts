@@ -70,6 +70,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   main: ['start', 'ui'],
   start: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader'],
+  authoring: ['course', 'lab', 'lessons', 'ui/texts'],
 };
 
 /** Each layer of `src/ui` may import only those before it. */
@@ -152,7 +153,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'diff', modules: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
   {
     name: 'fflate',
-    modules: ['ui', 'shell', 'stdlib/zip'],
+    modules: ['authoring', 'ui', 'shell', 'stdlib/zip'],
     why: 'gzip, tar and zip, and progress that has to fit into the 4,096 characters of SCORM 1.2',
   },
   { name: 'minisearch', modules: ['ui'], why: "the handbook's search; loaded with the handbook" },
@@ -161,14 +162,15 @@ export const packages: readonly PackageRule[] = [
   { name: 'xstate', modules: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {
     name: 'yaml',
-    modules: ['stdlib/yaml', 'lessons', 'shell'],
+    modules: ['authoring', 'stdlib/yaml', 'lessons', 'shell'],
     why: 'manifests, kubeconfigs, static pods, yq, and the fields of lessons',
   },
   { name: 'ts-fsrs', modules: ['lessons'], why: 'the schedule of Review; loaded with the first answer' },
-  { name: 'marked', modules: ['lessons'], why: "lessons' Markdown as tokens, never as HTML" },
+  { name: 'marked', modules: ['lessons', 'authoring'], why: "lessons' Markdown as tokens, and the preview of an author's pages" },
+  { name: 'ignore', modules: ['authoring'], why: 'the patterns of .gitignore, without Git' },
   { name: 'kubernetes-models', modules: ['api'], why: 'the types of the kinds', types: true },
   { name: 'vite', modules: ['lab/bridge'], why: 'the type of a plug-in', types: true },
-  { name: 'node:', modules: ['lab/bridge'], why: 'the half of the bridge that stands in Node' },
+  { name: 'node:', modules: ['lab/bridge', 'authoring'], why: "the bridge's server and the authors' tools run in Node" },
 ];
 
 /**

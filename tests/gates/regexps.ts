@@ -14,6 +14,11 @@ export interface RegExpException {
 
 export const regExpExceptions: readonly RegExpException[] = [
   {
+    file: 'src/authoring/settings/schema.ts',
+    argument: 'schema.pattern',
+    reason: 'The patterns come from our own course.schema.json.',
+  },
+  {
     file: 'src/tools/helm/engine/functions/letter-case.ts',
     argument: '`([^ ].{0,${width - 1}}',
     reason: 'Only a number is inserted: the width of a line.',

@@ -1,0 +1,72 @@
+/** Finds an author's lessons and tasks, with their translations and images. A lesson with mistakes is still recognized. */
+import { posix } from 'node:path';
+import type { CourseSettings } from '#course';
+import type { Problem } from '#lessons';
+import { isImage, linksIn } from './media.ts';
+import { isMarkdown, pathInside, textOf } from './paths.ts';
+import { readAllowed, whyMissing, type Scan } from './scan.ts';
+
+export const frontMatterOf = (text: string): string => /^\s*--- *\n[^]*?\n--- *$/m.exec(text.trimStart().startsWith('---') ? text : '')?.[0] ?? '';
+
+/** Site generators also use `id`, `title` and `kind`, so those alone don't make a lesson. */
+export function kindOf(text: string): 'lesson' | 'task' | undefined {
+  const head = frontMatterOf(text);
+  if (/^["']?kind["']? *: *["']?task["']? *(#|$)/m.test(head)) return 'task';
+  const hasAnswers = head !== '' && /^ {0,3}(`{3,9}|~{3,9}) ?(checks|solution|guess|trick) *$/m.test(text);
+  return hasAnswers || (/^["']?id["']? *:/m.test(head) && /^["']?minutes["']? *:/m.test(head)) ? 'lesson' : undefined;
+}
+
+/** `intro.de.md` translates `intro.md`. */
+export const originalOf = (path: string): string => path.replace(/\.[a-z]{2,3}(-[A-Za-z0-9]{2,8})*(?=\.md$)/, '');
+
+/** Puts `2-pods.md` before `10-jobs.md`. */
+const naturalKey = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
+
+export interface Content {
+  readonly content: CourseSettings['content'];
+  readonly files: Map<string, Uint8Array>;
+  readonly pages: string[];
+  /** The real paths of all lessons, tasks and translations, including those that the list omits. */
+  readonly sources: ReadonlySet<string>;
+  readonly warnings: readonly Problem[];
+}
+
+function addImages(scan: Scan, files: Map<string, Uint8Array>): Problem[] {
+  const warnings: Problem[] = [];
+  for (const [file, bytes] of [...files])
+    for (const { target, line } of linksIn(textOf(bytes))) {
+      if (!isImage(target)) continue;
+      const path = posix.join(target.startsWith('/') ? '.' : posix.dirname(file), target);
+      const image = files.get(path) ?? readAllowed(scan, path);
+      if (image) files.set(path, image);
+      else warnings.push({ file, line, message: `the image isn't published: ${whyMissing(scan, path)}` });
+    }
+  return warnings;
+}
+
+/** Without a list, the order is by `number` and then by path. */
+export function findContent(root: string, scan: Scan, listed: readonly string[] | undefined): Content {
+  const markdown = [...scan.files].flatMap(([path, { source }]) => {
+    const bytes = isMarkdown(path) && readAllowed(scan, path);
+    if (!bytes) return [];
+    const text = textOf(bytes);
+    const number = Number(/^number: *(\d+)/m.exec(frontMatterOf(text))?.[1] ?? Number.MAX_SAFE_INTEGER);
+    return [{ path, source, bytes, number, kind: kindOf(text) ?? (listed?.includes(path) ? 'lesson' : undefined) }];
+  });
+  const kinds = new Map(markdown.map(({ path, kind }) => [path, kind]));
+  const isTranslation = (path: string): boolean => originalOf(path) !== path && kinds.get(originalOf(path)) !== undefined;
+  const found = markdown
+    .filter(({ path, source, kind }) => kind && !isTranslation(path) && pathInside(root, source) === path)
+    .sort((one, other) => one.number - other.number || (naturalKey(one.path) < naturalKey(other.path) ? -1 : 1));
+  const chosen = new Set(listed ?? found.map(({ path }) => path));
+  const files = new Map<string, Uint8Array>();
+  for (const { path, bytes } of markdown) if (chosen.has(path) || chosen.has(originalOf(path))) files.set(path, bytes);
+  const sources = new Set(markdown.filter(({ path, kind }) => kind ?? isTranslation(path)).map(({ source }) => source));
+  return {
+    content: [...chosen].map((path) => ({ kind: kinds.get(path) ?? 'lesson', path })),
+    files,
+    pages: markdown.filter(({ source }) => !sources.has(source)).map(({ path }) => path).sort(),
+    sources,
+    warnings: addImages(scan, files),
+  };
+}

@@ -1,0 +1,16 @@
+/** Reports everything that keeps a course from being read or built. */
+import type { Problem } from '#lessons';
+
+/** Editors and CI systems turn this form into a link. */
+export const problemLine = ({ file, line, message }: Problem): string => `${file}:${line}: ${message}`;
+
+export class CourseError extends Error {
+  /** It's empty if the cause isn't a line of a file. */
+  readonly problems: readonly Problem[];
+
+  constructor(cause: string | readonly Problem[]) {
+    super(typeof cause === 'string' ? cause : cause.map(problemLine).join('\n'));
+    this.name = 'CourseError';
+    this.problems = typeof cause === 'string' ? [] : cause;
+  }
+}

@@ -1,0 +1,68 @@
+/** Chooses the files for the learner's home directory, within its limits. */
+import { posix } from 'node:path';
+import ignore from 'ignore';
+import { UPLOAD_LIMITS } from '#lab';
+import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
+import { kindOf, type Content } from './content.ts';
+import { CourseError } from './course-error.ts';
+import { isMedia, unusedMediaTest } from './media.ts';
+import { isMarkdown, textOf } from './paths.ts';
+import { readAllowed, type Scan } from './scan.ts';
+
+const LARGEST_SHOWN = 5;
+const ADVICE = 'Name a smaller folder with --files, or use "files.exclude" in course.yaml.';
+
+export const sizeText = (bytes: number): string =>
+  bytes < 1024 ** 2 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
+
+/** A pattern starts at the folder, and has the wildcards of .gitignore. A folder matches everything in it. */
+export function matcherOf(patterns: readonly string[]): (path: string) => boolean {
+  const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : `/${each}`)));
+  return (path) => patterns.includes(path) || globs.ignores(path);
+}
+
+function tooLarge({ files, leftOut }: Scan, read: ReadonlyMap<string, unknown>): CourseError {
+  const largest = [...files]
+    .filter(([path]) => read.has(path) || (!leftOut.has(path) && !isMedia(path)))
+    .sort(([, one], [, other]) => other.sizeBytes - one.sizeBytes)
+    .slice(0, LARGEST_SHOWN)
+    .map(([path, { sizeBytes }]) => `  ${path} (${sizeText(sizeBytes)})`);
+  const headline = `The files for the home directory exceed the limit of ${UPLOAD_LIMITS.bytes / 1024 ** 2} MiB. The largest are:`;
+  return new CourseError([headline, ...largest, ADVICE].join('\n'));
+}
+
+function requireFewEnough(paths: Iterable<string>): void {
+  const entries = new Set(paths);
+  for (const path of entries) if (path.includes('/')) entries.add(posix.dirname(path));
+  if (entries.size > UPLOAD_LIMITS.entries)
+    throw new CourseError(`The home directory would get ${entries.size} files and folders, and the limit is ${UPLOAD_LIMITS.entries}.\n${ADVICE}`);
+}
+
+/** `settings` are the real paths of course.yaml and its texts. Every file that isn't returned gets a reason in the scan. */
+export function readHome(scan: Scan, { include, exclude }: CourseFile['files'], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
+  const [isIncluded, isExcluded] = [matcherOf(include), matcherOf(exclude)];
+  for (const [path, { source, isListed }] of scan.files) {
+    if (content.sources.has(source)) scan.leftOut.set(path, 'lesson or task');
+    else if (!isIncluded(path) || isExcluded(path)) scan.leftOut.set(path, `not selected in ${COURSE_FILE}`);
+    else if (settings.includes(source) && !isListed) scan.leftOut.set(path, "the course's settings");
+  }
+  const home = new Map<string, Uint8Array>();
+  let totalBytes = 0;
+  function add(path: string): void {
+    const bytes = readAllowed(scan, path);
+    if (!bytes) return;
+    // The search for lessons didn't cover a hidden or outside folder of files.
+    if (isMarkdown(path) && kindOf(textOf(bytes))) return void scan.leftOut.set(path, 'lesson or task');
+    home.set(path, bytes);
+    totalBytes += bytes.length;
+    if (totalBytes > UPLOAD_LIMITS.bytes) throw tooLarge(scan, home);
+  }
+  const candidates = [...scan.files].filter(([path]) => !scan.leftOut.has(path));
+  for (const [path] of candidates) if (!isMedia(path)) add(path);
+  const isUnused = unusedMediaTest([...home, ...content.files]);
+  for (const [path, { isListed, sizeBytes }] of candidates.filter(([path]) => isMedia(path)))
+    if (!isListed && isUnused(path, sizeBytes)) scan.leftOut.set(path, 'picture, video or slides that no command uses');
+    else add(path);
+  requireFewEnough(home.keys());
+  return home;
+}

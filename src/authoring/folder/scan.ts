@@ -1,0 +1,118 @@
+/** Lists the files of a folder that may be published. The build, the preview and the checker read no others. */
+import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { CourseError } from './course-error.ts';
+import { GENERATED_SITE, generatorOutputs, OWN_OUTPUT, whyFileGenerated, whyFolderGenerated } from './generated.ts';
+import { enterFolder, ignoreRulesOf, isIgnored, type IgnoreRules } from './git.ts';
+import { pathInside, realPath } from './paths.ts';
+import { secretIn } from './secrets.ts';
+
+const ENTRIES_MAX = 100_000;
+const FILE_BYTES_MAX = 256 * 1024 ** 2;
+
+export interface FoundFile {
+  /** The real path on the disk. */
+  readonly source: string;
+  readonly sizeBytes: number;
+  readonly isExecutable: boolean;
+  readonly isListed: boolean;
+}
+
+export interface Scan {
+  readonly files: Map<string, FoundFile>;
+  /** The reason for each path. A folder's path ends in a slash. */
+  readonly leftOut: Map<string, string>;
+}
+
+export interface ScanOptions {
+  /** The course's folder, whose ignore rules also apply to a folder below it. */
+  readonly top: string;
+  /** The exact paths that the author listed. Listing a folder allows that folder, but nothing hidden, ignored or secret in it. */
+  readonly listed: ReadonlySet<string>;
+  readonly out?: string;
+  /** It's called before each folder is read. */
+  readonly onFolder?: (folder: string) => void;
+}
+
+/** A link only gives a second name to files that the scan has allowed. So it can't reveal anything, and it can't loop. */
+function addLinks(root: string, links: readonly string[], { files, leftOut }: Scan, listed: ReadonlySet<string>): void {
+  const regular = [...files];
+  for (const link of links) {
+    const target = pathInside(root, realPath(join(root, link)));
+    if (!existsSync(join(root, link))) leftOut.set(link, 'broken link');
+    else if (target === undefined) leftOut.set(link, 'link out of the folder');
+    else if (target === '' || link.startsWith(`${target}/`)) leftOut.set(link, 'link to a folder above it');
+    else {
+      const reached = regular.filter(([path]) => path === target || path.startsWith(`${target}/`));
+      if (reached.length === 0) leftOut.set(link, 'link to something that is left out');
+      for (const [path, file] of reached) {
+        const alias = link + path.slice(target.length);
+        files.set(alias, { ...file, isListed: listed.has(alias) });
+      }
+    }
+  }
+}
+
+/** `root` and the paths in `options` must be real paths. */
+export function scanFolder(root: string, { top, listed, out, onFolder }: ScanOptions): Scan {
+  const scan: Scan = { files: new Map(), leftOut: new Map() };
+  const links: string[] = [];
+  const sites = new Set<string>();
+  let count = 0;
+
+  function whyLeftOut(path: string, isFolder: boolean, rules: IgnoreRules): string | undefined {
+    const source = join(root, path);
+    if (posix.basename(path).startsWith('.')) return 'hidden';
+    if (isIgnored(rules, source, isFolder)) return 'git-ignored';
+    if (!isFolder) return undefined;
+    return sites.has(source) ? GENERATED_SITE : whyFolderGenerated(source, out);
+  }
+
+  /** A folder that is left out for `outerReason` is entered only to find the listed paths in it. */
+  function visit(folder: string, rules: IgnoreRules, outerReason?: string): void {
+    onFolder?.(join(root, folder));
+    const paths = readdirSync(join(root, folder)).sort().map((name) => posix.join(folder, name));
+    count += paths.length;
+    if (count > ENTRIES_MAX) throw new CourseError(`${root} has more than ${ENTRIES_MAX} files and folders. Name the course's own folder.`);
+    for (const site of paths.flatMap((path) => generatorOutputs(join(root, path)))) sites.add(site);
+    for (const path of paths) {
+      const source = join(root, path);
+      const stats = lstatSync(source, { throwIfNoEntry: false });
+      if (!stats) continue;
+      const isListed = listed.has(path);
+      const reason = source === out ? OWN_OUTPUT : isListed ? undefined : (outerReason ?? whyLeftOut(path, stats.isDirectory(), rules));
+      if (stats.isDirectory()) {
+        if (!reason || [...listed].some((each) => each.startsWith(`${path}/`))) visit(path, enterFolder(rules, source), reason);
+        else scan.leftOut.set(`${path}/`, reason);
+      } else if (reason) scan.leftOut.set(path, reason);
+      else if (/[\\\p{Cc}]/u.test(path)) scan.leftOut.set(path, 'backslash or control character in the name');
+      else if (stats.isSymbolicLink()) links.push(path);
+      else if (!stats.isFile()) scan.leftOut.set(path, 'not a regular file');
+      else scan.files.set(path, { source, sizeBytes: stats.size, isExecutable: (stats.mode & 0o100) !== 0, isListed });
+    }
+  }
+
+  visit('', ignoreRulesOf(root, top));
+  addLinks(root, links, scan, listed);
+  return scan;
+}
+
+/** Returns a file's bytes, unless it's missing or left out. If its content is the reason, this adds it to `leftOut`. */
+export function readAllowed({ files, leftOut }: Scan, path: string): Buffer | undefined {
+  const file = files.get(path);
+  if (!file) return undefined;
+  if (file.sizeBytes > FILE_BYTES_MAX)
+    throw new CourseError(`${path} is too large for a course. Add it to "files.exclude" in course.yaml, or to .gitignore.`);
+  const bytes = readFileSync(file.source);
+  const reason = file.isListed ? undefined : (whyFileGenerated(path, bytes) ?? secretIn(path, bytes));
+  if (!reason) return bytes;
+  leftOut.set(path, reason);
+  return undefined;
+}
+
+/** Explains why a path that the author named can't be read. */
+export function whyMissing({ leftOut }: Scan, path: string): string {
+  if (path.startsWith('../')) return `"${path}" is outside the course's folder`;
+  const [, reason] = [...leftOut].find(([each]) => `${path}/`.startsWith(posix.join(each, '/'))) ?? [];
+  return reason ? `"${path}" is left out (${reason})` : `no file matches "${path}"`;
+}

@@ -1,0 +1,32 @@
+/** Recognizes private keys and kubeconfigs by their content, also inside the base64 of a Secret. It doesn't unpack archives. */
+import { isMarkdown } from './paths.ts';
+
+const KEY_HEADER = /----[- ]BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY|PuTTY-User-Key-File-\d|AGE-SECRET-KEY-1/g;
+const BASE64_RUN = /[A-Za-z0-9+/]{40,65536}/g;
+/** The hex of PKCS #1, #8 and #12, and SEC 1: a DER sequence that starts with a version. The second form is a Java key store. */
+const BINARY_KEY = /^(30([0-7].|81..|82....|80)02010[013](30|02|04)|feedfeed)/;
+const KEY_BODY_WITHIN = 300;
+
+const hasAll = (text: string, ...patterns: RegExp[]): boolean => patterns.every((pattern) => pattern.test(text));
+
+/** A page may explain both formats, so there they count only with something that looks like a real key or token. */
+function secretInText(text: string, isPage: boolean): string | undefined {
+  for (const { index } of text.matchAll(KEY_HEADER))
+    if (!isPage || text.slice(index, index + KEY_BODY_WITHIN).search(BASE64_RUN) >= 0) return 'private key';
+  if (hasAll(text, /"kty"\s*:/, /"d"\s*:\s*"[\w-]{40}/)) return 'private key';
+  const hasUsers = hasAll(text, /\busers["']?\s*:/, /\buser["']?\s*:/);
+  if (isPage) return hasUsers && /\btoken["']?: ["']?[\w.~-]{32}/.test(text) ? 'kubeconfig' : undefined;
+  const isKubeconfig =
+    hasAll(text, /^kind: *["']?Config\b|"kind"\s*:\s*"Config"/m, /\b(clusters|users|contexts)["']?\s*:/) ||
+    (hasUsers && hasAll(text, /\bclusters["']?\s*:/, /\bserver["']?\s*:/));
+  return isKubeconfig ? 'kubeconfig' : undefined;
+}
+
+/** Returns what kind of secret a file holds, if any. */
+export function secretIn(path: string, bytes: Buffer): string | undefined {
+  if (BINARY_KEY.test(bytes.toString('hex', 0, 8))) return 'private key';
+  // Windows PowerShell redirects into UTF-16.
+  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'latin1');
+  const decoded = (): string => Array.from(text.matchAll(BASE64_RUN), ([run]) => Buffer.from(run, 'base64').toString('latin1')).join('');
+  return secretInText(text, isMarkdown(path)) ?? secretInText(decoded(), isMarkdown(path));
+}

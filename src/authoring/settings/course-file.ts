@@ -1,0 +1,98 @@
+/** Reads the optional course.yaml. Its fields are defined in course.schema.json, which also ships for editors. */
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import type { CourseSettings } from '#course';
+import { DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#lab';
+import type { Problem } from '#lessons';
+import { CourseError } from '../folder/course-error.ts';
+import { repositoryUrl } from '../folder/git.ts';
+import { optionalText, pathInside, realPath } from '../folder/paths.ts';
+import schema from './course.schema.json';
+import { readBySchema, violationOf } from './schema.ts';
+
+export const COURSE_FILE = 'course.yaml';
+
+type PlainFields = Partial<Pick<CourseSettings, 'id' | 'title' | 'servicesOnLocalhost' | 'builtInContent' | 'language'>> & {
+  readonly content?: readonly string[];
+  readonly texts?: string;
+};
+
+export interface CourseFile extends PlainFields {
+  readonly repository?: false | { readonly url: string; readonly folder?: string };
+  readonly cluster: Partial<ClusterSpec>;
+  readonly files: { readonly folder: string; readonly include: readonly string[]; readonly exclude: readonly string[] };
+  readonly problems: readonly Problem[];
+  /** Places a message at the line that names this path. */
+  problemAt(path: string, message: string): Problem;
+}
+
+interface WrittenFields extends PlainFields {
+  readonly repository?: boolean | string | { readonly url?: string; readonly folder?: string };
+  readonly cluster?: Partial<ClusterSpec>;
+  readonly files?: string | string[] | Partial<CourseFile['files']>;
+}
+
+const normalized = (path: string): string => posix.normalize(path.replaceAll('\\', '/')).replace(/\/$/, '');
+
+export function requireId(id: string): void {
+  const violation = violationOf(id, schema.properties.id);
+  if (violation) throw new CourseError(`--id ${violation}.`);
+}
+
+/** Without quotes, YAML reads a version or a flag's value as a number. */
+function clusterOf({ kubernetesVersion, extraArgs, etcd, ...others }: Partial<ClusterSpec> = {}): Partial<ClusterSpec> {
+  const { controlPlanes, workers } = schema.properties.cluster.properties;
+  const asTexts = (flags: object) => Object.fromEntries(Object.entries(flags).map(([name, value]) => [name, String(value)]));
+  return {
+    controlPlanes: controlPlanes.default,
+    workers: workers.default,
+    ...others,
+    ...(kubernetesVersion && { kubernetesVersion: String(kubernetesVersion) }),
+    ...(etcd && { etcd: { ...DEFAULT_SPEC.etcd, ...etcd } }),
+    ...(extraArgs && { extraArgs: Object.fromEntries(Object.entries(extraArgs).map(([name, flags]) => [name, asTexts(flags)])) }),
+  };
+}
+
+function filesOf(written: WrittenFields['files'] = {}): CourseFile['files'] {
+  if (typeof written === 'string') return filesOf({ folder: written });
+  if (Array.isArray(written)) return filesOf({ include: written });
+  const { folder = '.', include = ['.'], exclude = [] } = written;
+  return { folder: normalized(folder), include: include.map(normalized), exclude: exclude.map(normalized) };
+}
+
+function repositoryIn(written: WrittenFields['repository'], report: (message: string) => undefined): CourseFile['repository'] {
+  if (typeof written === 'string') return repositoryIn({ url: written }, report);
+  if (written === false) return false;
+  if (written === true || written?.url === undefined) return undefined;
+  const url = repositoryUrl(written.url);
+  if (!url) return report('must be a URL, such as https://github.com/OWNER/NAME');
+  return { url, folder: written.folder && normalized(written.folder).replace(/^\.$/, '') };
+}
+
+export function readCourseFile(folder: string): CourseFile {
+  const source = realPath(join(folder, COURSE_FILE));
+  if (pathInside(folder, source) === undefined) throw new CourseError(`${COURSE_FILE} is a link out of the course's folder.`);
+  // Its exclusions would silently not apply.
+  if (!existsSync(source) && existsSync(join(folder, 'course.yml')))
+    throw new CourseError(`Rename course.yml to ${COURSE_FILE}. If it belongs to another program, add an empty ${COURSE_FILE}.`);
+  const { value, problems, places } = readBySchema(optionalText(source), COURSE_FILE, schema);
+  const written = value as WrittenFields;
+  const report = (field: string, message: string): undefined =>
+    void problems.push({ file: COURSE_FILE, line: places.find(({ name }) => name === field)?.line ?? 1, message: `${field}: ${message}` });
+  const cluster = clusterOf(written.cluster);
+  for (const reason of whySpecInvalid({ ...DEFAULT_SPEC, ...cluster })) report('cluster', reason);
+  return {
+    ...written,
+    repository: repositoryIn(written.repository, (message) => report('repository', message)),
+    cluster,
+    files: filesOf(written.files),
+    content: written.content?.map(normalized),
+    texts: written.texts && normalized(written.texts),
+    problems,
+    problemAt: (path, message) => ({
+      file: COURSE_FILE,
+      line: places.findLast((place) => typeof place.value === 'string' && normalized(place.value) === path)?.line ?? 1,
+      message,
+    }),
+  };
+}

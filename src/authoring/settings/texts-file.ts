@@ -1,0 +1,22 @@
+/** Reads an author's interface texts, from JSON or YAML. */
+import type { AuthorCourse, CourseFiles } from '#course';
+import type { Problem } from '#lessons';
+import { checkTexts } from '#ui/texts';
+import { textOf } from '../folder/paths.ts';
+import { readBySchema } from './schema.ts';
+
+const TEXTS_FILE = 'texts.json';
+
+export function readTexts(text: string, file: string): { readonly files: CourseFiles; readonly problems: readonly Problem[] } {
+  const { value, problems, places } = readBySchema(text, file, { type: 'object', additionalProperties: { type: 'string' } });
+  const lines = new Map(places.map(({ name, line }) => [name, line]));
+  for (const message of checkTexts(value)) problems.push({ file, line: lines.get(/"([^"]+)"/.exec(message)?.[1] ?? '') ?? 1, message });
+  return { files: { [TEXTS_FILE]: Buffer.from(JSON.stringify(value)) }, problems };
+}
+
+/** live.js and the SCORM launch page run outside the lab, so each gets its own texts. */
+export async function textsWithPrefix(course: AuthorCourse, prefix: string): Promise<Record<string, string>> {
+  const bytes = (await course.read('texts'))[TEXTS_FILE];
+  const texts = bytes ? (JSON.parse(textOf(bytes)) as Record<string, string>) : {};
+  return Object.fromEntries(Object.entries(texts).filter(([key]) => key.startsWith(prefix)));
+}
