@@ -1,95 +1,66 @@
-<!-- A cluster of the shape that the address asks for, drawn without any machine running. -->
+<!-- A diagram of the cluster that the URL asks for, drawn without any machine running. -->
 <script lang="ts">
-  import type { ClusterSpec } from '#lab';
-  import { embedTexts } from '../../i18n/en/embed.ts';
-  import type { RowNeeds } from '../../features/cluster/map/layout.ts';
-  import { rowsOf } from './heights.ts';
+  import type { Diagram } from './still-diagram.ts';
 
-  /** Of a row; more would have no room for their names. */
-  const DRAWN_MAX = 5;
-  const AGENTS = ['kubelet', 'containerd'];
-
-  const { shape }: { shape: Partial<ClusterSpec> } = $props();
-  const texts = $derived(embedTexts().still);
-
-  function nameOf({ hasPlane, hasEtcd, machines }: RowNeeds, at: number): string {
-    const role = hasPlane ? 'control-plane' : hasEtcd ? 'etcd' : 'worker';
-    if (at === DRAWN_MAX - 1 && machines > DRAWN_MAX) return `… ${role}-${machines}`;
-    return hasPlane && machines === 1 ? role : `${role}-${at + 1}`;
-  }
-
-  function partsOf({ hasPlane, hasEtcd }: RowNeeds): readonly string[] {
-    const { apiServer, scheduler, controllers } = texts.parts;
-    return hasPlane || hasEtcd ? [...(hasPlane ? [apiServer, scheduler, controllers] : []), ...(hasEtcd ? ['etcd'] : [])] : AGENTS;
-  }
+  const { diagram }: { diagram: Diagram } = $props();
 </script>
 
-<div class="picture small-text" role="img" aria-label={texts.picture}>
-  <div class="balancer surface">{texts.parts.balancer}</div>
-  {#each rowsOf(shape) as row, index (index)}
-    {@const length = Math.min(row.machines, DRAWN_MAX)}
-    <div class="row" class:wired={index === 0} style:--count={length}>
-      {#each Array.from({ length }, (_, at) => nameOf(row, at)) as name (name)}
-        <div class="card surface">
-          <b class="truncated">{name}</b>{#each partsOf(row) as part (part)}<span class="truncated well">{part}</span>{/each}
-        </div>
-      {/each}
-    </div>
+<svg viewBox="0 0 {diagram.width} {diagram.height}" height={diagram.height} role="img" aria-label={diagram.description}>
+  <marker id="still-arrow" markerUnits="userSpaceOnUse" markerWidth="7" markerHeight="7" refX="6" refY="3.5" orient="auto">
+    <path d="M0 0 7 3.5 0 7z" />
+  </marker>
+  {#each diagram.boxes as { kind, label, x, y, width, height }, index (index)}
+    <g data-kind={kind}>
+      <rect {x} {y} {width} {height} rx={kind === 'machine' ? 8 : 4} />
+      <text x={x + width / 2 + (kind === 'machine' ? 4 : 0)} y={y + (kind === 'machine' ? 16 : 14)}>{label}</text>
+    </g>
   {/each}
-</div>
+  {#each diagram.wires as { points, isRaft }, index (index)}
+    <polyline class:raft={isRaft} points={points.join(' ')} marker-end="url(#still-arrow)" />
+  {/each}
+</svg>
+<p class="small-text soft" aria-hidden="true">{diagram.caption}</p>
 
 <style>
-  .picture {
-    --wire: var(--hair) solid var(--link);
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    justify-items: center;
+  svg {
+    width: 100%;
+    min-height: 0;
+    font-size: 12px;
+    text-anchor: middle;
+    fill: var(--ink);
   }
-  .balancer,
-  .card {
-    position: relative;
-    box-shadow: var(--shadow);
+  rect {
+    fill: var(--sunk);
+    stroke: var(--line);
   }
-  .balancer {
-    padding: var(--s2) var(--s6);
+  [data-kind='machine'] {
+    font-weight: 600;
   }
-  .row {
-    position: relative;
-    display: flex;
-    width: min(100%, var(--count) * 256px);
-    padding-top: 36px;
+  [data-kind='machine'] rect {
+    fill: var(--panel);
   }
-  .wired::before,
-  .wired::after,
-  .wired .card::before {
-    content: '';
-    position: absolute;
+  [data-kind='leader'] {
+    font-weight: 600;
+    fill: var(--on-accent);
   }
-  .wired::before {
-    inset: 18px calc(50% / var(--count)) auto;
-    border-top: var(--wire);
+  [data-kind='leader'] rect {
+    fill: var(--accent);
+    stroke: none;
   }
-  .wired::after,
-  .wired .card::before {
-    top: 0;
-    left: 50%;
-    height: 18px;
-    border-left: var(--wire);
+  marker {
+    fill: var(--ink-soft);
   }
-  .wired .card::before {
-    top: -19px;
+  polyline {
+    fill: none;
+    stroke: var(--ink-soft);
+    shape-rendering: crispEdges;
   }
-  .card {
-    flex: 1;
-    min-width: 0;
-    display: grid;
-    gap: var(--s1h);
-    margin: 0 clamp(3px, 3cqw - 9px, var(--s3h));
-    padding: 7px clamp(5px, 1.3cqw, var(--s2h)) var(--s2h);
+  .raft {
+    stroke: var(--accent);
+    stroke-width: 2;
+    stroke-dasharray: 4 3;
   }
-  span {
-    padding: var(--s1) 7px;
-    border: 1px solid var(--line);
-    color: var(--ink-soft);
+  p {
+    text-align: center;
   }
 </style>

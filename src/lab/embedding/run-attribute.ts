@@ -1,0 +1,19 @@
+/** The element's `run` attribute holds commands as plain text or in base64url, and the lab's URL takes only base64url. */
+
+function isEncoded(value: string): boolean {
+  if (!/^([\w-]{4})*([\w-]{2,3})?={0,2}$/.test(value)) return false;
+  const bytes = atob(value.replace(/=/g, '').replace(/-/g, '+').replace(/_/g, '/'));
+  return !new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))).includes('\ufffd');
+}
+
+/** The indentation of the HTML would keep a here-document from ending. The first line follows the quote, so it has none. */
+function dedent(text: string): string {
+  const indents = (text.match(/\n[ \t]*(?=\S)/g) ?? []).map(({ length }) => length - 1);
+  return indents.length > 0 ? text.replace(new RegExp(`\n[ \t]{${Math.min(...indents)}}`, 'g'), '\n') : text;
+}
+
+export function runParameter(value: string): string {
+  if (isEncoded(value)) return value;
+  const bytes = Array.from(new TextEncoder().encode(dedent(value).trim()), (byte) => String.fromCharCode(byte));
+  return btoa(bytes.join('')).replace(/\+/g, '-').replace(/\//g, '_');
+}

@@ -1,0 +1,40 @@
+/** Stops a cluster's time while nothing needs it. It holds time and leaves the rate alone, so the reader's own pause and speed stay. */
+import type { Lab } from '#lab';
+
+/** Scrolling past a figure doesn't pause it, and the events that follow `ready` have time to arrive. */
+const GRACE_MS = 2_000;
+
+export class AutoPause {
+  readonly #reasons = new Set<object>();
+  readonly #hold: (until: Promise<void>) => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #release: (() => void) | undefined;
+
+  constructor(lab: Pick<Lab, 'on' | 'ready'>, hold: (until: Promise<void>) => void) {
+    this.#hold = hold;
+    let endBoot: (() => void) | undefined;
+    const awaitBoot = (): void => {
+      endBoot?.();
+      endBoot = this.keepRunning();
+      // `ready` belongs to a new cluster only a moment after its event.
+      void Promise.resolve()
+        .then(() => lab.ready)
+        .then(endBoot, endBoot);
+    };
+    awaitBoot();
+    lab.on('cluster', awaitBoot);
+  }
+
+  /** Time runs until the returned function is called. */
+  keepRunning(): () => void {
+    const reason = {};
+    this.#reasons.add(reason);
+    clearTimeout(this.#timer);
+    this.#release?.();
+    return () => {
+      if (!this.#reasons.delete(reason) || this.#reasons.size > 0) return;
+      // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+      this.#timer = setTimeout(() => this.#hold(new Promise((resolve) => (this.#release = resolve))), GRACE_MS);
+    };
+  }
+}

@@ -1,0 +1,123 @@
+/** Lets the frames of one page show one cluster. When the frame that runs it goes, the others start over, and one of them resumes it. */
+import { internalsOf, type Lab } from '#lab';
+import { ignoreFailure } from '#stdlib';
+import { readParameters, scoped, type MountedPage, type PageParameters } from '#ui';
+import { AutoPause } from './auto-pause.ts';
+import { ClusterHost, findHost, type RunningCluster } from './cluster-host.ts';
+import { viewCluster } from './view-cluster.ts';
+
+/** The steps that any page takes to start. */
+interface Steps {
+  showPage(parameters: PageParameters): MountedPage;
+  /** Runs the cluster here. After another tab has taken it over, the new page comes from `showPage`. */
+  runCluster(page: MountedPage, parameters: PageParameters, showPage: Steps['showPage']): Promise<void>;
+  endUnusedWorkers(): Promise<void>;
+}
+
+/** The browser releases a removed frame's lock in this time. If the whole page is going, no frame gets to start over. */
+const RESTART_AFTER_MS = 200;
+
+// eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+const later = (work: () => void, ms: number): void => void setTimeout(() => work(), ms);
+
+/** An ephemeral cluster is shared only if it has a name. */
+function keyOf({ ephemeral, cluster }: PageParameters): symbol {
+  if (ephemeral && !new URLSearchParams(location.search).has('cluster')) return Symbol();
+  return Symbol.for(scoped(`tabernetes/${ephemeral ? 'ephemeral' : 'stored'}/${cluster}`));
+}
+
+function runningCluster(lab: Lab, page: MountedPage): RunningCluster {
+  const pause = new AutoPause(lab, (until) => {
+    if (!page.isLearning()) void ignoreFailure(internalsOf(lab).holdTime(until), 'the lab reports a clock that fails');
+  });
+  return { lab, pause, later, viewers: new Set(), setups: new Set(), isNew: page.isClusterNew() };
+}
+
+/** Returns the same page, which also passes on to the other frames what becomes known of the cluster. */
+function hostingPage(page: MountedPage, parameters: PageParameters, host: ClusterHost): MountedPage {
+  let leave: (() => void) | undefined;
+  // A command's question belongs in the frame where the reader has typed it.
+  const focused = (): MountedPage['labOptions'] =>
+    ([...(host.state.running?.viewers ?? [])].find(({ frame }) => frame.document.hasFocus())?.page ?? page).labOptions;
+  return {
+    ...page,
+    labOptions: {
+      ...page.labOptions,
+      downloads: (...args) => focused().downloads!(...args),
+      requestFile: (...args) => focused().requestFile!(...args),
+    },
+    attach(lab, idle) {
+      const running = runningCluster(lab, page);
+      leave = viewCluster(page, parameters, running, true, idle);
+      host.publish({ running });
+    },
+    runsElsewhere(elsewhere) {
+      page.runsElsewhere(elsewhere);
+      host.publish({ elsewhere });
+    },
+    fail(error) {
+      page.fail(error);
+      host.end();
+    },
+    close() {
+      page.close();
+      leave?.();
+    },
+  };
+}
+
+function followHost(page: MountedPage, parameters: PageParameters, host: ClusterHost, steps: Steps): void {
+  let shown: RunningCluster | undefined;
+  let leave: (() => void) | undefined;
+  const unfollow = (): void => void host.listeners.delete(update);
+
+  function restart(): void {
+    const rate = shown?.lab.time.rate;
+    const pace = rate === undefined ? {} : { paused: rate === 0, speed: rate || parameters.speed };
+    const next: PageParameters = { ...parameters, ...pace, spec: readParameters(location.search).spec, start: 'auto' };
+    unfollow();
+    leave?.();
+    Reflect.deleteProperty(window, 'lab');
+    later(() => {
+      if (leave) page.close();
+      else page.runsElsewhere(undefined);
+      const nextPage = leave ? steps.showPage(next) : page;
+      openInFrame(nextPage, next, steps).catch(nextPage.fail);
+    }, RESTART_AFTER_MS);
+  }
+
+  async function join(running: RunningCluster): Promise<void> {
+    shown = running;
+    // The host may have created the cluster since this frame chose the name, and with another spec.
+    const cluster = await page.chooseCluster(running.lab.spec);
+    if (!host.listeners.has(update)) return;
+    if (cluster !== parameters.cluster) {
+      unfollow();
+      return openInFrame(page, { ...parameters, cluster }, steps);
+    }
+    leave = viewCluster(page, parameters, running, false);
+    if (parameters.speed !== 1 && running.lab.time.rate > 0) await running.lab.time.setRate(parameters.speed);
+  }
+
+  function update(): void {
+    const { running, elsewhere, isGone } = host.state;
+    if (isGone || shown) return restart();
+    page.runsElsewhere(elsewhere);
+    if (running) join(running).catch(page.fail);
+  }
+
+  void steps.endUnusedWorkers();
+  host.listeners.add(update);
+  addEventListener('pagehide', unfollow);
+  update();
+}
+
+export async function openInFrame(page: MountedPage, requested: PageParameters, steps: Steps): Promise<void> {
+  const parameters = requested.ephemeral ? requested : { ...requested, cluster: await page.chooseCluster() };
+  const key = keyOf(parameters);
+  const found = findHost(key);
+  if (found) return followHost(page, parameters, found, steps);
+  const host = new ClusterHost(key);
+  const hosting = hostingPage(page, parameters, host);
+  await steps.runCluster(hosting, parameters, (next) => hostingPage(steps.showPage(next), next, host)).catch(hosting.fail);
+}

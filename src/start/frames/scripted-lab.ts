@@ -1,0 +1,29 @@
+/** A figure's lab as scripts get it. They can't know that it's paused out of view, so time runs for whatever they may be waiting for. */
+import type { Lab } from '#lab';
+import { ignoreFailure } from '#stdlib';
+
+/** These methods have no effects to wait for. */
+const READING = ['list', 'state', 'stat', 'read', 'readText', 'logs', 'inspect', 'lifecycles', 'counts', 'on'];
+const DATA: readonly string[] = ['spec', 'topology', 'ready'] satisfies (keyof Lab)[];
+
+/** Time runs during each call and subscription. `onAction` hears of each call whose effects may come after its result. */
+export function scriptedLab(lab: Lab, keepRunning: () => () => void, onAction: () => void): Lab {
+  function call(name: string, method: () => unknown): unknown {
+    const result = method();
+    const end = keepRunning();
+    if (!READING.includes(name)) onAction();
+    if (typeof result === 'function') return () => void [result(), end()];
+    void ignoreFailure(Promise.resolve(result), 'the caller gets the error').then(end);
+    return result;
+  }
+  const watched = <Part extends object>(part: Part): Part =>
+    new Proxy(part, {
+      get(target, name) {
+        const member: unknown = Reflect.get(target, name);
+        if (typeof name !== 'string' || !Object.hasOwn(target, name) || DATA.includes(name)) return member;
+        if (typeof member === 'function') return (...args: unknown[]) => call(name, () => Reflect.apply(member, target, args));
+        return typeof member === 'object' && member ? watched(member) : member;
+      },
+    });
+  return watched(lab);
+}

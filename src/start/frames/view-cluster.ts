@@ -1,0 +1,71 @@
+/** Shows a running cluster in this frame, and keeps its time running while the frame needs it. */
+import { platformProgress, type MountedPage, type PageParameters } from '#ui';
+import type { RunningCluster } from './cluster-host.ts';
+import { endWith, frameLab } from './frame-lab.ts';
+import { scriptedLab } from './scripted-lab.ts';
+
+/** The dock's shells follow the reader from page to page, whichever figures a page has. `shell` in a URL is below this. */
+const DOCK_SHELLS = 1_000;
+const CLOSE_AFTER_MS = 5_000;
+
+function freeShells({ viewers }: RunningCluster, { dock, shell }: PageParameters): number {
+  const taken = [...viewers].map(({ shells }) => shells);
+  let number = dock ? DOCK_SHELLS : shell - 1;
+  while (taken.includes(number)) number++;
+  return number;
+}
+
+/** Returns a function that keeps the cluster running until the frame next leaves the view. */
+function runWhileInView(keepRunning: () => () => void, left: AbortSignal): () => void {
+  let end: (() => void) | undefined;
+  let wasInView = false;
+  const run = (): void => void (end ??= keepRunning());
+  const observer = new IntersectionObserver((entries) => {
+    for (const { isIntersecting } of entries) {
+      if (isIntersecting) run();
+      else if (wasInView) end = void end?.();
+      wasInView = isIntersecting;
+    }
+  });
+  observer.observe(document.documentElement);
+  endWith(left, () => observer.disconnect());
+  return run;
+}
+
+/** Returns a function that leaves the cluster. */
+export function viewCluster(
+  page: MountedPage,
+  parameters: PageParameters,
+  running: RunningCluster,
+  hostFrame: Window,
+  idle?: Promise<void>,
+): () => void {
+  const leaving = new AbortController();
+  const left = leaving.signal;
+  const keepRunning = (): (() => void) => endWith(left, running.pause.keepRunning());
+  const isFigure = parameters.embed && !parameters.dock && !platformProgress();
+  if (!isFigure) keepRunning();
+
+  const shells = freeShells(running, parameters);
+  const viewer = { frame: window, page, shells: parameters.panels.includes('terminal') ? shells : undefined };
+  running.viewers.add(viewer);
+  endWith(left, () => running.viewers.delete(viewer));
+  addEventListener('pagehide', () => leaving.abort(), { signal: left });
+
+  const lab = frameLab(running.lab, {
+    left,
+    shells,
+    keepRunning,
+    onTyped: () => (running.isNew = false),
+    closeLater: (close) => void (hostFrame !== window && running.later(close, CLOSE_AFTER_MS)),
+  });
+  window.lab = isFigure ? scriptedLab(lab, keepRunning, runWhileInView(keepRunning, left)) : lab;
+
+  // The reader works in the dock by clicks, too.
+  if (parameters.dock) running.isNew = false;
+  const setup = parameters.run.join('\n');
+  const joined = hostFrame === window ? undefined : { isNew: running.isNew, hasSetup: running.setups.has(setup) };
+  running.setups.add(setup);
+  page.attach(lab, idle, { scripted: window.lab, joined });
+  return () => leaving.abort();
+}
