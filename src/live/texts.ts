@@ -70,7 +70,7 @@ export function createTexts(course: CourseTexts, pageLanguage: () => string): Te
     language,
     get(key, value = '') {
       const translated = language() === (course.language ?? 'en') ? course.texts?.[`live.${key}`] : undefined;
-      return (translated ?? (primaryTag(language()) === 'de' ? GERMAN : LIVE_TEXTS)[key]).replaceAll('{0}', () => value);
+      return (translated || (primaryTag(language()) === 'de' ? GERMAN : LIVE_TEXTS)[key]).replaceAll('{0}', () => value);
     },
   };
 }

@@ -27,6 +27,7 @@ import { StorageStatus, type LoadStoredClusters } from './state/storage-status.s
 import { Terminals } from './state/terminals/terminals.svelte.ts';
 import { Router } from './state/router/router.svelte.ts';
 import { AddressBar } from './state/router/address-bar.svelte.ts';
+import { needsOwnFile } from './state/course/offered.ts';
 import { Layout } from './state/layout.svelte.ts';
 import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
@@ -122,7 +123,7 @@ export function mountPage(
   };
   let isFresh = false;
   const { panels } = parameters;
-  const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
+  const started = untilStart(parameters, startup);
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   const ends = [addressBar.follow(parameters.embed)];
   submitByHandInFrame();
@@ -208,6 +209,13 @@ export function mountPage(
       void unmount(component);
     },
   };
+}
+
+/** If a frame can't read its lesson or task, it starts no cluster. Its still picture shows the error, and offers Retry. */
+async function untilStart({ start, embed, task, lesson }: PageParameters, startup: Startup): Promise<void> {
+  if (start !== 'auto') return startup.waitForStart();
+  const id = task?.id ?? lesson;
+  if (embed && id && needsOwnFile(id)) await ownText(id).catch(() => startup.waitForStart());
 }
 
 function createMessages(lab: LabView, { panels }: PageParameters): Messages {

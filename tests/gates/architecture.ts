@@ -65,7 +65,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/bridge': ['lab', 'host'],
   'lab/embedding': ['lab', 'lab/bridge', 'loader'],
   ui: ['loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
-  'ui/texts': ['lab/faults'],
+  'ui/texts': ['lab/faults', 'live'],
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],

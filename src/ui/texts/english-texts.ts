@@ -2,6 +2,7 @@
 /// <reference types="svelte" />
 /// <reference types="vite/client" />
 import { faults } from '#lab/faults';
+import { LIVE_TEXTS } from '#live';
 import { labelKey, type FlatTexts } from '../i18n/overlay.ts';
 import { PANEL_TITLES } from '../i18n/panel-titles.ts';
 import { scormTexts } from '../i18n/scorm-texts.ts';
@@ -11,7 +12,7 @@ import { writtenMessages } from './written-messages.ts';
 export function englishCatalogs(): Record<string, unknown> {
   const files = import.meta.glob('../i18n/en/*.ts', { import: 'english', eager: true });
   const regionOf = (path: string): string => /([\w-]+)\.ts$/.exec(path)![1]!.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
-  return { ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])), scorm: scormTexts.en };
+  return { live: LIVE_TEXTS, ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])), scorm: scormTexts.en };
 }
 
 function labels(): string[] {

@@ -280,3 +280,15 @@ describe.for([
     expect([platform, only.lessons.read(), only.line()]).toEqual([before, stored({ a: 'xx' }), scormTexts.en.notCounted]);
   });
 });
+
+test('an author’s course keeps its progress when a later package reorders its lessons and adds one', () => {
+  const paths = Array.from({ length: 60 }, (_, at) => `Woche ${at}/übung.md`);
+  const each = <T>(ids: string[], value: T) => Object.fromEntries(ids.map((id) => [id, value]));
+  const record = withProgress(recordIn(''), stored(each(paths, 'xxx')), each(paths, 6));
+  const text = packing.suspendDataOf(record, 4_096, { lessons: paths, tasks: [] });
+  expect(text).toMatch(/^tabernetes2:/);
+  const later = ['new.md', ...paths.toReversed()];
+  const reopened = resumed(packing.recordIn(text, { lessons: later, tasks: [] }), each(later, 6));
+  expect(reopened.best).toEqual({ ...each(paths, [3, 3]), 'new.md': [0, 0] });
+  expect(standingOf(reopened, each(later, 6)).score).toBe(50);
+});

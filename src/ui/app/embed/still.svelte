@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { ClusterSpec } from '#lab';
   import { getViews } from '../../state/context.ts';
+  import { needsOwnFile } from '../../state/course/offered.ts';
+  import { componentTexts } from '../../i18n/en/components.ts';
   import { embedTexts } from '../../i18n/en/embed.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { inActiveLanguage } from '../../i18n/languages.ts';
@@ -21,7 +23,8 @@
   const texts = $derived(embedTexts().still);
   const kind = parameters.task !== undefined ? 'task' : parameters.lesson !== undefined ? 'lesson' : undefined;
   const id = parameters.task?.id ?? parameters.lesson;
-  let head = $state.raw<StillHead | undefined>(STILL_HEADS[`${kind}/${id}`]);
+  const file = id && needsOwnFile(id) ? id : undefined;
+  let head = $state.raw<StillHead | undefined>(file ? undefined : STILL_HEADS[`${kind}/${id}`]);
   let problem = $state.raw<unknown>();
   let widthPx = $state(0);
   const shape = $derived(kind ? { ...SMALLEST, ...head?.shape } : parameters.spec);
@@ -30,11 +33,23 @@
     const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
     head = { title: { en: title, de: title }, shape: cluster };
   }
-  if (id?.endsWith('.md')) readOwnFile(id).catch((error: unknown) => (problem = error));
+
+  async function load(): Promise<void> {
+    problem = undefined;
+    if (file) await readOwnFile(file).catch((error: unknown) => (problem = error));
+  }
+  let loading = load();
+
+  /** Without its file, the lab would start a cluster that has nothing to do with the lesson. */
+  async function start(): Promise<void> {
+    if (problem) loading = load();
+    await loading;
+    if (!problem) startup.start();
+  }
 
   function startWhenVisible(element: HTMLElement): () => void {
     const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) startup.start();
+      if (entries.some(({ isIntersecting }) => isIntersecting)) void start();
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -49,9 +64,9 @@
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
   <div><StillPicture {shape} /></div>
-  <Button variant="primary" isLarge onclick={() => startup.start()}>
-    <Icon name="Play" />
-    {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
+  <Button variant="primary" isLarge onclick={start}>
+    {#if !problem}<Icon name="Play" />{/if}
+    {problem ? componentTexts().retry : kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
   </Button>
   <p class="soft">{texts.means}</p>
 </main>

@@ -36,5 +36,5 @@ export async function packageAssignment(
     for (const image of new Set(imagesIn(read))) if (!image.startsWith('data:')) files.set(packagedPath(image), await fetchFromSite(image));
   }
   const idsOf = (listed: readonly { readonly id: string }[]): string[] => listed.map(({ id }) => id);
-  return { assignment, steps, files, known: { lessons: idsOf(await course.list()), tasks: idsOf(await course.practice.list()) } };
+  return { steps, assignment, files, known: { lessons: idsOf(await course.list()), tasks: idsOf(await course.practice.list()) } };
 }
