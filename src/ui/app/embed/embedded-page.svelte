@@ -21,6 +21,7 @@
   import TaskBar from './task-bar.svelte';
   import WorkStrip from '../shell/work-strip.svelte';
   import { untrack } from 'svelte';
+  import { hasBuiltInContent } from '../../state/course/offered.ts';
 
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
@@ -32,6 +33,8 @@
   const hasWork = $derived(hasView || firstBeside !== undefined);
   const session = $derived(learning.session);
   const isLearning = $derived(session !== undefined || ((parameters.task ?? parameters.lesson) !== undefined && !lab.lab));
+  /** The etcd task never stands in for a lesson or task that couldn't be opened. */
+  const offersTask = panels.includes('lesson') && hasBuiltInContent() && (parameters.task ?? parameters.lesson) === undefined;
   const hasLesson = $derived(isLearning && panels.includes('lesson'));
   /** Lessons ask to step and to change the speed. */
   const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
@@ -125,7 +128,7 @@
         <ErrorBoundary
           >{#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<TimeBar />{/if}</ErrorBoundary
         >
-        {#if panels.includes('lesson') && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
+        {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
             >{/key}{/if}
       </div>
       {#if hasTerminal}<ErrorBoundary><TerminalPanel /></ErrorBoundary>{/if}

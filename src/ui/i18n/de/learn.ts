@@ -6,6 +6,7 @@ import { isStorageBlocked } from '../storage-blocked.ts';
 export const learn: Catalogue['learn'] = {
   transfer: 'Fortschritt exportieren oder importieren',
   assignment: { title: 'Dein Arbeitsauftrag', back: 'Zurück zum Arbeitsauftrag' },
+  course: { title: 'Dein Kurs', back: 'Zurück zum Kurs' },
   handIn: 'Ergebnisse abgeben',
   forTeachers: 'Für Lehrende',
   notKept: (reason) =>

@@ -1,19 +1,13 @@
 <!-- Lets a teacher open a task file from this device. -->
 <script lang="ts">
-  import { readTask } from '#lessons';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import { Task } from '../../../components/task.svelte.ts';
-  import FilePicker from '../../../components/file-picker.svelte';
-  import { keepFile, OWN_FILE_TYPES } from '../teach/own-lessons.ts';
+  import OwnFileButton from '../teach/own-file-button.svelte';
   import Notice from '../../../components/notice.svelte';
 
   const { onOpen }: { onOpen: (id: string) => void } = $props();
   const reading = new Task();
-
-  async function open(file: File): Promise<void> {
-    onOpen(await keepFile(file, readTask));
-  }
 </script>
 
-<FilePicker label={practiceTexts().list.ownFile} accept={OWN_FILE_TYPES} onChosen={([file]) => reading.run(() => open(file))} />
+<OwnFileButton kind="task" label={practiceTexts().list.ownFile} task={reading} onRead={(id) => void onOpen(id)} />
 {#if reading.errorText}<Notice tone="error" {@attach (note) => note.scrollIntoView()}>{reading.errorText}</Notice>{/if}

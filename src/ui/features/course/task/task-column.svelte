@@ -1,7 +1,7 @@
 <!-- The open task: its goal, hints and grade, between a fixed header and footer. Each attempt has a new one. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { OpenTask } from '#lessons';
+  import { isOwnLesson, type OpenTask } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { isView } from '../../../state/named-panels.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
@@ -16,6 +16,7 @@
   import Notice from '../../../components/notice.svelte';
   import RecoveredButton from '../../workbench/files/recovered-button.svelte';
   import StorageWarning from '../learn/storage-warning.svelte';
+  import { textLanguage } from '../steps/text-language.ts';
 
   const { open }: { open: OpenTask } = $props();
   const { router, layout, terminals, parameters, recovered } = getViews();
@@ -65,7 +66,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->
   <div class="lesson-body" tabindex="0">
     {#if parameters.readonly}<Notice tone="info">{frameTexts().panel.readOnly}</Notice>{/if}
-    <TaskText task={open.task} />
+    <div lang={textLanguage(open.task)}><TaskText task={open.task} /></div>
     <p class="soft rule">{texts.rule}</p>
     <TaskHints {open} />
     {#if grade}<TaskResult {open} {grade} /><TeachLinks isForStudents={!parameters.embed} />
@@ -74,6 +75,7 @@
     {#if !parameters.readonly && recovered.listed.some(({ origin }) => parameters.embed || origin === open.task.title)}<p class="rule">
         <RecoveredButton />
       </p>{/if}
+    {#if isOwnLesson(open.task.id) && !parameters.embed}<TeachLinks isForTask />{/if}
   </div>
   <TaskFoot {open} />
 </section>

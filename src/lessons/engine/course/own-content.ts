@@ -1,0 +1,38 @@
+/** Reads an author's lessons and tasks. Each is named by its path or URL, so it shares no other's progress. */
+import { ignoreFailure } from '#stdlib';
+import type { Lesson, LessonHead } from '../file/lesson.ts';
+import { readLesson, readLessonHead } from '../file/read-lesson.ts';
+import { readTask, readTaskHead, translateTask, translateTaskHead } from '../file/read-task.ts';
+import type { Task, TaskHead } from '../file/task.ts';
+import { translateHead, translateLesson } from '../file/translate.ts';
+import type { CourseOptions } from './course-options.ts';
+
+type Source = Pick<CourseOptions, 'ownText' | 'course'>;
+
+/** In a course, `NAME.de.md` is the German translation of `NAME.md`. */
+function reader<T extends object>(read: (text: string, file: string, seed: number) => T, translate: (original: T, text: string, file: string) => T) {
+  return async ({ ownText, course }: Source, id: string, language: string, seed = 0): Promise<T> => {
+    if (!ownText) throw new Error(`this lab can't read the file "${id.slice(0, 80)}"`);
+    const original = read(await ownText(id), id, seed);
+    const file = `${id.replace(/\.md$/i, '')}.${language}.md`;
+    const isTranslated = course && Object.hasOwn(await course.read('content'), file);
+    return isTranslated ? { ...translate(original, await ownText(file), file), id, lang: language } : { ...original, id };
+  };
+}
+
+export const ownLesson = reader<Lesson>(readLesson, translateLesson);
+export const ownLessonHead = reader<LessonHead>(readLessonHead, translateHead);
+export const ownTask = reader<Task>(readTask, translateTask);
+export const ownTaskHead = reader<TaskHead>(readTaskHead, translateTaskHead);
+
+export const coursePaths = ({ course }: Source, kind: 'lesson' | 'task'): string[] =>
+  course?.content.filter((entry) => entry.kind === kind).map(({ path }) => path) ?? [];
+
+/** One broken file must not keep the others from being listed. */
+export async function readableHeads<Head>(source: Source, kind: 'lesson' | 'task', read: (id: string) => Promise<Head>): Promise<Head[]> {
+  await source.course?.read('content');
+  const heads = await Promise.all(coursePaths(source, kind).map((id) => ignoreFailure(read(id), 'Learn shows the error')));
+  return heads.filter((head) => head !== undefined);
+}
+
+export const hasBuiltIn = ({ course }: Source): boolean => course?.builtInContent ?? true;

@@ -1,0 +1,15 @@
+/** Says what the page offers, which an author's course can change. */
+import { pageCourse } from './page-course.ts';
+
+export const hasBuiltInContent = (): boolean => pageCourse()?.builtInContent ?? true;
+
+export const hasCourseContent = (kind?: 'lesson' | 'task'): boolean =>
+  pageCourse()?.content.some((entry) => !kind || entry.kind === kind) ?? false;
+
+export const isInCourse = (id: string, kind: 'lesson' | 'task'): boolean => pageCourse()?.content.some((entry) => entry.path === id && entry.kind === kind) ?? false;
+
+/** The tools show solutions, so a published course doesn't have them. */
+export const hasAuthorTools = (): boolean => !pageCourse() || pageCourse()?.isPreview === true;
+
+/** Whether a lesson or task can only be an author's file, which may be missing. */
+export const needsOwnFile = (id: string): boolean => id.includes('.') || !hasBuiltInContent();
