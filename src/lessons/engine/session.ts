@@ -348,7 +348,8 @@ export class LessonSession {
     if (run.isRefused) this.refused.add(this.#passed.length);
     if (changed.some(({ passed }) => passed)) this.coach.noteProgress();
     for (const { id, passed } of changed) this.#options.onChange(passed ? id : undefined);
-    if (!this.life.isBeginning && this.coach.consult(this.state)) this.#options.onChange();
+    // An ordinary page doesn't say which failures and deletions it intends, so the coach can't judge them.
+    if (!this.life.isBeginning && !this.lesson.isPage && this.coach.consult(this.state)) this.#options.onChange();
     if (run.passedAt === undefined) return;
     // Machines and watches report one moment at different times, so checks may pass before the step has all that it has to remember.
     const hasWaited = seconds - run.passedAt >= VALUES_WITHIN_S * Math.max(1, this.#options.lab.time.rate);

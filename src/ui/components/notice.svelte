@@ -34,6 +34,7 @@
   [data-tone='error'] {
     border-color: var(--bad);
     background: var(--bad-soft);
+    white-space: pre-line;
   }
   .banner {
     display: flex;

@@ -146,7 +146,7 @@ export function readLessonCluster(text: string, file: string): Lesson['cluster']
 /** Returns the whole lesson, as it is for this seed. Throws a LessonError that lists all mistakes. */
 export function readLesson(text: string, file: string, seed = 0): Lesson {
   const { value: lesson, warnings, variant } = readVariant(text, file, seed, (plain, lineOf) =>
-    readWhole(file, dialectOf(plain, file), (start) => readPlain(plain, start), lineOf),
+    readWhole(file, dialectOf(text, file), (start) => readPlain(plain, start), lineOf),
   );
   const all = [...warnings, ...(lesson.isPage ? [] : warningsOf(text, file, lesson.about))];
   return { ...lesson, ...(variant && { variant }), warnings: all.sort((a, b) => a.line - b.line) };

@@ -32,7 +32,7 @@ it.each([
   ['a: { break: ls }', 'line 9: no variant has a value "says"'],
   ['a: { break: ls, says: a }\nb: { break: ls }', 'line 13: b has no field "says"'],
   ['a: { break: ls, says: "[[says]]" }', 'line 12: "says" makes the lesson too long'],
-  ['a:\n  break: [ls, ls, ls]\n  says: <script>', "line 14: a lesson can't contain HTML"],
+  ['a:\n  break: [ls, ls, ls]\n  says: "{{ nope }}"', 'line 14: "nope" isn\'t a valid expression'],
 ])('tells the mistake in %j with its line', (variants, sentence) => {
   expect(() => readLesson(fileWith(variants), 'one.md')).toThrow(`one.md, ${sentence}`);
 });

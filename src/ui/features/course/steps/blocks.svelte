@@ -19,7 +19,7 @@
     {:else if block.kind === 'heading'}
       <svelte:element this={`h${Math.min(6, Math.max(4, block.depth + 1))}`} class="heading"><Line parts={block.parts} {at} /></svelte:element>
     {:else if block.kind === 'details'}
-      <details class="lesson-more" open={block.isOpen || !hasCluster}>
+      <details class="lesson-more" data-disclosure open={block.isOpen || !hasCluster}>
         <summary>{#if block.summary.length > 0}<Line parts={block.summary} {at} isPlain />{:else}{learnTexts().markdown.details}{/if}</summary>
         {@render text(block.blocks)}
       </details>

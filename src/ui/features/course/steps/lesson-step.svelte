@@ -45,6 +45,8 @@
     const result =
       view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
     if (now.advice && now.advice.kind !== 'idle') reveal(find('[data-coach]'));
+    // The next command may be far away, and scrolling to it would hide the output.
+    else if (view.lesson.isPage || latest?.closest('[data-disclosure]')) reveal(find('[data-state=waiting]') ?? latest, latest);
     else
       reveal(
         find('[data-state=waiting]') ?? result ?? find('[data-command]:has([data-next]), [data-next]') ?? find('[data-checks]') ?? latest,
