@@ -3,8 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadModule } from './load.mjs';
 import { pack } from './packing.mjs';
-import { launchPage, manifest, versions } from './scorm/documents.mjs';
-import { packageFiles } from './scorm/kit.mjs';
+import { builtInIds, coreSteps, scormPackages } from './scorm/packages.mjs';
 import { writeZip } from './site-files.mjs';
 
 const languages = ['en', 'de'];
@@ -26,19 +25,15 @@ async function assignmentOf({ lessonOf }, { lesson, lessons, tasks }, known) {
 }
 
 /** What a package teaches: its name and title, the lesson it opens, the steps of each lesson that counts, and files it adds. */
-async function contentOf({ lessonHeads, lessonOf, readLesson, trackOf }, asked, language) {
+async function contentOf(library, asked, language) {
+  const { lessonHeads, lessonOf, readLesson } = library;
   const one = ({ id, title, steps }, lesson = id) => ({ name: `tabernetes-${id}`, title, lesson, steps: { [lesson]: steps.length } });
   if (/\.md$/i.test(asked ?? '')) {
     const text = readFileSync(asked, 'utf8');
     return { ...one(readLesson(text, asked), 'lesson.md'), added: { 'lesson.md': text } };
   }
   const heads = await lessonHeads();
-  if (asked === undefined) {
-    const core = await Promise.all(
-      heads.filter((head) => head.core && trackOf(head.part) === 'architecture').map(({ id }) => lessonOf(id)),
-    );
-    return { name: 'tabernetes', title: 'Tabernetes', steps: Object.fromEntries(core.map(({ id, steps }) => [id, steps.length])) };
-  }
+  if (asked === undefined) return { name: 'tabernetes', title: 'Tabernetes', steps: await coreSteps(library) };
   const lesson = await lessonOf(asked, language);
   if (!lesson) throw new Error(`There is no lesson "${asked}". There are: ${heads.map(({ id }) => id).join(', ')}.`);
   return one(lesson);
@@ -49,18 +44,10 @@ const options = { lesson: 'ID|FILE.md', lessons: 'ID,ID', tasks: 'ID,ID', lang: 
 await pack('build:scorm', options, async ({ lang: language, out, site, ...asked }) => {
   if (language !== undefined && !languages.includes(language)) throw new Error(`The lab does not speak "${language}".`);
   const library = await loadModule('src/lessons/index.ts');
-  const idsOf = async (heads) => (await heads).map(({ id }) => id);
-  const known = { lessons: await idsOf(library.lessonHeads()), tasks: await idsOf(library.taskHeads()) };
+  const known = await builtInIds(library);
   const isAssignment = asked.lessons !== undefined || asked.tasks !== undefined;
   const content = await (isAssignment ? assignmentOf(library, asked, known) : contentOf(library, asked.lesson, language));
   const { name: taught, title, added, ...described } = content;
   const name = language ? `${taught}-${language}` : taught;
-  const shared = { ...(await packageFiles(site())), ...added };
-  for (const version of versions) {
-    const files = { ...shared, 'scorm.html': launchPage(title, { version, language, ...described, known }) };
-    writeZip(join(out, `${name}-scorm-${version}.zip`), {
-      'imsmanifest.xml': manifest(version, name, title, Object.keys(files)),
-      ...files,
-    });
-  }
+  for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known })) writeZip(join(out, file), files);
 });

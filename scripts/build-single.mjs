@@ -5,7 +5,7 @@ import { dirname, join, posix, resolve } from 'node:path';
 import { build } from 'vite';
 import { disableInlining } from './engine-flags.mjs';
 import { licencesOf } from './licences.mjs';
-import { root } from './paths.mjs';
+import { isMain, root } from './paths.mjs';
 import { graphOf } from './worker-entries.mjs';
 import { buildWorkers } from './workers.mjs';
 
@@ -60,8 +60,8 @@ function policyFor(...scripts) {
   return `default-src 'none'; script-src ${hashes.join(' ')}; style-src 'unsafe-inline'; worker-src blob:; img-src data:; connect-src 'self' data:; base-uri 'none'; form-action 'none'`;
 }
 
-disableInlining();
-const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
+/** The package ships this text, and `tabernetes build` adds a course to it. */
+export async function buildSingleFile() {
 const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
 const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
 const browserCheck = readFileSync(join(root, 'public/browser-check.js'), 'utf8').replaceAll('\r', '');
@@ -69,10 +69,17 @@ const added = {
   '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
   '</body>': `<script>${browserCheck}</script>\n<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
 };
-const whole = html
+return html
   .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')
   .replace(/default-src [^"]+/, policyFor(browserCheck, script))
   .replace(/<\/(head|body)>/g, (end) => added[end] + end);
+}
+
+if (isMain(import.meta.url)) {
+disableInlining();
+const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
+const whole = await buildSingleFile();
 mkdirSync(dirname(file), { recursive: true });
 writeFileSync(file, whole);
 console.log(`${file}: ${(Buffer.byteLength(whole) / 2 ** 20).toFixed(1)} MiB`);
+}

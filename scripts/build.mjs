@@ -10,6 +10,7 @@ import { checkBuild, printReport } from './check-build.mjs';
 import { disableInlining } from './engine-flags.mjs';
 import { writeServiceWorker } from './offline.mjs';
 import { root } from './paths.mjs';
+import { withoutRemoteDownloads } from './site-variants.mjs';
 import { readSite, writeLessonPages } from './site.mjs';
 
 function readOptions() {
@@ -22,10 +23,7 @@ function readOptions() {
   }
 }
 
-const siteOnly = {
-  name: 'no-remote-downloads',
-  transformIndexHtml: (html) => html.replace(/connect-src 'self'[^;]*/, "connect-src 'self'"),
-};
+const siteOnly = { name: 'no-remote-downloads', transformIndexHtml: withoutRemoteDownloads };
 
 const { site, isSiteOnly } = readOptions();
 disableInlining();

@@ -12,7 +12,7 @@ function changedMs(path) {
 }
 
 /** The time of the newest file under `path`; folders count too, so that a deleted file is noticed. */
-function newestMs(path) {
+export function newestMs(path) {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (!stat) return 0;
   if (!stat.isDirectory()) return stat.mtimeMs;

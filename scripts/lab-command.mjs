@@ -1,33 +1,33 @@
-/** What `npx tabernetes` and `npm run lab` share: a built lab is served with its bridge until the process is interrupted. */
+/** What `tabernetes` and `npm run lab` share: a built lab is served with its bridge until the process is interrupted. */
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openHeadless } from './headless.mjs';
 import { serveFolder } from './static-server.mjs';
 
 /** The options of both, for `parseArgs`. */
-export const labOptions = {
+export const labOptions = /** @type {const} */ ({
   port: { type: 'string' },
   query: { type: 'string', default: '' },
   open: { type: 'boolean', default: false },
   headless: { type: 'boolean', default: false },
   verbose: { type: 'boolean', default: false },
-};
+});
 
-const usualPort = 5173;
 const attachWithinMs = 60_000;
 
-async function serve(folder, bridge, port) {
+/** Calls `serveFolder` with the value of `--port`. */
+export async function serveOnPort(options, port, usualPort = 5173) {
   if (port !== undefined && !(/^\d+$/.test(port) && Number(port) <= 65_535))
     throw new Error(`--port: "${port}" is not a number from 0 to 65535.`);
   try {
-    return await serveFolder({ folder, bridge, port: Number(port ?? usualPort), orNext: port === undefined });
+    return await serveFolder({ ...options, port: Number(port ?? usualPort), orNext: port === undefined });
   } catch (error) {
     throw error.code === 'EADDRINUSE' ? new Error(`Port ${error.port} is taken. Name another with --port; 0 takes any free one.`) : error;
   }
 }
 
 /** No shell stands between: an address holds `&`. */
-function openInBrowser(url) {
+export function openInBrowser(url) {
   const [program, ...args] = { darwin: ['open'], win32: ['rundll32', 'url.dll,FileProtocolHandler'] }[process.platform] ?? ['xdg-open'];
   const tell = () => console.error(`${program} could not open a browser. Open ${url} yourself.`);
   spawn(program, [...args, url], { stdio: 'ignore', detached: true })
@@ -61,7 +61,7 @@ export async function runLab({ folder, bridge, isBridged, versions, port, query,
     const version = new URLSearchParams(query).get('kubernetesVersion');
     if (version !== null && !versions.includes(version))
       throw new Error(`--query: kubernetesVersion "${version}" is not one of ${versions.join(', ')}.`);
-    const page = new URL((await serve(folder, bridge, port)).url);
+    const page = new URL((await serveOnPort({ folder, bridge }, port)).url);
     page.search = [query.replace(/^\?/, ''), isBridged && 'bridge'].filter(Boolean).join('&');
     if (headless) {
       browser = openHeadless(page.href, { verbose });

@@ -9,9 +9,14 @@ export function filesOf(folder) {
   return Object.fromEntries(names.sort().map((name) => [name.replaceAll(sep, '/'), readFileSync(join(folder, name))]));
 }
 
+/** The entries have the current time, because web servers tell browsers about a new version by the files' dates. */
+export const zipOf = (files) => Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]))));
+
+export const SITE_ZIP = 'tabernetes-site.zip';
+
 /** Writes bytes or texts by their paths into one zip, and says where it is. */
 export function writeZip(path, files) {
-  const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, Buffer.from(content)])));
+  const zip = zipOf(files);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, zip);
   console.log(`${path}: ${Object.keys(files).length} files, ${Math.round(zip.length / 1024)} KiB`);

@@ -1,7 +1,11 @@
-/** What the package holds: the site, one file each for the two libraries and the command, types, licences. Nothing in it needs another package. */
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+/** What the package holds: the site, the single file, two libraries, the command, types, licences. Nothing in it needs another package. */
+import { copyFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { brotliCompress, constants } from 'node:zlib';
 import { build } from 'vite';
+import { apiDescriptions } from '../api-descriptions.mjs';
+import { buildSingleFile } from '../build-single.mjs';
 import { BUNDLER_CHECKS } from '../bundler-checks.mjs';
 import { disableInlining } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
@@ -29,8 +33,8 @@ function usingFilesOf(site) {
   };
 }
 
-/** One readable file. It is built as for a server, because Vite then leaves URLs and imports as they are written. */
-function bundle(entry, outDir, plugins, target = 'node') {
+/** Readable code. It is built as for a server, because Vite then leaves URLs and imports as they are written. */
+function bundle(entries, outDir, plugins, target, output) {
   return build({
     root,
     configFile: false,
@@ -39,13 +43,22 @@ function bundle(entry, outDir, plugins, target = 'node') {
     plugins,
     ssr: { noExternal: true, target },
     build: {
-      ssr: join(root, entry),
+      ssr: true,
       outDir,
       emptyOutDir: false,
       target: 'es2023',
-      rolldownOptions: { checks: BUNDLER_CHECKS, output: { entryFileNames: '[name].js', codeSplitting: false } },
+      rolldownOptions: { checks: BUNDLER_CHECKS, input: entries.map((entry) => join(root, entry)), output },
     },
   });
+}
+
+/** The entries share their chunks, so the package has the simulator only once. */
+export const bundleForNode = (entries, outDir, plugins, extension = 'js') =>
+  bundle(entries, outDir, [apiDescriptions(), ...plugins], 'node', { entryFileNames: `[name].${extension}`, chunkFileNames: `chunks/[name]-[hash].${extension}` });
+
+async function writeSingleFile(file) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  writeFileSync(file, await promisify(brotliCompress)(await buildSingleFile(), { params }));
 }
 
 /** Builds all of it into `folder`. */
@@ -56,11 +69,14 @@ export async function buildPackage(folder) {
   const licences = collectLicences();
   const scripts = async () => {
     await build({ root, logLevel: 'warn', plugins: [licences.plugin], build: { outDir: site } });
-    await bundle('src/lab/library/browser.ts', folder, [licences.plugin, usingFilesOf(site)], 'webworker');
-    // It holds all that machines run, so its licences are also those of the site's workers.
-    await bundle('src/lab/library/simulated.ts', folder, [licences.plugin]);
-    await bundle('scripts/package/command.mjs', folder, [licences.plugin]);
+    await Promise.all([
+      writeSingleFile(join(folder, 'single.html.br')),
+      bundle(['src/lab/library/browser.ts'], folder, [licences.plugin, usingFilesOf(site)], 'webworker', { entryFileNames: '[name].js', codeSplitting: false }),
+      // It holds all that machines run, so its licences are also those of the site's workers.
+      bundleForNode(['src/lab/library/simulated.ts', 'scripts/package/command.mjs'], folder, [licences.plugin]),
+    ]);
   };
   await Promise.all([scripts(), writeDeclarations(['lab/library/browser', 'lab/library/simulated'], join(folder, 'types'))]);
+  copyFileSync(join(root, 'src/authoring/settings/course.schema.json'), join(folder, 'course.schema.json'));
   writeFileSync(join(folder, 'THIRD-PARTY-LICENSES.md'), licences.text());
 }

@@ -1,2 +1,12 @@
-/** This module has the tools for course authors. It runs in Node, behind the commands in scripts/command. */
-export { readCourse } from './folder/read-course.ts';
+/** This module has the tools for course authors. It runs in Node, behind scripts/command. `check/` loads the simulator, so it has its own entry. */
+export { CourseError, problemLine } from './folder/course-error.ts';
+export { isFolder, realPath } from './folder/paths.ts';
+export { locateCourse, readCourse } from './folder/read-course.ts';
+export { LAB_PATH } from './preview/pages.ts';
+export { respond } from './preview/respond.ts';
+export { watchCourse } from './preview/watch-course.ts';
+export { textsWithPrefix } from './settings/texts-file.ts';
+export { singleFileWithCourse, siteWithCourse } from './site/add-course.ts';
+export { readContent } from './site/read-content.ts';
+export { amountOf, describeCourse } from './site/report.ts';
+export { readTeacherFiles, writeOutput } from './site/write-output.ts';

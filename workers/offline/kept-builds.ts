@@ -2,10 +2,10 @@
 import { download } from '#loader';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Written in by scripts/offline.mjs: a hash of all files, their names, and the script that index.html begins with. */
-declare const BUILD: { readonly version: string; readonly files: readonly string[]; readonly entry: string };
+/** Written in by scripts/site-variants.mjs: a hash of all files, their names, and the script and course archives that index.html names. */
+declare const BUILD: { readonly version: string; readonly files: readonly string[]; readonly entry: string; readonly archives: readonly string[] };
 
-const { version, files, entry } = BUILD;
+const { version, files, entry, archives } = BUILD;
 const { scope } = self.registration;
 const BUILDS = `tabernetes ${scope} build `;
 const cacheName = BUILDS + version;
@@ -45,7 +45,8 @@ async function downloadFile(path: string): Promise<Response> {
 export async function keepBuild(): Promise<void> {
   if (await keptFile(PAGE)) return;
   const page = await downloadFile(PAGE);
-  if (!(await page.clone().text()).includes(entry)) throw new Error(`${PAGE} is of another build`);
+  const html = await page.clone().text();
+  if (![entry, ...archives].every((name) => html.includes(name))) throw new Error(`${PAGE} is of another build`);
   const cache = await caches.open(cacheName);
   const waiting = files.filter((path) => path !== PAGE);
   const labs = await openLabs();

@@ -3,10 +3,10 @@ import { posix } from 'node:path';
 import ignore from 'ignore';
 import { UPLOAD_LIMITS } from '#lab';
 import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
-import { kindOf, type Content } from './content.ts';
+import { kindOf, originalOf, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
-import { isMarkdown, textOf } from './paths.ts';
+import { textOf } from './paths.ts';
 import { readAllowed, type Scan } from './scan.ts';
 
 const LARGEST_SHOWN = 5;
@@ -51,8 +51,8 @@ export function readHome(scan: Scan, { include, exclude }: CourseFile['files'], 
   function add(path: string): void {
     const bytes = readAllowed(scan, path);
     if (!bytes) return;
-    // The search for lessons didn't cover a hidden or outside folder of files.
-    if (isMarkdown(path) && kindOf(textOf(bytes))) return void scan.leftOut.set(path, 'lesson or task');
+    // The search for lessons covers neither an editor's backups nor a hidden or outside folder of files.
+    if (/\.md\b/i.test(path) && kindOf(textOf(readAllowed(scan, originalOf(path)) ?? bytes))) return void scan.leftOut.set(path, 'lesson or task');
     home.set(path, bytes);
     totalBytes += bytes.length;
     if (totalBytes > UPLOAD_LIMITS.bytes) throw tooLarge(scan, home);

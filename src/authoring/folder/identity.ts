@@ -1,13 +1,12 @@
 /** Derives a course's ID and repository from things that are the same in every checkout. */
 import { createHash } from 'node:crypto';
-import { basename, dirname } from 'node:path';
+import { basename } from 'node:path';
 import type { CourseFiles, CourseSettings } from '#course';
 import type { CourseFile } from '../settings/course-file.ts';
 import { findCheckout, originOf, repositoryUrl } from './git.ts';
 import { pathInside } from './paths.ts';
 
 const SLUG_LENGTH_MAX = 24;
-const COMMON_FOLDER = /^(course|content|docs?|files|labs?|lessons|site|src|website|workshop)$/i;
 
 export const hashOf = (data: string | Uint8Array): string => createHash('sha256').update(data).digest('hex').slice(0, 16);
 
@@ -22,8 +21,7 @@ export function defaultId(folder: string, { repository }: CourseFile): { readonl
   const url = repositoryUrl(origin ?? '') ?? (repository ? repository.url : undefined);
   // A clone of a local repository has the ID of its source.
   const local = origin?.replace(/[\\/]?\.git$|[\\/]\.$/, '') ?? root;
-  const folderName = COMMON_FOLDER.test(basename(local)) ? `${basename(dirname(local))}-${basename(local)}` : basename(local);
-  const name = (url?.replace(/^\w+:/, '') ?? folderName).normalize().toLowerCase();
+  const name = (url?.replace(/^\w+:/, '') ?? basename(local)).normalize().toLowerCase();
   const path = pathInside(root, folder) || (repository && repository.folder) || '';
   const words = basename(name).slice(0, SLUG_LENGTH_MAX).match(/[a-z0-9]+/g) ?? ['course'];
   return { id: [...words, hashOf(`${name}\n${path}`).slice(0, 8)].join('-'), isFromFolderName: url === undefined };

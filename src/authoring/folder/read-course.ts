@@ -1,5 +1,5 @@
 /** Reads an author's folder as a course. Mistakes inside lessons and tasks are left to the caller. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import type { AuthorCourse, CourseFiles } from '#course';
 import type { Problem } from '#lessons';
@@ -9,7 +9,7 @@ import { findContent } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { matcherOf, readHome } from './home.ts';
 import { defaultId, hashOf, hashOfFiles, repositoryOf } from './identity.ts';
-import { pathInside, realPath, textOf } from './paths.ts';
+import { isFolder, pathInside, realPath, textOf } from './paths.ts';
 import { readAllowed, scanFolder, whyMissing, type Scan, type ScanOptions } from './scan.ts';
 
 export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
@@ -29,9 +29,10 @@ export interface FolderCourse extends AuthorCourse {
   readonly isIdFromFolderName: boolean;
   /** The files of `folder` that a preview may serve. */
   readonly scan: Scan;
+  /** The real paths of the home directory's files. */
+  readonly homeSources: ReadonlySet<string>;
 }
 
-const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 const leavesByLink = (folder: string, path: string): boolean =>
   pathInside(folder, path) !== undefined && pathInside(realPath(folder), realPath(path)) === undefined;
 const sorted = (files: Map<string, Uint8Array>): CourseFiles => Object.fromEntries([...files].sort(([one], [other]) => (one < other ? -1 : 1)));
@@ -64,6 +65,13 @@ function dropExcluded(scan: Scan, filesFolder: string, { files }: CourseFile): v
     scan.files.delete(path);
     scan.leftOut.set(path, `excluded in ${COURSE_FILE}`);
   }
+}
+
+/** Without a folder, the course is in the working directory, unless `--files` points elsewhere and no course.yaml is here. */
+export function locateCourse(folder: string | undefined, options: ReadOptions): [folder: string, options: ReadOptions] {
+  const { files = '.' } = options;
+  const isElsewhere = folder === undefined && pathInside('.', files) === undefined && !existsSync(COURSE_FILE);
+  return isElsewhere ? [files, { ...options, files: '.' }] : [folder ?? '.', options];
 }
 
 /** Rejects with a CourseError that has all mistakes of course.yaml. */
@@ -120,5 +128,6 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     warnings: content.warnings,
     isIdFromFolderName: id === undefined && derived.isFromFolderName,
     scan,
+    homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),
   };
 }

@@ -1,5 +1,5 @@
 /** Recognizes private keys and kubeconfigs by their content, also inside the base64 of a Secret. It doesn't unpack archives. */
-import { isMarkdown } from './paths.ts';
+import { isMarkdown, isUtf16 } from './paths.ts';
 
 const KEY_HEADER = /----[- ]BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY|PuTTY-User-Key-File-\d|AGE-SECRET-KEY-1/g;
 const BASE64_RUN = /[A-Za-z0-9+/]{40,65536}/g;
@@ -25,8 +25,7 @@ function secretInText(text: string, isPage: boolean): string | undefined {
 /** Returns what kind of secret a file holds, if any. */
 export function secretIn(path: string, bytes: Buffer): string | undefined {
   if (BINARY_KEY.test(bytes.toString('hex', 0, 8))) return 'private key';
-  // Windows PowerShell redirects into UTF-16.
-  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'latin1');
+  const text = bytes.toString(isUtf16(bytes) ? 'utf16le' : 'latin1');
   const decoded = (): string => Array.from(text.matchAll(BASE64_RUN), ([run]) => Buffer.from(run, 'base64').toString('latin1')).join('');
   return secretInText(text, isMarkdown(path)) ?? secretInText(decoded(), isMarkdown(path));
 }

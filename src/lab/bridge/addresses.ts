@@ -13,6 +13,11 @@ export const isForBridge = (url: string): boolean => API_PATH.test(url) || LAB_P
 /** True for the lab's own methods rather than the cluster's API. */
 export const isForLab = (url: string): boolean => LAB_PATH.test(url);
 
+export function whyHostRefused({ headers }: IncomingMessage, server: string): string | undefined {
+  const name = (headers.host ?? '').replace(/:\d+$/, '');
+  return LOOPBACK_NAMES.includes(name) ? undefined : `${server} answers to ${LOOPBACK_NAMES.join(', ')}, not to "${name}"`;
+}
+
 /**
  * Why a request is turned away; undefined: it may come in. `isChange` is true for upgrades, which carry what nobody has looked at.
  * A page of somebody else has no credential of the cluster and acts by nothing but being open in this browser, so it stays out; libraries
@@ -20,8 +25,8 @@ export const isForLab = (url: string): boolean => LAB_PATH.test(url);
  */
 export function whyRefused(request: IncomingMessage, token: string, isUpgrade = false): string | undefined {
   const { headers, method = 'GET', url = '/' } = request;
-  const name = (headers.host ?? '').replace(/:\d+$/, '');
-  if (!LOOPBACK_NAMES.includes(name)) return `the bridge answers to ${LOOPBACK_NAMES.join(', ')}, not to "${name}"`;
+  const wrongHost = whyHostRefused(request, 'the bridge');
+  if (wrongHost) return wrongHost;
   const isChange = isUpgrade || !READING.includes(method);
   const hasCredential = !isForLab(url) && credentialOf(headers) !== undefined;
   const isKnown = headers.origin === undefined || headers['x-lab-token'] === token || isOwnPage(request) || hasCredential;

@@ -1,0 +1,25 @@
+// @ts-check
+/** Parses the arguments of one command. */
+import { parseArgs } from 'node:util';
+
+export class UsageError extends Error {}
+
+/**
+ * Throws a UsageError for an unknown option, an empty value, or an option that has two values.
+ * @template {NonNullable<import('node:util').ParseArgsConfig['options']>} Options
+ * @param {string[]} args
+ * @param {Options} options
+ * @param {number} positionalsMax
+ */
+export function readArguments(args, options, positionalsMax) {
+  const { values, positionals, tokens } = parseArgs({ args, options, allowPositionals: true, tokens: true });
+  if (positionals.length > positionalsMax) throw new UsageError(`Unexpected argument "${positionals[positionalsMax]}".`);
+  const seen = new Set();
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    if (token.value === '') throw new UsageError(`${token.rawName} needs a value.`);
+    if (seen.has(token.name) && !options[token.name]?.multiple) throw new UsageError(`${token.rawName} can be given only once.`);
+    seen.add(token.name);
+  }
+  return { values, positionals };
+}

@@ -1,0 +1,80 @@
+// @ts-check
+/** `tabernetes build`. It makes every format in memory first, so a mistake leaves the output folder as it was. */
+import { join, resolve } from 'node:path';
+import { amountOf, CourseError, locateCourse, describeCourse, problemLine, readContent, readCourse, readTeacherFiles, realPath, singleFileWithCourse, siteWithCourse, textsWithPrefix, writeOutput } from '#authoring';
+import { lessonHeads, lessonOf, taskHeads, trackOf } from '#lessons';
+import { builtInIds, coreSteps, scormKitOf, scormPackages } from '../scorm/packages.mjs';
+import { filesOf, SCORM_KIT, SERVICE_WORKER, SITE_ZIP, zipOf } from '../site-files.mjs';
+import { serviceWorkerOf, withoutRemoteDownloads } from '../site-variants.mjs';
+import { readArguments, UsageError } from './arguments.mjs';
+
+/** @typedef {import('../site-variants.mjs').SiteFiles} SiteFiles */
+
+const FORMATS = ['site', 'zip', 'scorm', 'single'];
+
+const OPTIONS = /** @type {const} */ ({
+  files: { type: 'string' },
+  id: { type: 'string' },
+  out: { type: 'string', default: 'tabernetes-out' },
+  format: { type: 'string', multiple: true },
+  'no-remote-downloads': { type: 'boolean' },
+});
+
+/** @type {(site: SiteFiles) => SiteFiles} */
+const withFileLists = (site) => ({ ...site, [SERVICE_WORKER]: serviceWorkerOf(site), [SCORM_KIT]: scormKitOf(site) });
+
+/** @type {(site: SiteFiles, course: import('#course').AuthorCourse, steps: Record<string, number>) => Promise<SiteFiles>} */
+async function scormFiles(site, course, steps) {
+  const hasContent = course.content.length > 0;
+  if (!hasContent && !course.builtInContent)
+    throw new CourseError('A SCORM package needs a lesson or a task. List your pages under "content" in course.yaml.');
+  const library = { lessonHeads, lessonOf, taskHeads, trackOf };
+  const builtIn = await builtInIds(library);
+  /** @param {string} wanted */
+  const pathsOf = (wanted) => course.content.filter(({ kind }) => kind === wanted).map(({ path }) => path);
+  const assignment = { lessons: pathsOf('lesson'), tasks: pathsOf('task') };
+  /** @type {Omit<import('../../src/ui/state/course/scorm-package.ts').ScormPackage, 'version'>} */
+  const described = {
+    language: course.language,
+    texts: await textsWithPrefix(course, 'scorm.'),
+    ...(hasContent ? { isCourse: true, steps, assignment } : { steps: await coreSteps(library) }),
+    known: { lessons: [...builtIn.lessons, ...assignment.lessons], tasks: [...builtIn.tasks, ...assignment.tasks] },
+  };
+  const packages = scormPackages(site, `tabernetes-${course.id}`, course.title ?? 'Tabernetes', described);
+  return Object.fromEntries(packages.map(([name, files]) => [name, zipOf(files)]));
+}
+
+/** @type {import('./main.mjs').Command} */
+export async function build(args, lab) {
+  const { values, positionals } = readArguments(args, OPTIONS, 1);
+  const formats = (values.format ?? ['site']).flatMap((list) => list.split(','));
+  const unknown = formats.find((format) => !FORMATS.includes(format));
+  if (unknown !== undefined) throw new UsageError(`--format: "${unknown}" is not one of ${FORMATS.join(', ')}.`);
+
+  const course = await readCourse(...locateCourse(positionals[0], values));
+  const { problems, warnings, steps } = await readContent(course);
+  if (problems.length > 0) throw new CourseError(problems);
+
+  const out = realPath(resolve(values.out));
+  /** @type {Record<string, Buffer | string>} */
+  const built = filesOf(lab.site);
+  if (values['no-remote-downloads']) built['index.html'] = withoutRemoteDownloads(String(built['index.html']));
+  const site = await siteWithCourse(built, course);
+  const teacherFiles = formats.includes('zip') || formats.includes('scorm') ? readTeacherFiles(out) : {};
+  const packed = { ...site, ...teacherFiles };
+  /** @type {Record<string, SiteFiles>} */
+  const outputs = {
+    ...(formats.includes('site') && { site: withFileLists(site) }),
+    ...(formats.includes('zip') && { zip: { [SITE_ZIP]: zipOf(withFileLists(packed)) } }),
+    ...(formats.includes('scorm') && { scorm: await scormFiles(packed, course, steps) }),
+    ...(formats.includes('single') && { single: { 'tabernetes.html': await singleFileWithCourse(await lab.singleFile(), course) } }),
+  };
+  writeOutput(out, outputs);
+
+  console.log(await describeCourse(course, teacherFiles));
+  for (const warning of warnings) console.error(`Warning: ${problemLine(warning)}`);
+  for (const [format, files] of Object.entries(outputs)) {
+    const paths = format === 'site' ? [values.out] : Object.keys(files).map((name) => join(values.out, name));
+    console.log(`Wrote ${paths.join(' and ')} (${amountOf(files)})`);
+  }
+}

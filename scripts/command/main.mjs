@@ -1,0 +1,63 @@
+// @ts-check
+/** The `tabernetes` command. It runs only when bundled, and loads each command's code on demand. */
+import { parseArgs } from 'node:util';
+import { version } from '../../package.json';
+import { MINORS } from '../../src/kubernetes/releases/table.ts';
+import { labOptions, runLab } from '../lab-command.mjs';
+import { readArguments, UsageError } from './arguments.mjs';
+import { HELP } from './help.mjs';
+
+/**
+ * @typedef {object} BuiltLab
+ * @property {string} site The folder of the built site.
+ * @property {() => Promise<string>} singleFile
+ */
+/** @typedef {(args: string[], lab: BuiltLab) => Promise<number | void>} Command */
+
+/** @type {Readonly<Record<string, Command>>} */
+const COMMANDS = {
+  build: (args, lab) => import('./build.mjs').then(({ build }) => build(args, lab)),
+  dev: (args, lab) => import('./dev.mjs').then(({ dev }) => dev(args, lab)),
+  check: (args) => import('../../src/authoring/check/index.ts').then(({ checkCourse }) => checkCourse(args)),
+  async texts(args) {
+    readArguments(args, {}, 0);
+    const { englishTexts } = await import('#ui/texts');
+    console.log(JSON.stringify(englishTexts(), null, 2));
+  },
+};
+
+/** @type {Command} */
+async function serve(args, { site }) {
+  const { values, positionals } = parseArgs({ args, options: { ...labOptions, version: { type: 'boolean', short: 'v' } }, allowPositionals: true });
+  const command = positionals.join(' ');
+  if (Object.hasOwn(COMMANDS, positionals[0] ?? '')) throw new UsageError(`Put "${positionals[0]}" before its options.`);
+  if (command !== '' && command !== 'lab') throw new UsageError(`There is no command "${command}".`);
+  if (values.version) return console.log(version);
+  const { createBridgeServer } = await import('../../src/lab/bridge/server.ts');
+  const isBridged = command === 'lab' || values.headless;
+  await runLab({ ...values, port: values.port, isBridged, versions: MINORS, folder: site, bridge: createBridgeServer() });
+}
+
+/**
+ * Resolves to the exit code: 1 for a failure, and 2 for wrong arguments. A server keeps running afterward.
+ * @type {(args: string[], lab: BuiltLab) => Promise<number>}
+ */
+export async function main(args, lab) {
+  const [name = '', ...rest] = args;
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  const help = HELP[command ? name : 'lab'];
+  if (help && args.some((arg) => arg === '--help' || arg === '-h')) {
+    console.log(help);
+    return 0;
+  }
+  try {
+    return (await (command ? command(rest, lab) : serve(args, lab))) ?? 0;
+  } catch (caught) {
+    const error = /** @type {NodeJS.ErrnoException} */ (caught);
+    const isUsage = error instanceof UsageError || String(error.code).startsWith('ERR_PARSE_ARGS');
+    // Node adds advice about positional arguments that start with a dash.
+    const usage = `${error.message.replace(/ To specify a positional.*/s, '')}\nSee "tabernetes ${command ? `${name} ` : ''}--help".`;
+    console.error(isUsage ? usage : error instanceof TypeError ? error.stack : error.message);
+    return isUsage ? 2 : 1;
+  }
+}

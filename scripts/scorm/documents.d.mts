@@ -1,1 +1,0 @@
-export function launchPage(title: string, described: object | null): string;

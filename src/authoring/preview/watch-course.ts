@@ -1,0 +1,61 @@
+/** Reads a course again after each save. It watches folders instead of files, because editors often save by replacing a file. */
+import { statSync, watch, type FSWatcher } from 'node:fs';
+import { errorMessage } from '#stdlib';
+import { problemLine } from '../folder/course-error.ts';
+import { hashOf } from '../folder/identity.ts';
+import { isImage } from '../folder/media.ts';
+import { isMarkdown } from '../folder/paths.ts';
+import { readCourse, type FolderCourse, type ReadOptions } from '../folder/read-course.ts';
+import { siteWithCourse, type SiteFiles } from '../site/add-course.ts';
+import { readContent } from '../site/read-content.ts';
+
+const SETTLE_MS = 100;
+/** A folder that is missing can't be watched. */
+const RETRY_MS = 2_000;
+
+export interface PreviewState {
+  /** Pages reload when it changes. */
+  readonly version: string;
+  /** It's missing while the course can't be read, because its exclusions are then unknown. */
+  readonly course?: FolderCourse;
+  readonly labFiles: SiteFiles;
+  readonly errors: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+async function readState(folder: string, options: ReadOptions, site: SiteFiles): Promise<PreviewState> {
+  try {
+    const course = await readCourse(folder, options);
+    const { problems, warnings } = await readContent(course);
+    const labFiles = await siteWithCourse(site, { ...course, isPreview: true });
+    const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path));
+    const version = hashOf([labFiles['index.html'], ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join('\n'));
+    return { version, course, labFiles, errors: problems.map(problemLine), warnings: warnings.map(problemLine) };
+  } catch (error) {
+    return { version: hashOf(errorMessage(error)), labFiles: {}, errors: [errorMessage(error)], warnings: [] };
+  }
+}
+
+/** Resolves after the first `onState`, to a function that stops watching. */
+export async function watchCourse(folder: string, options: ReadOptions, site: SiteFiles, onState: (state: PreviewState) => void): Promise<() => void> {
+  const watchers: FSWatcher[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  function schedule(delayMs: number): void {
+    clearTimeout(timer);
+    timer = setTimeout(() => void read(), delayMs);
+  }
+  function stop(): void {
+    clearTimeout(timer);
+    for (const watcher of watchers.splice(0)) watcher.close();
+  }
+  async function read(): Promise<void> {
+    stop();
+    const onChange = (): void => schedule(SETTLE_MS);
+    const onFolder = (each: string): void => void watchers.push(watch(each, onChange).on('error', onChange));
+    const state = await readState(folder, { ...options, onFolder }, site);
+    if (!state.course) schedule(RETRY_MS);
+    onState(state);
+  }
+  await read();
+  return stop;
+}

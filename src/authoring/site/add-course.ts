@@ -1,0 +1,60 @@
+/** Puts a course into the files of a built lab. The same course always gives the same bytes. */
+import { Zip, ZipDeflate } from 'fflate';
+import type { AuthorCourse, CourseFiles, CourseManifest, CoursePart } from '#course';
+import { hashOfFiles } from '../folder/identity.ts';
+import { textsWithPrefix } from '../settings/texts-file.ts';
+
+/** File contents by relative path. */
+export type SiteFiles = Readonly<Record<string, Buffer | string>>;
+
+const PARTS: readonly CoursePart[] = ['files', 'content', 'texts'];
+
+function zipOf(files: CourseFiles): Buffer {
+  const chunks: Uint8Array[] = [];
+  const zip = new Zip((error, chunk) => {
+    if (error) throw error;
+    chunks.push(chunk);
+  });
+  for (const [path, content] of Object.entries(files)) {
+    // A zip stores local time, so this gives the same bytes in every time zone.
+    const entry = Object.assign(new ZipDeflate(path), { mtime: new Date(2000, 0, 1) });
+    zip.add(entry);
+    entry.push(content, true);
+  }
+  zip.end();
+  return Buffer.concat(chunks);
+}
+
+/** The result can't end a script element, and doesn't depend on the page's encoding. */
+const scriptJson = (value: unknown): string =>
+  JSON.stringify(value).replace(/<|[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** `publish` stores an archive and returns its URL. */
+async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffer, path: string) => string): Promise<string> {
+  const archives: CourseManifest['archives'] = {};
+  for (const part of PARTS) {
+    const files = await course.read(part);
+    const hash = part === 'files' ? course.filesHash : hashOfFiles(files);
+    // Servers and the service worker cache a name of this form forever.
+    if (Object.keys(files).length > 0) archives[part] = { url: publish(zipOf(files), `assets/course-${part}-${hash.slice(0, 8)}.zip`), hash };
+  }
+  // The fields are named, because a course from a folder also knows paths on the author's disk.
+  const { id, title, repository, cluster, servicesOnLocalhost, content, builtInContent, isPreview, language, executables } = course;
+  const settings = { id, title, repository, cluster, servicesOnLocalhost, content, builtInContent, isPreview, language, executables };
+  const manifest: CourseManifest = { ...settings, archives };
+  return page.replace('</head>', (end) => `<script type="application/json" id="course">${scriptJson(manifest)}</script>\n${end}`);
+}
+
+export const singleFileWithCourse = (page: string, course: AuthorCourse): Promise<string> =>
+  pageWith(page, course, (zip) => `data:application/zip;base64,${zip.toString('base64')}`);
+
+export async function siteWithCourse(site: SiteFiles, course: AuthorCourse): Promise<SiteFiles> {
+  const archives: Record<string, Buffer> = {};
+  const page = await pageWith(String(site['index.html']), course, (zip, path) => {
+    archives[path] = zip;
+    return path;
+  });
+  const settings = scriptJson({ language: course.language, texts: await textsWithPrefix(course, 'live.') });
+  const live = `(function(){var TABERNETES_COURSE=${settings};\n${String(site['live.js'])}\n})();\n`;
+  return { ...site, ...archives, 'index.html': page, 'live.js': live };
+}

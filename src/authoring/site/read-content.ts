@@ -1,0 +1,35 @@
+/** Parses a course's lessons and tasks, so that their mistakes show before anything is published. */
+import { LessonError, readLesson, readTask, translateLesson, translateTask, type Problem } from '#lessons';
+import { originalOf } from '../folder/content.ts';
+import type { FolderCourse } from '../folder/read-course.ts';
+
+export interface ContentReport {
+  readonly problems: Problem[];
+  readonly warnings: Problem[];
+  /** The number of steps of each lesson. */
+  readonly steps: Record<string, number>;
+}
+
+export async function readContent(course: FolderCourse): Promise<ContentReport> {
+  const files = await course.read('content');
+  const report: ContentReport = { problems: [], warnings: [...course.warnings], steps: {} };
+  function parse<T>(path: string, read: (text: string, file: string) => T): T | undefined {
+    try {
+      return read(new TextDecoder().decode(files[path]), path);
+    } catch (error) {
+      if (!(error instanceof LessonError)) throw error;
+      report.problems.push(...error.problems);
+      return undefined;
+    }
+  }
+  const originals = new Set(course.content.map(({ path }) => path));
+  for (const { kind, path } of course.content) {
+    const lesson = kind === 'lesson' ? parse(path, readLesson) : undefined;
+    const task = kind === 'task' ? parse(path, readTask) : undefined;
+    report.warnings.push(...((lesson ?? task)?.warnings ?? []));
+    if (lesson) report.steps[path] = lesson.steps.length;
+    for (const translation of Object.keys(files).filter((each) => !originals.has(each) && originalOf(each) === path))
+      parse(translation, (text, file) => (lesson ? translateLesson(lesson, text, file) : task && translateTask(task, text, file)));
+  }
+  return report;
+}

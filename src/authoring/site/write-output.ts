@@ -1,0 +1,101 @@
+/**
+ * Writes a build into a folder that may hold other files. A record there has the hash of each file that a build made, and only such files
+ * are replaced or removed. During a build it lists both the old and the new hashes, so the next build can finish an interrupted one.
+ */
+import { existsSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { CourseError } from '../folder/course-error.ts';
+import { BUILD_RECORD } from '../folder/generated.ts';
+import { hashOf } from '../folder/identity.ts';
+import { isFolder, optionalText } from '../folder/paths.ts';
+import { readAllowed, scanFolder } from '../folder/scan.ts';
+import type { SiteFiles } from './add-course.ts';
+
+const EMBED_FILE = 'embed.json';
+const PARTIAL_FILE = '.tabernetes-partial';
+/** These name the other files, so they're written last. */
+const ENTRY_FILES: readonly string[] = ['index.html', 'service-worker.js'];
+const CONFLICTS_SHOWN = 10;
+
+type Entry = readonly [format: string, path: string, hash: string];
+
+/** Git may change the line ends of a committed build. */
+const fingerprintOf = (content: Buffer | string): string => hashOf(Buffer.from(content).toString('latin1').replaceAll('\r\n', '\n'));
+
+const isEntry = (entry: unknown): entry is Entry =>
+  Array.isArray(entry) && entry.length === 3 && entry.every((each) => typeof each === 'string') && !/(^|\/)\.|\\/.test(entry[1]!);
+
+function readRecord(out: string): Entry[] {
+  const file = join(out, BUILD_RECORD);
+  if (!existsSync(file)) return [];
+  try {
+    const record = JSON.parse(optionalText(file)) as { version?: unknown; files?: unknown } | null;
+    if (record?.version === 1 && Array.isArray(record.files) && record.files.every(isEntry)) return record.files;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new CourseError(`${file} is damaged, or from a newer version. Restore it, or build into an empty folder.`);
+}
+
+const recordText = (entries: readonly Entry[]): string =>
+  `{"version":1,"files":[\n${[...new Set(entries.map((entry) => JSON.stringify(entry)))].sort().join(',\n')}\n]}\n`;
+
+/** Returns what keeps `path` from being a regular file inside `out`. */
+function obstacleAt(out: string, path: string): string | undefined {
+  const parts = path.split('/');
+  for (let length = 1; length <= parts.length; length++) {
+    const part = parts.slice(0, length).join('/');
+    const stats = lstatSync(join(out, part), { throwIfNoEntry: false });
+    if (!stats) return undefined;
+    if (stats.isSymbolicLink()) return `${part} is a link`;
+    if (part === path ? !stats.isFile() : !stats.isDirectory()) return `${part} isn't a ${part === path ? 'file' : 'folder'}`;
+  }
+  return undefined;
+}
+
+function writeWhole(out: string, path: string, content: Buffer | string): void {
+  const [target, partial] = [join(out, path), join(out, PARTIAL_FILE)];
+  if (existsSync(target) && readFileSync(target).equals(Buffer.from(content))) return;
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(partial, content, { flag: 'wx' });
+  renameSync(partial, target);
+}
+
+/** `outputs` has the files of each format. Those of other formats stay. If anything is in the way, it throws before it writes. */
+export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFiles>>): void {
+  if (existsSync(out) && !isFolder(out)) throw new CourseError(`--out: "${out}" isn't a folder.`);
+  const hasEmbedFile = lstatSync(join(out, EMBED_FILE), { throwIfNoEntry: false }) !== undefined;
+  const files = Object.entries(outputs)
+    .flatMap(([format, each]) => Object.entries(each).map(([path, content]) => ({ format, path, content })))
+    .filter(({ path }) => path !== EMBED_FILE || !hasEmbedFile)
+    .sort((one, other) => ENTRY_FILES.indexOf(one.path) - ENTRY_FILES.indexOf(other.path));
+  const before = readRecord(out);
+  const made = files.filter(({ path }) => path !== EMBED_FILE).map(({ format, path, content }): Entry => [format, path, fingerprintOf(content)]);
+  const known = new Set([...before, ...made].map(([, path, hash]) => `${hash} ${path}`));
+  function conflictAt(path: string): string | undefined {
+    const obstacle = obstacleAt(out, path);
+    if (obstacle || !existsSync(join(out, path)) || known.has(`${fingerprintOf(readFileSync(join(out, path)))} ${path}`)) return obstacle;
+    return `${path} ${before.some((entry) => entry[1] === path) ? 'was changed after the last build' : "wasn't made by a build"}`;
+  }
+  const conflicts = [...new Set([obstacleAt(out, BUILD_RECORD), ...files.map(({ path }) => conflictAt(path))])].filter(Boolean);
+  if (conflicts.length > 0) {
+    const more = conflicts.length > CONFLICTS_SHOWN ? [`and ${conflicts.length - CONFLICTS_SHOWN} more`] : [];
+    const list = [...conflicts.slice(0, CONFLICTS_SHOWN), ...more].join('\n  ');
+    throw new CourseError(`Nothing was written, because in ${out}:\n  ${list}\nMove or delete these, or name another folder with --out.`);
+  }
+
+  rmSync(join(out, PARTIAL_FILE), { force: true });
+  writeWhole(out, BUILD_RECORD, recordText([...before, ...made]));
+  for (const { path, content } of files) writeWhole(out, path, content);
+  const current = new Set(files.map(({ path }) => path));
+  for (const [format, path] of before) if (format in outputs && !current.has(path) && !conflictAt(path)) rmSync(join(out, path), { force: true });
+  writeWhole(out, BUILD_RECORD, recordText([...before.filter(([format]) => !(format in outputs)), ...made]));
+}
+
+/** Returns embed.json and downloads/ from `out`, a real path, for the formats that pack the site. */
+export function readTeacherFiles(out: string): SiteFiles {
+  if (!isFolder(out)) return {};
+  const scan = scanFolder(out, { top: out, listed: new Set([EMBED_FILE, 'downloads']) });
+  const paths = [...scan.files.keys()].filter((path) => path === EMBED_FILE || path.startsWith('downloads/'));
+  return Object.fromEntries(paths.map((path) => [path, readAllowed(scan, path)]).filter(([, bytes]) => bytes));
+}
