@@ -27,6 +27,7 @@ import { StorageStatus, type LoadStoredClusters } from './state/storage-status.s
 import { Terminals } from './state/terminals/terminals.svelte.ts';
 import { Router } from './state/router/router.svelte.ts';
 import { AddressBar } from './state/router/address-bar.svelte.ts';
+import { needsOwnFile } from './state/course/offered.ts';
 import { Layout } from './state/layout.svelte.ts';
 import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
@@ -34,10 +35,11 @@ import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
+import { pageCourse } from './state/course/page-course.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
-export { pageCourse } from './state/course/page-course.ts';
+export { pageCourse };
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
@@ -67,8 +69,8 @@ export interface MountedPage {
   readonly attemptName: string | undefined;
   /** Whether pods have been changing in the last seconds. */
   isBusy(): boolean;
-  /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
-  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
+  /** Every lab of the page gets the files behind outside URLs, the dashboard's address and the author's course from these. */
+  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
   /** The name under which the cluster that the address asks for is stored, or is to be. */
   chooseCluster(): Promise<string>;
   /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
@@ -121,7 +123,7 @@ export function mountPage(
   };
   let isFresh = false;
   const { panels } = parameters;
-  const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
+  const started = untilStart(parameters, startup);
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   const ends = [addressBar.follow(parameters.embed)];
   submitByHandInFrame();
@@ -154,7 +156,7 @@ export function mountPage(
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
-    labOptions: { ...fileSourcesOf(views), dashboardUrl },
+    labOptions: { ...fileSourcesOf(views), dashboardUrl, course: pageCourse() },
     async chooseCluster() {
       if (!storedSpec) return parameters.cluster;
       const chosen = await chooseCluster(views, storedSpec);
@@ -207,6 +209,13 @@ export function mountPage(
       void unmount(component);
     },
   };
+}
+
+/** If a frame can't read its lesson or task, it starts no cluster. Its still picture shows the error, and offers Retry. */
+async function untilStart({ start, embed, task, lesson }: PageParameters, startup: Startup): Promise<void> {
+  if (start !== 'auto') return startup.waitForStart();
+  const id = task?.id ?? lesson;
+  if (embed && id && needsOwnFile(id)) await ownText(id).catch(() => startup.waitForStart());
 }
 
 function createMessages(lab: LabView, { panels }: PageParameters): Messages {

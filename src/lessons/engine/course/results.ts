@@ -1,10 +1,11 @@
 /** What a learner hands in: the best attempt at each lesson, and their quizzes, tasks and exams. Pure. docs/teach/TEACHING.md explains the fields. */
 import { examScore, type ExamRecord } from '../exam/exam-record.ts';
 import type { LessonHead } from '../file/lesson.ts';
-import type { TaskHead } from '../file/task.ts';
 import type { LessonProgress } from '../progress/lessons.ts';
 import type { QuizResult } from '../progress/quizzes.ts';
 import type { Progress } from '../progress/store.ts';
+
+type Titles = readonly Pick<LessonHead, 'id' | 'title'>[];
 
 function resultOf({ seed, passed, isDone, yourTurn, spentMs, atMs }: LessonProgress) {
   const guessed = passed.flatMap(({ outcomes, isDisturbed }) => (isDisturbed ? [] : outcomes)).filter(({ said }) => said !== '');
@@ -42,7 +43,7 @@ function examResultOf(exam: ExamRecord) {
   return { kind: exam.kind, startedAt: new Date(exam.startedMs).toJSON(), percent, passed: isPassed, items };
 }
 
-function practiceOf({ tasks, faults, exams }: Progress, taskHeads: readonly TaskHead[]) {
+function practiceOf({ tasks, faults, exams }: Progress, taskHeads: Titles) {
   return {
     tasks: [...tasks].map(([id, { seed, attempts, first, best, hints, atMs }]) => {
       const title = taskHeads.find((head) => head.id === id)?.title;
@@ -53,8 +54,8 @@ function practiceOf({ tasks, faults, exams }: Progress, taskHeads: readonly Task
   };
 }
 
-/** The text of the file, JSON. A teacher's own lessons and tasks have no title. Format 1 only ever gains fields, so old readers work. */
-export function resultsText(name: string, progress: Progress, heads: readonly LessonHead[], taskHeads: readonly TaskHead[] = []): string {
+/** The text of the file, JSON. Format 1 only ever gains fields, so old readers work. */
+export function resultsText(name: string, progress: Progress, heads: Titles, taskHeads: Titles = []): string {
   const lessons = [...progress.lessons].map(([id, kept]) => ({
     id,
     title: heads.find((head) => head.id === id)?.title,

@@ -19,7 +19,7 @@ export const practice: Catalogue['practice'] = {
     exam: 'Probeprüfung',
     allSolved: 'Du hast alle Aufgaben gelöst.',
     examSize: '16 Aufgaben, 2 Stunden',
-    made: 'Die Aufgaben hat ein Sprachmodell geschrieben. Sie werden auf diesem simulierten Cluster getestet.',
+    made: 'Die mitgelieferten Aufgaben hat ein Sprachmodell geschrieben. Sie werden auf diesem simulierten Cluster getestet.',
     ownFile: 'Eigene Aufgabendatei öffnen …',
     notKept: (reason) =>
       `Deine Ergebnisse werden nicht gespeichert: ${isStorageBlocked(reason) ? 'Dein Browser blockiert den Speicher dieser Seite.' : reason}`,

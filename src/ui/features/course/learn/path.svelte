@@ -18,12 +18,14 @@
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
   import OtherFolders from './other-folders.svelte';
+  import { hasBuiltInContent, hasCourseContent } from '../../../state/course/offered.ts';
 
   const views = getViews();
   const { router, learning, parameters, storage } = views;
   const loadAssignment = () => import('../teach/assignment-card.svelte');
   const path = new PathView(views);
   const texts = $derived(homeTexts().path);
+  const isLoaded = $derived(hasBuiltInContent() ? path.heads.length > 0 : learning.course !== undefined);
   const track = $derived(path.tracks.find((each) => each === router.topic.split('/')[0]));
   const quizPart = $derived(path.parts.filter(hasQuiz).find((part) => quizTopic(part) === router.topic));
 </script>
@@ -40,17 +42,19 @@
           {learnTexts().notKept(path.problem)}
         </Notice>{/if}
       <OtherFolders />
+      {#if isLoaded && parameters.assignment}<Lazy load={loadAssignment} props={{ assignment: parameters.assignment }} />{/if}
+      {#if isLoaded && hasCourseContent()}<Lazy load={loadAssignment} />{/if}
       {#if path.heads.length > 0}
-        {#if parameters.assignment}<Lazy load={loadAssignment} />{:else}<PathResume {path} />{/if}
+        {#if !parameters.assignment && !hasCourseContent()}<PathResume {path} />{/if}
         <h2 class="home-heading">{homeTexts().track.title}</h2>
         <div class="home-cards">
           {#each path.tracks as each (each)}<TrackCard {path} track={each} />{/each}
         </div>
-      {:else if path.failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
-      {#if path.heads.length > 0 || path.failure !== undefined}
+      {:else if !isLoaded && path.failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
+      {#if isLoaded || path.failure !== undefined}
         <h2 class="home-heading">{homeTexts().extras.title}</h2>
         <PathExtras />
       {/if}
-      {#if path.heads.length > 0}<PathFoot {path} />{/if}
+      {#if isLoaded}<PathFoot {path} />{/if}
     {/if}
   </section>{/key}

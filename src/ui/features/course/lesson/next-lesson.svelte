@@ -3,7 +3,7 @@
   With `isBrief`, it's only that offer's button, for the footer. Without it, it's everything else.
 -->
 <script lang="ts">
-  import { trackOf, FIND_THE_FAULT, isFaultSolved } from '#lessons';
+  import { trackOf, FIND_THE_FAULT, isFaultSolved, isOwnLesson } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -15,6 +15,11 @@
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import { entriesOf } from '../../../state/course/assigned.ts';
+  import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
+  import { hasCourseContent } from '../../../state/course/offered.ts';
+  import { pageCourse } from '../../../state/course/page-course.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
 
   interface Offer {
     readonly does: string;
@@ -28,6 +33,7 @@
   const views = getViews();
   const { router, learning, parameters } = views;
   const view = getLesson();
+  const course = new AssignmentView(views, entriesOf());
   const texts = $derived(learnTexts().end);
 
   function variantOffer(): Offer | undefined {
@@ -73,7 +79,16 @@
     return { does: 'assignment', lead: texts.upNext, title, button: back, open: () => router.go('learn') };
   }
 
-  const offers = $derived([assignmentOffer(), variantOffer(), quizOffer(), parameters.assignment ? undefined : lessonOffer()]);
+  function courseOffer(): Offer | undefined {
+    if (parameters.embed || !hasCourseContent() || !isOwnLesson(view.lesson.id)) return undefined;
+    const [does, next, { title, back }] = ['next-in-course', course.after(view.lesson.id), learnTexts().course];
+    if (!next) return { does, lead: texts.upNext, title: pageCourse()?.title ?? title, button: back, open: () => router.go('learn') };
+    const lead = [texts.upNext, next.ownPart, homeTexts().path.minutes(next.minutes)].filter(Boolean).join(' · ');
+    return { does, lead, title: next.title, button: next.kind === 'task' ? practiceTexts().list.next : texts.next, open: () => course.open(next) };
+  }
+
+  const assigned = $derived(assignmentOffer() ?? courseOffer());
+  const offers = $derived([assigned, variantOffer(), quizOffer(), assigned ? undefined : lessonOffer()]);
   const [first, ...others] = $derived(offers.filter((offer) => offer !== undefined));
 </script>
 
