@@ -46,6 +46,7 @@ export function lessonsFrom(load: () => Promise<Lessons>): Lessons {
     guess: async (answer) => (await load()).guess(answer),
     act: async () => (await load()).act(),
     next: async () => (await load()).next(),
+    solve: async () => (await load()).solve(),
     reset: async () => (await load()).reset(),
     resetStep: async (step) => (await load()).resetStep(step),
     yourTurn: async (id) => (await load()).yourTurn(id),

@@ -55,6 +55,8 @@ export interface Lessons {
   act(): Promise<void>;
   /** Goes on from a step without checks. */
   next(): Promise<void>;
+  /** Plays the first solution of the open step or of "Your turn", and resolves when it has passed. A step counts as skipped. */
+  solve(): Promise<void>;
   /** Goes back to the first step, and to the cluster as it was then. A lesson with variants gets a new cluster and the next variant. */
   reset(): Promise<void>;
   /** Puts the open step, or an earlier one, back to how it began. */

@@ -22,6 +22,16 @@ export interface PlayContext {
   until(isSo: () => boolean): Promise<void>;
 }
 
+/** A command of a setup, a button, a solution or a trick has failed. */
+export class PlayError extends Error {
+  constructor(
+    readonly play: Play,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
 function filled(template: Template, values: Values): string {
   const text = textOf(template, values);
   if (text !== undefined) return text;
@@ -62,7 +72,7 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
     case 'run': {
       const line = filled(play.line, values);
       const { exitCode, stderr, stdout } = await lab.run(line, { session });
-      if (exitCode !== 0 && !play.mayFail) throw new Error(`"${line}" ended with ${exitCode}: ${(stderr || stdout).trim()}`);
+      if (exitCode !== 0 && !play.mayFail) throw new PlayError(play, `"${line}" ended with ${exitCode}: ${(stderr || stdout).trim()}`);
       return;
     }
     case 'fault':

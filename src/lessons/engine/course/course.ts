@@ -223,6 +223,13 @@ export class Course implements Lessons {
     await (await this.#session()).next();
   }
 
+  async solve(): Promise<void> {
+    const session = await this.#session();
+    const { phase, yourTurn } = session.state;
+    if (phase !== 'working' && yourTurn !== 'open') throw new Error('the lesson has no open step');
+    await session.skip();
+  }
+
   async reset(): Promise<void> {
     await this.open(this.#demandOpen().lesson.id, 1);
   }
