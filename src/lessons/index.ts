@@ -5,7 +5,8 @@ export { COMPETENCIES, DOMAIN_WEIGHTS, DOMAINS, type Domain } from './engine/fil
 export { lineText, solutionText } from './engine/file/plain-text.ts';
 export { questionTexts } from './engine/review/review.ts';
 export type { QuestionTexts } from './engine/progress/cards.ts';
-export { isTaskFile, readTask } from './engine/file/read-task.ts';
+export { isTaskFile, readTask, translateTask } from './engine/file/read-task.ts';
+export { translateLesson } from './engine/file/translate.ts';
 export { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './engine/file/task.ts';
 export { TaskLeft, type OpenTask } from './engine/practice/practice.ts';
 export type { Grade } from './engine/practice/grade.ts';

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { serveFolder } from '../../scripts/static-server.mjs';
 import { packages } from '../gates/architecture.ts';
 import { root } from '../gates/source.ts';
+import { folderWith, LESSON } from '../unit/authoring/course-folder.ts';
 import { collectErrors, createProfile } from './chromium.ts';
 import { installPackage, isWindows, run, startCommand } from './installed-package.ts';
 import { PATIENCE_MS } from './lab-page.ts';
@@ -36,7 +37,7 @@ test('it brings no other package, no sources, and the licence of each library in
 });
 
 // Windows opens the browser with rundll32.exe, which a script can't replace.
-test.skipIf(isWindows)('npx tabernetes --open passes its URL to the browser', async () => {
+test.skipIf(isWindows)('tabernetes --open passes its URL to the browser', async () => {
   const opened = join(scratch, 'opened');
   const opener = `#!/usr/bin/env node\nrequire('node:fs').writeFileSync(${JSON.stringify(opened)}, process.argv[2]);`;
   for (const name of ['xdg-open', 'open']) writeFileSync(join(scratch, name), opener, { mode: 0o755 });
@@ -44,7 +45,7 @@ test.skipIf(isWindows)('npx tabernetes --open passes its URL to the browser', as
   await expect.poll(() => existsSync(opened) && readFileSync(opened, 'utf8')).toBe(address);
 });
 
-test('npx tabernetes serves the lab, and explains what it refuses', async () => {
+test('tabernetes serves the lab, and explains what it refuses', async () => {
   const address = await tabernetes('--port 0 --query lang=de').address;
   expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?lang=de$/);
   expect(await (await fetch(address)).text()).toContain('<title>Tabernetes');
@@ -52,6 +53,18 @@ test('npx tabernetes serves the lab, and explains what it refuses', async () => 
   await expect(tabernetes(`--port ${port}`).address).rejects.toThrow(`ended with 1: Port ${port} is taken.`);
   await expect(tabernetes('--port many').address).rejects.toThrow('"many" is not a number');
   await expect(tabernetes('lap').address).rejects.toThrow('ended with 2: There is no command "lap".');
+});
+
+test('it builds a course in every format, and has the schema and the examples', async () => {
+  const course = folderWith({ 'course.yaml': 'id: k8s', 'web.yaml': '', 'lesson.md': LESSON });
+  await run(course, process.execPath, installed('lib/command.js'), 'build', '--out', 'lab', '--format', 'site,zip,scorm,single');
+  const paths = readdirSync(join(course, 'lab'), { recursive: true, encoding: 'utf8' });
+  expect(paths).toEqual(expect.arrayContaining(['live.js', 'tabernetes-site.zip', 'tabernetes-k8s-scorm-1.2.zip']));
+  // Site generators would convert or drop these.
+  expect(paths.filter((path) => /\.md$|(^|[\\/])[._]/.test(path))).toEqual([]);
+  expect(/id="course">.*id="packed-workers"/s.test(readFileSync(join(course, 'lab/tabernetes.html'), 'utf8'))).toBe(true);
+  expect(existsSync(installed('lib/course.schema.json'))).toBe(true);
+  expect(readdirSync(installed('examples'))).toEqual(readdirSync(join(root, 'examples')));
 });
 
 test('the example for Node passes', async () => {

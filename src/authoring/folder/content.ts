@@ -62,11 +62,12 @@ export function findContent(root: string, scan: Scan, listed: readonly string[] 
   const files = new Map<string, Uint8Array>();
   for (const { path, bytes } of markdown) if (chosen.has(path) || chosen.has(originalOf(path))) files.set(path, bytes);
   const sources = new Set(markdown.filter(({ path, kind }) => kind ?? isTranslation(path)).map(({ source }) => source));
+  const withSecrets = [...scan.files.keys()].filter((path) => isMarkdown(path) && !kinds.has(path));
   return {
     content: [...chosen].map((path) => ({ kind: kinds.get(path) ?? 'lesson', path })),
     files,
     pages: markdown.filter(({ source }) => !sources.has(source)).map(({ path }) => path).sort(),
     sources,
-    warnings: addImages(scan, files),
+    warnings: [...withSecrets.map((file) => ({ file, line: 1, message: whyMissing(scan, file) })), ...addImages(scan, files)],
   };
 }

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import ignore from 'ignore';
 import { UPLOAD_LIMITS } from '#lab';
-import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
+import { COURSE_FILE } from '../settings/course-file.ts';
 import { kindOf, originalOf, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
@@ -15,9 +15,9 @@ const ADVICE = 'Name a smaller folder with --files, or use "files.exclude" in co
 export const sizeText = (bytes: number): string =>
   bytes < 1024 ** 2 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 
-/** A pattern starts at the folder, and has the wildcards of .gitignore. A folder matches everything in it. */
-export function matcherOf(patterns: readonly string[]): (path: string) => boolean {
-  const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : `/${each}`)));
+/** The patterns are those of .gitignore. Without the anchor, a plain name matches at any depth. */
+export function matcherOf(patterns: readonly string[], anchor: '/' | '' = '/'): (path: string) => boolean {
+  const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : anchor + each)));
   return (path) => patterns.includes(path) || globs.ignores(path);
 }
 
@@ -39,11 +39,11 @@ function requireFewEnough(paths: Iterable<string>): void {
 }
 
 /** `settings` are the real paths of course.yaml and its texts. Every file that isn't returned gets a reason in the scan. */
-export function readHome(scan: Scan, { include, exclude }: CourseFile['files'], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
-  const [isIncluded, isExcluded] = [matcherOf(include), matcherOf(exclude)];
+export function readHome(scan: Scan, include: readonly string[], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
+  const isIncluded = matcherOf(include);
   for (const [path, { source, isListed }] of scan.files) {
     if (content.sources.has(source)) scan.leftOut.set(path, 'lesson or task');
-    else if (!isIncluded(path) || isExcluded(path)) scan.leftOut.set(path, `not selected in ${COURSE_FILE}`);
+    else if (!isIncluded(path)) scan.leftOut.set(path, `not included in ${COURSE_FILE}`);
     else if (settings.includes(source) && !isListed) scan.leftOut.set(path, "the course's settings");
   }
   const home = new Map<string, Uint8Array>();

@@ -57,11 +57,12 @@ function outputFolderOf(out: string, sources: readonly string[]): string {
 }
 
 /** What course.yaml excludes isn't a page or an unlisted lesson either. */
-function dropExcluded(scan: Scan, filesFolder: string, { files }: CourseFile): void {
-  const isExcluded = matcherOf(files.exclude);
+function dropExcluded(scan: Scan, root: string, filesFolder: string, { files }: CourseFile): void {
+  const isExcluded = matcherOf(files.exclude, '');
   for (const [path, { source, isListed }] of scan.files) {
-    const inHome = pathInside(filesFolder, source);
-    if (isListed || !inHome || !isExcluded(inHome)) continue;
+    // A link is excluded by its own name or by its target's.
+    const names = [join(root, path), source].map((each) => pathInside(filesFolder, each));
+    if (isListed || !names.some((name) => name && isExcluded(name))) continue;
     scan.files.delete(path);
     scan.leftOut.set(path, `excluded in ${COURSE_FILE}`);
   }
@@ -88,8 +89,8 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const included = file.files.include.filter((pattern) => pattern !== '.');
   const scan = scanOf(folder, [...named, ...included.map((path) => posix.join(pathInside(folder, filesFolder) ?? '..', path))]);
   const homeScan = scanOf(filesFolder, included);
-  dropExcluded(scan, filesFolder, file);
-  dropExcluded(homeScan, filesFolder, file);
+  dropExcluded(scan, folder, filesFolder, file);
+  dropExcluded(homeScan, filesFolder, filesFolder, file);
 
   const textsBytes = file.texts && readAllowed(scan, file.texts);
   const texts = textsBytes ? readTexts(textOf(textsBytes), file.texts!) : undefined;
@@ -103,7 +104,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
 
   const content = findContent(folder, scan, file.content);
   const settingsFiles = [COURSE_FILE, file.texts ?? COURSE_FILE].map((path) => join(folder, path));
-  const files = sorted(readHome(homeScan, file.files, content, settingsFiles));
+  const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles));
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {} };
   // Windows has no executable bit, so a script's first line counts too.
   const executables = Object.keys(files).filter((path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!');

@@ -14,16 +14,13 @@ export function amountOf(files: Readonly<Record<string, Uint8Array | string>>): 
 
 export async function describeCourse(course: FolderCourse, teacherFiles: SiteFiles): Promise<string> {
   const [files, content, texts] = await Promise.all([course.read('files'), course.read('content'), course.read('texts')]);
-  const leftOut = new Map(course.leftOut);
-  // A lesson outside the folder of files must not go missing without a word.
-  for (const [path, reason] of course.scan.leftOut) if (path.endsWith('.md') && !(path in files)) leftOut.set(path, reason);
   return [
     ...section('Published in the home directory', Object.keys(files)),
     ...section('Published as lessons and tasks', [...new Set([...course.content.map(({ path }) => path), ...Object.keys(content)])]),
     ...section('Packed from the output folder', Object.keys(teacherFiles)),
     ...section(
       'Left out (to publish a hidden, ignored or secret file, list its path under "files.include" in course.yaml)',
-      [...leftOut].filter(([path]) => !(path in content)).map(([path, reason]) => `${path} (${reason})`).sort(),
+      [...course.leftOut].filter(([path]) => !(path in content)).map(([path, reason]) => `${path} (${reason})`).sort(),
     ),
     `Course ID: ${course.id}${course.isIdFromFolderName ? ` (from the folder's name; set "id" in course.yaml to keep it after a rename)` : ''}`,
     `Repository: ${course.repository?.url ?? 'none'}`,
