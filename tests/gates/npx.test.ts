@@ -1,0 +1,25 @@
+/** Another project has our name in the npm registry, so no instruction may download a package of that name. */
+import { expect, test } from 'vitest';
+import { listFiles, readText } from './source.ts';
+
+const RUNNER = /\b(?:npx|bunx|pnpx|dlx|npm (?:exec|x|i|install|add))(?: +-[\w=-]+)* +tabernetes(?![\w-])(?: +-)?/g;
+/** Without `--`, npm would keep an option that comes right after the name. */
+const SAFE = /^npx --no (-- tabernetes|tabernetes$)/;
+
+const unsafeIn = (text: string): string[] => (text.match(RUNNER) ?? []).filter((command) => !SAFE.test(command));
+
+test('the manual, the examples and the help run only the installed command', () => {
+  const folders = ['docs', 'examples', 'scripts', '.github', 'src/authoring', 'src/ui/i18n'];
+  const paths = ['README.md', 'CHANGELOG.md', ...folders.flatMap((folder) => listFiles(folder))].filter((path) => !/node_modules|\.png$/.test(path));
+  expect(paths.flatMap((path) => unsafeIn(readText(path)).map((command) => `${path}: ${command}`))).toEqual([]);
+});
+
+test.each([
+  ['npx NAME build', 1],
+  ['npx -y NAME@latest', 1],
+  ['npm install -D NAME', 1],
+  ['npx --no NAME --help', 1],
+  ['npx --no -- NAME --help', 0],
+  ['npx --no NAME build --out lab', 0],
+  ['npm install NAME-0.3.0.tgz', 0],
+])('"%s" has %i problems', (line, count) => expect(unsafeIn(line.replace('NAME', 'tabernetes'))).toHaveLength(count));
