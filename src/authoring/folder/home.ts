@@ -2,11 +2,11 @@
 import { posix } from 'node:path';
 import ignore from 'ignore';
 import { UPLOAD_LIMITS } from '#lab';
-import { COURSE_FILE, type CourseFile } from '../settings/course-file.ts';
-import { kindOf, type Content } from './content.ts';
+import { COURSE_FILE } from '../settings/course-file.ts';
+import { kindOf, originalOf, type Content } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { isMedia, unusedMediaTest } from './media.ts';
-import { isMarkdown, textOf } from './paths.ts';
+import { textOf } from './paths.ts';
 import { readAllowed, type Scan } from './scan.ts';
 
 const LARGEST_SHOWN = 5;
@@ -15,9 +15,9 @@ const ADVICE = 'Name a smaller folder with --files, or use "files.exclude" in co
 export const sizeText = (bytes: number): string =>
   bytes < 1024 ** 2 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 
-/** A pattern starts at the folder, and has the wildcards of .gitignore. A folder matches everything in it. */
-export function matcherOf(patterns: readonly string[]): (path: string) => boolean {
-  const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : `/${each}`)));
+/** The patterns are those of .gitignore. Without the anchor, a plain name matches at any depth. */
+export function matcherOf(patterns: readonly string[], anchor: '/' | '' = '/'): (path: string) => boolean {
+  const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : anchor + each)));
   return (path) => patterns.includes(path) || globs.ignores(path);
 }
 
@@ -39,11 +39,11 @@ function requireFewEnough(paths: Iterable<string>): void {
 }
 
 /** `settings` are the real paths of course.yaml and its texts. Every file that isn't returned gets a reason in the scan. */
-export function readHome(scan: Scan, { include, exclude }: CourseFile['files'], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
-  const [isIncluded, isExcluded] = [matcherOf(include), matcherOf(exclude)];
+export function readHome(scan: Scan, include: readonly string[], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
+  const isIncluded = matcherOf(include);
   for (const [path, { source, isListed }] of scan.files) {
     if (content.sources.has(source)) scan.leftOut.set(path, 'lesson or task');
-    else if (!isIncluded(path) || isExcluded(path)) scan.leftOut.set(path, `not selected in ${COURSE_FILE}`);
+    else if (!isIncluded(path)) scan.leftOut.set(path, `not included in ${COURSE_FILE}`);
     else if (settings.includes(source) && !isListed) scan.leftOut.set(path, "the course's settings");
   }
   const home = new Map<string, Uint8Array>();
@@ -51,8 +51,8 @@ export function readHome(scan: Scan, { include, exclude }: CourseFile['files'], 
   function add(path: string): void {
     const bytes = readAllowed(scan, path);
     if (!bytes) return;
-    // The search for lessons didn't cover a hidden or outside folder of files.
-    if (isMarkdown(path) && kindOf(textOf(bytes))) return void scan.leftOut.set(path, 'lesson or task');
+    // The search for lessons covers neither an editor's backups nor a hidden or outside folder of files.
+    if (/\.md\b/i.test(path) && kindOf(textOf(readAllowed(scan, originalOf(path)) ?? bytes))) return void scan.leftOut.set(path, 'lesson or task');
     home.set(path, bytes);
     totalBytes += bytes.length;
     if (totalBytes > UPLOAD_LIMITS.bytes) throw tooLarge(scan, home);

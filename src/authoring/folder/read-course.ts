@@ -1,5 +1,5 @@
 /** Reads an author's folder as a course. Mistakes inside lessons and tasks are left to the caller. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import type { AuthorCourse, CourseFiles } from '#course';
 import type { Problem } from '#lessons';
@@ -9,7 +9,7 @@ import { findContent } from './content.ts';
 import { CourseError } from './course-error.ts';
 import { matcherOf, readHome } from './home.ts';
 import { defaultId, hashOf, hashOfFiles, repositoryOf } from './identity.ts';
-import { pathInside, realPath, textOf } from './paths.ts';
+import { isFolder, pathInside, realPath, textOf } from './paths.ts';
 import { readAllowed, scanFolder, whyMissing, type Scan, type ScanOptions } from './scan.ts';
 
 export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
@@ -29,9 +29,10 @@ export interface FolderCourse extends AuthorCourse {
   readonly isIdFromFolderName: boolean;
   /** The files of `folder` that a preview may serve. */
   readonly scan: Scan;
+  /** The real paths of the home directory's files. */
+  readonly homeSources: ReadonlySet<string>;
 }
 
-const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 const leavesByLink = (folder: string, path: string): boolean =>
   pathInside(folder, path) !== undefined && pathInside(realPath(folder), realPath(path)) === undefined;
 const sorted = (files: Map<string, Uint8Array>): CourseFiles => Object.fromEntries([...files].sort(([one], [other]) => (one < other ? -1 : 1)));
@@ -56,14 +57,22 @@ function outputFolderOf(out: string, sources: readonly string[]): string {
 }
 
 /** What course.yaml excludes isn't a page or an unlisted lesson either. */
-function dropExcluded(scan: Scan, filesFolder: string, { files }: CourseFile): void {
-  const isExcluded = matcherOf(files.exclude);
+function dropExcluded(scan: Scan, root: string, filesFolder: string, { files }: CourseFile): void {
+  const isExcluded = matcherOf(files.exclude, '');
   for (const [path, { source, isListed }] of scan.files) {
-    const inHome = pathInside(filesFolder, source);
-    if (isListed || !inHome || !isExcluded(inHome)) continue;
+    // A link is excluded by its own name or by its target's.
+    const names = [join(root, path), source].map((each) => pathInside(filesFolder, each));
+    if (isListed || !names.some((name) => name && isExcluded(name))) continue;
     scan.files.delete(path);
     scan.leftOut.set(path, `excluded in ${COURSE_FILE}`);
   }
+}
+
+/** Without a folder, the course is in the working directory, unless `--files` points elsewhere and no course.yaml is here. */
+export function locateCourse(folder: string | undefined, options: ReadOptions): [folder: string, options: ReadOptions] {
+  const { files = '.' } = options;
+  const isElsewhere = folder === undefined && pathInside('.', files) === undefined && !existsSync(COURSE_FILE);
+  return isElsewhere ? [files, { ...options, files: '.' }] : [folder ?? '.', options];
 }
 
 /** Rejects with a CourseError that has all mistakes of course.yaml. */
@@ -80,8 +89,8 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const included = file.files.include.filter((pattern) => pattern !== '.');
   const scan = scanOf(folder, [...named, ...included.map((path) => posix.join(pathInside(folder, filesFolder) ?? '..', path))]);
   const homeScan = scanOf(filesFolder, included);
-  dropExcluded(scan, filesFolder, file);
-  dropExcluded(homeScan, filesFolder, file);
+  dropExcluded(scan, folder, filesFolder, file);
+  dropExcluded(homeScan, filesFolder, filesFolder, file);
 
   const textsBytes = file.texts && readAllowed(scan, file.texts);
   const texts = textsBytes ? readTexts(textOf(textsBytes), file.texts!) : undefined;
@@ -95,7 +104,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
 
   const content = findContent(folder, scan, file.content);
   const settingsFiles = [COURSE_FILE, file.texts ?? COURSE_FILE].map((path) => join(folder, path));
-  const files = sorted(readHome(homeScan, file.files, content, settingsFiles));
+  const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles));
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {} };
   // Windows has no executable bit, so a script's first line counts too.
   const executables = Object.keys(files).filter((path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!');
@@ -120,5 +129,6 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     warnings: content.warnings,
     isIdFromFolderName: id === undefined && derived.isFromFolderName,
     scan,
+    homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),
   };
 }
