@@ -15,7 +15,7 @@ const kib = 1024;
 /** The page until first paint; the part of a worker that is its alone; any one file a worker fetches; all that is kept for offline use. */
 export const budgets = { pageBytes: 160 * kib, workerBytes: 250 * kib, fileBytes: 200 * kib, totalBytes: 6 * kib * kib };
 /** The budget of the element's script is in uncompressed bytes. */
-const ELEMENT_BYTES = 5 * kib;
+const ELEMENT_BYTES = 8 * kib;
 
 /** Hosts that may be named in the built files, because the lab fetches nothing from them by itself. */
 const namedHosts = [

@@ -329,10 +329,15 @@ interface LabInternals {
   onDiscard: LabOptions['onDiscard'];
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }>;
   homeFiles(): Promise<HomeFile[]>;
+  holdTime(until: Promise<void>): Promise<void>;
 }
 
 /** Returns what a course may do with a lab from `createLab` beyond its public API. */
-export const internalsOf = (lab: Lab): LabInternals => RunningLab.clustersOf(frontOf(lab) as RunningLab);
+export function internalsOf(lab: Lab): LabInternals {
+  const front = frontOf(lab) as RunningLab;
+  // The lab may belong to another frame, which has its own copy of the class.
+  return (front.constructor as typeof RunningLab).clustersOf(front);
+}
 
 /** Sets the clocks of a paused lab from `createLab` to the device's time, unless they're ahead of it. */
 export const catchUpClock = (lab: Lab): Promise<void> => RunningLab.clustersOf(lab as RunningLab).catchUp();

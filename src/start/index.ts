@@ -2,7 +2,7 @@
 import type { Ownership } from '#host/browser';
 import { storedSpec } from '#lab/browser';
 import { mountPage, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
-import { buildLab, openAside, openLab } from './open-lab.ts';
+import { buildLab, endUnusedWorkers, openAside, openLab } from './open-lab.ts';
 import type { Classroom, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { claim, valuesIn } from './browser-storage.ts';
@@ -36,7 +36,7 @@ export function showPage(parameters: PageParameters): MountedPage {
  * A lesson or task doesn't need the learner's own cluster, so it keeps running while another tab has that. When it's left, the tab gets
  * the stored cluster back if that is unused, and a temporary one otherwise. Any other page ends when it loses the cluster.
  */
-async function openClaimed(page: MountedPage, parameters: PageParameters, ownership: Ownership): Promise<void> {
+async function openClaimed(page: MountedPage, parameters: PageParameters, ownership: Ownership, show: typeof showPage): Promise<void> {
   let classroom: Classroom | undefined;
   const { isOwner } = ownership;
   const opening = openLab(page, parameters, isOwner, (loaded) => (classroom = loaded));
@@ -56,7 +56,7 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
     Reflect.deleteProperty(window, 'lab');
     // The learner has left the lesson or task that the page began with.
     const current = { ...readParameters(location.search), cluster: parameters.cluster };
-    offerToTakeOver(showPage(current), current, ownership, 'moved');
+    offerToTakeOver(show(current), current, ownership, 'moved', show);
   }
 
   ownership.onTakenOver(letGo, async () => (await classroom?.isOwnUnused()) === true);
@@ -65,24 +65,34 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
 }
 
-function offerToTakeOver(page: MountedPage, parameters: PageParameters, ownership: Ownership, why: 'open' | 'moved'): void {
+function offerToTakeOver(page: MountedPage, parameters: PageParameters, ownership: Ownership, why: 'open' | 'moved', show: typeof showPage): void {
   page.runsElsewhere({
     why,
     async takeOver() {
       await ownership.takeOver();
       page.runsElsewhere(undefined);
-      openClaimed(page, parameters, ownership).catch(page.fail);
+      openClaimed(page, parameters, ownership, show).catch(page.fail);
     },
   });
 }
 
+const bringsCluster = ({ task, lesson, exam, readonly }: PageParameters): boolean =>
+  task !== undefined || lesson !== undefined || (exam && !readonly);
+
 /** A cluster that is not kept belongs to its tab; a stored one to the tab that claims it. */
-export async function openCluster(page: MountedPage, requested: PageParameters): Promise<void> {
-  if (requested.ephemeral) return void (await openLab(page, requested, false));
-  const parameters = { ...requested, cluster: await page.chooseCluster() };
+async function runCluster(page: MountedPage, parameters: PageParameters, show: typeof showPage): Promise<void> {
+  if (parameters.ephemeral) return void (await openLab(page, parameters, false));
   const ownership = await claim(parameters.cluster);
-  const bringsCluster = parameters.task !== undefined || parameters.lesson !== undefined || (parameters.exam && !parameters.readonly);
-  if (!bringsCluster) await ownership.takeIfUnused();
-  if (ownership.isOwner || bringsCluster) await openClaimed(page, parameters, ownership);
-  else offerToTakeOver(page, parameters, ownership, 'open');
+  if (!bringsCluster(parameters)) await ownership.takeIfUnused();
+  if (ownership.isOwner || bringsCluster(parameters)) await openClaimed(page, parameters, ownership, show);
+  else offerToTakeOver(page, parameters, ownership, 'open', show);
+}
+
+/** Lessons, the Learn view and the bridge need a lab of their own. Any other frame can share one. */
+export async function openCluster(page: MountedPage, requested: PageParameters): Promise<void> {
+  const { embed, panels, bridge } = requested;
+  if (parent === window || bringsCluster(requested) || bridge || (!embed && panels.includes('lesson')))
+    return runCluster(page, { ...requested, cluster: await page.chooseCluster() }, showPage);
+  const { openInFrame } = await import('./frames/index.ts');
+  await openInFrame(page, requested, { showPage, runCluster, endUnusedWorkers });
 }

@@ -2,8 +2,12 @@
 
 /** Returns the message of an Error, or the text form of any other thrown value. */
 export function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return isError(error) ? error.message : String(error);
 }
+
+/** Unlike `instanceof`, it also recognizes an error from another frame. */
+export const isError = (error: unknown): error is Error =>
+  error instanceof Error || ['[object Error]', '[object DOMException]'].includes(Object.prototype.toString.call(error));
 
 /** Resolves to undefined if `promise` rejects. The reason tells the reader of the code why a failure needs no handling here. */
 export function ignoreFailure<T>(promise: Promise<T> | undefined, _reason: string): Promise<T | undefined> {

@@ -14,7 +14,7 @@ export { byteLength, concatBytes, isSameData } from './bytes.ts';
 export { diffTexts, hunksOf, unifiedDiff, type Edit, type Hunk } from './diff-lines.ts';
 export { formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
-export { errorMessage, ignoreFailure } from './errors.ts';
+export { errorMessage, ignoreFailure, isError } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
 export { declareFlags, FlagError, parseFlags, type FlagNames, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
 export { fnv1a } from './fnv.ts';

@@ -1,6 +1,6 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
-import type { HomeFile, Lab, LabOptions } from '#lab';
+import type { ClusterSpec, HomeFile, Lab, LabOptions } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
@@ -10,7 +10,7 @@ import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
-import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
+import { asCommands, linesToRun, type Joined, type LinesToRun } from './app/shell/lines-to-run.ts';
 import { keepOffline } from './app/shell/offline.ts';
 import { reloadIfPossible } from './components/reload.ts';
 import { addressTexts } from './i18n/en/address.ts';
@@ -70,14 +70,18 @@ export interface MountedPage {
   isBusy(): boolean;
   /** Every lab of the page gets the files behind outside URLs, the dashboard's address and the author's course from these. */
   readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
-  /** The name under which the cluster that the address asks for is stored, or is to be. */
-  chooseCluster(): Promise<string>;
+  /** The name under which the cluster that the address asks for is stored, or is to be. Another frame may be `running` it unstored. */
+  chooseCluster(running?: ClusterSpec): Promise<string>;
+  /** Whether nothing was stored under the chosen name. */
+  isClusterNew(): boolean;
+  /** Whether a lesson or task is open. */
+  isLearning(): boolean;
   /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
   usePictures(sources: PictureSources, isInFront: boolean): void;
   /** Returns the encoded picture of the cluster in front. */
   picture(): string | undefined;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
-  attach(lab: Lab, idle?: Promise<void>): void;
+  attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
   /** Lists these in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
@@ -156,16 +160,18 @@ export function mountPage(
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
     labOptions: { ...fileSourcesOf(views), dashboardUrl, course: pageCourse() },
-    async chooseCluster() {
-      if (!storedSpec) return parameters.cluster;
-      const chosen = await chooseCluster(views, storedSpec);
+    isClusterNew: () => isFresh,
+    isLearning: () => learning.session !== undefined,
+    async chooseCluster(running) {
+      if (!storedSpec || parameters.ephemeral) return parameters.cluster;
+      const chosen = await chooseCluster(views, storedSpec, running);
       isFresh = chosen.isFresh;
       startup.chooseCluster(chosen.name);
       return chosen.name;
     },
     usePictures: (sources, isInFront) => pictures.open(sources, isInFront),
     picture: () => pictures.encode(),
-    attach(attached, idle) {
+    attach(attached, idle, joined) {
       ends.push(
         pictures.attach(attached),
         storage.attach(attached),
@@ -179,7 +185,7 @@ export function mountPage(
       // Only the site has a manifest, and a service worker beside it.
       if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
-      void applyWhenReady(attached, views, linesToRun(views, isFresh));
+      void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));
     },
     list: (stored) => storage.offerClusters(stored),
     async teach(course) {
@@ -247,7 +253,7 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();
     if (parameters.panels.includes('terminal')) terminals.queue(allowed);
-    else for (const line of allowed) await lab.run(line);
+    else for (const line of asCommands(allowed)) await lab.run(line);
   } catch (error) {
     view.notify(() => addressTexts().notDone(reasonOf(error)), 'bad');
   }

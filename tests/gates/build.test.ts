@@ -79,7 +79,7 @@ describe('a build', () => {
 
   const faults: readonly (readonly [file: string, text: string, what: string])[] = [
     ['.unfinished', '', 'no whole build'],
-    ['tabernetes-lab.js', ';'.repeat(6_000), 'over its budget'],
+    ['tabernetes-lab.js', ';'.repeat(9_000), 'over its budget'],
     ['page/a.wasm', '', 'is WebAssembly'],
     ['page/late-12345678.js', 'WebAssembly.instantiate(bytes)', 'uses WebAssembly'],
     ['workers/shared/c-12345678.js', 'export const c=()=>import.meta.url;', 'relies on import.meta'],

@@ -78,7 +78,7 @@ function following<T extends object>(present: () => T): T {
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
-const FRONT = Symbol('front');
+const FRONT = Symbol.for('tabernetes.front');
 
 /** Returns the cluster that a lab with lessons is acting on, or any other lab itself. */
 export const frontOf = (lab: Lab & { readonly [FRONT]?: Lab }): Lab => lab[FRONT] ?? lab;

@@ -26,7 +26,7 @@ export async function answerDownload(
     const file = await options.downloads?.(request.url);
     if (file === undefined) return undefined;
     if (typeof file === 'string') return { bytes: new TextEncoder().encode(file) };
-    if (file instanceof Object && 'saved' in file) return { bytes: file.saved, isSaved: true };
+    if (typeof file === 'object' && file !== null && 'saved' in file) return { bytes: file.saved, isSaved: true };
     // The copy keeps the caller's array, which may be a Node Buffer, out of a machine's files.
     return ArrayBuffer.isView(file)
       ? { bytes: new Uint8Array(file) }

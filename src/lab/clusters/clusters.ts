@@ -135,6 +135,11 @@ export class Clusters {
     });
   }
 
+  /** Stops time without changing its rate. */
+  holdTime(until: Promise<void>): Promise<void> {
+    return this.parts.time.hold(() => until);
+  }
+
   /** Sets the clocks of a paused cluster forward to the device's time. Timers and leases count elapsed time, so they don't notice. */
   async catchUp(): Promise<void> {
     const { options, time, skews } = this.parts;

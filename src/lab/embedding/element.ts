@@ -2,34 +2,32 @@
  * `<tabernetes-lab>`: makes the lab's iframe from its attributes, gives it the height it wants, and tells its events as DOM events.
  * It runs in other people's pages, under their policy: it writes no HTML, no style element and no global.
  */
-import { isEnvelope, PROTOCOL } from './protocol.ts';
+import { isEnvelope, PROTOCOL, type FrameEvents } from './protocol.ts';
+import { runParameter } from './run-attribute.ts';
+import { siteTheme, watchSiteTheme } from './site-theme.ts';
 
 const TAG = 'tabernetes-lab';
+/** These attributes describe the cluster. An element without any takes them from another one with the same `cluster`. */
+const SHARED: readonly string[] = [
+  ...['kubernetesVersion', 'topology', 'controlPlanes', 'workers', 'etcdMembers'],
+  ...['addons', 'proxyMode', 'cloudProvider', 'zones', 'seed', 'ephemeral'],
+];
 /** Attributes that are parameters of the lab's address, where `control-planes` is `controlPlanes`. */
 const PARAMETERS: readonly string[] = [
   ...['lesson', 'step', 'task', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
-  ...[
-    'kubernetesVersion',
-    'topology',
-    'controlPlanes',
-    'workers',
-    'etcdMembers',
-    'addons',
-    'proxyMode',
-    'cloudProvider',
-    'zones',
-    'seed',
-    'cluster',
-    'ephemeral',
-    'resume',
-  ],
+  ...['cluster', 'resume', ...SHARED],
 ];
+/** As the `cluster`, it means the lab's default one, which the dock of `live.js` shows. */
+const DOCK = '@dock';
 /** Attributes that a running lab follows, by these methods. Any other starts it anew. */
-const LIVE: Readonly<Record<string, string>> = { theme: 'setTheme', lang: 'setLang', lesson: 'load' };
+const LIVE: Readonly<Record<string, string>> = { lang: 'setLang', lesson: 'load' };
 const FIRST_HEIGHT_PX = 560;
 const HEIGHT_MAX_PX = 4000;
 
 const spellings = (name: string): string[] => [name.replace(/[A-Z]/, '-$&').toLowerCase(), name.toLowerCase()];
+
+const valueOf = (element: Element, name: string): string | undefined =>
+  spellings(name).flatMap((each) => element.getAttribute(each) ?? [])[0];
 
 /** A call without its answer. */
 interface OpenCall {
@@ -52,32 +50,71 @@ export abstract class LabElement extends HTMLElement {
   #ids = 0;
   #isInPage = false;
   #hasRun = false;
+  /** The description of the cluster with which the frame was opened. */
+  #description = '';
+  #themeInSource: string | null = null;
+  #theme = '';
+  #unwatchTheme: (() => void) | undefined;
 
   connectedCallback(): void {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(
-      ':host(:not([hidden])),iframe{display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}iframe{width:100%;border:0}',
+      ':host(:not([hidden])){display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}',
     );
     this.#root.adoptedStyleSheets = [sheet];
     this.#isInPage = true;
     addEventListener('message', this.#hear);
+    this.#unwatchTheme = watchSiteTheme(this, () => this.#followTheme());
     this.#open();
   }
 
   disconnectedCallback(): void {
     this.#isInPage = false;
     removeEventListener('message', this.#hear);
+    this.#unwatchTheme?.();
     this.#end('the lab has left the page');
   }
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (!this.#isInPage || before === value) return;
     if (name === 'height' || name === 'title') return this.#dress();
+    if (name === 'theme') return this.#followTheme();
     const method = LIVE[name];
-    const wanted = name === 'theme' ? (value ?? 'auto') : value;
-    const canFollow = name === 'lesson' ? this.#hasRun && !this.hasAttribute('readonly') : this.#targetOrigin;
-    if (!method || !wanted || !canFollow) return this.#open();
-    this.call(method, wanted).catch(({ message }: Error) => this.#emit('error', { message }));
+    const isAlone = this.getAttribute('cluster') !== DOCK && this.#group().every((other) => other === this);
+    const canFollow = name === 'lesson' ? this.#hasRun && isAlone && !this.hasAttribute('readonly') : this.#targetOrigin;
+    if (method && value && canFollow) this.#send(method, value);
+    else this.#open();
+  }
+
+  #send(method: string, value: string): void {
+    this.call(method, value).catch(({ message }: Error) => this.#emit('error', { message }));
+  }
+
+  #wantedTheme(): string {
+    return this.getAttribute('theme') ?? this.#themeInSource ?? siteTheme(this);
+  }
+
+  #followTheme(): void {
+    const theme = this.#wantedTheme();
+    if (this.#targetOrigin && theme !== this.#theme) this.#send('setTheme', (this.#theme = theme));
+  }
+
+  /** The elements that name this one's cluster, in the order of the page. */
+  #group(): Element[] {
+    const cluster = this.getAttribute('cluster');
+    const named = document.querySelectorAll(`${TAG}[cluster]:not([lesson],[task])`);
+    return [...named].filter((other) => other.getAttribute('cluster') === cluster);
+  }
+
+  #describe(): string {
+    const describer = this.#findDescriber();
+    return JSON.stringify(SHARED.map((name) => valueOf(describer, name)));
+  }
+
+  #findDescriber(): Element {
+    const group = this.#group();
+    const describes = (element: Element): boolean => SHARED.some((name) => valueOf(element, name) !== undefined);
+    return (group.includes(this) && [this, ...group].find(describes)) || this;
   }
 
   /** Calls a method of the lab, as soon as that has started. Rejects with its sentence, and when the lab ends before it has answered. */
@@ -102,12 +139,18 @@ export abstract class LabElement extends HTMLElement {
     const query = address.searchParams;
     query.set('embed', '');
     query.set('compat', '0');
+    const describer = this.#findDescriber();
+    this.#themeInSource = query.get('theme');
     for (const name of PARAMETERS) {
-      const spelled = spellings(name).find((each) => this.hasAttribute(each));
-      if (spelled) query.set(name, this.getAttribute(spelled)!);
+      const value = valueOf(SHARED.includes(name) ? describer : this, name);
+      if (value !== undefined) query.set(name, name === 'run' ? runParameter(value) : value);
     }
-    // A stored cluster runs in one frame at a time. A lesson or task brings its own, and so needs none.
-    if (!query.has('cluster') && !query.has('ephemeral')) {
+    query.set('theme', this.#wantedTheme());
+    const terminals = this.#group().filter((other) => other.matches(':not([panels]),[panels*=terminal]'));
+    if (terminals.indexOf(this) > 0) query.set('shell', String(terminals.indexOf(this) + 1));
+    if (query.get('cluster') === DOCK) query.delete('cluster');
+    // Unnamed elements don't share a cluster. A lesson or task brings its own, and so needs none.
+    else if (!query.has('cluster') && !query.has('ephemeral')) {
       if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
       else query.set('cluster', this.#freeCluster());
     }
@@ -132,9 +175,20 @@ export abstract class LabElement extends HTMLElement {
       return this.#emit('error', { message });
     }
     if (this.#targetOrigin) this.#end('the lab has restarted');
-    this.#frame = Object.assign(document.createElement('iframe'), { src: address, allow: 'clipboard-write; fullscreen' });
+    // A copy of the element has a copy of its frame.
+    this.querySelector('iframe[slot=lab]')?.remove();
+    const frame = (this.#frame = Object.assign(document.createElement('iframe'), { src: address, allow: 'clipboard-write; fullscreen' }));
+    frame.style.cssText = 'display:block;width:100%;max-width:none;max-height:none;margin:0;border:0';
     this.#dress();
-    this.#root.replaceChildren(this.#frame);
+    // In a page of another origin, frames can find each other only outside of shadow roots.
+    if (this.hasAttribute('cluster') && new URL(address).origin !== location.origin) {
+      frame.slot = 'lab';
+      this.#root.replaceChildren(Object.assign(document.createElement('slot'), { name: frame.slot }));
+      this.append(frame);
+    } else this.#root.replaceChildren(frame);
+    this.#description = this.#describe();
+    for (const other of this.#group())
+      if (#frame in other && other.#frame && other.#findDescriber() === this && other.#description !== this.#description) other.#open();
   }
 
   #dress(): void {
@@ -146,6 +200,7 @@ export abstract class LabElement extends HTMLElement {
 
   #end(why: string): void {
     this.#rejectCalls(why);
+    this.#frame?.remove();
     this.#frame = this.#targetOrigin = undefined;
     this.#hasRun = false;
     this.#root.replaceChildren();
@@ -161,7 +216,7 @@ export abstract class LabElement extends HTMLElement {
     // A frame inherits the sandbox of its page, and has no origin then; nor has a file.
     const isNameless = this.#frame.src.startsWith('file:') || (origin === 'null' && window.origin === 'null');
     if (!isNameless && origin !== new URL(this.#frame.src).origin) return;
-    if (data.event === 'hello') this.#greet(isNameless ? '*' : origin);
+    if (data.event === 'hello') this.#greet(isNameless ? '*' : origin, data.detail as FrameEvents['hello'] | undefined);
     if (data.event === 'ready') this.#hasRun = true;
     if (data.event === 'resize') {
       this.#heightPx = Math.min((data.detail as { height: number }).height, HEIGHT_MAX_PX);
@@ -174,12 +229,17 @@ export abstract class LabElement extends HTMLElement {
     else call?.resolve(data.result);
   };
 
-  #greet(origin: string): void {
-    if (this.#targetOrigin) this.#rejectCalls('the lab has restarted');
+  #greet(origin: string, hello?: FrameEvents['hello']): void {
+    const isFirst = !this.#targetOrigin;
+    if (!isFirst && !hello?.keepsCalls) this.#rejectCalls('the lab has restarted');
     this.#targetOrigin = origin;
     // Any call tells the lab whose frame it is, which not every browser does.
     this.#post({ tabernetes: PROTOCOL, method: 'getProgress' });
-    for (const { message } of this.#calls.values()) this.#post(message);
+    const waiting = isFirst ? [...this.#calls.values()] : [];
+    // A lab starts with the theme of its URL, and the site may have changed since.
+    this.#theme = new URL(this.#frame!.src).searchParams.get('theme')!;
+    this.#followTheme();
+    for (const { message } of waiting) this.#post(message);
   }
 
   #post(message: object): void {

@@ -62,7 +62,8 @@ export class ParentLink implements Frame {
   #origin: string | undefined;
   /** The list, or why there is none. */
   #allowed: Promise<readonly string[] | string> | undefined;
-  #openCalls = 0;
+  /** Each open call has the function that answers it. */
+  readonly #openCalls = new Set<(outcome: object) => void>();
 
   constructor(options: LinkOptions) {
     this.#options = options;
@@ -84,13 +85,15 @@ export class ParentLink implements Frame {
     if (source !== this.#options.parent || !isEnvelope(data) || !('method' in data)) return;
     this.#origin = origin;
     const id = typeof data.id === 'string' || typeof data.id === 'number' ? data.id : null;
+    const answer = (outcome: object): void => {
+      if (this.#openCalls.has(answer)) this.#post({ tabernetes: PROTOCOL, id, ...outcome });
+      this.#openCalls.delete(answer);
+    };
     try {
-      if (++this.#openCalls > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are already waiting for a response`);
-      this.#post({ tabernetes: PROTOCOL, id, result: (await this.#call(data)) ?? null });
+      if (this.#openCalls.add(answer).size > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are already waiting for a response`);
+      answer({ result: (await this.#call(data)) ?? null });
     } catch (error) {
-      this.#post({ tabernetes: PROTOCOL, id, error: errorMessage(error) });
-    } finally {
-      this.#openCalls--;
+      answer({ error: errorMessage(error) });
     }
   }
 
@@ -117,6 +120,7 @@ export class ParentLink implements Frame {
   /** Lets go of the lab. */
   close(): void {
     for (const end of this.#passedOn.values()) end();
+    for (const answer of this.#openCalls) answer({ error: 'the lab has restarted' });
   }
 
   async #call({ tabernetes, method: asked, params = [] }: Envelope): Promise<unknown> {

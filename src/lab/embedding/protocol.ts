@@ -40,7 +40,8 @@ export interface DockSettings {
 
 /** Events by name, with their `detail`. */
 export interface FrameEvents extends LabEvents {
-  readonly hello: { readonly protocol: number };
+  /** With `keepsCalls`, the frame has started over without a reload, and still answers every call. */
+  readonly hello: { readonly protocol: number; readonly keepsCalls?: true };
   readonly ready: { readonly version: string; readonly protocol: number };
   /** CSS pixels. */
   readonly resize: { readonly height: number };

@@ -22,12 +22,15 @@ export interface RunningCluster {
   readonly setups: Set<string>;
   /** The host has created the cluster, and the reader hasn't typed in it yet. */
   isNew: boolean;
+  /** Sets a timer in the host, which outlives a frame that is leaving. */
+  later(work: () => void, ms: number): void;
 }
 
 /** It's empty while the host is opening the cluster. */
 interface HostState {
   readonly running?: RunningCluster;
   readonly elsewhere?: Parameters<MountedPage['runsElsewhere']>[0];
+  readonly error?: unknown;
   readonly isGone?: true;
 }
 
@@ -35,28 +38,22 @@ interface HostState {
 const isReachable = (other: Window): boolean => Object.getPrototypeOf(other) !== null;
 
 export class ClusterHost {
-  readonly frame: Window = window;
   readonly listeners = new Set<() => void>();
   state: HostState = {};
-  /** A page doesn't list the frames in its shadow roots, so the page itself is the better place to be found. */
-  readonly #place = isReachable(parent) ? parent : window;
-  readonly #key: symbol;
 
   constructor(key: symbol) {
-    this.#key = key;
-    Reflect.set(this.#place, key, this);
-    addEventListener('pagehide', () => this.end());
+    // A page doesn't list the frames in its shadow roots, so the page itself is the better place to be found.
+    const place = isReachable(parent) ? parent : window;
+    Reflect.set(place, key, this);
+    addEventListener('pagehide', () => {
+      if (Reflect.get(place, key) === this) Reflect.deleteProperty(place, key);
+      this.publish({ isGone: true });
+    });
   }
 
   publish(state: HostState): void {
-    if (this.state.isGone) return;
     this.state = state;
     for (const listener of [...this.listeners]) listener();
-  }
-
-  end(): void {
-    if (!this.state.isGone) Reflect.deleteProperty(this.#place, this.#key);
-    this.publish({ isGone: true });
   }
 }
 

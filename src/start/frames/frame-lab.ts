@@ -68,14 +68,16 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
 
 export function frameLab(lab: Lab, access: FrameAccess): Lab {
   const { left, keepRunning } = access;
-  const untilLeft = (signal?: AbortSignal | null): AbortSignal => (signal ? AbortSignal.any([signal, left]) : left);
+  // Watches and other long requests come with a signal.
+  const untilLeft = <Options extends { readonly signal?: AbortSignal | null } | undefined>(options: Options): Options =>
+    options?.signal ? { ...options, signal: AbortSignal.any([options.signal, left]) } : options;
   const own: Partial<Lab> = {
     on: (type, listener) => endWith(left, lab.on(type, listener)),
     terminal: terminalOf(lab, access),
-    fetch: (input, init) => lab.fetch(input, { ...init, signal: untilLeft(init?.signal ?? (input as Partial<Request>).signal) }),
-    connect: (path, options) => lab.connect(path, { ...options, signal: untilLeft(options.signal) }),
+    fetch: (input, init) => lab.fetch(input, untilLeft(init)),
+    connect: (path, options) => lab.connect(path, untilLeft(options)),
     run(line, options) {
-      const running = lab.run(line, { ...options, signal: untilLeft(options?.signal) });
+      const running = lab.run(line, { signal: left, ...untilLeft(options) });
       // The views poll in sessions of their own, which must not keep the cluster running.
       if (options?.session === undefined) void ignoreFailure(running, 'the caller gets the error').then(keepRunning());
       return running;

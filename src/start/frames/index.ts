@@ -57,7 +57,7 @@ function hostingPage(page: MountedPage, parameters: PageParameters, host: Cluste
     },
     fail(error) {
       page.fail(error);
-      host.end();
+      host.publish({ error });
     },
     close() {
       page.close();
@@ -69,6 +69,7 @@ function hostingPage(page: MountedPage, parameters: PageParameters, host: Cluste
 function followHost(page: MountedPage, parameters: PageParameters, host: ClusterHost, steps: Steps): void {
   let shown: RunningCluster | undefined;
   let leave: (() => void) | undefined;
+  let hasFailed = false;
   const unfollow = (): void => void host.listeners.delete(update);
 
   function restart(): void {
@@ -78,10 +79,12 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
     unfollow();
     leave?.();
     Reflect.deleteProperty(window, 'lab');
+    // A frame that was still waiting keeps its page, and with it the calls that wait for a lab.
+    const isUsed = leave !== undefined || hasFailed;
+    if (isUsed) page.close();
+    else page.runsElsewhere(undefined);
     later(() => {
-      if (leave) page.close();
-      else page.runsElsewhere(undefined);
-      const nextPage = leave ? steps.showPage(next) : page;
+      const nextPage = isUsed ? steps.showPage(next) : page;
       openInFrame(nextPage, next, steps).catch(nextPage.fail);
     }, RESTART_AFTER_MS);
   }
@@ -100,9 +103,11 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
   }
 
   function update(): void {
-    const { running, elsewhere, isGone } = host.state;
+    const { running, elsewhere, error, isGone } = host.state;
     if (isGone || shown) return restart();
     page.runsElsewhere(elsewhere);
+    hasFailed = error !== undefined;
+    if (hasFailed) page.fail(error);
     if (running) join(running).catch(page.fail);
   }
 
@@ -113,7 +118,7 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
 }
 
 export async function openInFrame(page: MountedPage, requested: PageParameters, steps: Steps): Promise<void> {
-  const parameters = requested.ephemeral ? requested : { ...requested, cluster: await page.chooseCluster() };
+  const parameters = { ...requested, cluster: await page.chooseCluster() };
   const key = keyOf(parameters);
   const found = findHost(key);
   if (found) return followHost(page, parameters, found, steps);

@@ -37,7 +37,7 @@ export function viewCluster(
   page: MountedPage,
   parameters: PageParameters,
   running: RunningCluster,
-  hostFrame: Window,
+  isHost: boolean,
   idle?: Promise<void>,
 ): () => void {
   const leaving = new AbortController();
@@ -57,15 +57,15 @@ export function viewCluster(
     shells,
     keepRunning,
     onTyped: () => (running.isNew = false),
-    closeLater: (close) => void (hostFrame !== window && running.later(close, CLOSE_AFTER_MS)),
+    closeLater: (close) => running.later(close, CLOSE_AFTER_MS),
   });
   window.lab = isFigure ? scriptedLab(lab, keepRunning, runWhileInView(keepRunning, left)) : lab;
 
   // The reader works in the dock by clicks, too.
   if (parameters.dock) running.isNew = false;
   const setup = parameters.run.join('\n');
-  const joined = hostFrame === window ? undefined : { isNew: running.isNew, hasSetup: running.setups.has(setup) };
+  const joined = isHost ? undefined : { isNew: running.isNew, hasSetup: running.setups.has(setup) };
   running.setups.add(setup);
-  page.attach(lab, idle, { scripted: window.lab, joined });
+  page.attach(lab, idle, joined);
   return () => leaving.abort();
 }

@@ -1,4 +1,5 @@
 /** A task holds the state of asynchronous work that the user started: whether it is running, its result, and its error. */
+import { isError } from '#stdlib';
 import { reasonOf } from '../i18n/reason-of.ts';
 
 /** A message is a function, so that its text follows the page's language. */
@@ -45,7 +46,7 @@ export class Task {
       this.message = (await work()) ?? undefined;
     } catch (error) {
       this.message = undefined;
-      this.error = error instanceof Error ? error : new Error(String(error));
+      this.error = isError(error) ? error : new Error(String(error));
     } finally {
       this.isBusy = --this.#runningCount > 0;
     }

@@ -76,6 +76,8 @@ export interface PageParameters {
   readonly resume: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
+  /** Frames that share a cluster each continue the shells of this number, from 1. */
+  readonly shell: number;
   /** In a frame: tell of height and completion in the words of learning platforms, too. */
   readonly compat: boolean;
   /** Let real clients in through the server of this page. */
@@ -90,6 +92,7 @@ export interface PageParameters {
 
 /** More than any lesson has. */
 const STEPS_MAX = 99;
+const SHELLS_MAX = 999;
 const TRUE_VALUES = ['', '1', 'true', 'yes'];
 const FALSE_VALUES = ['0', 'false', 'no'];
 /** What a stored cluster may be called. */
@@ -267,6 +270,7 @@ export function readParameters(search: string): PageParameters {
     resume: read.flag('resume', true),
     keepAttempts: read.flag('keepAttempts'),
     cluster: readCluster(read),
+    shell: read.number('shell', 1, SHELLS_MAX, '1') ?? 1,
     compat: !FALSE_VALUES.includes(read.text('compat') ?? ''),
     bridge: read.flag('bridge'),
     speed: read.number('speed', SPEED_RANGE.least, SPEED_RANGE.most, '1', false) ?? 1,

@@ -138,7 +138,8 @@ class Claim implements Ownership {
     if (this.isOwner) return;
     const insists = kind === 'take-over';
     const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
-    if (!isReleased && !insists) return;
+    // An owner that didn't answer may have been closing.
+    if (!isReleased && !insists) return this.hasLocks ? this.takeIfFree() : undefined;
     if (!this.hasLocks) this.isOwner = true;
     // A third page may have heard of the release too.
     else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });

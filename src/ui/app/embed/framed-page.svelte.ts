@@ -24,7 +24,8 @@ export function framedPage(views: Views): FramedPage {
   async function lab(): Promise<Lab> {
     if (!isDecided()) await new Promise<void>((resolve) => waiting.push(resolve));
     if (!view.lab) throw new Error(view.problem || 'this cluster runs in another tab or frame');
-    return view.lab;
+    // A figure that is out of view continues for the calls of scripts, which `window.lab` tells from the page's own.
+    return window.lab ?? view.lab;
   }
   return {
     lab,
@@ -35,9 +36,10 @@ export function framedPage(views: Views): FramedPage {
       try {
         const { lessons } = await lab();
         await lessons.list();
+        if (!learning.course) throw new Error('a lesson needs a frame of its own, but this one shows the cluster of another frame');
         // A host may ask for its lesson at every visit, which must not discard the stored attempt.
         if (learning.lesson?.lesson.id === id && !learning.attempt?.subject.isResumed) await lessons.open(id, step);
-        else await (step === undefined ? learning.course?.choose(id) : learning.course?.resume(id, step));
+        else await (step === undefined ? learning.course.choose(id) : learning.course.resume(id, step));
       } catch (cause) {
         if (!isOwnLesson(id)) throw cause;
         // The reason may quote a file of this site, which the parent has no right to read.

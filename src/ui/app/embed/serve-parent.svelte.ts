@@ -20,6 +20,10 @@ function emitHeight(link: ParentLink): () => void {
   return () => observer.disconnect();
 }
 
+/** The page starts over when its cluster moves to another frame or tab. The calls that arrive meanwhile wait here for the next one. */
+let missed: MessageEvent[] | undefined;
+const keepMessage = (message: MessageEvent): void => void missed?.push(message);
+
 /** Answers the parent and tells it what happens; gives what ends that. */
 export const serveParent = (views: Views): (() => void) =>
   $effect.root(() => {
@@ -34,13 +38,17 @@ export const serveParent = (views: Views): (() => void) =>
     });
     const onMessage = (message: MessageEvent): void => void link.handleMessage(message);
     addEventListener('message', onMessage);
-    link.emit('hello', { protocol: PROTOCOL });
+    removeEventListener('message', keepMessage);
+    link.emit('hello', { protocol: PROTOCOL, ...(missed && { keepsCalls: true }) });
+    missed?.forEach(onMessage);
     $effect(() => emitHeight(link));
     emitClusterEvents(link, views.lab);
     emitLessonEvents(link, views);
     emitTaskEvents(link, views);
     return () => {
       removeEventListener('message', onMessage);
+      missed = [];
+      addEventListener('message', keepMessage);
       link.close();
     };
   });

@@ -9,11 +9,17 @@
   import { mapHeightPx, reportHeight } from './heights.ts';
   import { STILL_HEADS, type StillHead } from './still-heads.ts';
   import StillPicture from './still-picture.svelte';
+  import { clusterDiagram, etcdDiagram } from './still-diagram.ts';
+  import { isView } from '../../state/named-panels.ts';
+  import { newClusterSpec } from '../../state/parameters.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
 
   /** Head, task and closed terminal of the lab that follows, so that the host's page need not move when it starts. */
   const AROUND_MAP_PX = 148;
+  /** The title, the caption, the button and the line below it. */
+  const AROUND_DIAGRAM_PX = 170;
+  const PADDING_PX = 16;
   /** What a lesson's `cluster` leaves out. */
   const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
 
@@ -24,7 +30,9 @@
   let head = $state.raw<StillHead | undefined>(STILL_HEADS[`${kind}/${id}`]);
   let problem = $state.raw<unknown>();
   let widthPx = $state(0);
-  const shape = $derived(kind ? { ...SMALLEST, ...head?.shape } : parameters.spec);
+  const shape = $derived({ ...SMALLEST, ...(kind ? head?.shape : newClusterSpec(parameters, true)) });
+  const isEtcd = parameters.panels.find(isView) === 'etcd';
+  const diagram = $derived((isEtcd ? etcdDiagram : clusterDiagram)(shape, widthPx - PADDING_PX, texts));
 
   async function readOwnFile(url: string): Promise<void> {
     const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
@@ -41,14 +49,14 @@
   }
 
   $effect(() => {
-    if (widthPx > 0) reportHeight(mapHeightPx(shape, widthPx) + AROUND_MAP_PX);
+    if (widthPx > 0) reportHeight(Math.max(mapHeightPx(shape, widthPx) + AROUND_MAP_PX, diagram.height + AROUND_DIAGRAM_PX));
   });
 </script>
 
 <main class="flex-column" bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
-  <div><StillPicture {shape} /></div>
+  <StillPicture {diagram} />
   <Button variant="primary" isLarge onclick={() => startup.start()}>
     <Icon name="Play" />
     {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
@@ -63,10 +71,6 @@
     justify-content: center;
     gap: var(--s2);
     padding: var(--s2);
-  }
-  div {
-    padding-bottom: var(--s4);
-    overflow: hidden;
   }
   main > :global(button) {
     flex: none;

@@ -10,6 +10,17 @@ import { forgetChoice, keepChoice, keptChoice, keptText } from '../../state/pref
 /** Gives the commands that may run. Call it once the cluster is ready. */
 export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
 
+/** What a frame knows about a cluster that another frame of its page runs. */
+export interface Joined {
+  readonly isNew: boolean;
+  /** Another frame has the same commands. */
+  readonly hasSetup: boolean;
+}
+
+/** Without a terminal, each line runs by itself, unless a command spans several lines. */
+export const asCommands = (lines: readonly string[]): readonly string[] =>
+  lines.some((line) => /<<|([\\|{]|&&|\bdo|\bthen)$/.test(line.trimEnd())) ? [lines.join('\n')] : lines;
+
 /** A cluster remembers the commands of this many pages, so that a reader who goes back isn't offered them again. */
 const PAGES_MAX = 30;
 
@@ -30,17 +41,13 @@ function embeddedLines(views: Views, isNew: boolean): LinesToRun {
   const lines = run.join('\n');
   const [waits, ran] = [`run-waits/${cluster}`, `run-done/${cluster}`];
   const isWaiting = keptChoice(waits, ['yes']) !== undefined;
+  const earlier = (): string[] => keptText(ran)?.split('\0') ?? [];
   if (isNew) keepChoice(waits, 'yes');
   return async () => {
     forgetChoice(waits);
-    if (isNew || isWaiting) {
-      keepChoice(ran, lines);
-      return run;
-    }
-    const earlier = keptText(ran)?.split('\0') ?? [];
-    if (earlier.includes(lines)) return [];
-    await offerLines(views);
-    keepChoice(ran, [...earlier, lines].slice(-PAGES_MAX).join('\0'));
+    if (earlier().includes(lines)) return [];
+    if (!isNew && !isWaiting) await offerLines(views);
+    keepChoice(ran, [...earlier(), lines].slice(-PAGES_MAX).join('\0'));
     return run;
   };
 }
@@ -64,9 +71,12 @@ function linkedLines({ lab, addressBar, startup, parameters: { run, cluster } }:
 }
 
 /** Call it when the cluster begins to boot. A cluster whose first boot was interrupted is still new to the address that created it. */
-export function linesToRun(context: Views, isNew: boolean): LinesToRun {
+export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): LinesToRun {
   const { learning, parameters, storage } = context;
   const { run, embed, cluster } = parameters;
+  const isNew = joined?.isNew ?? isFresh;
+  if (joined?.hasSetup) return () => [];
+  if (isNew && !joined) forgetChoice(`run-done/${cluster}`);
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
   if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
   // If the lesson was closed during its boot, the reader's own cluster is in front.

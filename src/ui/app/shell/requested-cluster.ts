@@ -45,13 +45,14 @@ const reshapedText = ({ kubernetesVersion, ...shape }: ClusterSpec): string =>
 export async function chooseCluster(
   { lab, parameters, addressBar }: Views,
   storedSpec: StoredSpec,
+  running?: ClusterSpec,
 ): Promise<{ name: string; isFresh: boolean }> {
   const { cluster, spec, embed } = parameters;
   for (const name of namesFor(cluster, spec)) {
     const [read] = await Promise.allSettled([storedSpec(name)]);
     // Opening it fails in the same way, and that is said.
     if (read.status === 'rejected') return { name, isFresh: false };
-    const stored = read.value;
+    const stored = read.value ?? (name === cluster ? running : undefined);
     if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [reshapedText(stored)])) continue;
     if (name !== cluster) {
       addressBar.setQuery({ cluster: name });

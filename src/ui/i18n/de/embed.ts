@@ -3,12 +3,20 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const embed: Catalogue['embed'] = {
   still: {
-    picture: 'Ein Kubernetes-Cluster, der noch nicht läuft, mit seinen Nodes und dem Load Balancer',
+    nodes: (planes, workers) =>
+      `Ein Kubernetes-Cluster. Control-Plane-Nodes: ${planes}. Worker-Nodes: ${workers}. Anfragen erreichen die API-Server über einen Load Balancer.`,
+    stacked: 'Jeder API-Server nutzt das etcd-Member auf seinem eigenen Node.',
+    external: 'etcd läuft auf eigenen Hosts, und jeder API-Server verbindet sich mit allen.',
+    quorum: (members, quorum) =>
+      `Der gewählte etcd-Leader repliziert jeden Schreibvorgang. Dieser ist committed, sobald ihn ${quorum} der ${members} Member gespeichert haben.`,
+    onlyMember: 'etcd hat ein Member. Es ist der Leader und bestätigt jeden Schreibvorgang allein.',
+    legend: 'Durchgezogen: Anfragen. Gestrichelt: Raft-Replikation.',
+    more: (count) => `${count} weitere`,
     start: 'Cluster starten',
     startLesson: 'Lektion starten',
     startTask: 'Aufgabe starten',
     means: 'Ein simulierter Kubernetes-Cluster, der vollständig in deinem Browser läuft.',
-    parts: { balancer: 'Load Balancer', apiServer: 'API-Server', scheduler: 'Scheduler', controllers: 'Controller' },
+    parts: { balancer: 'Load Balancer', apiServer: 'API-Server', scheduler: 'Scheduler', controllers: 'Controller', leader: 'etcd-Leader', follower: 'etcd-Follower' },
   },
   task: {
     title: 'Schalte den etcd-Leader aus',

@@ -3,12 +3,20 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   still: {
-    picture: 'A Kubernetes cluster that isn’t running yet, with its nodes and load balancer',
+    nodes: (planes: number, workers: number) =>
+      `A Kubernetes cluster. Control plane nodes: ${planes}. Worker nodes: ${workers}. Requests reach the API servers through a load balancer.`,
+    stacked: 'Each API server uses the etcd member on its own node.',
+    external: 'etcd runs on separate hosts, and each API server connects to all of them.',
+    quorum: (members: number, quorum: number) =>
+      `The elected etcd leader replicates each write. It’s committed once ${quorum} of the ${members} members have stored it.`,
+    onlyMember: 'etcd has one member, which is its leader and commits each write alone.',
+    legend: 'Solid: requests. Dashed: Raft replication.',
+    more: (count: number) => `${count} more`,
     start: 'Start the cluster',
     startLesson: 'Start the lesson',
     startTask: 'Start the task',
     means: 'A simulated Kubernetes cluster that runs entirely in your browser.',
-    parts: { balancer: 'load balancer', apiServer: 'API server', scheduler: 'scheduler', controllers: 'controllers' },
+    parts: { balancer: 'load balancer', apiServer: 'API server', scheduler: 'scheduler', controllers: 'controllers', leader: 'etcd leader', follower: 'etcd follower' },
   },
   task: {
     title: 'Kill the etcd leader',

@@ -1,5 +1,6 @@
 /** Puts file names and the refusals of `lab.files` into words. */
 import { UPLOAD_LIMITS, type FilesError } from '#lab';
+import { isError } from '#stdlib';
 import { visibleParts } from '../../../components/visible-text.ts';
 import { filesTexts } from '../../../i18n/en/files.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
@@ -12,7 +13,7 @@ export const shownName = (name: string): string =>
     .map(({ text, isCodePoint }) => (isCodePoint ? `‹${text}›` : text))
     .join('');
 
-export const isRefusal = (error: unknown): error is FilesError => error instanceof Error && 'code' in error && 'path' in error;
+export const isRefusal = (error: unknown): error is FilesError => isError(error) && 'code' in error && 'path' in error;
 
 /** Says in the page's language why a file operation failed. */
 export function refusalText(error: unknown): string {
