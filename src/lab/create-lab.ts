@@ -15,6 +15,7 @@ import type { ClusterParts } from './machines/cluster-parts.ts';
 import { buildable, planMachines, whySpecInvalid, type ClusterSpec, type PlannedMachine } from './spec/cluster-spec.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { createConnections } from './workstation/connections.ts';
+import { describeCourse } from './workstation/course.ts';
 import { subscribeToReports } from './machines/data-centre-reports.ts';
 import { answerDownload } from './api/downloads.ts';
 import { createEvents } from './api/events.ts';
@@ -63,7 +64,9 @@ class RunningLab implements Lab {
     (machine) => {
       const uplink = serveNumbered((request: downloads.Request, signal) => answerDownload(this.#options, request, signal));
       this.#withdrawDownloads = uplink.abortAll;
-      return machine.connectLab((request) => answerWorkstation(this, this.#events, this.#options.dashboardUrl, request), uplink.receive);
+      const connected = machine.connectLab((request) => answerWorkstation(this, this.#events, this.#options, request), uplink.receive);
+      if (this.#options.course) void this.#clusters.copyCourse();
+      return connected;
     },
   );
   readonly #time: LabTime;
@@ -84,14 +87,16 @@ class RunningLab implements Lab {
     const { createdWallMs, machines } = this.#state.stored;
     const isUnversioned = spec.keepsRemoved || (spec.kubernetesVersion === UNVERSIONED && !this.#namesVersion);
     const off = Object.keys(machines).filter((name) => machines[name]!.power === 'off');
-    return { spec, isUnversioned, machines: this.#plan, createdWallMs, off };
+    const { course } = this.#options;
+    return { spec, isUnversioned, machines: this.#plan, createdWallMs, off, ...(course && { course: describeCourse(course) }) };
   };
 
   constructor(options: LabOptions, stored: StoredLab) {
     const { dataCentre, store, realWallMs } = options;
     this.#options = options;
-    this.#isStrict = options.spec?.kubernetesVersion !== undefined && !options.spec.keepsRemoved;
-    this.#namesVersion = this.#isStrict;
+    this.#namesVersion = options.spec?.kubernetesVersion !== undefined && !options.spec.keepsRemoved;
+    // A course's version is only for its new clusters.
+    this.#isStrict = this.#namesVersion && options.spec?.kubernetesVersion !== options.course?.cluster.kubernetesVersion;
     this.version = options.version;
     this.cluster = options.cluster;
     this.storage = options.storage;
@@ -260,7 +265,7 @@ class RunningLab implements Lab {
   readonly run: Lab['run'] = (line, options) => this.#terminals.run(line, options);
   readonly terminal: Lab['terminal'] = (...args) => this.#terminals.open(...args);
   readonly connect: Lab['connect'] = createConnections(() => this.#power.workstation());
-  readonly files: Lab['files'] = createFiles(() => this.#power.workstation());
+  readonly files: Lab['files'] = createFiles(this.#terminals.current);
   readonly on: Lab['on'] = (type, listener) => this.#events.on(type, listener);
   readonly dial: Lab['dial'] = (machine, port) => {
     const { address } = this.#power.machine(machine).planned;
@@ -299,8 +304,11 @@ class RunningLab implements Lab {
     read: (id) => this.#clusters.store.read(id),
   };
 
-  async reset(spec: Partial<ClusterSpec> = {}): Promise<void> {
-    const wanted = completeSpec(spec, buildable(this.spec));
+  async reset(changes: Partial<ClusterSpec> = {}): Promise<void> {
+    // The course may have changed its spec since this cluster was stored.
+    const ofCourse = this.#options.course && Object.keys(changes).length === 0 ? this.#options.spec : undefined;
+    const spec = ofCourse ?? changes;
+    const wanted = completeSpec(spec, ofCourse ? undefined : buildable(this.spec));
     const wrong = whySpecInvalid(wanted);
     if (wrong.length > 0) throw new InvalidSpecError(wrong);
     if (spec.keepsRemoved) this.#isStrict = false;
@@ -329,6 +337,7 @@ interface LabInternals {
   onDiscard: LabOptions['onDiscard'];
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }>;
   homeFiles(): Promise<HomeFile[]>;
+  copyCourse(): Promise<void>;
 }
 
 /** Returns what a course may do with a lab from `createLab` beyond its public API. */

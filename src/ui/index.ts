@@ -34,7 +34,7 @@ import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
-import { pageCourse } from './state/course/page-course.ts';
+import { pageCourse } from './state/page-course.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };

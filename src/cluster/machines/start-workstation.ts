@@ -1,5 +1,5 @@
 /** Starts the workstation. A file of its own, so that its worker carries the shell and kubectl and nothing of the servers. */
-import type { management } from '#contracts';
+import type { management, workstation } from '#contracts';
 import type { Machine } from '#host';
 import { createWorkstation } from '#workstation';
 import { workstationCompleter, workstationPrograms } from '../shells/workstation-shell.ts';
@@ -14,8 +14,8 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
     {
       units: () => [],
       offers: (init, cluster) =>
-        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }).then(
-          (workstation) => withSavedOutput(workstation, machine),
+        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }, boot.provisioning.course as workstation.Course | undefined).then(
+          (created) => withSavedOutput(created, machine),
         ),
     },
     machine,

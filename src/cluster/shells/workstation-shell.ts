@@ -20,7 +20,7 @@ const DATABASE_CLIENTS = { mongosh: 'mongo', mysql: 'mysql', psql: 'postgres', '
 export const workstationCompleter: Completer = withHelmCompletion(kubectlCompleter(upgradable('kubectl', kubectl)));
 
 /** The programs of the workstation's shell: the generic ones and the tools of a Kubernetes administrator. */
-export function workstationPrograms(askLab: workstation.AskLab): Programs {
+export function workstationPrograms(askLab: workstation.AskLab, git?: Program): Programs {
   const programs = Object.assign(genericPrograms(), { hintFor: workstationHint });
   const addTool = (name: string, pick: (tools: Awaited<ReturnType<typeof loadTools>>) => Program) =>
     programs.set(name, lazyProgram(loadTools, pick));
@@ -48,6 +48,7 @@ export function workstationPrograms(askLab: workstation.AskLab): Programs {
       name,
       lazyProgram(loadDatabaseClients, ({ databaseClient }) => databaseClient(image, name)),
     );
+  if (git) programs.set('git', git);
   programs.set('edit', edit);
   programs.set('download', download);
   programs.set('yq', yq);

@@ -18,7 +18,7 @@ export interface FetchHead {
 
 /** What a program on the workstation may ask of the lab. */
 export type LabRequest =
-  | { readonly do: 'list' | 'reset' | 'locate-dashboard' }
+  | { readonly do: 'list' | 'reset' | 'locate-dashboard' | 'read-course' }
   | { readonly do: 'add'; readonly role: 'control-plane' | 'worker' }
   | { readonly do: 'power-on' | 'power-off' | 'thaw' | 'remove'; readonly machine: string }
   | { readonly do: 'show'; readonly view: 'dashboard' | 'browser'; readonly url?: string };
@@ -33,7 +33,29 @@ export interface LabMachine {
   readonly components: Readonly<Record<string, string>>;
 }
 
+/** An author's course, as `course` in the workstation's provisioning. */
+export interface Course {
+  readonly id: string;
+  /** It changes with the files. */
+  readonly version: string;
+  readonly repository: { readonly url: string; readonly folder: string } | undefined;
+  readonly servicesOnLocalhost: boolean;
+}
+
+export interface CourseFiles {
+  /** A zip archive, or the contents by relative path. */
+  readonly files: Uint8Array | Readonly<Record<string, Uint8Array>>;
+  readonly executables: readonly string[];
+}
+
+/** The course has new versions of these files, but the learner's were kept. The course's are in `folder`. */
+export interface KeptFiles {
+  readonly paths: readonly string[];
+  readonly folder: string;
+}
+
 export interface LabAnswer {
+  readonly course?: CourseFiles | undefined;
   /** These machines were listed or added. */
   readonly machines?: readonly LabMachine[];
   /** This is the dashboard's address, if it has one. */
@@ -58,6 +80,8 @@ export interface TabChoice {
 export interface WorkstationManagement {
   /** Tells the workstation where its programs' requests go. The lab calls it before the first shell of each boot. */
   connectLab(askLab: AskLab, uplink: NumberedUplink): Promise<void>;
+  /** Updates the course's files in the home directory. Later lines, terminals and file operations wait for it. */
+  copyCourse(): Promise<KeptFiles | undefined>;
   /** Runs a line in the session's shell (created when first named). Resolves when it has ended; output comes before, in order, awaited. */
   run(
     id: string,

@@ -1,6 +1,5 @@
 /** What a lab is made from, and how a spec is completed. */
 import type { management, workstation } from '#contracts';
-import type { AuthorCourse } from '#course';
 import type { LessonOptions } from './classroom.ts';
 import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -17,6 +16,18 @@ export type PreparedClusters = (spec: ClusterSpec) => (() => Promise<ClusterSnap
 /** Clusters that have booted once, so that later labs of the same shape can resume them. */
 export interface PreparedClusterCache {
   get(spec: ClusterSpec): Promise<ClusterSnapshot>;
+}
+
+/** The part of an `AuthorCourse` that a lab needs. */
+export interface LabCourse {
+  readonly id: string;
+  readonly repository?: workstation.Course['repository'];
+  readonly cluster: Partial<ClusterSpec>;
+  readonly servicesOnLocalhost: boolean;
+  readonly executables: readonly string[];
+  readonly filesHash: string;
+  read(part: 'files'): Promise<Readonly<Record<string, Uint8Array>>>;
+  readonly zippedFiles?: () => Promise<Uint8Array>;
 }
 
 /** What a lab is made from. */
@@ -47,7 +58,7 @@ export interface LabOptions extends DownloadOptions {
   /** Of `lab.save` and `lab.load`; from `#lab/file`, which stands on the platform's Blob. */
   readonly file: FileFormat;
   /** The workstation gets this course's files, URLs and Services on `localhost`. The course's `cluster` isn't applied: pass it as `spec`. */
-  readonly course?: AuthorCourse | undefined;
+  readonly course?: LabCourse | undefined;
   /** Without them `lab.lessons` rejects. */
   readonly lessons?: LessonOptions;
   /** New clusters start from these, unless their spec names a seed. */

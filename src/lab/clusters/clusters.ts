@@ -15,6 +15,7 @@ import { wipeDisks, writeDisks } from '../snapshots/disks.ts';
 import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
 import { SnapshotStore } from '../snapshots/snapshot-store.ts';
 import { homeFilesIn, type HomeFile } from '../storage/home-files.ts';
+import { copyCourseFiles } from '../workstation/course.ts';
 import type { management } from '#contracts';
 
 const NAME_LENGTH_MAX = 100;
@@ -107,6 +108,12 @@ export class Clusters {
     const cached = machine?.state === 'running' && (await ignoreFailure(machine.management?.pageCache(), 'its disk is read instead'));
     const disk = cached || (await options.dataCentre.readDisk(options.cluster, diskName(state.stored, WORKSTATION)));
     return homeFilesIn({ disk, files: [] });
+  }
+
+  /** Updates the course's files on the workstation. Events report the outcome. */
+  copyCourse(): Promise<void> {
+    const { power, events } = this.parts;
+    return copyCourseFiles(() => power.running.get(WORKSTATION), events);
   }
 
   /** Hands over the files that the next disk lacks. */

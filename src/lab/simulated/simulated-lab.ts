@@ -90,7 +90,7 @@ export async function simulatedLab(
     resume,
     downloads: downloads && ((url) => simulation.outsideTime(async () => await downloads(url))),
     requestFile,
-    course,
+    course: course && { ...course, read: (part) => simulation.outsideTime(async () => await course.read(part)) },
     fetchThrough: labFetch,
     file: labFile,
   });

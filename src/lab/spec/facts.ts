@@ -14,6 +14,8 @@ export type LabFact =
   | { readonly what: 'not-renewed'; readonly reason: string }
   | { readonly what: 'no-addon'; readonly names: string; readonly known: string }
   | { readonly what: 'addon-failed'; readonly reason: string }
+  | { readonly what: 'course-files-kept'; readonly names: string; readonly more: number; readonly folder: string }
+  | { readonly what: 'course-not-copied'; readonly reason: string }
   | { readonly what: 'file-foreign' }
   | { readonly what: 'file-damaged' }
   | { readonly what: 'file-release'; readonly found: string; readonly known: readonly string[] }
@@ -65,6 +67,9 @@ const sentences: Sentences = {
   'not-renewed': ({ reason }) => `Some of the cluster's certificates couldn't be updated: ${reason}`,
   'no-addon': ({ names, known }) => `The add-on "${names}" doesn't exist, so it was skipped. Available add-ons: ${known}.`,
   'addon-failed': ({ reason }) => `The cluster is running, but an add-on didn't start: ${reason}`,
+  'course-files-kept': ({ names, more, folder }) =>
+    `The course's files were updated, but yours were kept: ${names}${more > 0 ? ` and ${more} more` : ''}. To use the course's version of a file, copy it from ${folder}.`,
+  'course-not-copied': ({ reason }) => `The course's files couldn't be copied to your home directory. Cause: ${reason}`,
   'file-foreign': () => "This file isn't a saved cluster. Nothing was changed.",
   'file-damaged': () => 'This file is incomplete or damaged. Nothing was changed.',
   'file-release': ({ found, known }) =>

@@ -36,7 +36,7 @@ export function homeFilesIn(contents: management.DiskContents | undefined): Home
     if (!key.startsWith(HOME) || key.includes('\0') || INCIDENTAL.test(path)) return [];
     const { c, b, t: modifiedMs } = nodeAt(key);
     let text = c ?? b;
-    if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= Math.min(untilMs, fromMs + FIRST_BOOT_WITHIN_MS))) return [];
+    if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= Math.min(untilMs || fromMs, fromMs + FIRST_BOOT_WITHIN_MS))) return [];
     // A snapshot holds a long file in pieces.
     for (let piece = 0; entries.has(`${key}\0${piece}`); piece++) text += entries.get(`${key}\0${piece}`)!;
     return { path, data: b === undefined ? text : decodeBase64(text), modifiedMs };

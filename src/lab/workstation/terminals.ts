@@ -9,6 +9,8 @@ const unanswered = (call: Promise<void>): void => {
 
 /** The shells of one lab. */
 export interface Terminals {
+  /** Returns the workstation that is on, connected to the lab. */
+  readonly current: () => workstation.WorkstationManagement;
   readonly run: Lab['run'];
   readonly open: Lab['terminal'];
   /** Keeps what is typed during `work`, which may `detach`. The old shell would take the start of a line with it. */
@@ -110,6 +112,7 @@ export function createTerminals(
     flush(terminal);
   };
   return {
+    current,
     async holdInput(work) {
       isHeld = true;
       try {

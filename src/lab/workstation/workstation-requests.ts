@@ -2,6 +2,8 @@
 import type { workstation } from '#contracts';
 import type { Events } from '../api/events.ts';
 import type { Lab, MachineInfo } from '../api/lab.ts';
+import type { LabOptions } from '../api/lab-options.ts';
+import { readCourseFiles } from './course.ts';
 
 const describe = ({ name, roles, state, address, components }: MachineInfo): workstation.LabMachine => ({
   name,
@@ -14,7 +16,7 @@ const describe = ({ name, roles, state, address, components }: MachineInfo): wor
 export async function answerWorkstation(
   lab: Lab,
   events: Events,
-  dashboardUrl: (() => string | undefined) | undefined,
+  { dashboardUrl, course }: LabOptions,
   request: workstation.LabRequest,
 ): ReturnType<workstation.AskLab> {
   const { machines } = lab;
@@ -36,6 +38,8 @@ export async function answerWorkstation(
     case 'show':
       events.emit('show', { view: request.view, ...(request.url === undefined ? {} : { url: request.url }) });
       return {};
+    case 'read-course':
+      return { course: course && (await readCourseFiles(course)) };
     case 'locate-dashboard':
       return { url: dashboardUrl?.() };
   }

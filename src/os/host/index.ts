@@ -22,6 +22,7 @@ export * from './network/http.ts';
 export { HTTP_REASONS } from './network/http-reasons.ts';
 export { tunnelBytes } from './network/byte-tunnel.ts';
 export * from './machine/kernel.ts';
+export type { LoopbackFallback } from './network/loopback-fallback.ts';
 export * from './network/multiplex.ts';
 export * from './network/network.ts';
 export { MACHINE_PROCESSES } from './machine/pid-namespaces.ts';

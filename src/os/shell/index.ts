@@ -16,6 +16,7 @@ export { loadGzip } from './programs/files/compression.ts';
 export { GzipError } from './gzip-format.ts';
 export { isBeyondLab, NO_INTERNET, pageResponse, type Outside, type Page } from './outside.ts';
 export { DownloadError, GITHUB_FILES, provenanceOf, resolveOutside } from './resolver.ts';
+export { fileErrorText } from './messages.ts';
 export { quoteForShell } from './parameter.ts';
 export { canonicalPath, baseName, directoryName, joinPath, resolvePath } from './paths.ts';
 export { executableKey, executableText, type Programs } from './program.ts';

@@ -9,6 +9,9 @@ import leaking from './home/images/leaking.yaml?raw';
 import slow from './home/images/slow.yaml?raw';
 import { ORIGINALS } from './ordered-addons.ts';
 
+/** Makes a file as old as the machine. A newer one counts as the student's work, and goes into shared links and Recovered files. */
+export const markAsProvided = (files: Files, path: string): void => files.changeTime(path, files.stat('/etc/hostname')?.modifiedMs ?? 0);
+
 /** Writes those that are missing, and renews those that nobody has edited. */
 function provide(files: Files, own: string, originals: string, manifests: Readonly<Record<string, string>>): void {
   for (const directory of [own, originals])
@@ -20,8 +23,7 @@ function provide(files: Files, own: string, originals: string, manifests: Readon
     const isOutdated = before !== undefined && before !== text && textOf(path) === before;
     if (files.stat(own)?.kind === 'directory' && (isOutdated || !files.stat(path, { follow: false }))) {
       files.write(path, text);
-      // As old as the machine: what is newer counts as the student's work, and goes into shared links.
-      files.changeTime(path, files.stat('/etc/hostname')?.modifiedMs ?? 0);
+      markAsProvided(files, path);
     }
     if (before !== text) files.write(original, text);
   }

@@ -14,6 +14,13 @@ const SAMPLES: Readonly<Record<string, string>> = Object.freeze({
   'samples/memory.yaml': memory,
 });
 
+/** Whether a file below `home` is one of these samples or one of `provideAddonFiles`, with its original text. */
+export function isUneditedSample(files: Files, home: string, path: string): boolean {
+  const textOf = (file: string): string | undefined => (files.stat(file)?.kind === 'file' ? files.readText(file) : undefined);
+  const original = /^(?:addons|applications|images)\//.test(path) ? textOf(`/usr/share/${path}`) : SAMPLES[path];
+  return original !== undefined && original === textOf(`${home}/${path}`);
+}
+
 /** Writes the samples below `home`, unless they have been written before. */
 export function provideSamples(files: Files, home: string): void {
   const marker = `${home}/.samples`;

@@ -1,10 +1,11 @@
 /** The student's workstation: shell sessions with kubectl, terminals, and HTTP requests for the page; all as processes of that machine. */
 import type { downloads, workstation } from '#contracts';
-import { createPipe, createRpcClient, type Importer, type Machine, type Process, type Stop } from '#host';
+import { createPipe, createRpcClient, type Importer, type Machine, type Process, type Program, type SpawnOptions, type Stop } from '#host';
 import { renewObjectCertificates, type PlannedCluster } from '#provisioning';
 import { createShellSession, keepShell, RESTARTABLE, type Completer, type Programs } from '#shell';
 import { errorMessage, sendNumbered } from '#stdlib';
 import type { provideAddonFiles } from './addon-files.ts';
+import { WorkstationCourse } from './course/course.ts';
 import { serveFiles } from './files/operations.ts';
 import { startAddons } from './ordered-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
@@ -18,7 +19,7 @@ export type Workstation = workstation.WorkstationManagement;
 /** The software that the cluster installs on the workstation. */
 export interface WorkstationSoftware {
   /** Returns the programs for a new shell session. */
-  readonly programs: (askLab: workstation.AskLab) => Programs;
+  readonly programs: (askLab: workstation.AskLab, git?: Program) => Programs;
   /** Completes the arguments of these programs. */
   readonly completer: Completer;
   /** Imports the files of the home directory, all in one download. */
@@ -58,14 +59,14 @@ function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean):
 /** Starts a shell in a process that holds it. No other shell sees a private shell's commands. */
 type StartShell = (checkpointKey: string, kind: 'terminal' | 'shared' | 'private') => Promise<HeldShell>;
 
-function createShells(init: Process, uplink: downloads.Uplink, programs: () => Programs): StartShell {
+function createShells(init: Process, outside: Pick<SpawnOptions, 'uplink' | 'loopbackFallback'>, programs: () => Programs): StartShell {
   const privatePids = new Set<number>();
   return async (checkpointKey, kind) => {
     const holder = await new Promise<{ process: Process; end: HeldShell['end'] }>((resolve) => {
       const hold = (process: Process) => new Promise<number>((end) => resolve({ process, end }));
       const userProcesses = commandsUnder(init, (other): boolean => other !== pid && privatePids.has(other));
-      const options = { name: 'bash', argv: ['bash'], isUser: true, uplink, userProcesses, checkpointKey, env: ENVIRONMENT, cwd: HOME };
-      const { pid } = init.spawn(hold, options);
+      const options = { name: 'bash', argv: ['bash'], isUser: true, userProcesses, checkpointKey, env: ENVIRONMENT, cwd: HOME };
+      const { pid } = init.spawn(hold, { ...options, ...outside });
       if (kind === 'private') privatePids.add(pid);
     });
     const shell = createShellSession(holder.process, { programs: programs() });
@@ -93,7 +94,7 @@ function limitedOutput(onOutput: OnOutput, interrupt: () => void): OnOutput {
 
 const SESSION = 'session/';
 
-function createRuns(init: Process, startShell: StartShell): Pick<Workstation, 'run' | 'interrupt'> {
+function createRuns(init: Process, startShell: StartShell, course: WorkstationCourse | undefined): Pick<Workstation, 'run' | 'interrupt'> {
   const sessions = new Map<string, Promise<HeldShell>>();
   const runs = new Map<string, AbortController>();
   const sessionOf = (name: string): Promise<HeldShell> => {
@@ -105,9 +106,13 @@ function createRuns(init: Process, startShell: StartShell): Pick<Workstation, 'r
   for (const key of init.kernel!.resumable(SESSION, RESTARTABLE)) void sessionOf(key.slice(SESSION.length));
   return {
     async run(id, line, { stdin, session = 'default' }, onOutput) {
-      const { shell, end } = await sessionOf(session);
       const aborter = new AbortController();
       runs.set(id, aborter);
+      if (course?.copying) {
+        await Promise.race([course.copying, new Promise((resolve) => aborter.signal.addEventListener('abort', resolve))]);
+        if (aborter.signal.aborted && runs.delete(id)) return { exitCode: 130 };
+      }
+      const { shell, end } = await sessionOf(session);
       const input = createPipe();
       // A background job can print after its line has ended, when the caller no longer listens.
       const output = limitedOutput(
@@ -167,6 +172,7 @@ export async function createWorkstation(
   init: Process,
   { signersWith }: PlannedCluster,
   { programs: programsWith, completer, homeFiles }: WorkstationSoftware,
+  settings?: workstation.Course,
 ): Promise<Workstation> {
   const { files, network, clock } = init;
   if (!files.stat(HOME)) files.makeDirectory(HOME, { recursive: true });
@@ -181,20 +187,27 @@ export async function createWorkstation(
     adminConfig(init, `${HOME}/.kube/config`),
   );
   let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
-  const programs = (): Programs => programsWith((request) => askLab(request));
+  const ask: workstation.AskLab = (request) => askLab(request);
+  const course = settings && new WorkstationCourse(settings, { machine, init, home: HOME, askLab: ask, client: clients.kept });
+  const afterCopy = <T>(work: () => Promise<T>): Promise<T> => course?.copying?.then(work) ?? work();
+  const programs = (): Programs => programsWith(ask, course?.git);
   let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);
   const uplink = sendNumbered((id, request?: downloads.Request) => askForFile(id, request));
-  const startShell = createShells(init, uplink, programs);
-  const runs = createRuns(init, startShell);
+  const startShell = createShells(init, { uplink: course?.before(uplink) ?? uplink, loopbackFallback: course?.loopbackFallback }, programs);
+  const runs = createRuns(init, startShell, course);
+  const terminals = createTerminals(init, (key) => startShell(key, 'terminal'), completer);
+  const fileOperation = serveFiles(machine, init, HOME);
   return {
     connectLab(...connected) {
       [askLab, askForFile] = connected;
       return Promise.resolve();
     },
+    copyCourse: async () => course?.copy(),
     ...runs,
-    ...createTerminals(init, (key) => startShell(key, 'terminal'), completer),
+    ...terminals,
+    openTerminal: (...args) => afterCopy(() => terminals.openTerminal(...args)),
     ...createFetches(clients),
-    fileOperation: serveFiles(machine, init, HOME),
+    fileOperation: (...args) => afterCopy(() => fileOperation(...args)),
     awaitReady: async (expected) => awaitClusterReady(init, clients.kept(), expected),
     awaitAnswer: async (withinMs, atLeastMs) =>
       (await Promise.all([awaitAnswer(init, clients.kept, withinMs), atLeastMs && clock.sleep(atLeastMs)]))[0],

@@ -9,7 +9,7 @@ import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { LANGUAGES, type Language } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
-import { defaultCluster, pageCourse } from './course/page-course.ts';
+import { defaultCluster, pageCourse } from './page-course.ts';
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;

@@ -2,6 +2,7 @@
  * One file, many lessons: the block `variants` gives values by name, the seed chooses a variant, and its values take the places of
  * `[[name]]` before the file is read. Whoever plays or shows the lesson sees a plain one.
  */
+import { fnv1a } from '#stdlib';
 import { readFields, type Field } from './fields.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Variant } from './lesson.ts';
@@ -85,8 +86,7 @@ function readLines<T>(lines: readonly Line[], file: string, read: (text: string)
 }
 
 /** FNV-1a: an order in which neighbours of the file do not follow each other. */
-export const rankOf = (id: string): number =>
-  new TextEncoder().encode(id).reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
+export const rankOf = (id: string): number => fnv1a(id);
 
 /**
  * Reads a lesson's text as it is for a seed. The variants stand in one shuffled ring, so that from any seed on each comes once before the

@@ -12,6 +12,7 @@ import type { Files, Mount } from '../storage/files.ts';
 import type { Credentials } from '../storage/user-files.ts';
 import type { MachineFacts, Namespaces, PodLinks, NetworkMount, ProcessInfo, Route, ServiceRule, TrafficPolicies } from './kernel.ts';
 import type { Network } from '../network/network.ts';
+import type { LoopbackFallback } from '../network/loopback-fallback.ts';
 import type { Random } from './random.ts';
 import type { ByteReader, ByteWriter, Terminal } from './streams.ts';
 import type { Telemetry } from './telemetry.ts';
@@ -105,6 +106,8 @@ export interface SpawnOptions {
   readonly uplink?: downloads.Uplink | undefined;
   /** The workstation gives this to its shells, which aren't privileged. Children inherit it. */
   readonly userProcesses?: ProcessView;
+  /** The workstation gives this to its shells if Services answer on `localhost`. Children inherit it. */
+  readonly loopbackFallback?: LoopbackFallback | undefined;
 }
 
 /** The processes of a container, as one inside sees and reaches them. */

@@ -17,6 +17,7 @@ import type { PidNamespaces } from './pid-namespaces.ts';
 import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, SpawnOptions } from './process.ts';
 import type { MachineBody } from './machine-body.ts';
 import { PemError, type Crypto } from '../crypto/crypto.ts';
+import { withLoopbackFallback } from '../network/loopback-fallback.ts';
 import type { NetworkStack } from '../network/network-stack.ts';
 import type { Random } from './random.ts';
 import type { Recorder } from './recorder.ts';
@@ -245,11 +246,13 @@ const surroundingsOf = ({
     isUser,
     uplink,
     userProcesses,
+    loopbackFallback,
   },
 }: ProcessParts) => ({
   ...(isUser ? { isUser } : {}),
   ...(uplink ? { uplink } : {}),
   ...(userProcesses ? { userProcesses } : {}),
+  ...(loopbackFallback ? { loopbackFallback } : {}),
   files: files ?? kernel.root,
   namespace: namespace ?? 'host',
   ...(hostname ? { hostname } : {}),
@@ -284,6 +287,8 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
   const random = parts.random.fork(`process-${pid}-${options.name}`);
   const clock = processClock(timers, queue, scope, parts.wallMs);
   const credentials = options.credentials ?? ROOT_CREDENTIALS;
+  const { loopbackFallback } = options;
+  const network = parts.stack.networkFor(scope, options.namespace ?? 'host');
   const facets: Process = {
     pid: place.pid,
     name: options.name,
@@ -300,7 +305,7 @@ function processFor(parts: ProcessParts, { scope, place, group, handlers, source
     files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit })),
     fileSpace: parts.space.measure,
     disk: guardDisk(scope, parts.disk),
-    network: parts.stack.networkFor(scope, options.namespace ?? 'host'),
+    network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
     uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
     clock,
     random,

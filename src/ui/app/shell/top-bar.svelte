@@ -1,7 +1,7 @@
 <!-- The page's header: the skip link, the cluster's status, Settings, and the appearance menu. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
-  import { defaultCluster } from '../../state/course/page-course.ts';
+  import { defaultCluster } from '../../state/page-course.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { simulatedText } from '../../model/versions.ts';
   import AppearanceMenu from './appearance-menu.svelte';

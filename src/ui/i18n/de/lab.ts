@@ -47,6 +47,9 @@ const sentences: Sentences = {
   'not-renewed': ({ reason }) => `Einige Zertifikate des Clusters ließen sich nicht aktualisieren: ${reason}`,
   'no-addon': ({ names, known }) => `Ein Add-on „${names}“ gibt es nicht, es wurde ausgelassen. Es gibt: ${known}.`,
   'addon-failed': ({ reason }) => `Der Cluster läuft, aber ein Add-on ist nicht gestartet: ${reason}`,
+  'course-files-kept': ({ names, more, folder }) =>
+    `Die Dateien des Kurses wurden aktualisiert, deine eigenen bleiben erhalten: ${names}${more > 0 ? ` und ${more} weitere` : ''}. Die Version des Kurses kannst du aus ${folder} kopieren.`,
+  'course-not-copied': ({ reason }) => `Die Dateien des Kurses ließen sich nicht in dein Home-Verzeichnis kopieren. Ursache: ${reason}`,
   'file-foreign': () => 'Diese Datei ist kein gespeicherter Cluster. Nichts wurde geändert.',
   'file-damaged': () => 'Diese Datei ist unvollständig oder beschädigt. Nichts wurde geändert.',
   'file-release': ({ found, known }) =>

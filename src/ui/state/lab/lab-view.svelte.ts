@@ -136,7 +136,11 @@ export class LabView {
         this.#flush();
         this.machineList.remove(fact.machine);
       }),
-      lab.on('error', (error) => needsNotice(error, this.notices.all) && this.notify(() => errorText(error), 'bad')),
+      lab.on('error', (error) => {
+        if (error.fact?.what === 'course-not-copied')
+          this.notices.addFailure(() => errorText(error), () => import('#lab').then(({ internalsOf }) => internalsOf(lab).copyCourse()));
+        else if (needsNotice(error, this.notices.all)) this.notify(() => errorText(error), 'bad');
+      }),
       lab.on('restore', (snapshot) => (this.#restored = snapshot)),
       lab.on('cluster', () => this.#onCluster(lab)),
       startTicker(this.#scheduler, () => this.#tick(), CLOCK_PERIOD_MS),

@@ -1,4 +1,6 @@
 /** The messages at the top of the page. Each stays until the user dismisses it. */
+import { missingFileIn } from '../../components/missing-files.ts';
+import { componentTexts } from '../../i18n/en/components.ts';
 import { frameTexts } from '../../i18n/en/frame.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { textOf, type Translatable } from '../../i18n/text-of.ts';
@@ -41,12 +43,18 @@ export class Notices {
     this.all = [...this.all, notice].slice(-NOTICES_MAX);
   }
 
-  /** Reports a part of the page that has no room for a message. It's also retried when the network comes back. */
+  /** Reports a part of the page that has no room for a message. */
   addNotLoaded(error: unknown, load: () => unknown): void {
-    const text = (): string => frameTexts().notLoaded(reasonOf(error));
+    this.addFailure(() => frameTexts().notLoaded(reasonOf(error)), load);
+  }
+
+  /** Reports a failure and offers Retry. It's also retried when the network comes back. */
+  addFailure(text: () => string, load: () => unknown): void {
     this.#failedLoads.push({ text, load });
     addEventListener('online', this.#retryLoads, { once: true });
-    this.add(text, 'bad', undefined, this.#retryLoads);
+    // The text about a missing file has its own button.
+    const action = missingFileIn(text()) ? undefined : { label: () => componentTexts().retry, run: this.#retryLoads };
+    this.add(text, 'bad', action, this.#retryLoads);
   }
 
   readonly #retryLoads = (): void => {

@@ -1,9 +1,11 @@
 <!-- A form for another cluster in place of this one. It asks once more before it deletes anything. -->
 <script lang="ts">
-  import { DEFAULT_SPEC, type ClusterSpec } from '#lab';
+  import { withCourseVersion } from '#course';
+  import { completeSpec, DEFAULT_SPEC, type ClusterSpec } from '#lab';
   import { MINORS } from '#releases';
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
+  import { pageCourse } from '../../../state/page-course.ts';
   import { specAddress } from '../../../state/parameters.ts';
   import { evenNotice, machineCosts } from '../../../model/topology.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
@@ -13,21 +15,24 @@
   import { Task } from '../../../components/task.svelte.ts';
 
   const { present }: { present: ClusterSpec } = $props();
-  const { lab, router, addressBar } = getViews();
+  const { lab, router, addressBar, learning } = getViews();
   const words = $derived(panelTexts().newCluster);
+  const course = learning.session ? undefined : pageCourse();
+  /** A course may have changed its spec since the present cluster was stored. */
+  const ofCourse = course && completeSpec(withCourseVersion(course.cluster, course));
   // svelte-ignore state_referenced_locally (the form begins with the present cluster, and is made anew for another)
+  const { seed: firstSeed, ...first } = ofCourse ?? present;
   const wanted = $state({
-    kubernetesVersion: present.kubernetesVersion,
-    topology: present.topology,
-    controlPlanes: present.controlPlanes,
-    etcdMembers: present.etcdMembers,
-    workers: present.workers,
-    proxyMode: present.proxyMode,
-    cloudProvider: present.cloudProvider,
+    kubernetesVersion: first.kubernetesVersion,
+    topology: first.topology,
+    controlPlanes: first.controlPlanes,
+    etcdMembers: first.etcdMembers,
+    workers: first.workers,
+    proxyMode: first.proxyMode,
+    cloudProvider: first.cloudProvider,
   });
-  // svelte-ignore state_referenced_locally (as above)
   /** A seed makes the cluster boot from cold, so there is none unless the learner chose one. */
-  let seed = $state(present.seed === DEFAULT_SPEC.seed ? null : present.seed);
+  let seed = $state(firstSeed === DEFAULT_SPEC.seed ? null : firstSeed);
   const even = $derived(evenNotice(wanted));
   let isConfirming = $state(false);
   /** The top of the page says why a new cluster isn't ready. This task only reports why it couldn't be started. */
@@ -42,13 +47,15 @@
     isConfirming = false;
     if (!isConfirmed) return;
     const shape = { ...wanted, ...(seed === null ? {} : { seed }) };
+    const keepsRemoved = first.keepsRemoved === true && first.kubernetesVersion === shape.kubernetesVersion;
     await task.run(() =>
       lab.undo.run(
         () => undoTexts().newCluster,
         () => {
-          addressBar.replaceQuery(specAddress(location.search, { seed: undefined, ...shape }));
+          // A URL without a shape opens the course's cluster, whatever shape that has.
+          if (!ofCourse) addressBar.replaceQuery(specAddress(location.search, { seed: undefined, ...shape }));
           router.deselect();
-          return lab.lab?.reset(shape);
+          return lab.lab?.reset(ofCourse ? { ...first, ...shape, keepsRemoved } : shape);
         },
       ),
     );

@@ -1,7 +1,7 @@
 /** Reads the course that `tabernetes build` has put into this page. Its archives are downloaded on first use. */
 import type { AuthorCourse, CourseManifest } from '#course';
 import { fnv1a } from '#stdlib';
-import { scoped } from '../device/scope.ts';
+import { scoped } from './device/scope.ts';
 
 const loadArchives = () => import('./course-archives.ts');
 

@@ -1,0 +1,34 @@
+/** The lab's side of an author's course. The workstation decides whether it needs the files, and does the copying. */
+import type { workstation } from '#contracts';
+import { errorMessage, fnv1a } from '#stdlib';
+import type { Events } from '../api/events.ts';
+import type { LabCourse } from '../api/lab-options.ts';
+import { factEvent } from '../spec/facts.ts';
+
+/** A notice names at most this many files. */
+const NAMES_MAX = 5;
+
+export const describeCourse = ({ id, filesHash, executables, repository, servicesOnLocalhost }: LabCourse): workstation.Course => ({
+  id,
+  version: `${filesHash}-${fnv1a(executables.join('\n'))}`,
+  repository,
+  servicesOnLocalhost,
+});
+
+export const readCourseFiles = async (course: LabCourse): Promise<workstation.CourseFiles> => ({
+  files: await (course.zippedFiles?.() ?? course.read('files')),
+  executables: course.executables,
+});
+
+/** Reports the outcome in events. A workstation that has lost its power tries again after its next boot. */
+export async function copyCourseFiles(running: () => Partial<workstation.WorkstationManagement> | undefined, events: Events): Promise<void> {
+  const machine = running();
+  try {
+    const kept = await machine?.copyCourse?.();
+    if (!kept) return;
+    const names = kept.paths.slice(0, NAMES_MAX).join(', ');
+    events.emit('notice', factEvent({ what: 'course-files-kept', names, more: Math.max(0, kept.paths.length - NAMES_MAX), folder: kept.folder }));
+  } catch (error) {
+    if (machine === running()) events.emit('error', factEvent({ what: 'course-not-copied', reason: errorMessage(error) }));
+  }
+}

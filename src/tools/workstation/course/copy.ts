@@ -1,0 +1,88 @@
+/**
+ * Brings the home directory up to date with a course, without replacing anything that the learner made or changed. It compares three
+ * versions of each file: the recorded one, the published one and the learner's. It's synchronous, so one flush stores files and record.
+ */
+import type { workstation } from '#contracts';
+import { parentOf, withSpaceLimit, type Files, type Process } from '#host';
+import { encodeBase64, isSameData } from '#stdlib';
+import { isUneditedSample } from '../samples.ts';
+import { kindAt, writePublished, type Published, type PublishedFile } from './published.ts';
+import { readRecord, writeRecord, type CopyRecord } from './record.ts';
+
+/** This folder has the course's version of each file for which the learner's was kept. */
+const COURSE_VERSIONS = '/usr/share/course';
+const HASH_BYTES = 12;
+
+type Recorded = CopyRecord['files'][number][1];
+
+interface Home {
+  readonly files: Files;
+  readonly home: string;
+  readonly hashOf: (bytes: Uint8Array) => string;
+}
+
+function removeIfUntouched({ files, home, hashOf }: Home, path: string, { hash, mode }: Recorded): void {
+  let at = `${home}/${path}`;
+  if (kindAt(files, home, path) !== 'file' || files.stat(at)!.mode !== mode || hashOf(files.readBytes(at)) !== hash) return;
+  do files.remove(at, { recursive: true });
+  while ((at = parentOf(at)) !== home && files.list(at).length === 0);
+}
+
+/** Returns false if the learner's file is in the way. */
+function updateFile({ files, home, hashOf }: Home, path: string, file: PublishedFile, before: Recorded | undefined): boolean {
+  const target = `${home}/${path}`;
+  const present = files.readBytes(target);
+  // The learner's chmod stays, unless the course has changed the mode too.
+  const mode = before?.mode === file.mode ? files.stat(target)!.mode : file.mode;
+  if (!isSameData(present, file.bytes)) {
+    if (hashOf(present) !== before?.hash && !isUneditedSample(files, home, path)) return false;
+    writePublished(files, target, { ...file, mode });
+  } else if (before && before.mode !== file.mode) files.changeMode(target, mode);
+  return true;
+}
+
+function domainOf(published: Published): string | undefined {
+  const file = published.get('CNAME') ?? published.get('docs/CNAME');
+  return file && new TextDecoder().decode(file.bytes).trim().toLowerCase();
+}
+
+/** Throws FileError if the disk is full. The next call then continues. */
+export function copyCourse(
+  { files: disk, fileSpace, crypto }: Pick<Process, 'files' | 'fileSpace' | 'crypto'>,
+  home: string,
+  published: Published,
+  { id, version }: Pick<CopyRecord, 'id' | 'version'>,
+): workstation.KeptFiles | undefined {
+  const files = withSpaceLimit(disk, fileSpace);
+  const hashOf = (bytes: Uint8Array): string => encodeBase64(crypto.sha256(bytes).subarray(0, HASH_BYTES));
+  const place = { files, home, hashOf };
+  const record = readRecord(disk);
+  const recorded = new Map(record?.files);
+  const kept: [path: string, file: Recorded | undefined][] = [];
+  let isFinished = false;
+  try {
+    for (const [path, before] of recorded) {
+      if (!published.has(path)) removeIfUntouched(place, path, before);
+      // Deleting another course's file says nothing about this one's.
+      if (!published.has(path) || (record?.id !== id && kindAt(files, home, path) === 'missing')) recorded.delete(path);
+    }
+    if (files.stat(COURSE_VERSIONS, { follow: false })) files.remove(COURSE_VERSIONS, { recursive: true });
+    for (const [path, file] of published) {
+      const [before, kind] = [recorded.get(path), kindAt(files, home, path)];
+      const now = { hash: hashOf(file.bytes), mode: file.mode };
+      if (kind === 'missing' && !before) writePublished(files, `${home}/${path}`, file);
+      if (kind === 'missing' || (kind === 'file' && updateFile(place, path, file, before))) recorded.set(path, now);
+      else {
+        writePublished(files, `${COURSE_VERSIONS}/${path}`, file);
+        // A file that has never had a place isn't recorded, so a later update can still bring it.
+        if (before?.hash !== now.hash) kept.push([path, before || kind === 'file' ? now : undefined]);
+      }
+    }
+    // These are recorded last, so that the learner still hears of them after a failed copy.
+    for (const [path, now] of kept) if (now) recorded.set(path, now);
+    isFinished = true;
+  } finally {
+    writeRecord(disk, { id, version: isFinished ? version : undefined, domain: domainOf(published), files: [...recorded] });
+  }
+  return kept.length > 0 ? { paths: kept.map(([path]) => path), folder: COURSE_VERSIONS } : undefined;
+}

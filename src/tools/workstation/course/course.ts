@@ -1,0 +1,91 @@
+/** What an author's course adds to the workstation: its files, its URLs, git, and Services on localhost. */
+import type { RestClient } from '#client';
+import type { downloads, workstation } from '#contracts';
+import { lazyProgram, type LoopbackFallback, type Machine, type Process, type Program } from '#host';
+import { errorMessage, ignoreFailure } from '#stdlib';
+import type { Published } from './published.ts';
+import { readRecord } from './record.ts';
+
+const importTools = () => import('./lazy.ts');
+
+interface Surroundings {
+  readonly machine: Machine;
+  readonly init: Process;
+  readonly home: string;
+  readonly askLab: workstation.AskLab;
+  readonly client: () => RestClient;
+}
+
+export class WorkstationCourse {
+  /** It's set during a copy, and resolves when that has ended, even in failure. Commands and file operations wait for it. */
+  copying: Promise<unknown> | undefined;
+  readonly git: Program | undefined;
+  #published: Published | undefined;
+  #domain: string | undefined;
+  #hasTried = false;
+  readonly #targets = new Map<number, Awaited<ReturnType<LoopbackFallback>>>();
+
+  constructor(
+    private readonly course: workstation.Course,
+    private readonly surroundings: Surroundings,
+  ) {
+    const remote = course.repository && { ...course.repository, home: surroundings.home, read: () => this.#read() };
+    this.git = remote && lazyProgram(importTools, ({ gitWith }) => gitWith(remote));
+  }
+
+  async #read(): Promise<Published> {
+    if (this.#published) return this.#published;
+    const { machine, askLab } = this.surroundings;
+    const [{ unpack }, { course }] = await Promise.all([machine.loadModule(importTools), askLab({ do: 'read-course' })]);
+    return (this.#published ??= unpack(course!));
+  }
+
+  async copy(): Promise<workstation.KeptFiles | undefined> {
+    const record = readRecord(this.surroundings.machine.files);
+    this.#domain = record?.domain;
+    if (record?.id === this.course.id && record.version === this.course.version) return undefined;
+    const copy = this.#copy().finally(() => (this.copying = undefined));
+    this.copying = ignoreFailure(copy, 'the caller gets the error');
+    return copy;
+  }
+
+  /** It uses the machine's files directly, so it works in a paused lab and doesn't count as the learner's change. */
+  async #copy(): Promise<workstation.KeptFiles | undefined> {
+    const { machine, init, home } = this.surroundings;
+    const isRetry = this.#hasTried;
+    this.#hasTried = true;
+    const [published, { copyCourse }] = await Promise.all([this.#read(), machine.loadModule(importTools)]);
+    const kept = copyCourse({ ...init, files: machine.files }, home, published, this.course);
+    this.#domain = readRecord(machine.files)?.domain;
+    // The page has listed the home directory without these files.
+    if (isRetry) machine.kernel.noteChange();
+    return kept;
+  }
+
+  /** Returns an uplink that looks among the course's files first. */
+  before(uplink: downloads.Uplink): downloads.Uplink {
+    return async (request, signal) => (request.kind === 'supplied' && (await this.#fileAt(request.url))) || uplink(request, signal);
+  }
+
+  async #fileAt(url: string): Promise<downloads.Result | undefined> {
+    try {
+      const { matchCourseUrl } = await this.surroundings.machine.loadModule(importTools);
+      const find = matchCourseUrl(url, this.course.repository, this.#domain);
+      const file = find && find(await this.#read());
+      return file && { bytes: new Uint8Array(file.bytes) };
+    } catch (error) {
+      return { error: errorMessage(error) };
+    }
+  }
+
+  get loopbackFallback(): LoopbackFallback | undefined {
+    if (!this.course.servicesOnLocalhost) return undefined;
+    const { machine, client } = this.surroundings;
+    return async (port) => {
+      const lookup = machine.loadModule(importTools).then(({ serviceTargets }) => serviceTargets(client(), port));
+      const targets = await ignoreFailure(lookup, 'without an API server, the port leads where it did before');
+      if (targets) this.#targets.set(port, targets);
+      return this.#targets.get(port) ?? [];
+    };
+  }
+}

@@ -1,0 +1,41 @@
+/** A course's published files, and how they are written to the workstation. */
+import type { workstation } from '#contracts';
+import { parentOf, type Files } from '#host';
+import { unzipFiles } from '#stdlib/zip';
+import { markAsProvided } from '../addon-files.ts';
+import { containedPath } from '../files/upload.ts';
+
+export interface PublishedFile {
+  readonly bytes: Uint8Array;
+  readonly mode: number;
+}
+
+export type Published = ReadonlyMap<string, PublishedFile>;
+
+export function unpack({ files, executables }: workstation.CourseFiles): Published {
+  const executable = new Set(executables);
+  const entries = Object.entries(ArrayBuffer.isView(files) ? unzipFiles(files) : files);
+  return new Map(entries.map(([path, bytes]) => [containedPath(path), { bytes, mode: executable.has(path) ? 0o755 : 0o644 }]));
+}
+
+export const hasFolder = (published: Published, folder: string): boolean => [...published.keys()].some((path) => path.startsWith(`${folder}/`));
+
+/** Returns what is at a relative path. It follows no link, so anything but a directory on the way there makes the path `blocked`. */
+export function kindAt(files: Files, root: string, path: string): 'missing' | 'file' | 'blocked' {
+  let at = root;
+  let kind: string | undefined = 'directory';
+  for (const name of path.split('/')) {
+    if (kind !== 'directory') return 'blocked';
+    kind = files.stat((at += `/${name}`), { follow: false })?.kind;
+    if (kind === undefined) return 'missing';
+  }
+  return kind === 'file' ? 'file' : 'blocked';
+}
+
+export function writePublished(files: Files, path: string, { bytes, mode }: PublishedFile): void {
+  if (!files.stat(parentOf(path))) files.makeDirectory(parentOf(path), { recursive: true });
+  // The disk stores text as it is, and bytes in base64.
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+  files.write(path, text.includes('\ufffd') || text.includes('\0') ? new Uint8Array(bytes) : text, { mode });
+  markAsProvided(files, path);
+}

@@ -1,0 +1,34 @@
+/** What the workstation last copied from a course. It's on the same disk as the files, so snapshots and saved clusters keep both in step. */
+import type { Files } from '#host';
+
+const FOLDER = '/var/lib/course';
+const PATH = `${FOLDER}/files.json`;
+const FORMAT = 1;
+
+export interface CopyRecord {
+  readonly id: string;
+  /** It's missing after a copy that didn't finish. */
+  readonly version?: string | undefined;
+  /** The host name in the course's CNAME file. */
+  readonly domain?: string | undefined;
+  /** The course's version of each file, whatever the learner has done with it since. */
+  readonly files: readonly (readonly [path: string, file: { readonly hash: string; readonly mode: number }])[];
+}
+
+/** A damaged record counts as none, which replaces no file. Throws if a newer lab wrote it. */
+export function readRecord(files: Files): CopyRecord | undefined {
+  if (files.stat(PATH)?.kind !== 'file') return undefined;
+  try {
+    const record = JSON.parse(files.readText(PATH)) as (CopyRecord & { format: number }) | null;
+    if (record && record.format > FORMAT) throw new Error(`${PATH} is from a newer version of the lab (format ${record.format})`);
+    return record?.format === FORMAT ? record : undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+export function writeRecord(files: Files, record: CopyRecord): void {
+  files.makeDirectory(FOLDER, { recursive: true });
+  files.write(PATH, JSON.stringify({ format: FORMAT, ...record }));
+}

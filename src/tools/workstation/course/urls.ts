@@ -1,0 +1,61 @@
+/** Recognizes the URLs of a course's repository and site. The lab has one version of the files, so every ref leads to it. */
+import type { workstation } from '#contracts';
+import { hasFolder, type Published, type PublishedFile } from './published.ts';
+
+type Repository = workstation.Course['repository'];
+
+/** These are whole refs. Any other name may continue after a slash. */
+const WHOLE_REF = /^(?:main|master|HEAD|[0-9a-f]{7,40}|v?\d+\.[\d.]+)$/;
+const REF_PARTS_MAX = 5;
+
+/** Returns `host/owner/name` for each form in which git takes a remote repository. */
+export function repositoryOf(url: string): string | undefined {
+  const [, host, path] =
+    /^(?:https?|ssh|git):\/\/(?:[^/@]*@)?([^/:@]+)(?::\d+)?\/(.+)$/.exec(url) ?? /^(?:[^/:@]*@)?([^/:@]+):\/?([^/].*)$/.exec(url) ?? [];
+  return path && `${host!.replace(/^www\./, '')}/${path.replace(/(?:\.git)?\/?$/, '')}`;
+}
+
+function decodePath(path: string): string {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    // A percent sign that starts no escape is part of the name.
+    return path;
+  }
+}
+
+/** Returns the rest of a path below a prefix, whose case doesn't matter. */
+const below = (path: string, prefix: string | undefined): string | undefined =>
+  prefix && path.toLowerCase().startsWith(`${prefix.toLowerCase()}/`) ? path.slice(prefix.length + 1) : undefined;
+
+const inFolder = (path: string, folder = ''): string => (folder ? (below(path, folder) ?? '') : path);
+
+function afterRef(published: Published, refAndPath: string, folder: string | undefined): PublishedFile | undefined {
+  const parts = refAndPath.replace(/^refs\/(?:heads|tags)\//, '').split('/');
+  for (let length = 1; length <= REF_PARTS_MAX && length < parts.length; length++) {
+    const file = published.get(inFolder(parts.slice(length).join('/'), folder));
+    // A missing labs/README.md must not become README.md on a branch that ends in /labs.
+    if (file || WHOLE_REF.test(parts[length - 1]!) || (!folder && hasFolder(published, parts[length]!))) return file;
+  }
+  return undefined;
+}
+
+/** Returns undefined for another site's URL, which therefore needs no download. Otherwise it returns a function that finds the file. */
+export function matchCourseUrl(
+  url: string,
+  repository: Repository,
+  domain: string | undefined,
+): ((published: Published) => PublishedFile | undefined) | undefined {
+  const { hostname, pathname } = new URL(url);
+  const address = hostname.replace(/^www\./, '') + decodePath(pathname);
+  const own = repository && repositoryOf(repository.url)?.toLowerCase();
+  const [, service, owner, name] = /^(github|gitlab)\.com\/([^/]+)\/(.+)$/.exec(own ?? '') ?? [];
+  const refAndPath =
+    (service === 'github' ? below(address, `raw.githubusercontent.com/${owner}/${name}`) : undefined) ??
+    /^(?:-\/)?(?:raw|blob)\/(.+)$/.exec(below(address, own) ?? '')?.[1];
+  if (refAndPath) return (published) => afterRef(published, refAndPath, repository?.folder);
+  const pages = service && `${owner}.${service}.io`;
+  const path = below(address, domain?.replace(/^www\./, '')) ?? below(address, pages && (name === pages ? pages : `${pages}/${name}`));
+  if (!path) return undefined;
+  return (published) => published.get(inFolder(path, repository?.folder)) ?? published.get(`docs/${path}`) ?? published.get(path);
+}
