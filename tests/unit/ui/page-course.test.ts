@@ -9,6 +9,7 @@ async function pageWith(manifest: object) {
   vi.resetModules();
   const { readParameters, newClusterSpec } = await import('../../../src/ui/state/parameters.ts');
   vi.stubGlobal('document', { querySelector: () => ({ textContent: JSON.stringify({ id: 'k8s', cluster: {}, archives: {}, ...manifest }) }) });
+  vi.stubGlobal('window', {});
   return (pathname: string, search = '') => {
     vi.stubGlobal('location', { pathname, search });
     const parameters = readParameters(search);

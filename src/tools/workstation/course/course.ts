@@ -6,7 +6,7 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import type { Published } from './published.ts';
 import { readRecord } from './record.ts';
 
-const importTools = () => import('./lazy.ts');
+const importTools = () => import('./course-tools.ts');
 
 interface Surroundings {
   readonly machine: Machine;

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { Process } from '#host';
-import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
-import { copyCourse } from '../../../../src/tools/workstation/course/copy.ts';
-import { unpack } from '../../../../src/tools/workstation/course/published.ts';
-import { readRecord } from '../../../../src/tools/workstation/course/record.ts';
-import { provideSamples } from '../../../../src/tools/workstation/samples.ts';
+import { createFileTree } from '../../../../../src/os/host/storage/file-tree.ts';
+import { copyCourse } from '../../../../../src/tools/workstation/course/copy.ts';
+import { unpack } from '../../../../../src/tools/workstation/course/published.ts';
+import { readRecord } from '../../../../../src/tools/workstation/course/record.ts';
+import { provideSamples } from '../../../../../src/tools/workstation/samples.ts';
 
 const crypto = { sha256: (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest() } as Process['crypto'];
 
