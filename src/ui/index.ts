@@ -27,7 +27,7 @@ import { StorageStatus, type LoadStoredClusters } from './state/storage-status.s
 import { Terminals } from './state/terminals/terminals.svelte.ts';
 import { Router } from './state/router/router.svelte.ts';
 import { AddressBar } from './state/router/address-bar.svelte.ts';
-import { needsOwnFile } from './state/course/offered.ts';
+import { needsOwnFile } from './state/offered.ts';
 import { Layout } from './state/layout.svelte.ts';
 import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';

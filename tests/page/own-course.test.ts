@@ -137,7 +137,7 @@ test('an edited assignment keeps its own file and its order, and so does its SCO
   await press('Create an assignment');
   await tab.page.getByRole('checkbox', { checked: true, name: / min$/ }).nth(1).click();
   expect(await tab.page.getByLabel('Link for your students').inputValue()).toMatch(/\?lessons=lose-quorum,my%2Flesson.md.txt$/);
-  const files = unzipSync(await downloaded('Download SCORM 1.2'), { filter: ({ name }) => /^(site|scorm|ims)/.test(name) });
+  const files = unzipSync(await downloaded('Download for SCORM 1.2'), { filter: ({ name }) => /^(site|scorm|ims)/.test(name) });
   expect(strFromU8(files['site/courses/ha/dessin.svg']!)).toBe(PICTURE);
   expect(strFromU8(files['site/courses/ha/my/lesson.md.txt']!)).toContain('Mine');
   for (const name of ['scorm.html', 'imsmanifest.xml']) expect(strFromU8(files[name]!)).toContain('site/courses/ha/my/lesson.md.txt');

@@ -9,7 +9,7 @@ import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { languagesOf } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
-import { hasBuiltInContent } from './course/offered.ts';
+import { hasBuiltInContent } from './offered.ts';
 import { defaultCluster, pageCourse } from './page-course.ts';
 
 /** Panels that an address may name. */

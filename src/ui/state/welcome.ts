@@ -1,7 +1,7 @@
 /** Decides whether the page invites a newcomer. */
 import type { Views } from './context.ts';
 import { keptChoice } from './preferences/kept-choices.ts';
-import { hasBuiltInContent, hasCourseContent } from './course/offered.ts';
+import { hasBuiltInContent, hasCourseContent } from './offered.ts';
 
 export const offersFirstLesson = ({ learning, parameters: { embed, readonly, panels } }: Views): boolean =>
   hasBuiltInContent() && !hasCourseContent() && !learning.session && !embed && !readonly && panels.includes('lesson') && !keptChoice('lessons', ['begun']);

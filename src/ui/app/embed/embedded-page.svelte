@@ -21,7 +21,7 @@
   import TaskBar from './task-bar.svelte';
   import WorkStrip from '../shell/work-strip.svelte';
   import { untrack } from 'svelte';
-  import { hasBuiltInContent } from '../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../state/offered.ts';
 
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 

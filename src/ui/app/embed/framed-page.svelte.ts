@@ -6,7 +6,7 @@ import { languagesOf, switchLanguage } from '../../i18n/languages.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { THEMES } from '../../state/parameters.ts';
 import { progressOf } from './lesson-events.svelte.ts';
-import { pageCourse } from '../../state/course/page-course.ts';
+import { pageCourse } from '../../state/page-course.ts';
 
 function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
   const found = choices.find((choice) => choice === asked);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ClusterSpec } from '#lab';
   import { getViews } from '../../state/context.ts';
-  import { needsOwnFile } from '../../state/course/offered.ts';
+  import { needsOwnFile } from '../../state/offered.ts';
   import { componentTexts } from '../../i18n/en/components.ts';
   import { embedTexts } from '../../i18n/en/embed.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';

@@ -12,7 +12,7 @@
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
   import Popover from '../../components/popover.svelte';
-  import { pageCourse } from '../../state/course/page-course.ts';
+  import { pageCourse } from '../../state/page-course.ts';
 
   const { lab, preferences } = getViews();
   const id = $props.id();

@@ -4,7 +4,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { getViews } from '../../state/context.ts';
   import type { NamedPanel } from '../../state/parameters.ts';
-  import { hasBuiltInContent, hasCourseContent } from '../../state/course/offered.ts';
+  import { hasBuiltInContent, hasCourseContent } from '../../state/offered.ts';
 
   const ICONS = {
     learn: 'BookOpen',

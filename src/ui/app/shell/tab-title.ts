@@ -4,7 +4,7 @@ import { mapTexts } from '../../i18n/en/map.ts';
 import { inActiveLanguage } from '../../i18n/languages.ts';
 import type { Views } from '../../state/context.ts';
 import { isReading, type Router } from '../../state/router/router.svelte.ts';
-import { pageCourse } from '../../state/course/page-course.ts';
+import { pageCourse } from '../../state/page-course.ts';
 
 function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Router): string | undefined {
   if (stage === 'dashboard') return [dashboard.plural, dashboard.name].filter(Boolean).join('/');

@@ -11,7 +11,7 @@
   import { enterMain } from './pane-keys.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
-  import { pageCourse } from '../../state/course/page-course.ts';
+  import { pageCourse } from '../../state/page-course.ts';
 
   const loadExamBar = () => import('./exam-bar.svelte');
 

@@ -3,7 +3,7 @@ import type { CourseSettings } from '#course';
 import { isOwnLesson, type Course, type LessonHead } from '#lessons';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Assignment } from '../parameters.ts';
-import { pageCourse } from './page-course.ts';
+import { pageCourse } from '../page-course.ts';
 
 export type Entries = CourseSettings['content'];
 

@@ -1,5 +1,5 @@
 /** Finds a lesson or an image in the archives of the page's course. */
-import { pageCourse } from './page-course.ts';
+import { pageCourse } from '../page-course.ts';
 
 /** Returns the file path that a URL's path stands for, without the leading slash. */
 export function filePathOf({ pathname }: URL): string {

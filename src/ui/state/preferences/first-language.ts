@@ -3,7 +3,7 @@ import { frameTexts } from '../../i18n/en/frame.ts';
 import { languageName, languagesOf, preferredLanguage, switchLanguage } from '../../i18n/languages.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { keptChoice } from './kept-choices.ts';
-import { pageCourse } from '../course/page-course.ts';
+import { pageCourse } from '../page-course.ts';
 
 /** Speaks it. To be waited for before the first paint, so that no other language flashes up. Gives what to say where its texts cannot be had. */
 export async function loadFirstLanguage(requested: string | undefined): Promise<(() => string) | undefined> {

@@ -5,7 +5,7 @@ import { BESIDE, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
 import { hashOf } from './hash.ts';
 import { FIRST_ROUTE, type Front, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
-import { hasCourseContent } from '../course/offered.ts';
+import { hasCourseContent } from '../offered.ts';
 
 /** An exam's task has no view that shows the cluster. The browser's Back button may still lead to Learn. */
 const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];

@@ -5,7 +5,7 @@
   import { LESSONS_ABOUT } from '../../../model/lessons-about.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import Button from '../../../components/button.svelte';
-  import { hasBuiltInContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { thing }: { thing: string } = $props();
   const views = getViews();

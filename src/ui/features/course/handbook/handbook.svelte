@@ -12,7 +12,7 @@
   import { activePages, handbookTexts } from './pages.ts';
   import SearchResults from './search-results.svelte';
   import { queryOf } from '../../../state/router/topics.ts';
-  import { hasBuiltInContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { lab, router } = getViews();
   const texts = $derived(handbookTexts());

@@ -10,7 +10,7 @@
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import { openTask } from '../../../state/course/open-task.ts';
   import NotLoaded from '../../../components/not-loaded.svelte';
-  import { hasBuiltInContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { query }: { query: string } = $props();
   const texts = $derived(handbookTexts());

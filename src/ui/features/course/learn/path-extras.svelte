@@ -5,7 +5,7 @@
   import { homeTexts } from '../../../i18n/en/home.ts';
   import PracticeCard from './practice-card.svelte';
   import ReviewCard from '../review/review-card.svelte';
-  import { hasBuiltInContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { router, learning } = getViews();
   const handbook = $derived(homeTexts().handbook);

@@ -10,7 +10,7 @@
   import Button from '../../../components/button.svelte';
   import EraseButton from '../../workbench/saved-clusters/erase-button.svelte';
   import StorageWarning from './storage-warning.svelte';
-  import { hasBuiltInContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { path }: { path: PathView } = $props();
   const { learning, parameters } = getViews();

@@ -18,7 +18,7 @@
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
   import OtherFolders from './other-folders.svelte';
-  import { hasBuiltInContent, hasCourseContent } from '../../../state/course/offered.ts';
+  import { hasBuiltInContent, hasCourseContent } from '../../../state/offered.ts';
 
   const views = getViews();
   const { router, learning, parameters, storage } = views;

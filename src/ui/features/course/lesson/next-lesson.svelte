@@ -17,8 +17,8 @@
   import Icon from '../../../components/icon.svelte';
   import { entriesOf } from '../../../state/course/assigned.ts';
   import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
-  import { hasCourseContent } from '../../../state/course/offered.ts';
-  import { pageCourse } from '../../../state/course/page-course.ts';
+  import { hasCourseContent } from '../../../state/offered.ts';
+  import { pageCourse } from '../../../state/page-course.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
 
   interface Offer {

@@ -22,7 +22,7 @@
   import Icon from '../../../components/icon.svelte';
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
-  import { hasAuthorTools, hasBuiltInContent, hasCourseContent } from '../../../state/course/offered.ts';
+  import { hasAuthorTools, hasBuiltInContent, hasCourseContent } from '../../../state/offered.ts';
 
   const loadCourse = () => import('../teach/assignment-card.svelte');
   const loadExam = () => import('../exam/exam-stage.svelte');

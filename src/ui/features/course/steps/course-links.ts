@@ -4,7 +4,7 @@ import { learnTexts } from '../../../i18n/en/learn.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { openTask } from '../../../state/course/open-task.ts';
-import { pageCourse } from '../../../state/course/page-course.ts';
+import { pageCourse } from '../../../state/page-course.ts';
 
 /** These addresses mean the lab's workstation, and not the learner's own computer. */
 export const isLocalUrl = (url: string): boolean => /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);

@@ -9,6 +9,7 @@
   import { getLesson } from './lesson-view.svelte.ts';
   import { getPaper } from './on-paper.ts';
   import SeeLink from './see-link.svelte';
+  import LessonImage from './lesson-image.svelte';
 
   const { parts, at, isPlain = false }: { parts: readonly Inline[]; at: number; isPlain?: boolean } = $props();
   const paper = getPaper();
@@ -37,7 +38,7 @@
           part.text,
           at,
         )}{/if}
-    {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
+    {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
     {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}>{@render line(part.parts)}</svelte:element>
@@ -56,9 +57,6 @@
 {@render line(parts)}
 
 <style>
-  img {
-    max-width: 100%;
-  }
   code {
     font: max(var(--text-small), 0.87em) var(--mono);
   }

@@ -1,7 +1,7 @@
 /** Returns the language of a lesson's or task's text, for its `lang` attribute. An author's file that names none is in the course's. */
 import { isOwnLesson, type LessonHead } from '#lessons';
 import { builtInLanguage } from '../../../i18n/languages.ts';
-import { pageCourse } from '../../../state/course/page-course.ts';
+import { pageCourse } from '../../../state/page-course.ts';
 
 export const textLanguage = ({ id, lang }: Pick<LessonHead, 'id' | 'lang'>): string | undefined =>
   isOwnLesson(id) ? (lang ?? pageCourse()?.language) : builtInLanguage();

@@ -12,7 +12,7 @@
   import Notice from '../../../components/notice.svelte';
   import { entriesOf } from '../../../state/course/assigned.ts';
   import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
-  import { isInCourse } from '../../../state/course/offered.ts';
+  import { isInCourse } from '../../../state/offered.ts';
 
   const { open }: { open: OpenTask } = $props();
   const views = getViews();

@@ -17,7 +17,7 @@
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
   import { ownEntries, readAssigned, type AssignedItem } from '../../../state/course/assigned.ts';
-  import { pageCourse } from '../../../state/course/page-course.ts';
+  import { pageCourse } from '../../../state/page-course.ts';
 
   const { onclose }: { onclose: () => void } = $props();
   const { learning, parameters } = getViews();

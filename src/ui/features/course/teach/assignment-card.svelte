@@ -10,7 +10,7 @@
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { entriesOf, type AssignedItem } from '../../../state/course/assigned.ts';
   import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
-  import { pageCourse } from '../../../state/course/page-course.ts';
+  import { pageCourse } from '../../../state/page-course.ts';
   import { platformProgress } from '../../../state/device/platform-progress.ts';
   import type { Assignment } from '../../../state/parameters.ts';
   import { textLanguage } from '../steps/text-language.ts';

@@ -2,7 +2,7 @@
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import { download } from '#loader';
 import type { ScormPackage } from '../../../state/course/scorm-package.ts';
-import { pageCourse } from '../../../state/course/page-course.ts';
+import { pageCourse } from '../../../state/page-course.ts';
 import { readCourseTexts } from '../../../i18n/languages.ts';
 
 interface Kit {

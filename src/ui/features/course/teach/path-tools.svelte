@@ -10,7 +10,7 @@
   import { Task } from '../../../components/task.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
-  import { hasAuthorTools } from '../../../state/course/offered.ts';
+  import { hasAuthorTools } from '../../../state/offered.ts';
   import { entriesOf } from '../../../state/course/assigned.ts';
   import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
 

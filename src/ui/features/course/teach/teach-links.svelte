@@ -3,7 +3,7 @@
   import { getViews } from '../../../state/context.ts';
   import Lazy from '../../../components/lazy.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import { hasAuthorTools } from '../../../state/course/offered.ts';
+  import { hasAuthorTools } from '../../../state/offered.ts';
 
   interface Props {
     isInLesson?: boolean;

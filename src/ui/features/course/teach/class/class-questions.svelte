@@ -11,7 +11,7 @@
   import { missedQuestions } from './missed-questions.ts';
   import type { Student } from './students.ts';
   import Notice from '../../../../components/notice.svelte';
-  import { isInCourse } from '../../../../state/course/offered.ts';
+  import { isInCourse } from '../../../../state/offered.ts';
 
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
