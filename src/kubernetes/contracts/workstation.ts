@@ -52,6 +52,8 @@ export interface TabChoice {
   readonly tab: TerminalTab;
   /** The screen is empty, so it first gets the tab's output from before the resume. */
   readonly showsEarlierOutput: boolean;
+  /** A new shell starts with the directory and variables of the tab with this number. */
+  readonly copyOf?: number | undefined;
 }
 
 /** What the workstation does for the page. */
@@ -79,6 +81,7 @@ export interface WorkstationManagement {
   ): Promise<void>;
   terminalInput(id: string, data: string, isTyped: boolean): Promise<void>;
   terminalResize(id: string, size: { readonly columns: number; readonly rows: number }): Promise<void>;
+  terminalDirectory(id: string): Promise<string | undefined>;
   closeTerminal(id: string): Promise<void>;
   /**
    * Sends a request to the control-plane endpoint (path begins with `/`) as kubernetes-admin unless it carries an authorization header.

@@ -61,6 +61,8 @@ export interface TerminalSession {
   /** `isTyped` says that the keys come from the learner's keyboard. Only such commands may ask to download from another host. */
   write(data: string, options?: { readonly isTyped?: boolean }): void;
   resize(columns: number, rows: number): void;
+  /** Returns the shell's working directory on the workstation, or undefined if the shell has ended. */
+  directory(): Promise<string | undefined>;
   close(): void;
 }
 

@@ -44,6 +44,7 @@ const sessionOf = (terminal: OpenTerminal, flush: () => void, forget: () => void
     terminal.size = { columns, rows };
     if (!terminal.isDetached) unanswered(terminal.machine.terminalResize(terminal.id, terminal.size));
   },
+  directory: () => terminal.machine.terminalDirectory(terminal.id),
   close() {
     forget();
     if (terminal.isDetached) terminal.onExit(0);

@@ -1,6 +1,7 @@
 /** The shell keeps its history of commands in ~/.bash_history. */
 import { FileError, type Process } from '#host';
 import { joinPath } from './paths.ts';
+import type { ShellState } from './state.ts';
 import type { unfinishedPart } from './unfinished.ts';
 
 /** Lines kept at most. */
@@ -21,10 +22,16 @@ export function loadHistory(process: Process): string[] {
 }
 
 /** Adds a line unless it repeats the last one or begins with a blank; keeps the file in step. */
-export function addToHistory(process: Process, history: string[], line: string): void {
+export function addToHistory(process: Process, { history, hostCommands }: ShellState, line: string, hasHostText: boolean): void {
+  if (!hasHostText) hostCommands.delete(line);
   if (line.trim() === '' || line.startsWith(' ') || history.at(-1) === line) return;
   history.push(line);
-  if (history.length > MAX_HISTORY_LINES) history.shift();
+  if (history.length > MAX_HISTORY_LINES) {
+    const oldest = history.shift()!;
+    if (!history.includes(oldest)) hostCommands.delete(oldest);
+  }
+  // A shell that read this line from the file would take it for the learner's own.
+  if (hasHostText) return void hostCommands.add(line);
   const stored = line.replaceAll('\\n', '\\\\n').replaceAll('\n', '\\n');
   const path = fileOf(process);
   const directory = path.slice(0, path.lastIndexOf('/'));

@@ -27,7 +27,7 @@ export { substituteVariables } from './programs/text/envsubst.ts';
 export { createShellSession, type ShellSession } from './session.ts';
 export { promptedLines, readPassword } from './terminal/prompts.ts';
 export { applySysctlFiles } from './programs/system/sysctl-files.ts';
-export { keepShell, type KeptShell } from './saved-state.ts';
+export { copyShellState, keepShell, type KeptShell } from './saved-state.ts';
 export { withoutRepeatedNotes } from './kept-jobs.ts';
 export { RESTARTABLE, restartOnResume } from './restartable.ts';
 export { RESUME_COMMAND } from './interactive.ts';

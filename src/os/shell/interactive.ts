@@ -1,6 +1,6 @@
 /** An interactive shell reads commands at a prompt, runs each as a foreground job, and keeps the history. */
 import { emptyReader, keptOpen, type ByteWriter, type Terminal } from '#host';
-import type { CommandMarks } from './command-marks.ts';
+import { LOGIN_MARKS, type CommandMarks } from './command-marks.ts';
 import { completeLine } from './complete-line.ts';
 import type { Completer } from './completion.ts';
 import { expandAsHereDocument } from './expand.ts';
@@ -15,6 +15,7 @@ import { promptNeedsExpansion, promptText } from './prompt.ts';
 import { keepShell, type KeptShell } from './saved-state.ts';
 import type { ShellSession, Work } from './session.ts';
 import { variableText } from './state.ts';
+import { BRACKETED_PASTE_OFF, BRACKETED_PASTE_ON } from './terminal/keys.ts';
 import { LineEditor } from './terminal/line-editor.ts';
 import { unfinishedPart } from './unfinished.ts';
 
@@ -50,7 +51,8 @@ class InteractiveShell {
     this.#editor = new LineEditor(terminal, {
       history: session.state.history,
       complete: (before, signal) => completeLine(session, before, options.completer, signal),
-      hasBracketedPaste: true,
+      modes: [BRACKETED_PASTE_ON, BRACKETED_PASTE_OFF],
+      hostCommands: session.state.hostCommands,
       marks: options.marks,
     });
   }
@@ -97,7 +99,8 @@ class InteractiveShell {
   }
 
   async #runCommand(text: string, run = (): Promise<number> => this.runJob(text)): Promise<void> {
-    const { marks } = this.options;
+    // A container's terminal asks for no marks, but a host page needs its command's exit code.
+    const marks = this.options.marks ?? (this.#editor.isHostCommand ? { ...LOGIN_MARKS, start: () => '' } : undefined);
     const { hostname, pid, clock } = this.session.process;
     this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
     this.#print(marks?.start(text));
@@ -157,7 +160,7 @@ class InteractiveShell {
     this.terminal.isTyped = true;
     let [text, entry] = ['', ''];
     let open: ReturnType<typeof unfinishedPart>;
-    let isOnlyPrinted = false;
+    let [isOnlyPrinted, hasHostText] = [false, false];
     do {
       const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : prompt);
       if (result.kind === 'interrupt') state.status = INTERRUPTED_EXIT_CODE;
@@ -169,6 +172,12 @@ class InteractiveShell {
       if (result.kind !== 'line') return result.kind === 'end' ? undefined : '';
       const typed = result.text.replace(/\n$/, '');
       const before = open ? `${text}\n` : '';
+      // It runs as it is, without history expansion, and neither continues a command nor waits for more lines.
+      if (this.#editor.isHostCommand) {
+        this.#editor.keepDraft(before, hasHostText);
+        [text, entry, isOnlyPrinted, hasHostText] = [typed, typed, false, true];
+        break;
+      }
       let line = typed;
       try {
         if (state.dialect === 'bash') ({ text: line, isOnlyPrinted } = expandHistory(typed, before, state.history));
@@ -178,13 +187,15 @@ class InteractiveShell {
         return '';
       }
       if (line !== typed) this.#print(`${line}\n`);
+      hasHostText ||= this.#editor.hasHostText || (line !== typed && state.hostCommands.size > 0);
       entry = open ? continuedEntry(entry, line, open) : line;
       text = before + line;
       const wasInHereDocument = open === 'here-document';
       open = unfinishedPart(text);
       if (wasInHereDocument && !open) entry += '\n';
     } while (open);
-    addToHistory(process, state.history, entry);
+    if (hasHostText) this.terminal.isTyped = false;
+    addToHistory(process, state, entry, hasHostText);
     return isOnlyPrinted ? '' : text;
   }
 }

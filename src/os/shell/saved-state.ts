@@ -20,6 +20,7 @@ function saveState(state: ShellState) {
     traps: [...state.traps],
     shopt: [...state.shopt],
     history: state.history,
+    ...(state.hostCommands.size > 0 && { hostCommands: [...state.hostCommands] }),
   };
 }
 
@@ -37,7 +38,16 @@ export async function keepShell(session: ShellSession): Promise<KeptShell> {
 async function keepState(session: ShellSession): Promise<boolean> {
   const { state, process } = session;
   const saved = process.checkpoint.keep('shell', () => saveState(state));
-  if (!saved) return false;
+  if (saved) await restoreState(session, saved);
+  return Boolean(saved);
+}
+
+/** Gives a new shell everything that another one would keep across a snapshot, except for its jobs. */
+export const copyShellState = (from: ShellSession, to: ShellSession): Promise<void> =>
+  restoreState(to, JSON.parse(JSON.stringify(saveState(from.state))));
+
+async function restoreState(session: ShellSession, saved: ReturnType<typeof saveState>): Promise<void> {
+  const { state } = session;
   const revived = ({ value, ...rest }: SavedVariable): Variable => ({ ...rest, value: typeof value === 'object' ? new Map(value) : value });
   for (const definition of saved.functions) await session.run(definition);
   Object.assign(state, saved.copied);
@@ -47,5 +57,5 @@ async function keepState(session: ShellSession): Promise<boolean> {
   state.traps = new Map(saved.traps);
   state.shopt = new Set(saved.shopt);
   state.history.push(...saved.history);
-  return true;
+  for (const line of saved.hostCommands ?? []) state.hostCommands.add(line);
 }

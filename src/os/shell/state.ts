@@ -124,6 +124,8 @@ export interface ShellState {
   /** $_ */
   lastArgument: string;
   history: string[];
+  /** These history entries came from the page that embeds the lab, so they never count as typed. */
+  readonly hostCommands: Set<string>;
   isInteractive: boolean;
   /** True in a subshell: `exit` ends only it. */
   isSubshell: boolean;
@@ -184,6 +186,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
     assignedLength: 0,
     lastArgument: '',
     history: [],
+    hostCommands: new Set(),
     isInteractive: false,
     isSubshell: false,
   };
@@ -210,6 +213,7 @@ export function copyState(state: ShellState): ShellState {
     jobs: [],
     parentJobs: state.jobs.length > 0 ? state.jobs : state.parentJobs,
     history: state.history,
+    hostCommands: state.hostCommands,
     isSubshell: true,
   };
 }

@@ -3,6 +3,7 @@ import type { workstation } from '#contracts';
 import { createPseudoTerminal, type ByteWriter, type Checkpoint, type Process, type PseudoTerminal } from '#host';
 import {
   COMMAND_MARKS,
+  copyShellState,
   RESTARTABLE,
   runInteractive,
   withoutRepeatedNotes,
@@ -23,6 +24,7 @@ export interface HeldShell {
 }
 
 interface OpenTerminal {
+  readonly shell: ShellSession;
   readonly pty: PseudoTerminal;
   readonly tab: workstation.TerminalTab | undefined;
   readonly scrollback: Scrollback | undefined;
@@ -45,7 +47,7 @@ export function createTerminals(
   init: Process,
   startShell: (checkpointKey: string) => Promise<HeldShell>,
   completer: Completer,
-): Pick<workstation.WorkstationManagement, 'terminalTabs' | 'openTerminal' | 'terminalInput' | 'terminalResize' | 'closeTerminal'> {
+): Pick<workstation.WorkstationManagement, 'terminalTabs' | 'openTerminal' | 'terminalInput' | 'terminalResize' | 'terminalDirectory' | 'closeTerminal'> {
   const open = new Map<string, OpenTerminal>();
   const startedEarly = new Map(init.kernel!.resumable(TERMINAL, RESTARTABLE).map((key) => [key, startShell(key)]));
   let tabs: readonly workstation.TerminalTab[] = init.checkpoint.keep('terminal-tabs', () => tabs) ?? [];
@@ -60,11 +62,14 @@ export function createTerminals(
   };
   return {
     terminalTabs: async () => tabs,
-    async openTerminal(id, { size, hasMarks, tab, showsEarlierOutput }, onOutput, onExit, onRequest) {
+    async openTerminal(id, { size, hasMarks, tab, showsEarlierOutput, copyOf }, onOutput, onExit, onRequest) {
       const key = TERMINAL + (tab?.number ?? id);
       const starting = startedEarly.get(key) ?? startShell(key);
       startedEarly.delete(key);
-      const { shell, kept, end } = await starting;
+      const { shell, kept: own, end } = await starting;
+      const original = copyOf === undefined || own.isResumed ? undefined : [...open.values()].find((other) => other.tab?.number === copyOf);
+      if (original) await copyShellState(original.shell, shell);
+      const kept = original ? { ...own, isResumed: true } : own;
       const screen = textWriter((text) => {
         scrollback?.write(text);
         return onOutput(text);
@@ -75,7 +80,7 @@ export function createTerminals(
         for (const [otherId, other] of open) if (other.tab?.number === tab.number) close(otherId);
         if (!tabs.some(({ number }) => number === tab.number)) tabs = [...tabs, tab];
       }
-      open.set(id, { pty, tab, scrollback });
+      open.set(id, { shell, pty, tab, scrollback });
       const earlier = scrollback && keepOutput(shell.process.checkpoint, scrollback);
       if (earlier && showsEarlierOutput) await onOutput(earlier);
       // The shell uses the terminal directly and not through its process, so that you can type while the cluster is paused.
@@ -94,6 +99,7 @@ export function createTerminals(
       open.get(id)?.scrollback?.flush();
       open.get(id)?.pty.resize(size);
     },
+    terminalDirectory: async (id) => open.get(id)?.shell.state.cwd,
     closeTerminal: async (id) => close(id),
   };
 }

@@ -86,7 +86,7 @@ function terminal(onOutput: (data: string) => Promise<void>, onExit: (exitCode: 
     }
   };
   void onOutput(prompt);
-  return { write: (data: string) => [...data].forEach(take), resize: () => {}, close: () => {} };
+  return { write: (data: string) => [...data].forEach(take), resize: () => {}, directory: async () => undefined, close: () => {} };
 }
 
 /** The pretended lab. */

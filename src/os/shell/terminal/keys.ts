@@ -32,6 +32,8 @@ const SEQUENCE_KEYS: Readonly<Record<string, string>> = {
   6: 'page-down',
   7: 'home',
   8: 'end',
+  // No keyboard has this key. The page sends it before a command of the page that embeds the lab.
+  202: 'host-command',
   ...Object.fromEntries([15, 17, 18, 19, 20, 21, 23, 24].map((number, index) => [number, `f${index + 5}`])),
 };
 const NAMED: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import { textWidth } from '#stdlib';
 import type { CommandMarks } from '../command-marks.ts';
 import { splitArguments } from '../history-expansion.ts';
 import { HistorySearch } from './history-search.ts';
-import { BRACKETED_PASTE_OFF, BRACKETED_PASTE_ON, isCharacter, KeyReader, type Input } from './keys.ts';
+import { isCharacter, KeyReader, type Input } from './keys.ts';
 import { LineBuffer } from './line-buffer.ts';
 import { LineDisplay } from './line-display.ts';
 
@@ -17,8 +17,10 @@ export interface Completion {
 export interface EditorOptions {
   readonly history: readonly string[];
   readonly complete?: (before: string, signal: AbortSignal) => Promise<Completion>;
-  /** Only shells turn this on, because the page recognizes their prompts by it. */
-  readonly hasBracketedPaste?: boolean;
+  /** These sequences come before and after each line. The page recognizes a prompt for commands by them. */
+  readonly modes?: readonly [on: string, off: string];
+  /** These history entries came from a host page. */
+  readonly hostCommands?: ReadonlySet<string>;
   readonly marks?: CommandMarks | undefined;
 }
 
@@ -60,6 +62,11 @@ export class LineEditor {
   #lastKey: Input = '';
   #lastSearch = '';
   #lastArgument = { age: 0, text: '' };
+  /** A host page's command has displaced this text, which returns at the next prompt. */
+  #draft = { text: '', hasHostText: false };
+  /** A host page has sent the current line. */
+  isHostCommand = false;
+  #hasInsertedHostText = false;
 
   constructor(
     private readonly terminal: Terminal,
@@ -70,23 +77,43 @@ export class LineEditor {
 
   /** Shows the prompt where the cursor is, and reads one line. Whatever was typed after that line stays in the terminal. */
   async read(prompt: string, text = ''): Promise<LineResult> {
-    const { history, hasBracketedPaste } = this.options;
+    const { history, modes: [on, off] = ['', ''] } = this.options;
     this.#hasEcho = this.terminal.mode.echo;
     const giveBack = this.terminal.borrow(RAW_INPUT);
     this.#prompt = prompt;
     this.#lines.clear();
     this.#index = history.length;
-    this.#line.insert(text);
+    this.#line.insert(text + this.#draft.text);
+    [this.isHostCommand, this.#hasInsertedHostText] = [false, this.#draft.hasHostText];
+    this.#draft = { text: '', hasHostText: false };
     try {
-      await this.#startDisplay(hasBracketedPaste ? BRACKETED_PASTE_ON : '');
+      await this.#startDisplay(on);
       let result: LineResult | undefined;
       while (!result) result = await this.#press(await this.#readKey());
-      if (hasBracketedPaste) await this.#write(BRACKETED_PASTE_OFF);
+      if (off) await this.#write(off);
       return result;
     } finally {
       this.#keys.release();
       giveBack();
     }
+  }
+
+  /** The current line may contain text from a host page, for example from the history. */
+  get hasHostText(): boolean {
+    const { history, hostCommands } = this.options;
+    return this.isHostCommand || this.#hasInsertedHostText || hostCommands?.has(history[this.#index] ?? '') === true;
+  }
+
+  /** Adds text to the start of the next prompt's line. */
+  keepDraft(text: string, hasHostText: boolean): void {
+    if (text) this.#draft = { text: text + this.#draft.text, hasHostText: hasHostText || this.#draft.hasHostText };
+  }
+
+  #beginHostCommand(): void {
+    this.keepDraft(this.#line.text, this.hasHostText);
+    this.#lines.clear();
+    this.#index = this.options.history.length;
+    this.isHostCommand = true;
   }
 
   get #line(): LineBuffer {
@@ -126,12 +153,14 @@ export class LineEditor {
     const key = typeof pressed === 'object' ? 'paste' : (SYNONYMS[pressed] ?? pressed);
     const isRepeated = key === this.#lastKey;
     this.#lastKey = key;
+    if ((key === 'ctrl-y' || key === 'alt-.') && this.options.hostCommands?.size) this.#hasInsertedHostText = true;
     if (line.edit(key)) return undefined;
     if (typeof pressed === 'object') line.insert(pressed.paste);
     else if (key === '\t' && this.options.complete) await this.#complete(this.options.complete, isRepeated);
     else if (isCharacter(key)) line.insert(key);
     else if (key === 'up' || key === 'down') this.#goTo(this.#index + (key === 'up' ? -1 : 1));
     else if (key === 'alt-<' || key === 'alt->') this.#goTo(key === 'alt-<' ? 0 : this.options.history.length);
+    else if (key === 'host-command') this.#beginHostCommand();
     else if (key === 'alt-.') this.#insertLastArgument(isRepeated);
     else if (key === 'ctrl-l') await this.#startDisplay('\x1b[H\x1b[2J');
     else if (key === 'ctrl-r') return this.#search();

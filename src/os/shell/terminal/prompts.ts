@@ -3,6 +3,9 @@ import type { Process, Terminal } from '#host';
 import { linesOf } from '../input.ts';
 import { LineEditor } from './line-editor.ts';
 
+/** xterm's mode for the Meta key marks these prompts. Unlike bracketed paste, it leaves pasted lines to run one by one. */
+const META_KEY_MODE = ['\x1b[?1034h', '\x1b[?1034l'] as const;
+
 /** Reads a line from the terminal without echo. */
 export async function readPassword(terminal: Terminal, prompt: string): Promise<string> {
   const giveBack = terminal.borrow({ echo: false, icanon: true, icrnl: true });
@@ -16,11 +19,11 @@ export async function readPassword(terminal: Terminal, prompt: string): Promise<
 export async function* promptedLines({ stdin }: Process, prompt: () => string): AsyncGenerator<string | undefined> {
   if (!stdin.terminal) return yield* linesOf(stdin);
   const history: string[] = [];
-  const editor = new LineEditor(stdin.terminal, { history });
+  const editor = new LineEditor(stdin.terminal, { history, modes: META_KEY_MODE });
   for (let result = await editor.read(prompt()); result.kind !== 'end'; result = await editor.read(prompt())) {
     const text = result.kind === 'line' ? result.text : undefined;
     if (text) history.push(text);
-    yield text;
+    yield* text?.split('\n') ?? [undefined];
   }
   await stdin.terminal.output.write('\n');
 }
