@@ -81,6 +81,8 @@ export async function openCluster(page: MountedPage, requested: PageParameters):
   if (requested.ephemeral) return void (await openLab(page, requested, false));
   const parameters = { ...requested, cluster: await page.chooseCluster() };
   const ownership = await claim(parameters.cluster);
+  // The next page needs the cluster, and this one reloads if it returns from the back/forward cache.
+  addEventListener('pagehide', ({ persisted }) => persisted && void ownership.release());
   const bringsCluster = parameters.task !== undefined || parameters.lesson !== undefined || (parameters.exam && !parameters.readonly);
   if (!bringsCluster) await ownership.takeIfUnused();
   if (ownership.isOwner || bringsCluster) await openClaimed(page, parameters, ownership);

@@ -137,12 +137,21 @@ class Claim implements Ownership {
     if (!this.isOwner) await this.takeIfFree();
     if (this.isOwner) return;
     const insists = kind === 'take-over';
+    if (!insists && this.hasLocks) return this.#lockUnlessRefused();
     const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
     if (!isReleased && !insists) return;
     if (!this.hasLocks) this.isOwner = true;
     // A third page may have heard of the release too.
     else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });
     if (insists && !this.isOwner) await this.#lock({ steal: true });
+  }
+
+  /** A page that is unloading no longer answers, but its lock is about to become free. */
+  async #lockUnlessRefused(): Promise<void> {
+    const refusal = new AbortController();
+    this.#post('take-if-unused');
+    void waitFor(this.#channel, 'owned', TAKE_OVER_MS).then(() => refusal.abort());
+    await this.#lock({ signal: refusal.signal });
   }
 
   async #lock(options: LockOptions): Promise<LockResult> {
