@@ -3,3 +3,4 @@ export { fetchAllowedOrigins } from './allowed-origins.ts';
 export type { FramedPage } from './methods.ts';
 export { ParentLink } from './parent-link.ts';
 export { PROTOCOL, type DockLook, type DockSettings, type DockSize, type Progress, type TerminalRun } from './protocol.ts';
+export { runsUntilStopped } from './run-order.ts';

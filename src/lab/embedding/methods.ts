@@ -1,7 +1,8 @@
 /** What a page around the lab can call: all that the bridge can, short names for the usual, and what only a page has. */
-import { labMethods, type Method } from '#lab/bridge';
+import { callLab, labMethods, type Method } from '#lab/bridge';
 import type { Lab } from '#lab';
-import type { FrameEvents, Progress } from './protocol.ts';
+import type { DockSettings, FrameEvents, Progress } from './protocol.ts';
+import type { RunOrder } from './run-order.ts';
 
 /** The page in the frame. Each of its methods throws a sentence for a value that it does not know. */
 export interface FramedPage {
@@ -15,11 +16,16 @@ export interface FramedPage {
   /** Selects a thing of the map or goes to a view, named as lessons name them. */
   focus(target: string): Promise<void>;
   progress(): Progress | undefined;
+  runInTerminal(commands: string | readonly string[], id?: string): Promise<{ readonly exitCode: number | null }>;
+  interruptTerminal(id?: string): void;
+  openFile(path: string, text?: string): Promise<void>;
+  setDock(settings: DockSettings): void;
 }
 
 /** What methods act on. */
 export interface Frame {
   readonly page: FramedPage;
+  readonly runOrder: RunOrder;
   emit<Name extends keyof FrameEvents>(event: Name, detail: FrameEvents[Name]): void;
   /** Begins or ends to pass on an event of the lab. */
   passOn(event: string, isWanted: boolean): Promise<void>;
@@ -41,9 +47,29 @@ const save = harmless('', async (frame) => {
 });
 const openLesson = changes('string, number?', ({ page }, id: string, step?: number) => page.openLesson(id, step));
 
+const run = changes(labMethods['run']!.takes, async ({ page, runOrder }, line: string, options?: { session?: string }) => {
+  const lab = await page.lab();
+  return runOrder.inTurn(options?.session ?? 'default', line, () => callLab(lab, 'run', [line, options]));
+});
+
+/** Reads a method's only option, which is a string. */
+function textOption(name: string, options: Readonly<Record<string, unknown>> = {}): string | undefined {
+  const value = options[name] ?? undefined;
+  if (Object.keys(options).some((key) => key !== name)) throw new TypeError(`the only option is "${name}"`);
+  if (value !== undefined && typeof value !== 'string') throw new TypeError(`"${name}" must be a string`);
+  return value;
+}
+
 /** By name. */
 export const methods: Readonly<Record<string, Method<Frame>>> = {
   ...Object.fromEntries(Object.keys(labMethods).map((name) => [name, ofLab(name)])),
+  run,
+  'terminal.run': changes('string|array, object?', ({ page }, commands: string | string[], options?: Record<string, unknown>) =>
+    page.runInTerminal(commands, textOption('id', options)),
+  ),
+  'terminal.interrupt': changes('string?', ({ page }, id?: string) => page.interruptTerminal(id)),
+  'files.open': changes('string, object?', ({ page }, path: string, options?: Record<string, unknown>) => page.openFile(path, textOption('text', options))),
+  'dock.set': harmless('object', ({ page }, settings: DockSettings) => page.setDock(settings)),
   setTheme: harmless('string', ({ page }, theme: string) => page.setTheme(theme)),
   setLang: harmless('string', ({ page }, language: string) => page.setLanguage(language)),
   getProgress: harmless('', ({ page }) => page.progress()),

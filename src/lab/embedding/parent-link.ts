@@ -7,6 +7,7 @@ import { errorMessage } from '#stdlib';
 import { methods, OPEN_METHODS, type Frame, type FramedPage } from './methods.ts';
 import { platformMessages } from './platforms.ts';
 import { isEnvelope, PROTOCOL, type Envelope, type FrameEvents } from './protocol.ts';
+import { RunOrder } from './run-order.ts';
 
 /** What any parent hears. */
 const OPEN_EVENTS: readonly string[] = [
@@ -57,6 +58,7 @@ const isNamed = (origin: string | undefined): origin is string => /^https?:/.tes
 /** The link of one page to its parent. */
 export class ParentLink implements Frame {
   readonly page: FramedPage;
+  readonly runOrder = new RunOrder();
   readonly #options: LinkOptions;
   readonly #passedOn = new Map<string, () => void>();
   #origin: string | undefined;

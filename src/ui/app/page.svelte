@@ -19,6 +19,7 @@
 
   const loadStill = () => import('./embed/still.svelte');
   const loadEmbedded = () => import('./embed/embedded-page.svelte');
+  const loadDock = () => import('./dock/dock-page.svelte');
   const loadRecovered = () => import('../features/workbench/files/recovered-dialog.svelte');
   const loadRunQuestion = () => import('./shell/run-question.svelte');
 
@@ -49,7 +50,7 @@
 {#if startup.isWaitingForStart}
   <Lazy load={loadStill} />
 {:else if parameters.embed}
-  <Lazy load={loadEmbedded} />
+  <Lazy load={parameters.dock ? loadDock : loadEmbedded} />
 {:else}
   <div class="flex-column" style:height="100%"><WorkStrip /><ErrorBoundary><WholePage /></ErrorBoundary></div>
 {/if}

@@ -7,6 +7,7 @@ import type { english as compare } from './en/compare.ts';
 import type { english as components } from './en/components.ts';
 import type { english as downloads } from './en/downloads.ts';
 import type { english as editor } from './en/editor.ts';
+import type { english as dock } from './en/dock.ts';
 import type { english as embed } from './en/embed.ts';
 import type { english as exam } from './en/exam.ts';
 import type { english as explanations } from './en/explanations.ts';
@@ -64,6 +65,7 @@ export interface Catalogue {
   readonly components: typeof components;
   readonly downloads: typeof downloads;
   readonly editor: typeof editor;
+  readonly dock: typeof dock;
   readonly embed: typeof embed;
   readonly exam: typeof exam;
   readonly explanations: typeof explanations;

@@ -17,6 +17,8 @@ export type NamedPanel = (typeof PANELS)[number];
 /** What an embedded lab shows where the address names none. */
 const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
 
+const DOCK_PANELS: readonly NamedPanel[] = ['terminal', 'map', 'files', 'browser'];
+
 const STARTS = ['auto', 'click', 'visible'] as const;
 
 /** `auto`: as the reader chose before, or as the system has it. */
@@ -64,6 +66,8 @@ export interface PageParameters {
   readonly language: Language | undefined;
   /** No chrome around the panels. */
   readonly embed: boolean;
+  /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
+  readonly dock: boolean;
   /** Look, don't touch. */
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
@@ -236,8 +240,10 @@ export function readParameters(search: string): PageParameters {
   const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
   const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
   // The compact layout has no Learn home.
-  const embed = read.flag('embed') && !assignment;
+  const dock = read.flag('dock') && !assignment;
+  const embed = (read.flag('embed') && !assignment) || dock;
   const named = [...readPanels(read)];
+  if (dock && named.length === 0) named.push(...DOCK_PANELS);
   // In a whole page these stand at the edge of something.
   if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
   const task = read.text('task');
@@ -258,6 +264,7 @@ export function readParameters(search: string): PageParameters {
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,
+    dock,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     resume: read.flag('resume', true),

@@ -1,10 +1,12 @@
 /** What a parent can have this page do. Errors are for its script, and so in English. */
-import type { FramedPage } from '#lab/embedding';
+import type { FramedPage, TerminalRun } from '#lab/embedding';
 import type { Lab } from '#lab';
 import type { Views } from '../../state/context.ts';
 import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { THEMES } from '../../state/parameters.ts';
+import { dock } from '../dock/dock.svelte.ts';
+import { hostWorkbench } from './host-workbench.svelte.ts';
 import { progressOf } from './lesson-events.svelte.ts';
 
 function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
@@ -14,7 +16,7 @@ function oneOf<Choice extends string>(choices: readonly Choice[], asked: string)
 }
 
 /** To be called within an effect. */
-export function framedPage(views: Views): FramedPage {
+export function framedPage(views: Views, onRun: (run: TerminalRun) => void): FramedPage {
   const { lab: view, learning, preferences, startup } = views;
   const waiting: (() => void)[] = [];
   const isDecided = (): boolean => view.phase !== 'starting' || startup.elsewhere !== undefined;
@@ -28,6 +30,11 @@ export function framedPage(views: Views): FramedPage {
   }
   return {
     lab,
+    ...hostWorkbench(views, onRun),
+    setDock(settings) {
+      if (!views.parameters.dock) throw new Error('this lab is not a dock: add "dock" to its URL');
+      dock.set(settings);
+    },
     setTheme: (theme) => preferences.overrideTheme(oneOf(THEMES, theme)),
     setLanguage: (language) => switchLanguage(oneOf(Object.keys(LANGUAGES) as Language[], language)),
     async openLesson(id, step) {

@@ -1,6 +1,7 @@
 /** Joins the page to the one around it. Fetched only in a frame. */
 import { fetchAllowedOrigins, ParentLink, PROTOCOL } from '#lab/embedding';
 import type { Views } from '../../state/context.ts';
+import { dock } from '../dock/dock.svelte.ts';
 import { framedPage } from './framed-page.svelte.ts';
 import { emitClusterEvents } from './cluster-events.svelte.ts';
 import { emitLessonEvents, emitTaskEvents } from './lesson-events.svelte.ts';
@@ -23,8 +24,8 @@ function emitHeight(link: ParentLink): () => void {
 /** Answers the parent and tells it what happens; gives what ends that. */
 export const serveParent = (views: Views): (() => void) =>
   $effect.root(() => {
-    const link = new ParentLink({
-      page: framedPage(views),
+    const link: ParentLink = new ParentLink({
+      page: framedPage(views, (run) => link.emit('terminal', run)),
       parent,
       parentOrigin: location.ancestorOrigins?.[0],
       ownOrigin: window.origin,
@@ -34,6 +35,7 @@ export const serveParent = (views: Views): (() => void) =>
     });
     const onMessage = (message: MessageEvent): void => void link.handleMessage(message);
     addEventListener('message', onMessage);
+    if (views.parameters.dock) dock.connect(link);
     link.emit('hello', { protocol: PROTOCOL });
     $effect(() => emitHeight(link));
     emitClusterEvents(link, views.lab);

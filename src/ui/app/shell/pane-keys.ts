@@ -11,7 +11,7 @@ const TARGETS = [
 ];
 
 /** Hidden and disabled elements refuse the focus, so this tries one after the other. */
-function enter(pane: HTMLElement): void {
+export function enterPane(pane: HTMLElement): void {
   for (const target of TARGETS.flatMap((selector) => [...pane.querySelectorAll<HTMLElement>(selector)])) {
     target.focus();
     if (document.activeElement === target) return;
@@ -26,7 +26,7 @@ export function enterMain(event: Event): void {
   const pane = [...document.querySelectorAll<HTMLElement>('main[data-pane], main [data-pane]')].find(
     ({ offsetHeight }) => offsetHeight > 0,
   );
-  if (pane) enter(pane);
+  if (pane) enterPane(pane);
 }
 
 /** On a wide page, the panels' tabs move between the dock and the side column, and the focus has to follow. */
@@ -43,5 +43,5 @@ export function followPaneKeys(event: KeyboardEvent): void {
   const next = panes.at(event.shiftKey ? Math.max(present, 0) - 1 : (present + 1) % panes.length);
   if (!next) return;
   event.preventDefault();
-  enter(next);
+  enterPane(next);
 }

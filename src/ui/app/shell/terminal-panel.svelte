@@ -9,6 +9,9 @@
   import DockBar from './dock-bar.svelte';
   import Grip from './grip.svelte';
   import Shell from '../../features/workbench/terminal/shell.svelte';
+  import Lazy from '../../components/lazy.svelte';
+
+  const loadBusy = () => import('../embed/busy-shell.svelte');
 
   const { isDock = false }: { isDock?: boolean } = $props();
   const { lab, router, learning, terminals, parameters } = getViews();
@@ -43,6 +46,7 @@
       {#if !parameters.readonly}<button type="button" onclick={() => lab.clock.setPaused(false)}>{texts.resume}</button>{/if}
     </p>
   {/if}
+  {#if terminals.busy}<Lazy load={loadBusy} />{/if}
   <p class="visually-hidden">{texts.wayOut}</p>
   {#each [...terminals.tabs, ...terminals.aside] as tab (tab.id)}
     <Shell
@@ -50,6 +54,7 @@
       isAside={terminals.aside.includes(tab)}
       isCovered={showsPanel}
       firstLine={tab.line}
+      copyOf={tab.copyOf}
       isShown={tab.id === terminals.shown}
       title={tab.title}
       onFocus={unfold}

@@ -34,6 +34,7 @@ export const downloads: Catalogue['downloads'] = {
     `Der Host hat mit HTTP ${status} geantwortet${status === 404 ? ' (Datei nicht gefunden)' : status === 429 ? ' (zu viele Anfragen, versuche es später erneut)' : ''}`,
   offer: {
     failed: (name, cause) => `${name} wurde nicht heruntergeladen: ${cause}.`,
+    pasteIt: 'Kopiere den Befehl, füge ihn ins Terminal ein und drücke die Eingabetaste.',
     open: 'Hochladen oder einfügen …',
     supplied: (name) => `Das Lab hat jetzt ${name}. Führe deinen Befehl noch einmal aus.`,
   },

@@ -6,6 +6,7 @@ import { browser } from './browser.ts';
 import { coach } from './coach.ts';
 import { compare } from './compare.ts';
 import { components } from './components.ts';
+import { dock } from './dock.ts';
 import { downloads } from './downloads.ts';
 import { editor } from './editor.ts';
 import { embed } from './embed.ts';
@@ -64,6 +65,7 @@ export const de: Catalogue = {
   components,
   downloads,
   editor,
+  dock,
   embed,
   exam,
   explanations,

@@ -34,6 +34,7 @@ export const english = {
     `the host responded with HTTP ${status}${status === 404 ? ' (file not found)' : status === 429 ? ' (too many requests, try again later)' : ''}`,
   offer: {
     failed: (name: string, cause: string) => `Couldn’t download ${name}: ${cause}.`,
+    pasteIt: 'Copy the command, paste it into the terminal and press Enter.',
     open: 'Upload or paste…',
     supplied: (name: string) => `The lab now has ${name}. Run your command again.`,
   },

@@ -1,6 +1,7 @@
 /**
  * Follows the commands of one shell by the marks in its output (src/os/shell/command-marks.ts). The prompts of a shell that it has
- * opened are recognized by bracketed paste. A shell behind ssh marks its commands, but one behind kubectl exec doesn't.
+ * opened are recognized by bracketed paste, and those of a client such as psql by mode 1034. A shell behind ssh marks its commands, but
+ * one behind kubectl exec marks only the end of a host page's command.
  */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
@@ -9,7 +10,7 @@ import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
 const OUTPUT_MAX = 100_000;
 /** How long an escape sequence may be while it waits for its end in the next chunk. */
 const SEQUENCE_MAX = 100_000;
-const SIGNALS = /(\x1b\]133;[^\x07]*\x07|\x1b\[\?(?:2004|1049)[hl])/;
+const SIGNALS = /(\x1b\]133;[^\x07]*\x07|\x1b\[\?(?:2004|1034|1049)[hl])/;
 const UNFINISHED = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 const OTHER_SEQUENCES = /\x1b(?:\[[0-9;?]*[ -/]*[@-~]|\][^\x07]*\x07|[=>78])/g;
 const CLEAR_SCREEN = '\x1b[2J';
@@ -155,12 +156,12 @@ export class CommandTracker {
     }
     // Full-screen programs use bracketed paste too.
     else if (this.#screenOwner?.isRunning) return;
-    else if (mode === '2004l') {
+    else if (mode.endsWith('l')) {
       this.#isFirstLine = false;
       if (!this.#outer) return;
       if (this.#expected) this.#start(this.#expected);
       this.status = 'running';
-    } else if (mode === '2004h' && this.#outer && !this.#expected) {
+    } else if (this.#outer && !this.#expected) {
       this.#returnToLogin();
       this.#outer.hasLoggedIn = true;
       this.status = 'login';

@@ -6,8 +6,23 @@ import type { CommandListener, CommandTracker, ShellCommand } from './command-tr
 export interface Shell {
   readonly state: 'loading' | 'waiting' | 'open' | 'ended' | 'failed';
   readonly tracker: CommandTracker | undefined;
-  run(line: string): ShellCommand | undefined;
+  readonly isFullScreen: boolean;
+  /** A line is on its way to the shell, so the tracker's status is about to change. */
+  readonly hasPendingLine: boolean;
+  run(line: string, isFromHost?: boolean): ShellCommand | undefined;
+  send(keys: string): void;
   interrupt(): void;
+  directory(): Promise<string | undefined>;
+  /** Replaces a shell that has ended. */
+  awaitWorkstation(): void;
+}
+
+/** A program occupies the shell while a host page's command is waiting. */
+export interface BusyShell {
+  readonly line: string;
+  /** It's missing for an editor or a pager, which the reader has to quit. */
+  readonly stop: (() => void) | undefined;
+  readonly useSecondShell: (() => void) | undefined;
 }
 
 /** One tab. */
@@ -16,6 +31,8 @@ interface TerminalTab {
   readonly title: string;
   /** Typed into each shell that it opens. */
   readonly line?: string;
+  /** Its shell starts as a copy of the one with this number. */
+  readonly copyOf?: number | undefined;
 }
 
 /** More tabs than these help nobody. */
@@ -57,6 +74,7 @@ export class Terminals {
   isKeyboardWanted = $state(false);
   /** The shell of the tab that is shown. A lesson runs its commands there. */
   front = $state.raw<Shell>();
+  busy = $state.raw<BusyShell>();
   /** It hears of the commands in every shell of the cluster in front. */
   listener: CommandListener | undefined;
   /** Counts the requests to see the terminal, at which the dock closes its panel. */
@@ -83,6 +101,10 @@ export class Terminals {
 
   queue(lines: readonly string[]): void {
     this.waitingLines = lines;
+  }
+
+  reportBusy(busy: BusyShell | undefined): void {
+    this.busy = busy;
   }
 
   takeKeyboard(): void {
@@ -195,10 +217,11 @@ export class Terminals {
     this.isScreenReaderMode = !this.isScreenReaderMode;
   }
 
-  add(): void {
+  /** A copy starts with the directory and variables of the shell that is shown. */
+  add({ isCopy = false } = {}): void {
     if (this.tabs.length >= TERMINALS_MAX) return;
     const id = ++this.#ids;
-    this.tabs = [...this.tabs, { id, title: titleOf(id) }];
+    this.tabs = [...this.tabs, { id, title: titleOf(id), ...(isCopy && { copyOf: this.#shells[this.shown]?.number }) }];
     this.shown = id;
     this.showings++;
     this.isKeyboardWanted = true;

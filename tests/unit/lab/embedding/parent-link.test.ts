@@ -54,7 +54,7 @@ describe('a parent', () => {
 
   test('of a readonly lab only looks, though it is listed', async () => {
     expect(await linkTo(LISTED, { isReadonly: true }).notRefused()).toBe(
-      'cluster faults.list files.list files.read files.readText files.stat ' +
+      'cluster dock.set faults.list files.list files.read files.readText files.stat ' +
         'focus getProgress getState lessons.list lessons.state machines.counts machines.inspect machines.lifecycles ' +
         'machines.list machines.logs off on practice.list ready save setLang setTheme snapshots.list spec storage time.now time.rate time.trueRate topology version',
     );

@@ -8,7 +8,7 @@
 
   const { addressBar, lab, learning } = getViews();
   // There `run` would act on whatever cluster the reader has.
-  const DROPPED = { readonly: undefined, embed: undefined, panels: undefined, start: undefined, run: undefined };
+  const DROPPED = { readonly: undefined, embed: undefined, dock: undefined, panels: undefined, start: undefined, run: undefined };
   // Without `embed`, a new cluster would get the current release. Beside a field of the topology, the version doesn't apply to lessons.
   const version = $derived(
     lab.spec && !lab.spec.keepsRemoved && !learning.session && { kubernetesVersion: lab.spec.kubernetesVersion, workers: lab.spec.workers },

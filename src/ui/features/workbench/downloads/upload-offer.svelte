@@ -27,7 +27,7 @@
   {@const { url, failure } = downloads.offer}
   {@const text = failure ? texts.offer.failed(fileNameOf(url), causeOf(texts, failure)) : texts.offer.supplied(fileNameOf(url))}
   <Notice isBanner tone={failure ? 'warning' : 'info'}>
-    <p role="alert">{text}</p>
+    <p role="alert">{failure === 'notTyped' ? `${text} ${texts.offer.pasteIt}` : text}</p>
     {#if failure}<Button onclick={() => (dialogUrl = url)}>{texts.offer.open}</Button>{/if}
     <Button variant="quiet" aria-label={frameTexts().notices.putAway(text)} onclick={() => downloads.showOffer(undefined)}>
       <Icon name="X" />

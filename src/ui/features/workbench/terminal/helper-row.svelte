@@ -1,4 +1,4 @@
-<!-- Keys that a phone's keyboard lacks. Shown on touch screens and narrow ones; the focus stays in the terminal. -->
+<!-- Keys that a phone's keyboard lacks. Shown on touch screens and in a narrow window, but not in a narrow frame; the focus stays in the terminal. -->
 <script lang="ts">
   import { terminalTexts } from '../../../i18n/en/terminal.ts';
   import { HELPER_KEYS } from './keys.ts';
@@ -11,7 +11,7 @@
   }
 </script>
 
-<div class="keys small-text" role="group" aria-label={terminalTexts().keys.title}>
+<div class="keys small-text" class:framed={parent !== window} role="group" aria-label={terminalTexts().keys.title}>
   <button
     type="button"
     aria-pressed={session.isControlHeld}
@@ -54,7 +54,7 @@
     }
   }
   @container page (max-width: 599.98px) {
-    .keys {
+    .keys:not(.framed) {
       display: flex;
     }
   }

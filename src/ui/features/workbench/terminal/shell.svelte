@@ -22,11 +22,12 @@
     isAside?: boolean;
     title: string;
     firstLine?: string;
+    copyOf?: number | undefined;
     /** A panel has taken its place in the dock. */
     isCovered?: boolean;
     onFocus?: () => void;
   }
-  const { tabId, isShown, isAside = false, isCovered = false, title, firstLine, onFocus }: Props = $props();
+  const { tabId, isShown, isAside = false, isCovered = false, title, firstLine, copyOf, onFocus }: Props = $props();
   const views = getViews();
   const { lab, router, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
@@ -74,7 +75,7 @@
   };
 
   function open(): void {
-    if (lab.lab) void session.open(lab.lab, tabId === undefined ? undefined : terminals.shellChooser({ id: tabId, title }));
+    if (lab.lab) void session.open(lab.lab, tabId === undefined ? undefined : terminals.shellChooser({ id: tabId, title }), copyOf);
   }
 
   function openAgain(): void {

@@ -8,7 +8,7 @@ import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import type { LazyUndo } from '../../../state/undo/lazy-undo.svelte.ts';
 import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts';
 import type { CommandListener, CommandTracker, ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import { isTerminalReport, withControl } from './keys.ts';
+import { commandKeys, HOST_COMMAND, isTerminalReport, withControl } from './keys.ts';
 import type { Screen } from './screen.ts';
 import type { EditorDrafts } from './editor-drafts.ts';
 
@@ -50,6 +50,7 @@ export class ShellSession implements Shell {
   #typedAhead = '';
   /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
   #hasSentAhead = false;
+  #isEnterPending = false;
   #waitingLines: string[] = [];
   /** Counts openings: what an older shell still says is nobody's business. */
   #opening = 0;
@@ -100,11 +101,12 @@ export class ShellSession implements Shell {
   }
 
   /** Opens a shell in it. */
-  async open(lab: Lab, chooseShell?: (saved: readonly TerminalTab[]) => TerminalTab): Promise<void> {
+  async open(lab: Lab, chooseShell?: (saved: readonly TerminalTab[]) => TerminalTab, copyOf?: number): Promise<void> {
     const screen = this.#screen;
     if (!screen || this.state === 'open') return;
     const opening = ++this.#opening;
     this.state = 'open';
+    this.#isEnterPending = false;
     this.problem = '';
     // A new shell begins on a line of its own.
     if (!this.isBlank) await screen.write('\r\n');
@@ -114,13 +116,14 @@ export class ShellSession implements Shell {
       this.isBlank = false;
       await screen.write(data);
       this.tracker?.read(data);
+      if (data.includes('\n') || this.tracker?.status === 'running') this.#isEnterPending = false;
       if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
       this.#batch.request();
     };
     try {
       const terminal = await lab.terminal(screen.size, show, (exitCode) => this.end(() => terminalTexts().ended(exitCode), opening), {
         marks: true,
-        chooseTab: (saved) => (chooseShell ? { tab: chooseShell(saved), showsEarlierOutput: this.isBlank } : FIRST_SHELL),
+        chooseTab: (saved) => (chooseShell ? { tab: chooseShell(saved), showsEarlierOutput: this.isBlank, copyOf } : FIRST_SHELL),
         onRequest: (request) => this.#serve(request, this.#command.signal).catch((error: unknown) => ({ error: reasonOf(error) })),
       });
       if (this.#isClosed || opening !== this.#opening) return terminal.close();
@@ -187,6 +190,7 @@ export class ShellSession implements Shell {
 
   /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
   send(keys: string, isTyped = false): void {
+    if (this.#terminal && keys.endsWith('\r')) this.#isEnterPending = true;
     const isOpening = this.isBlank || this.state === 'open';
     if (this.#terminal) this.#commands?.type(keys, isTyped);
     else if (isOpening && this.#typedAhead.length < TYPED_AHEAD_MAX) {
@@ -200,12 +204,25 @@ export class ShellSession implements Shell {
     if (this.isBlank && this.#typedAhead !== '') void this.#screen?.preview(this.#typedAhead).then(() => this.#batch.request());
   }
 
-  /** Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. */
-  run(line: string): ShellCommand | undefined {
+  get hasPendingLine(): boolean {
+    return !this.#terminal || this.#isEnterPending || this.#waitingLines.length > 0;
+  }
+
+  async directory(): Promise<string | undefined> {
+    return this.#terminal?.directory();
+  }
+
+  /**
+   * Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. After a
+   * host page's command, it comes back by itself.
+   */
+  run(line: string, isFromHost = false): ShellCommand | undefined {
     const cut = this.tracker?.status === 'ready' ? '' : '\x05\x15';
     const command = this.tracker?.expect(line);
+    // A frame that is out of sight may not be laid out for a long time.
+    if (isFromHost) this.send(HOST_COMMAND + commandKeys(line));
     // The screen may have just come into view, and the shell wraps by the width that it knows.
-    this.#screen?.showEnd(() => this.send(`${cut}\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`));
+    this.#screen?.showEnd(() => isFromHost || this.send(cut + commandKeys(line)));
     return command;
   }
 

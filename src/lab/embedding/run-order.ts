@@ -1,0 +1,38 @@
+/**
+ * Keeps a host page's `run` calls in order within each session. A call can't simply wait for the end of the one before it, which may be
+ * a port-forward that it needs, or a `kubectl wait` that needs it. So each call holds its session only for a limited time.
+ */
+
+const HOLD_MS = { endless: 1_000, other: 10_000 } as const;
+
+/** Guesses whether a command line keeps running until it's interrupted. A wrong guess only changes how long the next command waits. */
+export function runsUntilStopped(line: string): boolean {
+  const words = new Set(line.split(/[\s;|()]+/));
+  const has = (...names: string[]): boolean => names.some((name) => words.has(name));
+  return (
+    has('port-forward', 'watch', '--watch', '--watch=true', '--watch-only', '--follow') ||
+    /\b(?:kubectl proxy|minikube tunnel|while (?:true|:))/.test(line) ||
+    (has('-w') && has('get', 'events')) ||
+    (has('-f') && has('logs', 'tail', 'journalctl'))
+  );
+}
+
+export class RunOrder {
+  readonly #turns = new Map<string, Promise<void>>();
+
+  async inTurn(session: string, line: string, run: () => unknown): Promise<unknown> {
+    const earlier = this.#turns.get(session);
+    let release!: () => void;
+    const turn = new Promise<void>((resolve) => (release = resolve));
+    this.#turns.set(session, turn);
+    await earlier;
+    const timer = setTimeout(release, runsUntilStopped(line) ? HOLD_MS.endless : HOLD_MS.other);
+    try {
+      return await run();
+    } finally {
+      clearTimeout(timer);
+      release();
+      if (this.#turns.get(session) === turn) this.#turns.delete(session);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+<!-- The dock's bar: a tab for each view, the cluster's status, a menu and the dock's size. -->
+<script lang="ts">
+  import Button from '../../components/button.svelte';
+  import Icon from '../../components/icon.svelte';
+  import Menu from '../../components/menu.svelte';
+  import { ask } from '../../components/question.ts';
+  import Tabs from '../../components/tabs.svelte';
+  import { activeLanguage } from '../../i18n/active-language.svelte.ts';
+  import { dockTexts } from '../../i18n/en/dock.ts';
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { terminalTexts } from '../../i18n/en/terminal.ts';
+  import { undoTexts } from '../../i18n/en/undo.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import { reasonOf } from '../../i18n/reason-of.ts';
+  import { getViews } from '../../state/context.ts';
+  import { BESIDE, isView } from '../../state/named-panels.ts';
+  import { urlWith } from '../../state/parameters.ts';
+  import { TERMINALS_MAX } from '../../state/terminals/terminals.svelte.ts';
+  import { PANELS } from '../shell/panels.ts';
+  import StatusLine from '../shell/status-line.svelte';
+  import { dock } from './dock.svelte.ts';
+
+  const { tab }: { tab: string } = $props();
+  const { lab, router, terminals, parameters } = getViews();
+  const texts = $derived(dockTexts());
+  const tabs = $derived(
+    parameters.panels.flatMap((name): { name: string; title: string; go(): void }[] => {
+      const panel = PANELS.find((each) => each.name === BESIDE[name]);
+      if (panel) return [{ name, title: inActiveLanguage(panel.title), go: () => router.open(panel.name) }];
+      if (name === 'terminal') return [{ name, title: frameTexts().views[name], go: () => router.showTerminal() }];
+      return isView(name) ? [{ name, title: frameTexts().views[name], go: () => router.go(name) }] : [];
+    }),
+  );
+  const items = $derived.by(() => {
+    const { add, transcript, screenReader } = terminalTexts();
+    const undo = lab.undo.loaded;
+    const hasShell = tab === 'terminal' && lab.lab !== undefined;
+    return [
+      hasShell && terminals.tabs.length < TERMINALS_MAX && { title: add, onChoose: () => terminals.add({ isCopy: true }) },
+      hasShell && { title: transcript.title, isChecked: terminals.isTranscript, onChoose: () => terminals.toggleTranscript() },
+      hasShell && { title: screenReader, isChecked: terminals.isScreenReaderMode, onChoose: () => terminals.toggleScreenReaderMode() },
+      Boolean(undo?.history.steps.length) && { title: undoTexts().undo, onChoose: () => undo?.goBack() },
+      Boolean(undo?.history.undone.length) && { title: undoTexts().redo, onChoose: () => undo?.redo() },
+      lab.lab !== undefined && !parameters.readonly && { title: `${texts.reset.action}…`, isDestructive: true, onChoose: reset },
+      { title: frameTexts().head.wholeLab, onChoose: openFullLab },
+      { title: texts.close, onChoose: close },
+    ];
+  });
+
+  async function reset(): Promise<void> {
+    const { question, means, action } = texts.reset;
+    if (!(await ask({ title: question, lines: [means], answers: [{ id: 'reset', label: action, isDestructive: true }] }))) return;
+    await lab.undo.run(() => undoTexts().newCluster, () => lab.lab?.reset()).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+  }
+
+  function openFullLab(): void {
+    const dropped = Object.fromEntries(['dock', 'embed', 'panels', 'start', 'run'].map((name) => [name, undefined]));
+    open(urlWith(location.href, { ...dropped, lang: activeLanguage() }), '_blank', 'noopener');
+  }
+
+  function close(): void {
+    dock.resize('closed');
+    dock.leave();
+  }
+
+  function choose({ go }: (typeof tabs)[number]): void {
+    dock.expand();
+    go();
+  }
+</script>
+
+<header class="dock-head">
+  <b class="dock-name">Tabernetes</b>
+  <Tabs label={frameTexts().views.label} items={tabs} chosen={tabs.find(({ name }) => name === tab)} onChoose={choose}>
+    {#snippet children({ title })}{title}{/snippet}
+  </Tabs>
+  <div class="dock-status flex-row"><StatusLine /></div>
+  {#if dock.isOpen && !dock.isNarrow}
+    {@const isTall = dock.size === 'tall'}
+    <Button variant="quiet" onclick={() => dock.resize(isTall ? 'normal' : 'tall')}>
+      <Icon name={isTall ? 'ChevronDown' : 'ChevronUp'} />
+      {isTall ? terminalTexts().shorter : terminalTexts().taller}
+    </Button>
+  {/if}
+  {#if dock.isOpen}
+    <Menu label={texts.more} {items}>
+      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}><Icon name="Ellipsis" /></Button>{/snippet}
+    </Menu>
+  {:else}
+    <Button variant="quiet" aria-label={texts.close} title={texts.close} onclick={close}><Icon name="X" /></Button>
+  {/if}
+  <Button variant={dock.isNarrow && 'quiet'} onclick={() => dock.resize(dock.isOpen ? 'collapsed' : 'normal')}>
+    <Icon name={dock.isOpen ? 'ChevronDown' : 'ChevronUp'} />
+    <span class:visually-hidden={dock.isNarrow}>{dock.isOpen ? texts.collapse : texts.expand}</span>
+  </Button>
+</header>

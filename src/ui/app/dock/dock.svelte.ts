@@ -1,0 +1,61 @@
+/** What the dock and its host page have agreed on. It outlives the page's views, which start over when another tab takes the cluster. */
+import type { DockLook, DockSettings, DockSize, ParentLink } from '#lab/embedding';
+import { checkLook } from './look.ts';
+
+const SIZES: readonly DockSize[] = ['collapsed', 'normal', 'tall', 'closed'];
+
+class Dock {
+  size = $state<DockSize>('normal');
+  isNarrow = $state(false);
+  look = $state.raw<DockLook>({});
+  isFocusWanted = $state(false);
+  /** The dock returns to this size when it no longer needs the extra room. */
+  #sizeBefore: DockSize | undefined;
+  #link: ParentLink | undefined;
+
+  get isOpen(): boolean {
+    return this.size === 'normal' || this.size === 'tall';
+  }
+
+  connect(link: ParentLink): void {
+    this.#link = link;
+  }
+
+  /** Takes the host's settings. It throws and changes nothing if one is invalid. */
+  set({ size = this.size, isNarrow = this.isNarrow, focus = false, look = this.look, ...rest }: DockSettings): void {
+    if (Object.keys(rest).length > 0) throw new Error('the settings are size, isNarrow, focus and look');
+    if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
+    if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new TypeError('"isNarrow" and "focus" must be true or false');
+    checkLook(look);
+    if (size !== this.size) this.#sizeBefore = undefined;
+    [this.size, this.isNarrow, this.look] = [size, isNarrow, look];
+    this.isFocusWanted ||= focus;
+  }
+
+  resize(size: DockSize): void {
+    [this.size, this.#sizeBefore] = [size, undefined];
+    this.#link?.emit('dock', { size });
+  }
+
+  expand(): void {
+    if (!this.isOpen) this.resize('normal');
+  }
+
+  /** Makes the dock tall until the returned function is called, unless the reader chooses a size meanwhile. */
+  borrowRoom(): () => void {
+    const before = this.size;
+    if (before !== 'tall') {
+      this.resize('tall');
+      this.#sizeBefore = before;
+    }
+    return () => this.#sizeBefore && this.resize(this.#sizeBefore);
+  }
+
+  /** Returns the keyboard to the host page, which a narrow dock has to uncover. */
+  leave(): void {
+    if (this.isNarrow && this.isOpen) this.resize('collapsed');
+    this.#link?.emit('leave', {});
+  }
+}
+
+export const dock = new Dock();

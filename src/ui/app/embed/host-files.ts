@@ -1,0 +1,99 @@
+/** Opens a host page's file in the editor, and saves the reader's edits before that page's commands run. */
+import type { LabFiles } from '#lab';
+import { openFilesOf } from '../../features/workbench/workspace/open-files.svelte.ts';
+import { HOME, type Tab } from '../../features/workbench/workspace/tab.svelte.ts';
+import { dockTexts } from '../../i18n/en/dock.ts';
+import { workspaceTexts } from '../../i18n/en/workspace.ts';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import type { Views } from '../../state/context.ts';
+import { placeOf } from '../../state/place.ts';
+
+const SEARCHED_DIRECTORIES_MAX = 2_000;
+const TEXT_LENGTH_MAX = 500_000;
+
+/** A file that was found in another directory stays the block's file after the reader has edited it. */
+const foundPaths = new Map<string, string>();
+let withdrawOffer: (() => void) | undefined;
+
+/** A page shows neither a byte order mark nor line endings. */
+const comparable = (text: string): string => text.replaceAll('\r\n', '\n').trim();
+
+/** Searches the home directory, level by level, for a file with this relative path and text. */
+async function findCopy(files: LabFiles, path: string, text: string): Promise<string | undefined> {
+  const directories = [HOME];
+  for (const directory of directories) {
+    for (const { name, type } of await files.list(directory)) {
+      const found = `${directory}/${name}`;
+      if (type === 'file' && found.endsWith(`/${path}`) && comparable(await files.readText(found)) === comparable(text)) return found;
+      if (type === 'directory' && !name.startsWith('.') && directories.length < SEARCHED_DIRECTORIES_MAX) directories.push(found);
+    }
+  }
+  return undefined;
+}
+
+/** Returns the path to open, and creates the file if it's new. */
+async function provideFile({ lab, terminals }: Views, given: string, text: string | undefined): Promise<string> {
+  if (!lab.lab) throw new Error(lab.problem);
+  const { files } = lab.lab;
+  const isRelative = !/^~?\//.test(given);
+  const path = isRelative ? `${(await terminals.front?.directory()) ?? HOME}/${given}` : given;
+  if (text === undefined || (await files.stat(path))) return path;
+  const key = `${given}\n${text}`;
+  const copy = isRelative && (foundPaths.get(key) ?? (await findCopy(files, given.replace(/^\.\//, ''), text)));
+  if (copy && (await files.stat(copy))) {
+    foundPaths.set(key, copy);
+    return copy;
+  }
+  await lab.undo.run(() => workspaceTexts().saveStep(given), () => files.write(path, text));
+  return path;
+}
+
+function showEditor({ router, layout, workbench }: Views): void {
+  router.adjust({ stage: 'files', topic: '', panel: undefined });
+  layout.show({ terminal: false, lesson: false, editor: false });
+  workbench.showEditor(true);
+}
+
+function offerVersion(views: Views, { name, path }: Tab, text: string): void {
+  const { lab, recovered, parameters } = views;
+  const editor = openFilesOf(views);
+  const message = (): string => dockTexts().file.differs(name);
+  withdrawOffer = () => lab.notices.dismiss(message());
+  async function replace(): Promise<void> {
+    withdrawOffer?.();
+    // The reader may have closed the tab since.
+    await editor.open(path);
+    const tab = editor.active!;
+    await recovered.add([{ path: tab.path.replace(`${HOME}/`, ''), data: tab.bytes }], parameters.cluster);
+    tab.text = text.replaceAll('\r\n', '\n');
+    await tab.save();
+  }
+  const run = (): void => void replace().catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+  lab.notices.add(message, 'plain', { label: () => dockTexts().file.usePage, run });
+}
+
+export async function openHostFile(views: Views, path: string, text: string | undefined): Promise<void> {
+  if (text !== undefined && text.length > TEXT_LENGTH_MAX) throw new Error(`the text has more than ${TEXT_LENGTH_MAX} characters`);
+  const editor = openFilesOf(views);
+  withdrawOffer?.();
+  const provided = await provideFile(views, path, text);
+  await editor.open(provided);
+  showEditor(views);
+  const tab = editor.active!;
+  if (text !== undefined && comparable(tab.text) !== comparable(text)) offerVersion(views, tab, text);
+}
+
+/** Rejects if a file can't be saved, and then shows its tab, which says why. */
+export async function saveEdits(views: Views): Promise<void> {
+  const editor = openFilesOf(views);
+  withdrawOffer?.();
+  // After a page load, the edits from the previous page may not be back in their tabs yet.
+  const drafts = views.recovered.listed.filter(({ draft }) => draft?.tab && draft.place === placeOf(views).key);
+  if (drafts.length > 0 && !views.learning.attempt && !views.storage.isInMemory) await editor.reopen([], drafts, false);
+  for (const tab of editor.tabs) {
+    if (tab.machine !== undefined || !tab.isDirty || (await tab.save())) continue;
+    editor.show(tab, false);
+    editor.reveal();
+    throw new Error(`the changes to ${tab.name} couldn't be saved, so the commands didn't run`);
+  }
+}

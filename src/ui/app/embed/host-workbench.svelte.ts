@@ -1,0 +1,102 @@
+/** Lets the host page use the terminal and the editor, in the order of its calls. Errors are for its script, so they're in English. */
+import { splitCommands } from '#code-blocks';
+import type { FramedPage, TerminalRun } from '#lab/embedding';
+import { succeedsWithin } from '#loader';
+import { ignoreFailure } from '#stdlib';
+import type { Views } from '../../state/context.ts';
+import type { NamedPanel } from '../../state/parameters.ts';
+import { CommandQueue, TICK_MS } from '../../state/terminals/command-queue.ts';
+import { every } from '../../state/updates/every.ts';
+import { dock } from '../dock/dock.svelte.ts';
+
+const COMMANDS_LENGTH_MAX = 200_000;
+/** A file waits this long for earlier commands, which may change the directory but may also never end. */
+const EARLIER_COMMANDS_MS = 1_500;
+const SHELL_OPENS_MS = 10_000;
+
+const loadFiles = () => import('./host-files.ts');
+
+function readCommands(given: string | readonly string[]): string[] {
+  const texts = typeof given === 'string' ? [given] : [...given];
+  if (texts.some((text) => typeof text !== 'string')) throw new TypeError('each command must be a string');
+  if (texts.join('\n').length > COMMANDS_LENGTH_MAX) throw new Error(`the commands have more than ${COMMANDS_LENGTH_MAX} characters`);
+  const commands = (typeof given === 'string' ? splitCommands(given) : texts).filter((text) => /[^\s\p{Cc}]/u.test(text));
+  if (commands.length === 0) throw new Error('there is no command to run');
+  return commands;
+}
+
+function requirePanel({ parameters }: Views, panel: NamedPanel): void {
+  if (!parameters.panels.includes(panel)) throw new Error(`this lab doesn't show that panel: add "${panel}" to its panels`);
+}
+
+function showTerminal({ router, layout, terminals, parameters }: Views): void {
+  if (router.isOnList || router.stage === 'handbook') router.adjust({ stage: router.home, topic: '' });
+  if (parameters.dock || layout.isPhone) layout.show({ terminal: true });
+  terminals.makeRoom();
+}
+
+/** Call it within an effect. Calls wait while the cluster is starting or another tab has it. */
+export function hostWorkbench(views: Views, emit: (run: TerminalRun) => void): Pick<FramedPage, 'runInTerminal' | 'interruptTerminal' | 'openFile'> {
+  const { lab, terminals, startup, workbench, recovered, parameters } = views;
+  const queue = new CommandQueue(terminals, emit);
+  const waitingForShell: (() => void)[] = [];
+  let openCalls = $state(0);
+  let [lastRun, lastFile]: Promise<unknown>[] = [];
+
+  function tick(): void {
+    if (lab.phase === 'starting' || lab.phase === 'booting' || lab.isRestoring) return;
+    if (!lab.lab) queue.clear(new Error(lab.problem));
+    else if (terminals.waitingLines.length === 0) queue.tick();
+    for (const resolve of waitingForShell.splice(0)) resolve();
+  }
+
+  /** Resolves when the call has ended, in whatever way. */
+  function track(call: Promise<unknown>): Promise<unknown> {
+    openCalls++;
+    startup.start();
+    dock.expand();
+    return ignoreFailure(call, 'the host page gets the error').then(() => openCalls--);
+  }
+
+  async function prepare(earlierFile: typeof lastFile): Promise<void> {
+    await Promise.all([earlierFile, recovered.load()]);
+    if (workbench.hasTabs || recovered.listed.length > 0) await (await loadFiles()).saveEdits(views);
+    if (earlierFile === lastFile) showTerminal(views);
+  }
+
+  async function open(path: string, text: string | undefined): Promise<void> {
+    const earlierRun = lastRun;
+    await lastFile;
+    const untilTick = (): Promise<void> => new Promise((resolve) => waitingForShell.push(resolve));
+    await untilTick();
+    const isShellOpening = (): boolean => parameters.panels.includes('terminal') && (terminals.front?.tracker?.status ?? 'starting') === 'starting';
+    for (let waitedMs = 0; isShellOpening() && waitedMs < SHELL_OPENS_MS; waitedMs += TICK_MS) await untilTick();
+    if (earlierRun && !terminals.busy) await succeedsWithin(earlierRun, EARLIER_COMMANDS_MS);
+    await (await loadFiles()).openHostFile(views, path, text);
+  }
+
+  $effect(() => (openCalls > 0 ? every(TICK_MS, tick) : undefined));
+  $effect(() => lab.lab?.on('cluster', () => queue.hasStarted && queue.clear()));
+  $effect(() => () => queue.clear());
+  return {
+    runInTerminal(commands, id) {
+      requirePanel(views, 'terminal');
+      const earlierFile = lastFile;
+      const running = queue.add(readCommands(commands), () => prepare(earlierFile), id);
+      lastRun = track(running);
+      showTerminal(views);
+      return running;
+    },
+    interruptTerminal(id) {
+      requirePanel(views, 'terminal');
+      queue.interrupt(id);
+    },
+    openFile(path, text) {
+      requirePanel(views, 'files');
+      if (path.trim() === '' || /\p{Cc}|\/$/u.test(path)) throw new Error('the path must name a file');
+      const opening = open(path, text);
+      lastFile = track(opening);
+      return opening;
+    },
+  };
+}

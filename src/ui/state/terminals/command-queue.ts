@@ -1,0 +1,187 @@
+/**
+ * Runs a host page's blocks of commands in the shell that is shown, one command at each prompt. That may be the prompt of a login or of
+ * a database client. Several decisions depend on how long a state has lasted, so its owner calls `tick` at a fixed interval.
+ */
+import { runsUntilStopped, type TerminalRun } from '#lab/embedding';
+import { dockTexts } from '../../i18n/en/dock.ts';
+import type { ShellCommand } from './command-tracker.svelte.ts';
+import { TERMINALS_MAX, type Shell, type Terminals } from './terminals.svelte.ts';
+
+export const TICK_MS = 40;
+/** It's below the protocol's limit of open calls, so that `terminal.interrupt` still gets through. */
+const BLOCKS_MAX = 50;
+/** A prompt also shows briefly for a line that was typed ahead, or in a container's log. */
+const PROMPT_SETTLED_MS = 2 * TICK_MS;
+const QUESTION_AFTER_MS = 400;
+const OFFER_AFTER_MS = { endless: 600, other: 6_000 } as const;
+const INTERRUPTED_EXIT_CODE = 130;
+const EXIT = /^\s*(?:exit|logout)\s*(?:#.*)?$/;
+
+interface Sent {
+  readonly command: ShellCommand;
+  readonly shell: Shell;
+  isInterrupted?: boolean;
+  hasGotKeyboard?: boolean;
+  hasGotEnter?: boolean;
+}
+
+interface Block {
+  readonly id: string;
+  readonly waiting: string[];
+  readonly sent: Sent[];
+  phase: 'queued' | 'preparing' | 'running';
+  readonly prepare: () => Promise<void>;
+  readonly resolve: (result: { exitCode: number | null }) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+const isOver = ({ command }: Sent): boolean => !command.isRunning || command.hasLoggedIn;
+
+const wasInterrupted = ({ command, isInterrupted }: Sent): boolean =>
+  isInterrupted === true || command.exitCode === INTERRUPTED_EXIT_CODE || command.written.trimEnd().endsWith('^C');
+
+/** kubectl has attached to a shell that printed its prompt before that. */
+const hasMissedPrompt = ({ line, written, output }: ShellCommand): boolean =>
+  written.includes('try pressing enter.') && (/[#$>]$/.test(output) || !line.includes(' -- ') || line.endsWith('sh'));
+
+export class CommandQueue {
+  #blocks: Block[] = [];
+  #lastId = 0;
+  /** The next command waits for this one, even if the reader has changed tabs. */
+  #latest: Sent | undefined;
+  #seen: readonly unknown[] = [];
+  /** How long the shell in front has had its status and its command. */
+  #unchangedMs = 0;
+
+  constructor(
+    private readonly terminals: Readonly<Terminals>,
+    private readonly emit: (run: TerminalRun) => void,
+  ) {}
+
+  /** `prepare` runs before the first command. If it rejects, so does the block. */
+  add(commands: readonly string[], prepare: Block['prepare'], id = `run-${++this.#lastId}`): Promise<{ exitCode: number | null }> {
+    if (this.#blocks.length >= BLOCKS_MAX) throw new Error(`${BLOCKS_MAX} calls of terminal.run haven't ended yet`);
+    this.emit({ id, state: 'queued' });
+    return new Promise((resolve, reject) => this.#blocks.push({ id, waiting: [...commands], sent: [], phase: 'queued', prepare, resolve, reject }));
+  }
+
+  /** Stops the blocks with this ID. Without one, it stops all blocks and whatever is running in the shell that is shown. */
+  interrupt(id?: string): void {
+    const blocks = this.#blocks.filter((block) => id === undefined || block.id === id);
+    const shells = new Set(blocks.flatMap(({ sent }) => sent.filter((each) => !isOver(each)).map(({ shell }) => shell)));
+    if (id === undefined && this.terminals.front?.tracker?.status === 'running') shells.add(this.terminals.front);
+    for (const shell of shells) if (!shell.tracker?.current?.isFullScreen) shell.interrupt();
+    for (const block of blocks) this.#end(block, 'stopped');
+  }
+
+  /** Ends all blocks without pressing a key, because their cluster is gone. With an error, they fail. */
+  clear(error?: Error): void {
+    for (const block of this.#blocks) {
+      if (error) block.reject(error);
+      this.#end(block, error ? 'failed' : 'stopped');
+    }
+  }
+
+  tick(): void {
+    const { front } = this.terminals;
+    const seen = [front, front?.tracker?.status, front?.tracker?.current];
+    this.#unchangedMs = seen.every((each, at) => each === this.#seen[at]) ? this.#unchangedMs + TICK_MS : 0;
+    this.#seen = seen;
+    if (this.#unchangedMs === 0) this.terminals.reportBusy(undefined);
+    if (this.#latest && this.#latest.shell === front) this.#serveProgram(this.#latest);
+    for (const block of this.#blocks) this.#endIfOver(block);
+    const next = this.#next;
+    if (next && front) this.#advance(next, front);
+  }
+
+  get hasStarted(): boolean {
+    return this.terminals.busy !== undefined || this.#blocks.some(({ sent }) => sent.length > 0);
+  }
+
+  get #next(): Block | undefined {
+    return this.#blocks.find(({ waiting }) => waiting.length > 0);
+  }
+
+  #advance(block: Block, shell: Shell): void {
+    if (shell.state === 'failed') return this.clear(new Error("the terminal couldn't be opened"));
+    if (shell.state === 'ended') return shell.awaitWorkstation();
+    const status = shell.tracker?.status ?? 'starting';
+    if (status === 'starting') return;
+    if (status === 'running') return this.#offerWayOut(shell);
+    const latest = this.#latest;
+    if (latest && !isOver(latest) && !runsUntilStopped(latest.command.line)) return this.#offerWayOut(latest.shell);
+    this.terminals.reportBusy(undefined);
+    if (block.phase === 'queued') void this.#prepare(block);
+    if (block.phase !== 'running' || shell.hasPendingLine || this.#unchangedMs < PROMPT_SETTLED_MS) return;
+    const line = block.waiting.shift()!;
+    // The login that it's meant for has failed or ended. Closing the shell instead would lose its directory and variables.
+    const command = shell.run(status !== 'login' && EXIT.test(line) ? `# ${dockTexts().exitSkipped}` : line, true)!;
+    if (block.sent.length === 0) this.emit({ id: block.id, state: 'running' });
+    block.sent.push((this.#latest = { command, shell }));
+  }
+
+  async #prepare(block: Block): Promise<void> {
+    block.phase = 'preparing';
+    try {
+      await block.prepare();
+      block.phase = 'running';
+    } catch (error) {
+      block.reject(error);
+      this.#end(block, 'failed');
+    }
+  }
+
+  /** Gives the keyboard to an editor, a question, or a login that no further command is waiting for. */
+  #serveProgram(sent: Sent): void {
+    const { command, shell } = sent;
+    if (!command.isRunning || sent.hasGotKeyboard) return;
+    const isWaiting = !command.hasLoggedIn && !command.isFullScreen && this.#unchangedMs > 0 && this.#unchangedMs % QUESTION_AFTER_MS === 0;
+    if (isWaiting && !sent.hasGotEnter && hasMissedPrompt(command)) {
+      sent.hasGotEnter = true;
+      shell.send('\r');
+    } else if (command.isFullScreen || (command.hasLoggedIn && !this.#next) || (isWaiting && /[:?\])] ?$/.test(command.written.slice(-2)))) {
+      sent.hasGotKeyboard = true;
+      this.terminals.focus();
+    }
+  }
+
+  #offerWayOut(shell: Shell): void {
+    const { terminals } = this;
+    const command = shell.tracker?.current;
+    if (!command || (terminals.busy && !terminals.busy.stop === command.isFullScreen)) return;
+    if (this.#unchangedMs < OFFER_AFTER_MS[command.isFullScreen || runsUntilStopped(command.line) ? 'endless' : 'other']) return;
+    const stop = (): void => {
+      for (const sent of this.#blocks.flatMap((block) => block.sent)) if (sent.command === command) sent.isInterrupted = true;
+      shell.interrupt();
+    };
+    const useSecondShell = (): void => {
+      this.#latest = undefined;
+      if (shell === terminals.front) terminals.add({ isCopy: true });
+    };
+    terminals.reportBusy({
+      line: command.line,
+      stop: command.isFullScreen ? undefined : stop,
+      useSecondShell: shell !== terminals.front || terminals.tabs.length < TERMINALS_MAX ? useSecondShell : undefined,
+    });
+  }
+
+  /** Ctrl+C is the usual end of a watch, so it's no failure, and the block continues. */
+  #endIfOver(block: Block): void {
+    const last = block.sent.at(-1);
+    if (!last) return;
+    const isShellGone = last.shell.tracker?.status === 'starting';
+    if (!isShellGone && (block.waiting.length > 0 || !block.sent.every(isOver))) return;
+    const failure = block.sent.find((sent) => sent.command.exitCode && !sent.command.passesOnExitCode && !wasInterrupted(sent));
+    if (failure) this.#end(block, 'failed', failure.command.exitCode);
+    else if (isShellGone || wasInterrupted(last)) this.#end(block, 'stopped');
+    else this.#end(block, 'done', last.command.exitCode === undefined ? undefined : 0);
+  }
+
+  #end(block: Block, state: TerminalRun['state'], exitCode?: number): void {
+    if (!this.#blocks.includes(block)) return;
+    this.#blocks = this.#blocks.filter((each) => each !== block);
+    if (!this.#next) this.terminals.reportBusy(undefined);
+    this.emit({ id: block.id, state, ...(exitCode !== undefined && { exitCode }) });
+    block.resolve({ exitCode: exitCode ?? null });
+  }
+}

@@ -1,0 +1,8 @@
+/** Repeats work on the reader's clock. */
+/* eslint-disable no-restricted-globals -- the reader's clock, not the lab's */
+
+/** Returns the function that stops it. */
+export function every(intervalMs: number, work: () => void): () => void {
+  const timer = setInterval(work, intervalMs);
+  return () => clearInterval(timer);
+}
