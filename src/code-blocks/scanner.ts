@@ -83,3 +83,15 @@ export function unquotedPart(command: string): string {
   const contexts = contextsOf(command);
   return command.replace(/[^]/g, (character, at: number) => (contexts[at] === '.' ? character : contexts[at] === '#' ? '' : '_')).trim();
 }
+
+/** Splits a script into whole commands, and leaves nothing out. */
+export function splitCommands(script: string): string[] {
+  const scanner = new Scanner();
+  const commands: string[][] = [];
+  for (const line of script.split(/\r?\n/)) {
+    if (scanner.isComplete) commands.push([]);
+    commands.at(-1)!.push(line);
+    scanner.read(line);
+  }
+  return commands.map((lines) => lines.join('\n'));
+}

@@ -64,8 +64,8 @@ export interface FrameEvents extends LabEvents {
   readonly leaderChanged: { readonly machine: string; readonly term: number };
   readonly stateSnapshot: { readonly state: Blob };
   readonly terminal: TerminalRun;
-  /** The dock asks its host for this size. */
-  readonly dock: { readonly size: DockSize };
+  /** The dock asks its host for this size. A temporary one is for a view or a dialog, and isn't worth remembering. */
+  readonly dock: { readonly size: DockSize; readonly isTemporary?: true };
   /** The keyboard should return to the host page. */
   readonly leave: Record<string, never>;
 }

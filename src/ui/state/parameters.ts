@@ -20,6 +20,7 @@ export type NamedPanel = (typeof PANELS)[number];
 const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
 
 const DOCK_PANELS: readonly NamedPanel[] = ['terminal', 'map', 'files', 'browser'];
+const DOCK_CLUSTER: Partial<ClusterSpec> = { controlPlanes: 1, workers: 2 };
 
 const STARTS = ['auto', 'click', 'visible'] as const;
 
@@ -201,9 +202,9 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
 }
 
-/** Returns the spec of a new cluster. Only a course and the plain page follow the current release, because other URLs may be older than it. */
-export function newClusterSpec({ spec, courseVersion, embed, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
-  const course = pageCourse();
+/** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
+export function newClusterSpec({ spec, courseVersion, embed, dock, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const course = pageCourse() ?? (dock ? { cluster: DOCK_CLUSTER } : undefined);
   if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
   const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;

@@ -27,14 +27,15 @@ class Dock {
     if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
     if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new TypeError('"isNarrow" and "focus" must be true or false');
     checkLook(look);
-    if (size !== this.size) this.#sizeBefore = undefined;
+    // A host may repeat the dock's own requests, late.
+    if (size === 'collapsed' || size === 'closed') this.#sizeBefore = undefined;
     [this.size, this.isNarrow, this.look] = [size, isNarrow, look];
     this.isFocusWanted ||= focus;
   }
 
-  resize(size: DockSize): void {
-    [this.size, this.#sizeBefore] = [size, undefined];
-    this.#link?.emit('dock', { size });
+  resize(size: DockSize, sizeBefore?: DockSize): void {
+    [this.size, this.#sizeBefore] = [size, sizeBefore];
+    this.#link?.emit('dock', { size, ...(sizeBefore && { isTemporary: true }) });
   }
 
   expand(): void {
@@ -43,11 +44,7 @@ class Dock {
 
   /** Makes the dock tall until the returned function is called, unless the reader chooses a size meanwhile. */
   borrowRoom(): () => void {
-    const before = this.size;
-    if (before !== 'tall') {
-      this.resize('tall');
-      this.#sizeBefore = before;
-    }
+    if (this.size !== 'tall') this.resize('tall', this.size);
     return () => this.#sizeBefore && this.resize(this.#sizeBefore);
   }
 
