@@ -337,8 +337,8 @@ interface LabInternals {
   onDiscard: LabOptions['onDiscard'];
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }>;
   homeFiles(): Promise<HomeFile[]>;
-  holdTime(until: Promise<void>): Promise<void>;
   copyCourse(): Promise<void>;
+  holdTime(until: Promise<void>): Promise<void>;
 }
 
 /** Returns what a course may do with a lab from `createLab` beyond its public API. */

@@ -83,6 +83,8 @@ const bringsCluster = ({ task, lesson, exam, readonly }: PageParameters): boolea
 async function runCluster(page: MountedPage, parameters: PageParameters, show: typeof showPage): Promise<void> {
   if (parameters.ephemeral) return void (await openLab(page, parameters, false));
   const ownership = await claim(parameters.cluster);
+  // The next page needs the cluster, and this one reloads if it returns from the back/forward cache.
+  addEventListener('pagehide', ({ persisted }) => persisted && void ownership.release());
   if (!bringsCluster(parameters)) await ownership.takeIfUnused();
   if (ownership.isOwner || bringsCluster(parameters)) await openClaimed(page, parameters, ownership, show);
   else offerToTakeOver(page, parameters, ownership, 'open', show);

@@ -20,6 +20,9 @@ export type NamedPanel = (typeof PANELS)[number];
 /** What an embedded lab shows where the address names none. */
 const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
 
+const DOCK_PANELS: readonly NamedPanel[] = ['terminal', 'map', 'files', 'browser'];
+const DOCK_CLUSTER: Partial<ClusterSpec> = { controlPlanes: 1, workers: 2 };
+
 const STARTS = ['auto', 'click', 'visible'] as const;
 
 /** `auto`: as the reader chose before, or as the system has it. */
@@ -67,6 +70,8 @@ export interface PageParameters {
   readonly language: string | undefined;
   /** No chrome around the panels. */
   readonly embed: boolean;
+  /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
+  readonly dock: boolean;
   /** Look, don't touch. */
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
@@ -198,9 +203,9 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
 }
 
-/** Returns the spec of a new cluster. Only a course and the plain page follow the current release, because other URLs may be older than it. */
-export function newClusterSpec({ spec, courseVersion, embed, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
-  const course = pageCourse();
+/** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
+export function newClusterSpec({ spec, courseVersion, embed, dock, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const course = pageCourse() ?? (dock ? { cluster: DOCK_CLUSTER } : undefined);
   if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
   const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
@@ -244,8 +249,10 @@ export function readParameters(search: string): PageParameters {
   const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
   const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
   // The compact layout has no Learn home.
-  const embed = read.flag('embed') && !assignment;
+  const dock = read.flag('dock') && !assignment;
+  const embed = (read.flag('embed') && !assignment) || dock;
   const named = [...readPanels(read)];
+  if (dock && named.length === 0) named.push(...DOCK_PANELS);
   // In a whole page these stand at the edge of something.
   if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
   const task = read.text('task');
@@ -266,6 +273,7 @@ export function readParameters(search: string): PageParameters {
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,
+    dock,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     resume: read.flag('resume', true),

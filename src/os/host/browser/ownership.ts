@@ -137,6 +137,7 @@ class Claim implements Ownership {
     if (!this.isOwner) await this.takeIfFree();
     if (this.isOwner) return;
     const insists = kind === 'take-over';
+    if (!insists && this.hasLocks) return this.#lockUnlessRefused();
     const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
     // An owner that didn't answer may have been closing.
     if (!isReleased && !insists) return this.hasLocks ? this.takeIfFree() : undefined;
@@ -144,6 +145,14 @@ class Claim implements Ownership {
     // A third page may have heard of the release too.
     else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });
     if (insists && !this.isOwner) await this.#lock({ steal: true });
+  }
+
+  /** A page that is unloading no longer answers, but its lock is about to become free. */
+  async #lockUnlessRefused(): Promise<void> {
+    const refusal = new AbortController();
+    this.#post('take-if-unused');
+    void waitFor(this.#channel, 'owned', TAKE_OVER_MS).then(() => refusal.abort());
+    await this.#lock({ signal: refusal.signal });
   }
 
   async #lock(options: LockOptions): Promise<LockResult> {
