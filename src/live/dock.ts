@@ -70,7 +70,7 @@ export class Dock {
   /** The keyboard later returns to `opener`. */
   show(opener: HTMLElement, takesFocus: boolean): void {
     this.#opener = opener;
-    this.#resize(this.#size === 'tall' ? 'tall' : 'normal');
+    if (this.#size !== 'tall') this.#resize('normal');
     this.#revealOpener();
     if (this.#isFullScreen) (this.link.isOpen ? this.#frame : this.#close)?.focus();
     if (takesFocus) this.link.call('dock.set', [{ focus: true }]);
@@ -113,12 +113,12 @@ export class Dock {
     this.#opener?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   }
 
-  #resize(size: DockSize): void {
+  #resize(size: DockSize, isTemporary = false): void {
     const returnsFocus = size === 'closed' || (size === 'collapsed' && this.#isFullScreen);
     const top = this.#opener?.getBoundingClientRect().top ?? 0;
     const wasOpenerInView = top > 0 && top < innerHeight - this.#height;
     this.#size = size;
-    withStorage((storage) => storage.setItem(this.#storageKey, size));
+    if (!isTemporary) withStorage((storage) => storage.setItem(this.#storageKey, size));
     if (size === 'closed') this.unload();
     else if (!this.#frame?.isConnected) this.#load();
     this.update();
@@ -174,10 +174,11 @@ export class Dock {
 
   #receive({ source, origin, data }: MessageEvent<unknown>): void {
     if (!source || source !== this.#frame?.contentWindow || origin !== this.#url.origin || !isEnvelope(data)) return;
+    const request = data.detail as { size: DockSize; isTemporary?: boolean };
     if (data.event === undefined) this.link.receiveReply(data.id, data as Reply);
     else if (data.event === 'hello') this.#greet();
     else if (data.event === 'terminal') this.link.receiveState(data.detail as TerminalRun);
-    else if (data.event === 'dock') this.#resize((data.detail as { size: DockSize }).size);
+    else if (data.event === 'dock') this.#resize(request.size, request.isTemporary);
     else if (data.event === 'leave' && this.#isFullScreen) this.#resize('collapsed');
     else if (data.event === 'leave') this.#focusPage();
   }

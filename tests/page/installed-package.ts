@@ -14,7 +14,7 @@ const env = Object.fromEntries(
 export const isWindows = process.platform === 'win32';
 
 /** On Windows, `npm` is a batch file that only a shell can start, so Node runs the script behind it. */
-const NPM: readonly [string, ...string[]] = isWindows
+export const NPM: readonly [string, ...string[]] = isWindows
   ? [process.execPath, process.env['npm_execpath'] ?? join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js')]
   : ['npm'];
 

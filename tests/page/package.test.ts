@@ -7,8 +7,9 @@ import { serveFolder } from '../../scripts/static-server.mjs';
 import { packages } from '../gates/architecture.ts';
 import { root } from '../gates/source.ts';
 import { collectErrors, createProfile } from './chromium.ts';
-import { installPackage, isWindows, run, startCommand } from './installed-package.ts';
+import { installPackage, isWindows, NPM, run, startCommand } from './installed-package.ts';
 import { PATIENCE_MS } from './lab-page.ts';
+import { playExampleCourse } from './live-course.ts';
 
 const scratch = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-package-')));
 let project: string;
@@ -79,6 +80,15 @@ describe('in Chromium', () => {
     await command.interrupt();
     // A killed process can't clean up.
     if (!isWindows) expect(profiles()).toEqual([]);
+  });
+
+  test('the example course builds with VitePress, and plays under a sub-path and offline', async () => {
+    // npm finds the command in the project above the course.
+    const course = join(project, 'course');
+    cpSync(installed('examples/vitepress'), course, { recursive: true });
+    await run(course, ...NPM, 'ci', '--prefer-offline', '--no-audit');
+    await run(course, ...NPM, 'run', 'build');
+    await playExampleCourse(join(course, 'docs/.vitepress/dist'));
   });
 
   test('the example for a page builds with Vite and boots from a sub-path', async () => {
