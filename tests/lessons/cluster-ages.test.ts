@@ -1,8 +1,8 @@
 /** The other tests play lessons on clusters that are a day old. `EVERY_LESSON=1` plays each one on a new and on an old cluster too. */
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { beginLesson, leave } from './player.ts';
-import { playThrough } from './plays.ts';
+import { beginLesson, failOnFinding, leave } from './player.ts';
+import { playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
 
 /** The certificates of the prepared clusters have expired by then. */
 const YEARS_LATER_MS = Date.UTC(2028, 2, 1);
@@ -16,7 +16,7 @@ async function play(lesson: Lesson, wallMs?: number): Promise<number> {
   const { lab, settle } = learner.student;
   const { state } = await lab.snapshots.read((await settle(lab.snapshots.take())).id);
   const ageMs = lab.time.now - state.createdWallMs;
-  await playThrough(learner);
+  await playThrough(learner, failOnFinding);
   return ageMs;
 }
 

@@ -230,10 +230,11 @@ test('a reset plays the earlier steps again if one of them started a background 
 });
 
 test('"Your turn" comes after done, sees custom resources, and is reported in new fields', async () => {
-  const { lab, settle, session, course } = await open(3);
+  const { lab, settle, course } = await open(3);
   await expect(lab.lessons.yourTurn()).rejects.toThrow('opens after the last step');
   const events: LabEvents['lesson'][] = [];
-  await settle(session().solve());
+  await settle(lab.lessons.solve());
+  await expect(lab.lessons.solve()).rejects.toThrow('no open step');
   const done = await lab.lessons.state();
   expect(done).toEqual({
     id: 'own.md',
@@ -244,7 +245,7 @@ test('"Your turn" comes after done, sees custom resources, and is reported in ne
   lab.on('lesson', (event) => events.push(event));
   await settle(lab.lessons.yourTurn());
   expect(await lab.lessons.state()).toEqual({ ...done, yourTurn: { passed: false, checks: [{ id: 'brewed', passed: false }] } });
-  await settle(session().solve());
+  await settle(lab.lessons.solve());
   expect(events).toEqual([{ id: 'own.md', step: 3, done: true, yourTurn: 'passed' }]);
   expect(course().progress.all.lessons.get('own.md')).toMatchObject({ isDone: true, yourTurn: { hints: 0 } });
 

@@ -1,9 +1,9 @@
 /** An attempt that was stored without a version shows today's text, so the Run buttons have to work on its release too. */
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { UNVERSIONED } from '#releases';
-import { beginLesson, leave } from './player.ts';
-import { followText } from './run-buttons.ts';
+import { beginLesson, failOnFinding, leave } from './player.ts';
+import { followStep } from '../../src/authoring/check/lessons/run-buttons.ts';
 
 /** These lessons use a flag, an image or an output that differs between releases. */
 const SENSITIVE = ['autoscaling', 'two-schedulers', 'nothing-is-overwritten', 'snapshot-and-restore', 'three-meanings-of-leader'];
@@ -11,7 +11,6 @@ const SENSITIVE = ['autoscaling', 'two-schedulers', 'nothing-is-overwritten', 's
 test.each(SENSITIVE)(`the Run buttons of %s work on ${UNVERSIONED}`, async (id) => {
   const lesson = (await lessonOf(id))!;
   const learner = await beginLesson({ ...lesson, cluster: { ...lesson.cluster, kubernetesVersion: UNVERSIONED } });
-  while (learner.session.state.step < lesson.steps.length)
-    await followText(learner, ({ line, output, problem }) => expect(problem, `${line}\n${output}`).toBe(''));
+  for (const at of lesson.steps.keys()) await followStep(learner, at, { onFinding: failOnFinding });
   leave(learner);
 });

@@ -4,8 +4,8 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf } from '#lessons';
-import { followLesson } from '../lessons/plays.ts';
-import { markedCommands, type Ran } from '../lessons/run-buttons.ts';
+import { followLesson, markedCommands } from '../lessons/plays.ts';
+import type { Ran } from '../../src/authoring/check/lessons/run-buttons.ts';
 import { clippedEvidence } from './evidence.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';

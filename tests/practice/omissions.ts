@@ -1,7 +1,8 @@
 /** Leaves each changing command out of a model solution in turn, to find work that the grader doesn't notice. */
 import { parse, type Command, type SyntaxNode } from 'unbash';
 import type { Task } from '#lessons';
-import { failuresOf, withAttempt, withCopy, type Attempt } from './attempts.ts';
+import { failuresOf } from '../../src/authoring/check/lessons/task-trials.ts';
+import { withAttempt, withCopy, type Attempt } from './attempts.ts';
 
 /** Any other command counts as a change, and so does one whose output goes to a file. */
 const READ_ONLY: readonly RegExp[] = [
@@ -71,7 +72,7 @@ export function unnoticedOmissions(task: Task, optional: readonly string[]): Pro
     const omissions = lines.flatMap((line, at) =>
       changesIn(line).map((change) => ({ ...change, rest: lines.with(at, without(line, change)) })),
     );
-    // Leaving out the only change is doing no work, which `trialsOf` grades.
+    // Leaving out the only change is doing no work, which `gradeUntouched` grades.
     if (omissions.length === 1) return [];
     const unnoticed: string[] = [];
     for (const { command, rest } of omissions)

@@ -1,13 +1,48 @@
-/** Declares a test for each way to play each task. */
-import { taskHeads, type Domain } from '#lessons';
+/** Declares a test for each way in which `tabernetes check` plays a task, and adds the terminal's screen and an exam's snapshots. */
+import { taskHeads, taskOf, type Domain, type Task } from '#lessons';
 import { describe, expect, it } from 'vitest';
-import { trialsOf } from './attempts.ts';
+import { gradeSolution, gradeUntouched, taskTrials, type TaskTrial } from '../../src/authoring/check/lessons/task-trials.ts';
+import { failOnFinding } from '../lessons/player.ts';
+import { isSampled } from '../simulation/sample.ts';
+import { TypedSolution } from '../terminal/typed-solution.ts';
+import { withAttempt, withCopy, type Attempt } from './attempts.ts';
+
+/** An exam hands a cluster back from one snapshot, and grades another. Neither may repair the fault or undo the learner's work. */
+function playAsInExam(attempt: Attempt): Promise<void> {
+  const fail: typeof failOnFinding = (finding) => failOnFinding({ ...finding, message: `resumed from a snapshot: ${finding.message}` });
+  return withCopy(attempt, async (copy) => {
+    await gradeUntouched(copy, fail);
+    await gradeSolution({ ...copy, grade: () => withCopy(copy, ({ grade }) => grade()) }, 0, fail);
+  });
+}
+
+/** The first variant is typed into a terminal. */
+function playModelSolution(task: Task, { run }: TaskTrial, isFirstVariant: boolean): Promise<void> {
+  const typed = isFirstVariant ? new TypedSolution() : undefined;
+  const work = async (attempt: Attempt): Promise<void> => {
+    if (isFirstVariant || task.domain === 'troubleshooting') await playAsInExam(attempt);
+    await run(attempt, failOnFinding);
+    if (typed) expect(await typed.problems()).toEqual([]);
+  };
+  return withAttempt(task, work, typed?.labOf);
+}
+
+/** The model solution is played in every variant. The other solutions and the tricks move on to the next variant each time. */
+async function testTask(id: string): Promise<void> {
+  const first = (await taskOf(id))!;
+  const variants = await Promise.all((first.variant?.ids ?? ['']).map(async (_id, seed) => (await taskOf(id, 'en', seed))!));
+  const { solutions, tricks } = taskTrials(first);
+  const declare = (trial: TaskTrial, seed: number): void => {
+    const task = variants[seed % variants.length]!;
+    it(`gives ${trial.name}${task.variant ? ` (${task.variant.id})` : ''}`, () =>
+      trial === solutions[0] ? playModelSolution(task, trial, seed === 0) : withAttempt(task, (attempt) => trial.run(attempt, failOnFinding)));
+  };
+  // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.
+  for (const seed of isSampled && first.domain !== 'troubleshooting' ? [0] : variants.keys()) declare(solutions[0]!, seed);
+  solutions.slice(1).forEach((trial, index) => declare(trial, index + 1));
+  tricks.forEach((trial, index) => declare(trial, index + 2));
+}
 
 export async function testTasks(...domains: Domain[]): Promise<void> {
-  for (const { id } of (await taskHeads()).filter(({ domain }) => domains.includes(domain))) {
-    const trials = await trialsOf(id);
-    describe(id, () => {
-      for (const { name, run } of trials) it(`gives ${name}`, async () => expect(await run()).toEqual([]));
-    });
-  }
+  for (const { id, domain } of await taskHeads()) if (domains.includes(domain)) describe(id, () => testTask(id));
 }

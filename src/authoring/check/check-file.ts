@@ -1,0 +1,105 @@
+/** Plays one page, lesson or task, and reports what it finds. */
+import type { Lab } from '#lab';
+import type { SimulatedLab } from '#lab/simulated';
+import { allSteps, commandsIn, LessonError, TaskSession, type Lesson, type Task } from '#lessons';
+import { errorMessage } from '#stdlib';
+import type { StartCluster } from './cluster.ts';
+import { Failure } from './finding.ts';
+import { gapsInCluster, gapsInOutput } from './gaps.ts';
+import { openLesson, type Learner } from './lessons/learner.ts';
+import { LessonTrials, playThrough } from './lessons/lesson-trials.ts';
+import { followText } from './lessons/run-buttons.ts';
+import { attemptTask, taskTrials } from './lessons/task-trials.ts';
+import { readPage, type Page } from './pages/page.ts';
+import { Reader, workspaceOn, type Workspace } from './pages/reader.ts';
+import type { FileReport } from './report.ts';
+
+export interface CheckedFile {
+  readonly text: string;
+  /** The file's folder, relative to the home directory. */
+  readonly folder: string;
+  readonly report: FileReport;
+}
+
+/** The shells of setups and buttons, of solutions and tricks, and of Run buttons. Probes use others. */
+const PLAYED_SESSIONS = ['lesson', 'solution', 'learner'];
+
+/** Reports whatever `work` throws, so that the check can continue. Returns whether it came to its end. */
+export async function completes(report: FileReport, work: () => unknown): Promise<boolean> {
+  try {
+    await work();
+    return true;
+  } catch (error) {
+    if (error instanceof LessonError) for (const { line, message } of error.problems) report.add({ level: 'error', at: line, message });
+    else report.add({ level: 'error', at: error instanceof Failure ? error.at : 1, message: errorMessage(error) });
+    return false;
+  }
+}
+
+function reportingCommands({ lab }: SimulatedLab, report: FileReport): Lab {
+  const run = lab.run.bind(lab);
+  return Object.assign<Lab, Pick<Lab, 'run'>>(lab, {
+    async run(text, options) {
+      const result = await run(text, options);
+      if (!PLAYED_SESSIONS.includes(options?.session ?? '')) return result;
+      const [at, output] = [text.split('\n', 1), result.stdout + result.stderr];
+      report.command(at, text, output);
+      for (const message of gapsInOutput(text, output)) report.add({ level: 'lacks', at, message });
+      return result;
+    },
+  });
+}
+
+async function reportClusterGaps(cluster: SimulatedLab, { text, report }: CheckedFile): Promise<void> {
+  for (const { message, image = '' } of await gapsInCluster(cluster))
+    report.add({ level: 'lacks', at: text.split('\n').findIndex((line) => line.includes(image)) + 1 || 1, message });
+}
+
+export async function checkPage(page: Page, { folder, report }: CheckedFile, workspace: Workspace): Promise<void> {
+  const reader = new Reader(workspace, page, folder, report);
+  for (const block of page.blocks) await reader.runBlock(block);
+  await reader.leave();
+}
+
+export async function checkLesson(lesson: Lesson, file: CheckedFile, start: StartCluster): Promise<void> {
+  const { text, folder, report } = file;
+  const trials = new LessonTrials(lesson, async (): Promise<Learner> => {
+    const cluster = await start(lesson.id, lesson.cluster);
+    return openLesson(lesson, cluster, reportingCommands(cluster, report));
+  });
+  const play = (name: string, work: () => Promise<void>): Promise<boolean> => {
+    report.add({ level: 'note', at: 1, message: `testing that ${name}` });
+    return completes(report, work);
+  };
+  if (allSteps(lesson).some(({ solutions, guess }) => solutions.length > 0 || guess)) {
+    const isSolvable = await play('the first solutions pass', async () => {
+      const learner = await trials.restart();
+      await playThrough(learner, report.add).finally(() => reportClusterGaps(learner.cluster, file));
+    });
+    // Every other way through the lesson relies on the first solutions.
+    if (!isSolvable) return trials.close();
+    for (const { name, run } of trials.tricksAndOtherSolutions) await play(name, () => run(report.add));
+  }
+  const commands = commandsIn([...lesson.introduction, ...lesson.steps.flatMap((step) => step.text)]);
+  const setsPace = commands.some(({ output }) => output?.mark ?? output?.ready ?? output?.runsUntilStopped);
+  await play('the Run buttons work', async () => {
+    const learner = await trials.restart();
+    const reader = setsPace ? undefined : new Reader(workspaceOn(learner.cluster), readPage(text), folder, report);
+    await followText(learner, { onFinding: report.add, reader }).finally(() => reportClusterGaps(learner.cluster, file));
+  });
+  trials.close();
+}
+
+export async function checkTask(task: Task, file: CheckedFile, start: StartCluster): Promise<void> {
+  const { report } = file;
+  const { solutions, tricks } = taskTrials(task);
+  for (const trial of [...solutions, ...tricks]) {
+    report.add({ level: 'note', at: 1, message: `testing that it gives ${trial.name}` });
+    const cluster = await start(task.id, task.cluster);
+    const session = new TaskSession(reportingCommands(cluster, report), task, task.variant?.ids.indexOf(task.variant.id));
+    await attemptTask(cluster, session, async (attempt) => {
+      await completes(report, () => trial.run(attempt, report.add));
+      if (solutions.includes(trial)) await reportClusterGaps(cluster, file);
+    });
+  }
+}

@@ -1,0 +1,39 @@
+/** Starts the simulated clusters of a check, and watches them from outside. All durations in this module are lab time. */
+import { withCourseVersion, type AuthorCourse } from '#course';
+import type { ClusterSpec, PreparedClusterCache } from '#lab';
+import { simulatedLab, type SimulatedLab } from '#lab/simulated';
+import { ignoreFailure } from '#stdlib';
+
+const READY_LIMIT_MS = 5 * 60_000;
+const LIST_LIMIT_MS = 3_000;
+const POLL_MS = 250;
+
+export type StartCluster = (seed: string, spec: Partial<ClusterSpec>) => Promise<SimulatedLab>;
+
+export const clusterStarter =
+  (course: AuthorCourse, prepared: PreparedClusterCache): StartCluster =>
+  async (seed, spec) => {
+    const cluster = await simulatedLab(seed, withCourseVersion(spec, course), undefined, { prepared, course });
+    await cluster.settle(cluster.lab.ready, READY_LIMIT_MS, 'starting the cluster');
+    return cluster;
+  };
+
+/** Runs the cluster until the condition is true, or for `limitMs`. Returns whether it's true. */
+export async function waitFor({ simulation }: SimulatedLab, limitMs: number, condition: () => boolean): Promise<boolean> {
+  const endMs = simulation.nowMs + limitMs;
+  while (!condition() && simulation.nowMs <= endMs) await simulation.run(POLL_MS);
+  return condition();
+}
+
+/** Returns no objects while the API server is down. */
+export async function listObjects<Item>({ lab, settle }: SimulatedLab, path: string): Promise<readonly Item[]> {
+  const aborter = new AbortController();
+  let items: readonly Item[] = [];
+  const list = async (): Promise<void> => {
+    const response = await lab.fetch(path, { signal: aborter.signal });
+    items = ((await response.json()) as { items?: Item[] }).items ?? [];
+  };
+  await ignoreFailure(settle(list(), LIST_LIMIT_MS), 'a course may break the cluster on purpose, and its own commands report that');
+  aborter.abort();
+  return items;
+}

@@ -1,0 +1,73 @@
+/** Checks the files of a course one after the other. Pages share a cluster, and lessons and tasks get their own. */
+import { dirname, join } from 'node:path';
+import { readLesson, readTask, translateLesson, translateTask, type Lesson, type Task } from '#lessons';
+import { originalOf } from '../folder/content.ts';
+import { pathInside, textOf } from '../folder/paths.ts';
+import type { FolderCourse } from '../folder/read-course.ts';
+import { readAllowed } from '../folder/scan.ts';
+import { checkLesson, checkPage, checkTask, completes, type CheckedFile } from './check-file.ts';
+import type { StartCluster } from './cluster.ts';
+import { readPage } from './pages/page.ts';
+import { workspaceOn, type Workspace } from './pages/reader.ts';
+import type { Report } from './report.ts';
+import type { Selected } from './selection.ts';
+
+export class CourseCheck {
+  #workspace: Workspace | undefined;
+
+  constructor(
+    private readonly course: FolderCourse,
+    private readonly report: Report,
+    private readonly start: StartCluster,
+  ) {}
+
+  async check({ kind, path }: Selected): Promise<void> {
+    await completes(this.report.forFile(path), () => (kind === 'page' ? this.#checkPage(path) : this.#checkContent(kind, path)));
+  }
+
+  /** The next page gets a new cluster. */
+  closeCluster(): void {
+    this.#workspace?.cluster.lab.close();
+    this.#workspace = undefined;
+  }
+
+  #file(path: string, variant?: string): CheckedFile {
+    const { folder, filesFolder, scan } = this.course;
+    const text = textOf(readAllowed(scan, path)!);
+    return { text, folder: pathInside(filesFolder, dirname(join(folder, path))) ?? '', report: this.report.forFile(path, text, variant) };
+  }
+
+  async #checkPage(path: string): Promise<void> {
+    const file = this.#file(path);
+    const page = readPage(file.text);
+    if (page.blocks.length === 0) return;
+    this.report.played.page++;
+    const workspace = (this.#workspace ??= workspaceOn(await this.start('pages', this.course.cluster)));
+    if (!(await completes(file.report, () => checkPage(page, file, workspace)))) this.closeCluster();
+  }
+
+  async #checkContent(kind: 'lesson' | 'task', path: string): Promise<void> {
+    this.report.played[kind]++;
+    const { text, report } = this.#file(path);
+    const read = kind === 'task' ? readTask : readLesson;
+    const { variant, warnings } = read(text, path);
+    for (const { file, line, message } of [...warnings, ...this.course.warnings])
+      if (file === path) report.add({ level: 'warning', at: line, message });
+    for (const [seed, id] of (variant?.ids ?? [undefined]).entries()) {
+      const file = this.#file(path, id);
+      await completes(file.report, async () => {
+        const content = read(text, path, seed);
+        await this.#readTranslations(path, content);
+        await ('steps' in content ? checkLesson(content, file, this.start) : checkTask(content, file, this.start));
+      });
+    }
+  }
+
+  async #readTranslations(original: string, content: Lesson | Task): Promise<void> {
+    for (const path of Object.keys(await this.course.read('content'))) {
+      if (path === original || originalOf(path) !== original) continue;
+      const { text, report } = this.#file(path);
+      await completes(report, () => ('steps' in content ? translateLesson(content, text, path) : translateTask(content, text, path)));
+    }
+  }
+}

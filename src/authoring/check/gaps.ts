@@ -1,0 +1,55 @@
+/** Finds what the lab lacks, from what its programs print and from the Events that its kubelets record. */
+import type { SimulatedLab } from '#lab/simulated';
+import { listObjects } from './cluster.ts';
+
+const LINE_LENGTH_MAX = 500;
+const MISSING_PROGRAM = /([\w.+-]+): command not found$|^\S*sh: (?:\d+: )?([\w.+-]+): not found$|exec: "([^"]+)": executable file not found/;
+const MISSING_API = /no matches for kind "(\w+)" in version "([^"]+)"|doesn't have a resource type "([^"]+)"/;
+const NO_INTERNET = /no way to the Internet|there's no Internet here/;
+const LIMITATION =
+  /\b(?:the|this) lab(?:'s \w+)? (?:has no|doesn't|does not|can't|ignores|supports only)|no effect in (?:the|this) lab|is not simulated|the lab's (?:limit|version)|add-on of this lab/i;
+const URL_IN_TEXT = /\b(?:https?|oci):\/\/[^\s"'|;)]*[^\s"'|;).:,]/;
+/** Their output describes limits that the command hasn't met, or repeats Events. */
+const DESCRIBES = /^man | (?:--help|-h|help|describe|events?)(?: |$)/;
+
+function gapInLine(line: string, command: string): string | undefined {
+  const program = MISSING_PROGRAM.exec(line)?.slice(1).find(Boolean);
+  if (program) return `program: ${program}`;
+  const [api, kind, version, resource] = MISSING_API.exec(line) ?? [];
+  if (api) return `API: ${resource ?? `${kind} in ${version}`}`;
+  if (NO_INTERNET.test(line)) return `outside URL: ${URL_IN_TEXT.exec(`${line} ${command}`)?.[0] ?? command}`;
+  if (!LIMITATION.test(line) || DESCRIBES.test(command) || line.includes('stands in for it')) return undefined;
+  return `${/ --?[a-zA-Z]/.test(line) ? 'flag' : 'feature'}: ${line}`;
+}
+
+/** Each gap starts with its kind, as in `program: docker`. */
+export function gapsInOutput(command: string, output: string): string[] {
+  const start = command.slice(0, LINE_LENGTH_MAX);
+  const gaps = output.split('\n').map((line) => gapInLine(line.slice(0, LINE_LENGTH_MAX).trim(), start));
+  // The shell follows "command not found" with advice, which isn't another gap.
+  const isAdvice = (index: number): boolean => /^program/.test(gaps[index - 1] ?? '') && /^(flag|feature)/.test(gaps[index]!);
+  return [...new Set(gaps.flatMap((gap, index) => (gap && !isAdvice(index) ? gap : [])))];
+}
+
+interface ClusterEvent {
+  readonly metadata: { readonly uid: string };
+  readonly reason: string;
+  readonly message: string;
+}
+
+function gapInEvent({ reason, message }: ClusterEvent): { message: string; image?: string } | undefined {
+  const image = /image "([^"]+)"/.exec(message)?.[1];
+  if (reason === 'LabLimitation') return { message: `feature: ${message}` };
+  if (reason === 'SimulatedImage') return { image, message: `image: a stand-in runs in place of ${image}` };
+  return message.startsWith('Failed to pull image') ? { image, message: `image: ${image} can't be pulled` } : undefined;
+}
+
+/** Reads the Events whose UIDs aren't in `seen`, and adds them to it. */
+export async function gapsInCluster(cluster: SimulatedLab, seen = new Set<string>()): Promise<{ message: string; image?: string }[]> {
+  const events: ClusterEvent[] = [];
+  for (const reason of ['SimulatedImage', 'LabLimitation', 'Failed'])
+    events.push(...(await listObjects<ClusterEvent>(cluster, `/api/v1/events?fieldSelector=reason%3D${reason}`)));
+  const unseen = events.filter(({ metadata }) => !seen.has(metadata.uid));
+  for (const { metadata } of unseen) seen.add(metadata.uid);
+  return unseen.flatMap((event) => gapInEvent(event) ?? []);
+}

@@ -1,0 +1,81 @@
+/** `tabernetes check` plays a course on simulated clusters, without a browser or a network. */
+import { parseArgs } from 'node:util';
+import type { PreparedClusterCache } from '#lab';
+import { createPreparedClusters } from '#lab/simulated';
+import { errorMessage } from '#stdlib';
+import { CourseError } from '../folder/course-error.ts';
+import { readCourse } from '../folder/read-course.ts';
+import { clusterStarter } from './cluster.ts';
+import { CourseCheck } from './course-check.ts';
+import { Report, type Print } from './report.ts';
+import { selectFiles } from './selection.ts';
+
+const USAGE = `Play a course's pages, lessons and tasks on a simulated cluster.
+
+Usage:
+  tabernetes check FOLDER          check everything in the folder
+  tabernetes check FOLDER FILE...  check these files or subfolders, in this order
+
+Options:
+  --files DIR  the folder whose contents go into the home directory, as for "build"
+  --fresh      give each page a new cluster, instead of the previous page's
+  --verbose    print each command with its output
+  -h, --help
+
+The exit code is 1 after an error, and 2 for wrong arguments or if there's nothing to check.`;
+
+const OPTIONS = { files: { type: 'string' }, fresh: { type: 'boolean' }, verbose: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
+
+interface Environment {
+  readonly print?: Print;
+  readonly printError?: Print;
+  readonly prepared?: PreparedClusterCache;
+}
+
+const usageError = (message: string): CourseError => new CourseError(`${message}\nSee "tabernetes check --help".`);
+
+function readArguments(args: string[]): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ args, options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    throw usageError(errorMessage(error).replace(/ To specify a positional.*/s, ''));
+  }
+}
+
+async function run(args: string[], { print = console.log, prepared = createPreparedClusters() }: Environment): Promise<number> {
+  const { values, positionals } = readArguments(args);
+  const [folder, ...names] = positionals;
+  if (values.help) {
+    print(USAGE);
+    return 0;
+  }
+  if (!folder) throw usageError('Name the course\'s folder, as in "tabernetes check .".');
+  const report = new Report(folder, values.verbose ?? false, print);
+  try {
+    const course = await readCourse(folder, { files: values.files });
+    const check = new CourseCheck(course, report, clusterStarter(course, prepared));
+    for (const file of selectFiles(course, names)) {
+      await check.check(file);
+      if (values.fresh) check.closeCluster();
+    }
+    check.closeCluster();
+  } catch (error) {
+    if (!(error instanceof CourseError) || error.problems.length === 0) throw error;
+    for (const { file, line, message } of error.problems) report.forFile(file).add({ level: 'error', at: line, message });
+  }
+  if (!report.hasErrors && !Object.values(report.played).some(Boolean))
+    throw new CourseError("There's nothing to check: no lesson, no task and no Markdown page with commands.");
+  print(report.summary);
+  return report.hasErrors ? 1 : 0;
+}
+
+/** Takes the arguments after `check`, and resolves to the exit code. */
+export async function checkCourse(args: string[], environment: Environment = {}): Promise<number> {
+  try {
+    return await run(args, environment);
+  } catch (error) {
+    if (!(error instanceof CourseError)) throw error;
+    (environment.printError ?? console.error)(error.message);
+    return 2;
+  }
+}

@@ -1,0 +1,56 @@
+/** Takes a lesson's session through its steps on a simulated cluster. */
+import type { SimulatedLab } from '#lab/simulated';
+import { LessonSession, stepAt, type Lesson } from '#lessons';
+import { blockLandmarks, located, stepLandmarks } from './landmarks.ts';
+
+const SETUP_LIMIT_MS = 10 * 60_000;
+/** Evicting the pods of an unreachable node alone takes six minutes. */
+const STEP_LIMIT_MS = 30 * 60_000;
+
+export interface Learner {
+  readonly session: LessonSession;
+  readonly cluster: SimulatedLab;
+  /** Runs the cluster until this promise has settled. */
+  settle(promise: Promise<unknown>, what: string): Promise<void>;
+}
+
+/** Runs the setup and opens the first step. The learner owns the cluster from here on. */
+export async function openLesson(lesson: Lesson, cluster: SimulatedLab, lab = cluster.lab): Promise<Learner> {
+  const seed = lesson.variant?.ids.indexOf(lesson.variant.id);
+  const session = new LessonSession({ lab, lesson, seed, schedule: queueMicrotask, onChange: () => undefined });
+  const learner: Learner = { session, cluster, settle: async (promise, what) => void (await cluster.settle(promise, STEP_LIMIT_MS, what)) };
+  try {
+    await located(['setup:'], lesson.setup, cluster.settle(session.begin(), SETUP_LIMIT_MS, 'the setup'));
+    return learner;
+  } catch (error) {
+    leave(learner);
+    throw error;
+  }
+}
+
+/** "Your turn" is the step after the last. */
+export const hasPassed = ({ session: { state } }: Learner, step: number): boolean => state.step > step || state.yourTurn === 'passed';
+
+/** Passes the open step. A step without that solution uses its first. */
+export function solveStep({ session, settle }: Learner, solution = 0): Promise<void> {
+  const { title, solutions, act } = stepAt(session.lesson, session.state.step)!;
+  const index = solutions[solution] ? solution : 0;
+  const plays = solutions[index] ?? [];
+  const isButton = act && plays.every((play) => play.do === 'act');
+  const block = [...stepLandmarks(session.lesson, session.state.step), ...(isButton ? blockLandmarks('act') : blockLandmarks('solution', index))];
+  return located(block, isButton ? act.plays : plays, settle(session.solve(index), `the solution of "${title}"`));
+}
+
+/** Passes the steps before `step`, and opens that one. */
+export async function solveUntil(learner: Learner, step: number): Promise<void> {
+  const { session, settle } = learner;
+  const { steps, yourTurn } = session.lesson;
+  while (session.state.step < step) await solveStep(learner);
+  if (yourTurn && step === steps.length)
+    await located(blockLandmarks('task'), yourTurn.setup, settle(session.beginYourTurn(), 'the setup of "Your turn"'));
+}
+
+export function leave({ session, cluster }: Learner): void {
+  session.close();
+  cluster.lab.close();
+}

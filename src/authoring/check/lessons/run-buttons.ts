@@ -1,0 +1,127 @@
+/** Plays a lesson as a learner who follows its text: clicks each Run button in order, and the step's button where it stands. */
+import { commandsIn, markedLines, stepAt, type Command, type Step } from '#lessons';
+import { errorMessage } from '#stdlib';
+import { waitFor } from '../cluster.ts';
+import { Failure, type OnFinding } from '../finding.ts';
+import type { Reader } from '../pages/reader.ts';
+import { located, stepLandmarks } from './landmarks.ts';
+import { hasPassed, solveStep, type Learner } from './learner.ts';
+import { playStep, reportDisturbed } from './lesson-trials.ts';
+
+/** How long a command may wait or run, a watch stays open at the end, and the checks get after the last command. */
+const LIMIT_MS = 10 * 60_000;
+const WATCH_MS = 3_000;
+const PASS_MS = 60_000;
+/** A learner needs at least this long to reach the next button. */
+const CLICK_MS = 200;
+/** The values in a mark may reach the lesson a moment after the output. */
+const MARK_VALUES_MS = 1_500;
+
+export interface Ran {
+  readonly command: Command;
+  readonly output: string;
+  readonly marked: readonly number[];
+}
+
+interface Options {
+  readonly onFinding: OnFinding;
+  readonly onRan?: (ran: Ran) => void;
+  /** It runs the commands in a terminal and at a reader's pace. Without one, their `output` blocks say how long to wait. */
+  readonly reader?: Reader;
+}
+
+/** Starts a command, and returns a function that waits for its end. */
+async function start({ session, cluster }: Learner, command: Command, at: number, options: Options): Promise<(() => Promise<void>) | undefined> {
+  const { output: expected, placeholders = [] } = command;
+  const { onFinding, onRan, reader } = options;
+  const fails = expected?.fails ?? false;
+  const textOf = (template: Command['text']): string | undefined => session.textOf(template, at);
+  const isReady = (): boolean => textOf(command.text) !== undefined && (session.state.step > at || session.isReady(command));
+  await cluster.simulation.run(CLICK_MS);
+  if (!(await waitFor(cluster, LIMIT_MS, isReady))) throw new Failure(command.line, 'Run keeps waiting for "ready" or for a {{ }} value');
+  const line = textOf(command.text)!;
+  if (reader) return void (await reader.runBlock({ commands: [{ text: line, line: command.line, placeholders }], fails }));
+  if (placeholders.length > 0) return void onFinding({ level: 'skipped', at: command.line, message: `needs a value for ${placeholders.join(', ')}: ${line}` });
+  const aborter = new AbortController();
+  let output = '';
+  const running = cluster.lab.run(line, { session: 'learner', signal: aborter.signal, onOutput: ({ text }) => (output += text) });
+  if (expected?.runsUntilStopped) await cluster.simulation.run(WATCH_MS);
+  return async () => {
+    if (expected?.runsUntilStopped) await cluster.simulation.run(WATCH_MS).then(() => aborter.abort());
+    const { exitCode } = await cluster.settle(running, LIMIT_MS, line).catch((error: unknown) => {
+      throw new Failure(command.line, `${errorMessage(error)}\nA command that doesn't end needs "runs-until-stopped" in an "output" block.`);
+    });
+    session.noteCommand({ line, exitCode, output });
+    await cluster.simulation.run(expected?.mark?.text.some((part) => typeof part !== 'string') ? MARK_VALUES_MS : 0);
+    const marked = markedLines(expected, output, textOf);
+    const fail = (reason: string): void => onFinding({ level: 'error', at: command.line, message: `${reason}: ${line}\n${output}` });
+    if (!expected?.runsUntilStopped && (exitCode !== 0) !== fails) fail(fails ? 'marked "fails", but succeeds' : `exit code ${exitCode}`);
+    else if (expected?.mark && marked.length === 0) fail('no line of the output has the mark');
+    onRan?.({ command, output, marked });
+  };
+}
+
+/** What the learner does by hand, such as a fault from the map, comes from the solution. */
+async function finish(learner: Learner, step: Step, at: number, onFinding: OnFinding): Promise<void> {
+  const { session, cluster, settle } = learner;
+  const [solution = []] = step.solutions;
+  const place = stepLandmarks(session.lesson, at);
+  // A step without commands may ask for the learner's own code, which its button then tests.
+  const needsOwnWork = commandsIn(step.text).length === 0 && (!step.act || (solution[0]?.do === 'run' && solution.at(-1)?.do === 'act'));
+  if (step.checks.length === 0 || needsOwnWork) return solveStep(learner);
+  const passesAfter = async (plays: typeof solution): Promise<boolean> => {
+    for (const play of plays) if (!hasPassed(learner, at)) await located(place, [], settle(session.play([play]), step.title));
+    return waitFor(cluster, PASS_MS, () => hasPassed(learner, at));
+  };
+  if (await passesAfter(solution.filter((play) => play.do !== 'act' && play.do !== 'run' && play.do !== 'request'))) return;
+  const open = (): string => session.state.checks.flatMap(({ id, passed, value }) => (passed ? [] : `${id} (${value})`)).join(', ');
+  onFinding({ level: 'note', at: place, message: `the Run buttons leave these checks to the student: ${open()}` });
+  // The buttons may have done a part of the solution already.
+  if (!(await passesAfter(solution.map((play) => (play.do === 'run' ? { ...play, mayFail: true } : play)))))
+    throw new Failure(place, `after the Run buttons, even the solution leaves checks open: ${open()}`);
+}
+
+export async function followStep(learner: Learner, at: number, options: Options): Promise<void> {
+  const { session, cluster, settle } = learner;
+  const step = stepAt(session.lesson, at)!;
+  const before = [...(at === 0 ? session.lesson.introduction : []), ...step.text.slice(0, step.before.act)];
+  const parts = [...commandsIn(before), step.act && 'act', ...commandsIn(step.text.slice(step.before.act))] as const;
+  // The solution's dashboard requests stand for the clicks that the text describes before its commands.
+  const clicks = step.solutions[0]?.filter((play) => play.do === 'request' && play.agent === 'dashboard') ?? [];
+  if (clicks.length > 0) await settle(session.play(clicks), `the dashboard in "${step.title}"`);
+  let endWatch: (() => Promise<void>) | undefined;
+  for (const part of parts) {
+    if (part === 'act' && !hasPassed(learner, at))
+      await located(stepLandmarks(session.lesson, at), step.act!.plays, settle(session.act(), `the button of "${step.title}"`));
+    if (part === 'act' || part === undefined) continue;
+    await endWatch?.();
+    const end = await start(learner, part, at, options);
+    endWatch = part.output?.runsUntilStopped ? end : undefined;
+    if (!endWatch) await end?.();
+  }
+  await endWatch?.();
+  if (!hasPassed(learner, at)) await finish(learner, step, at, options.onFinding);
+  await cluster.simulation.run(CLICK_MS);
+}
+
+/** Each command must do what the lesson says, the coach must have no objection, and "Your turn" must be solvable afterward. */
+export async function followText(learner: Learner, options: Options): Promise<void> {
+  const { session } = learner;
+  const { lesson } = session;
+  const { onFinding } = options;
+  const reportAdvice = (): void => {
+    const { advice, step } = session.state;
+    if (advice && advice.kind !== 'idle')
+      onFinding({ level: 'warning', at: stepLandmarks(lesson, step), message: `the coach objects to the lesson's own commands: ${JSON.stringify(advice)}` });
+  };
+  const onRan = (ran: Ran): void => {
+    options.onRan?.(ran);
+    reportAdvice();
+  };
+  for (const at of lesson.steps.keys()) {
+    await followStep(learner, at, { ...options, onRan });
+    reportAdvice();
+  }
+  reportDisturbed(learner, onFinding);
+  if (lesson.yourTurn) await playStep(learner, lesson.steps.length, onFinding);
+}

@@ -1,0 +1,83 @@
+/** Tests a task's grades: no points for the untouched cluster, all for each solution, and fewer for each trick. */
+import type { SimulatedLab } from '#lab/simulated';
+import { COLLATERAL, type Grade, type Play, type Task, type TaskSession } from '#lessons';
+import type { OnFinding } from '../finding.ts';
+import { blockLandmarks, checkLandmarks, located } from './landmarks.ts';
+
+/** A setup, a solution and a grading may each take this long. */
+const LIMIT_MS = 20 * 60_000;
+
+export interface Attempt {
+  readonly session: TaskSession;
+  play(plays: readonly Play[]): Promise<void>;
+  grade(): Promise<Grade>;
+}
+
+/** Sets the task up, and closes its cluster after `work`. */
+export async function attemptTask<T>({ lab, settle }: SimulatedLab, session: TaskSession, work: (attempt: Attempt) => Promise<T>): Promise<T> {
+  try {
+    await located(['setup:'], session.task.setup, settle(session.setUp(), LIMIT_MS, 'the setup'));
+    return await work({
+      session,
+      play: (plays) => settle(session.play(plays), LIMIT_MS, 'the actions'),
+      grade: () => settle(session.grade(), LIMIT_MS, 'the grading'),
+    });
+  } finally {
+    session.close();
+    lab.close();
+  }
+}
+
+const damageIn = ({ damage }: Grade): string[] => damage.map(({ what, name }) => `${name} ${what}`);
+
+export const failuresOf = (grade: Grade): string[] => [
+  ...grade.checks.filter(({ passed }) => !passed).map(({ id, found }) => (found ? `${id} (found: ${found})` : id)),
+  ...damageIn(grade),
+];
+
+export async function gradeUntouched(attempt: Attempt, onFinding: OnFinding): Promise<void> {
+  const grade = await attempt.grade();
+  for (const { id, passed, of } of grade.checks) {
+    if (passed !== of > 0) continue;
+    const message = `${passed ? `the check "${id}" passes` : `the guard "${id}" fails`} before the student acts`;
+    onFinding({ level: 'error', at: checkLandmarks(id), message: [message, ...(id === COLLATERAL ? damageIn(grade) : [])].join('\n') });
+  }
+}
+
+export async function gradeSolution(attempt: Attempt, index: number, onFinding: OnFinding): Promise<void> {
+  const [at, plays] = [blockLandmarks('solution', index), attempt.session.task.solutions[index]!];
+  await located(at, plays, attempt.play(plays));
+  const grade = await attempt.grade();
+  const failures = failuresOf(grade);
+  if (failures.length > 0)
+    onFinding({ level: 'error', at, message: `this solution earns ${grade.points} of ${grade.of} points, and fails: ${failures.join(', ')}` });
+}
+
+async function gradeTrick(attempt: Attempt, index: number, onFinding: OnFinding): Promise<void> {
+  const [at, plays] = [blockLandmarks('trick', index), attempt.session.task.tricks[index]!];
+  await located(at, plays, attempt.play(plays));
+  const { points, of } = await attempt.grade();
+  if (points >= of) onFinding({ level: 'error', at, message: 'this trick earns full points' });
+}
+
+/** Each needs an attempt of its own, at any variant of the task. */
+export interface TaskTrial {
+  readonly name: string;
+  run(attempt: Attempt, onFinding: OnFinding): Promise<void>;
+}
+
+export function taskTrials(task: Task): Record<'solutions' | 'tricks', TaskTrial[]> {
+  return {
+    solutions: task.solutions.map((_plays, index) => ({
+      name: index === 0 ? 'no points before any work, and all for the model solution' : `all points for solution ${index + 1}`,
+      async run(attempt, onFinding) {
+        if (index === 0) await gradeUntouched(attempt, onFinding);
+        await gradeSolution(attempt, index, onFinding);
+      },
+    })),
+    tricks: task.tricks.map((_plays, index) => ({
+      name: `fewer points for trick ${index + 1}`,
+      run: (attempt, onFinding) => gradeTrick(attempt, index, onFinding),
+    })),
+  };
+}

@@ -1,0 +1,33 @@
+/** A reader's pause between two commands, in which pods start and terminate. */
+import type { SimulatedLab } from '#lab/simulated';
+import { listObjects } from '../cluster.ts';
+
+const LOOK_EVERY_MS = 1_500;
+const PAUSE_MAX_MS = 90_000;
+
+interface Pod {
+  readonly metadata: { readonly uid: string; readonly deletionTimestamp?: string };
+  readonly status: { readonly phase: string; readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
+}
+
+const isAtRest = ({ metadata, status: { phase, conditions = [] } }: Pod): boolean =>
+  !metadata.deletionTimestamp &&
+  (phase === 'Succeeded' || phase === 'Failed' || conditions.some(({ type, status }) => type === 'Ready' && status === 'True'));
+
+const stateOf = ({ metadata, status }: Pod): string => `${metadata.uid} ${status.phase} ${metadata.deletionTimestamp}`;
+
+/** A pod that outlasts the pause is added to `stuck`, and isn't waited for again until its phase changes. */
+export async function pauseUntilSettled(cluster: SimulatedLab, stuck: Set<string>): Promise<void> {
+  const { simulation } = cluster;
+  const endMs = simulation.nowMs + PAUSE_MAX_MS;
+  let busy: string[] = [];
+  while (simulation.nowMs < endMs) {
+    // After the last pod, one more round lets endpoints and kube-proxy follow.
+    const wasSettled = busy.length === 0;
+    await simulation.run(LOOK_EVERY_MS);
+    const pods = await listObjects<Pod>(cluster, '/api/v1/pods');
+    busy = pods.filter((pod) => !isAtRest(pod) && !stuck.has(stateOf(pod))).map(stateOf);
+    if (wasSettled && busy.length === 0) return;
+  }
+  for (const state of busy) stuck.add(state);
+}

@@ -1,0 +1,161 @@
+/** Runs the commands of a page as its reader would. */
+import type { SimulatedLab } from '#lab/simulated';
+import { unfinishedPart } from '#shell';
+import { errorMessage } from '#stdlib';
+import { Failure } from '../finding.ts';
+import { gapsInCluster, gapsInOutput } from '../gaps.ts';
+import type { FileReport } from '../report.ts';
+import { kindOfCommand, type CommandKind } from './command-kinds.ts';
+import { PageFiles } from './page-files.ts';
+import type { CommandBlock, Page, PageCommand } from './page.ts';
+import { pauseUntilSettled } from './pause.ts';
+import { Terminal, type Outcome } from './terminal.ts';
+
+const COMMAND_LIMIT_MINUTES = 6;
+const COMMAND_LIMIT_MS = COMMAND_LIMIT_MINUTES * 60_000;
+const WATCH_MS = 15_000;
+const SERVER_START_MS = 3_000;
+/** Metrics and a CronJob's first run can take a minute. */
+const RETRY_AFTER_MS = [5_000, 60_000];
+const NESTING_MAX = 5;
+const SHOWN_LINES = 4;
+const SHOWN_LENGTH = 300;
+const SHELL_STATE = '/tmp/.shell-state';
+
+/** What a reader takes from one page to the next. */
+export interface Workspace {
+  readonly cluster: SimulatedLab;
+  readonly terminal: Terminal;
+  readonly stuckPods: Set<string>;
+  readonly seenEvents: Set<string>;
+}
+
+export const workspaceOn = (cluster: SimulatedLab): Workspace => ({ cluster, terminal: new Terminal(cluster), stuckPods: new Set(), seenEvents: new Set() });
+
+const shortened = (line: string): string => (line.length > SHOWN_LENGTH ? `${line.slice(0, SHOWN_LENGTH)}…` : line);
+const titleOf = (command: string): string => shortened(command.replace(/\n[^]*/, ' …'));
+
+type Result = 'passed' | 'failed' | 'skipped';
+
+export class Reader {
+  readonly #files: PageFiles;
+  /** Each forward or proxy runs in a terminal of its own. The value is its output, which names its port. */
+  readonly #servers = new Map<Terminal, string>();
+  /** The lines of a command whose shell didn't open, and of the `exit` that belongs to it. */
+  #missingShell = { from: 0, to: 0 };
+
+  constructor(
+    private readonly workspace: Workspace,
+    private readonly page: Page,
+    folder: string,
+    private readonly report: FileReport,
+  ) {
+    this.#files = new PageFiles(workspace.cluster, workspace.terminal, page, folder, report.add);
+  }
+
+  async runBlock({ commands, fails }: CommandBlock): Promise<void> {
+    const results: Result[] = [];
+    for (const command of commands) {
+      const result = await this.#play(command, fails).catch((error: unknown) => {
+        throw new Failure(command.line, errorMessage(error));
+      });
+      if (result !== 'passed' && kindOfCommand(command.text) === 'shell') this.#noteMissingShell(command.line);
+      results.push(result);
+    }
+    if (fails && results.every((result) => result === 'passed'))
+      this.report.add({ level: 'error', at: commands[0]!.line, message: 'this block is marked "fails", but it succeeds' });
+  }
+
+  /** Leaves the page with a free prompt on the workstation. */
+  async leave(): Promise<void> {
+    await this.#stopServers();
+    await this.#leaveShells();
+    await this.#files.leave();
+  }
+
+  #noteMissingShell(from: number): void {
+    const commands = this.page.blocks.flatMap((block) => block.commands);
+    const next = commands.find(({ text, line }) => line > from && ['shell', 'exit'].includes(kindOfCommand(text)));
+    if (next && kindOfCommand(next.text) === 'exit') this.#missingShell = { from, to: next.line };
+  }
+
+  #whySkipped({ line, placeholders }: PageCommand, kind: CommandKind): string | undefined {
+    if (line <= this.#missingShell.to) return `needs the shell of line ${this.#missingShell.from}`;
+    if (placeholders.length > 0) return `needs a value for ${placeholders.join(', ')}`;
+    if (kind === 'exit' && !this.workspace.terminal.isNested) return "would close the workstation's shell";
+    return kind === 'editor' ? 'opens an editor' : undefined;
+  }
+
+  async #play(command: PageCommand, mayFail: boolean): Promise<Result> {
+    const { text, line: at } = command;
+    const { cluster, stuckPods, seenEvents } = this.workspace;
+    const kind = kindOfCommand(text);
+    const end = (result: Result, reason: string, output = ''): Result => {
+      const message = [`${reason}: ${titleOf(text)}`, ...output.split('\n').filter(Boolean).slice(-SHOWN_LINES).map(shortened)].join('\n');
+      this.report.add({ level: result === 'skipped' ? 'skipped' : mayFail ? 'note' : 'error', at, message });
+      return result;
+    };
+    const reason = this.#whySkipped(command, kind);
+    if (reason) return end('skipped', reason);
+    if (unfinishedPart(text)) return end('failed', 'the command is incomplete');
+    const { state, exitCode, output } = await this.#run(command, kind, mayFail);
+    this.report.command(at, text, output);
+    const gaps = mayFail ? [] : gapsInOutput(text, output);
+    if (kind !== 'query') {
+      await pauseUntilSettled(cluster, stuckPods);
+      gaps.push(...(await gapsInCluster(cluster, seenEvents)).map(({ message }) => message));
+    }
+    for (const message of gaps) this.report.add({ level: 'lacks', at, message });
+    if (state === 'waiting') return end('skipped', 'waits for input');
+    if (state === 'ended') return exitCode === 0 || kind === 'exit' ? 'passed' : end('failed', `exit code ${exitCode}`, output);
+    return kind === 'watch' || kind === 'server' ? 'passed' : end('failed', `doesn't end within ${COMMAND_LIMIT_MINUTES} minutes`, output);
+  }
+
+  async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {
+    const { cluster, terminal } = this.workspace;
+    // Pages often say only in prose that the reader should leave the container, or use another terminal.
+    const tool = /^(?:kubectl|k|helm|minikube)(?= )/.exec(command.text)?.[0];
+    if (tool && terminal.isNested && !(await terminal.query(`command -v ${tool}`))) {
+      this.report.add({ level: 'warning', at: command.line, message: `the open shell has no ${tool}, so readers have to type: exit` });
+      await this.#leaveShells();
+    }
+    if (!terminal.isNested) await this.#files.prepare(command);
+    if (kind === 'server' && !terminal.isNested) return this.#startServer(command.text);
+    let outcome = await terminal.run(command.text, kind === 'watch' || kind === 'server' ? WATCH_MS : COMMAND_LIMIT_MS);
+    for (const waitMs of kind === 'query' && !mayFail ? RETRY_AFTER_MS : []) {
+      if (!outcome.exitCode) break;
+      await cluster.simulation.run(waitMs);
+      outcome = await terminal.run(command.text, COMMAND_LIMIT_MS);
+    }
+    await terminal.stop();
+    return outcome;
+  }
+
+  async #startServer(text: string): Promise<Outcome> {
+    const second = new Terminal(this.workspace.cluster);
+    await this.workspace.terminal.query(`{ declare -p; alias; } > ${SHELL_STATE}`);
+    await second.run(`. ${SHELL_STATE}; cd "$PWD"; rm ${SHELL_STATE}`, SERVER_START_MS);
+    let outcome = await second.run(text, SERVER_START_MS);
+    if (outcome.state === 'ended' && outcome.output.includes('address already in use')) {
+      await this.#stopServers(/:(\d+): bind/.exec(outcome.output)?.[1]);
+      outcome = await second.run(text, SERVER_START_MS);
+    }
+    this.#servers.set(second, outcome.output);
+    return outcome;
+  }
+
+  async #stopServers(port?: string): Promise<void> {
+    for (const [terminal, output] of this.#servers) {
+      if (port && !output.includes(`:${port}`)) continue;
+      await terminal.stop();
+      terminal.close();
+      this.#servers.delete(terminal);
+    }
+  }
+
+  async #leaveShells(): Promise<void> {
+    const { terminal } = this.workspace;
+    for (let depth = 0; terminal.isNested && depth < NESTING_MAX; depth++) await terminal.run('exit', COMMAND_LIMIT_MS);
+    if (terminal.isNested) terminal.close();
+  }
+}

@@ -1,0 +1,31 @@
+/** Chooses the files to check, and their order. */
+import { resolve } from 'node:path';
+import { naturalKey, originalOf } from '../folder/content.ts';
+import { CourseError } from '../folder/course-error.ts';
+import { pathInside, realPath } from '../folder/paths.ts';
+import type { FolderCourse } from '../folder/read-course.ts';
+
+export interface Selected {
+  readonly kind: 'page' | 'lesson' | 'task';
+  readonly path: string;
+}
+
+/** A folder's own page comes before the others in it. */
+const orderOf = (path: string): string => naturalKey(path.toLowerCase().replace(/(?<=^|\/)(?:readme|_?index)\.md$|\.md$/, '')).replaceAll('/', '\0');
+
+/** A name is a file or a folder, relative to the course's folder or to the working directory. */
+export function selectFiles({ folder, pages, content }: Pick<FolderCourse, 'folder' | 'pages' | 'content'>, names: readonly string[]): Selected[] {
+  const sorted = pages.toSorted((one, other) => (orderOf(one) < orderOf(other) ? -1 : 1));
+  const all: Selected[] = [...sorted.map((path) => ({ kind: 'page' as const, path })), ...content];
+  const filesAt = (full: string): Selected[] => {
+    const wanted = pathInside(folder, realPath(full));
+    if (wanted === undefined) return [];
+    return all.filter(({ kind, path }) => wanted === '' || `${path}/`.startsWith(`${wanted}/`) || (kind !== 'page' && path === originalOf(wanted)));
+  };
+  const named = names.flatMap((name) => {
+    const found = [filesAt(resolve(folder, name)), filesAt(resolve(name))].find(({ length }) => length > 0);
+    if (!found) throw new CourseError(`The course has no page, lesson or task at "${name}".`);
+    return found;
+  });
+  return names.length === 0 ? all : [...new Set(named)];
+}
