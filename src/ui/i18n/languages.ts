@@ -20,9 +20,14 @@ export function languageName(language: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-async function loadOverlay(language: string, course: CourseLanguage): Promise<Overlay | undefined> {
-  const [{ createOverlay }, { 'texts.json': file }] = await Promise.all([import('./overlay.ts'), course.read('texts')]);
-  return file && createOverlay(language, JSON.parse(new TextDecoder().decode(file)) as FlatTexts);
+export async function readCourseTexts(course: CourseLanguage): Promise<FlatTexts> {
+  const { 'texts.json': file } = await course.read('texts');
+  return file ? (JSON.parse(new TextDecoder().decode(file)) as FlatTexts) : {};
+}
+
+async function loadOverlay(language: string, course: CourseLanguage): Promise<Overlay> {
+  const [{ createOverlay }, texts] = await Promise.all([import('./overlay.ts'), readCourseTexts(course)]);
+  return createOverlay(language, texts);
 }
 
 /** If the language's texts can't be loaded, it rejects and nothing changes. */

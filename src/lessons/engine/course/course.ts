@@ -9,12 +9,12 @@ import type { Answer } from '../outcomes.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';
 import type { Lesson, LessonHead } from '../file/lesson.ts';
-import { readLesson } from '../file/read-lesson.ts';
 import { lessonHeads } from '../../content/library.ts';
 import { Practice } from '../practice/practice.ts';
 import { Review } from '../review/review.ts';
 import { cachedByLanguage } from './by-language.ts';
 import { isOwnLesson, type CourseOptions } from './course-options.ts';
+import { coursePaths, hasBuiltIn, ownLesson, ownLessonHead, readableHeads } from './own-content.ts';
 import { lessonAfter } from './next-lesson.ts';
 import { Standby, type Attempt, type StartedLesson } from './standby.ts';
 import { Attempts } from '../attempts/attempts.ts';
@@ -89,7 +89,7 @@ export class Course implements Lessons {
       leaveLesson: () => this.#giveUp(),
       onChange,
     });
-    this.review = new Review(progress, realWallMs);
+    this.review = new Review(progress, realWallMs, hasBuiltIn(options));
     this.#reporter = new LessonReporter(options, this);
     this.exam = new Exam({ device, progress, attempts, practice: this.practice, review: this.review, realWallMs, onChange });
     // This may announce a change, so it comes after everything that follows changes.
@@ -122,7 +122,7 @@ export class Course implements Lessons {
     this.#language = language;
     await this.practice.translate();
     const present = this.#present;
-    if (!present || isOwnLesson(present.lesson.id)) return;
+    if (!present || (isOwnLesson(present.lesson.id) && !coursePaths(this.#options, 'lesson').includes(present.lesson.id))) return;
     const lesson = await this.lesson(present.lesson.id, present.seed);
     if (present.session !== this.#present?.session || language !== this.#language) return;
     this.#present = { ...present, lesson };
@@ -169,13 +169,18 @@ export class Course implements Lessons {
     else if (this.practice.present) await this.practice.resume(this.practice.present.task.id);
   }
 
-  /** The path, by default in the language of the moment. */
+  /** Lists the built-in lessons. */
   heads(language = this.#language): Promise<readonly LessonHead[]> {
-    return this.#heads(language);
+    return hasBuiltIn(this.#options) ? this.#heads(language) : Promise.resolve([]);
+  }
+
+  ownHead(id: string, language = this.#language): Promise<LessonHead> {
+    return ownLessonHead(this.#options, id, language);
   }
 
   async list(): ReturnType<Lessons['list']> {
-    return (await this.heads()).map(({ id, number, title, minutes, part }) => ({ id, number, title, minutes, part }));
+    const heads = [...(await readableHeads(this.#options, 'lesson', (id) => this.ownHead(id))), ...(await this.heads())];
+    return heads.map(({ id, number, title, minutes, part, ownPart }) => ({ id, number, title, minutes, part: ownPart ?? part }));
   }
 
   open(id: string, step?: number): Promise<void> {
@@ -281,16 +286,15 @@ export class Course implements Lessons {
 
   /** A lesson without its cluster. A teacher's own is read anew, and goes by where it comes from: so it shares no other's progress. */
   async lesson(id: string, seed = 0): Promise<Lesson> {
-    const { ownText } = this.#options;
-    if (ownText && isOwnLesson(id)) return { ...readLesson(await ownText(id), id, seed), id };
-    const lesson = await this.#builtIn(id, this.#language, seed);
+    if (isOwnLesson(id)) return ownLesson(this.#options, id, this.#language, seed);
+    const lesson = hasBuiltIn(this.#options) && (await this.#builtIn(id, this.#language, seed));
     if (!lesson) throw new Error(`there is no lesson "${String(id).slice(0, 80)}"`);
     return lesson;
   }
 
   async #start({ lesson, seed }: Attempt, mayStart?: Promise<void>, from?: ClusterSnapshot): Promise<StartedLesson> {
     const { openLab, schedule, kubernetesVersion } = this.#options;
-    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from);
+    const lab = await openLab(withExplicitVersion(lesson.cluster, kubernetesVersion), mayStart, from, isOwnLesson(lesson.id));
     const session: LessonSession = new LessonSession({
       lab,
       lesson,

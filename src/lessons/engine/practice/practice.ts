@@ -6,7 +6,7 @@ import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
 import { matchesVersion, neededVersion, withExplicitVersion } from '../course/explicit-version.ts';
 import { blocksText } from '../file/plain-text.ts';
-import { readTask } from '../file/read-task.ts';
+import { coursePaths, hasBuiltIn, ownTask, ownTaskHead, readableHeads } from '../course/own-content.ts';
 import type { Task, TaskHead } from '../file/task.ts';
 import { rankOf } from '../file/variants.ts';
 import type { Grade } from './grade.ts';
@@ -97,14 +97,17 @@ export class Practice implements Tasks {
   }
 
   heads(language = this.host.language()): Promise<readonly TaskHead[]> {
-    return this.#heads(language);
+    return hasBuiltIn(this.options) ? this.#heads(language) : Promise.resolve([]);
+  }
+
+  ownHead(id: string, language = this.host.language()): Promise<TaskHead> {
+    return ownTaskHead(this.options, id, language);
   }
 
   /** A task without its cluster. A teacher's own is read again, and is named by where it comes from. */
   async task(id: string, seed = 0): Promise<Task> {
-    const { ownText } = this.options;
-    if (ownText && isOwnLesson(id)) return { ...readTask(await ownText(id), id, seed), id };
-    const task = await taskOf(id, this.host.language(), seed);
+    if (isOwnLesson(id)) return ownTask(this.options, id, this.host.language(), seed);
+    const task = hasBuiltIn(this.options) && (await taskOf(id, this.host.language(), seed));
     if (!task) throw new Error(`there is no task "${String(id).slice(0, 80)}"`);
     return task;
   }
@@ -124,13 +127,14 @@ export class Practice implements Tasks {
   /** Reads the open task again in the course's language. */
   async translate(): Promise<void> {
     const [present, language] = [this.#present, this.host.language()];
-    if (!present || isOwnLesson(present.task.id)) return;
+    if (!present || (isOwnLesson(present.task.id) && !coursePaths(this.options, 'task').includes(present.task.id))) return;
     const task = await this.task(present.task.id, present.seed);
     if (language === this.host.language()) this.#update(present.session, { task });
   }
 
   async list(): ReturnType<Tasks['list']> {
-    return (await this.heads()).map(({ id, title, domain, competencies, minutes }) => ({
+    const own = await readableHeads(this.options, 'task', (id) => this.ownHead(id));
+    return [...own, ...(await this.heads())].map(({ id, title, domain, competencies, minutes }) => ({
       id,
       title,
       domain,
@@ -204,7 +208,7 @@ export class Practice implements Tasks {
     if (!isLatest()) throw new TaskLeft();
     let onWorkersFree = (): void => undefined;
     const lab =
-      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot));
+      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot, isOwnLesson(task.id)));
     await this.host.attempts.current?.save('leaving');
     if (!isLatest()) {
       if (!parked) lab.close({ isReplaced: true });
@@ -271,7 +275,7 @@ export class Practice implements Tasks {
 
   /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
   async gradeSaved(task: Task, seed: number, { snapshot, state }: StoredTask): Promise<Grade> {
-    const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot);
+    const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot, isOwnLesson(task.id));
     const session = new TaskSession(lab, task, seed, state.baseline);
     try {
       await session.setUp();

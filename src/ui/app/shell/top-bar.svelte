@@ -1,6 +1,7 @@
 <!-- The page's header: the skip link, the cluster's status, Settings, and the appearance menu. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
+  import { defaultCluster } from '../../state/course/page-course.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { simulatedText } from '../../model/versions.ts';
   import AppearanceMenu from './appearance-menu.svelte';
@@ -10,20 +11,22 @@
   import { enterMain } from './pane-keys.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
+  import { pageCourse } from '../../state/course/page-course.ts';
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
   const { lab, router, learning, parameters, startup } = getViews();
+  const title = pageCourse()?.title;
   const texts = $derived(frameTexts().head);
   const simulated = $derived(simulatedText(lab.versions));
 </script>
 
 <header class="flex-row" data-pane>
   <a class="control skip" href="#main" onclick={enterMain}>{texts.skip}</a>
-  <div class="brand">Taber<span>netes</span></div>
+  {#if title}<div class="brand course truncated" {title}>{title}</div>{:else}<div class="brand">Taber<span>netes</span></div>{/if}
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
-    {#if !learning.session && parameters.cluster !== 'default'}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
+    {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
     <OfflineStatus />
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>
@@ -64,6 +67,10 @@
   }
   .brand span {
     color: var(--accent);
+  }
+  .course {
+    flex: none;
+    max-width: 22vw;
   }
   .cluster {
     max-width: 220px;

@@ -48,6 +48,7 @@ export const teach: Catalogue['teach'] = {
     lead: 'Wähle Lektionen und Aufgaben. Deine Lernenden sehen diese Auswahl mit ihrem Fortschritt oben unter „Lernen“.',
     lessons: 'Lektionen',
     tasks: 'Aufgaben',
+    own: 'Eigene Dateien',
     chosen: (lessons, tasks, minutes) =>
       `${counted(lessons, 'Lektion', 'Lektionen')} und ${counted(tasks, 'Aufgabe', 'Aufgaben')}${minutes > 0 ? `, etwa ${minutes} Min.` : ''}`,
     link: 'Link für deine Lernenden',
@@ -101,7 +102,7 @@ export const teach: Catalogue['teach'] = {
     again: 'Datei neu laden',
     otherSite: (address) =>
       `${address} liegt nicht auf dieser Website, und das Lab ruft keine anderen Websites auf. Lege die Lektion hier ab oder öffne sie als Datei.`,
-    noMarkdown: (address) => `${address} ist keine Lektion. Die URL einer Lektion endet auf .md.`,
+    noMarkdown: (address) => `${address} ist keine Lektion. Die URL einer Lektion endet auf .md oder .txt.`,
     notFetched: (address, reason) => `${address} ließ sich nicht laden: ${reason}`,
     tooLarge: (file) => `${file}, Zeile 1: Eine Lektionsdatei darf höchstens 1 MB groß sein.`,
     notHere: (id) => `Dieser Tab hat die Datei der Lektion „${id}“ nicht. Öffne sie unter Lernen, Für Lehrende.`,
@@ -112,6 +113,7 @@ export const teach: Catalogue['teach'] = {
     none: 'Keine Prüfung ist offen.',
     spoiled: 'ihre „never“-Bedingung war erfüllt',
     expression: 'Einen Ausdruck ausprobieren',
+    evaluate: 'Auswerten',
     solve: 'Lösung abspielen',
     solveMeans: 'In den Ergebnissen gilt der Schritt dann als übersprungen.',
   },

@@ -7,7 +7,7 @@ export const english = {
   begin:
     'Try `kubectl create deployment web --image=nginx --replicas=3`, then power off a worker node. Kubernetes replaces its pods on other nodes after about six minutes, so speed up time. Run `ls` to list the sample manifests in your home directory.',
   handbook: { lead: 'The handbook explains the architecture, its terms, and how to read the map.', open: 'Open the handbook' },
-  madeBy: 'A language model wrote the lab’s texts and their German translation.',
+  madeBy: 'A language model wrote the lab’s built-in texts and their German translation.',
   keysTitle: 'Keyboard shortcuts',
   keys: {
     regions: { key: 'F6, Shift+F6', does: 'Moves to the next or previous region, even from the terminal' },

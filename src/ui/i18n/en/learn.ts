@@ -6,6 +6,7 @@ import { isStorageBlocked } from '../storage-blocked.ts';
 export const english = {
   transfer: 'Export or import progress',
   assignment: { title: 'Your assignment', back: 'Back to the assignment' },
+  course: { title: 'Your course', back: 'Back to the course' },
   handIn: 'Hand in results',
   forTeachers: 'For teachers',
   notKept: (reason: string) =>

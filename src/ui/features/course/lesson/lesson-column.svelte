@@ -27,6 +27,7 @@
   import StorageWarning from '../learn/storage-warning.svelte';
   import OutputScene from './output-scene.svelte';
   import NextLesson from './next-lesson.svelte';
+  import { textLanguage } from '../steps/text-language.ts';
 
   const { path }: { path: PathView } = $props();
   const views = getViews();
@@ -94,7 +95,7 @@
       >
     {/if}
     {#key at}
-      <div data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
+      <div lang={textLanguage(lesson)} data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
         {#if at === 0 && layout.isShort && lesson.introduction.length + lesson.objectives.length > 0}
           <details class="lesson-more lesson-about"><summary>{texts.lesson.introduction}</summary><LessonIntro {lesson} /></details>
         {:else if at === 0}<LessonIntro {lesson} />{/if}

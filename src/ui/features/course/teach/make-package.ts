@@ -2,6 +2,8 @@
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import { download } from '#loader';
 import type { ScormPackage } from '../../../state/course/scorm-package.ts';
+import { pageCourse } from '../../../state/course/page-course.ts';
+import { readCourseTexts } from '../../../i18n/languages.ts';
 
 interface Kit {
   /** The files to copy from the site. */
@@ -10,14 +12,22 @@ interface Kit {
   readonly manifests: Readonly<Record<ScormPackage['version'], string>>;
 }
 
-const fetchFile = (name: string): Promise<Response> => download(name.split('/').map(encodeURIComponent).join('/'));
+const urlOf = (name: string): string => name.split('/').map(encodeURIComponent).join('/');
+const fetchFile = (name: string): Promise<Response> => download(urlOf(name));
+
+async function launchTexts(language: string | undefined): Promise<ScormPackage['texts']> {
+  const course = pageCourse();
+  if (!course || course.language !== language) return undefined;
+  return Object.fromEntries(Object.entries(await readCourseTexts(course)).filter(([key]) => key.startsWith('scorm.')));
+}
 
 /** Resolves to the parts of the zip file. Each file is compressed as it arrives, so the page stays responsive. */
-export async function makePackage(described: ScormPackage): Promise<Uint8Array<ArrayBuffer>[]> {
+export async function makePackage(described: ScormPackage, added: ReadonlyMap<string, Blob>): Promise<Uint8Array<ArrayBuffer>[]> {
   const kit = (await (await fetchFile('scorm-kit.json')).json()) as Kit;
-  const attribute = JSON.stringify(described).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const attribute = JSON.stringify({ ...described, texts: await launchTexts(described.language) }).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const listed = [...added.keys()].map((name) => `<file href="${urlOf(name)}"/>`).join('');
   const texts = {
-    'imsmanifest.xml': kit.manifests[described.version],
+    'imsmanifest.xml': kit.manifests[described.version].replace('</resource>', (end) => listed + end),
     ...kit.texts,
     'scorm.html': kit.texts['scorm.html']!.replace('data-package="null"', () => `data-package="${attribute}"`),
   };
@@ -32,6 +42,7 @@ export async function makePackage(described: ScormPackage): Promise<Uint8Array<A
     entry.push(bytes, true);
   }
   for (const [name, text] of Object.entries(texts)) add(name, strToU8(text));
+  for (const [name, blob] of added) add(name, new Uint8Array(await blob.arrayBuffer()));
   await Promise.all(kit.copied.map(async (name) => add(name, new Uint8Array(await (await fetchFile(name)).arrayBuffer()))));
   zip.end();
   return parts;

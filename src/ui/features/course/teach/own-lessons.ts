@@ -1,8 +1,9 @@
-/** Where the text of a teacher's own lesson comes from: an address on this site, or a file that was chosen and is kept as long as the tab. */
+/** Where the text of a teacher's own lesson comes from: the page's course, an address on this site, or a file that was chosen and is kept as long as the tab. */
 import { isTaskFile, readLesson, readTask, type Lesson } from '#lessons';
 import { downloadOptional } from '#loader';
 import { keepInTab, keptInTab } from './kept-in-tab.ts';
 import { teachTexts } from '../../../i18n/en/teach.ts';
+import { courseFile } from '../../../state/course/course-file.ts';
 
 export const OWN_FILE_TYPES = '.md,.markdown,.txt';
 
@@ -17,12 +18,12 @@ async function textOf(content: Blob, file: string): Promise<string> {
   return content.text();
 }
 
-async function fetched(address: string): Promise<Blob> {
+export async function fetchFromSite(address: string, ending?: RegExp): Promise<Blob> {
   const texts = teachTexts().own;
   const url = URL.canParse(address, location.href) ? new URL(address, location.href) : undefined;
   const named = address.slice(0, 120);
   if (url?.origin !== location.origin) throw new Error(texts.otherSite(named));
-  if (!/\.md$/i.test(url.pathname)) throw new Error(texts.noMarkdown(named));
+  if (ending && !ending.test(url.pathname)) throw new Error(texts.noMarkdown(named));
   // No redirect may lead to another site. To a sandboxed frame its own is one, so there none is followed.
   const ownSite: RequestInit = window.origin === 'null' ? { redirect: 'error' } : { mode: 'same-origin' };
   const response = await downloadOptional(url.href, ownSite);
@@ -32,7 +33,11 @@ async function fetched(address: string): Promise<Blob> {
 
 /** The text of the lesson with this id, as it is now. Rejects with a sentence. */
 export async function ownText(id: string): Promise<string> {
-  if (!id.startsWith(FROM_FILE)) return textOf(await fetched(id), id);
+  if (!id.startsWith(FROM_FILE)) {
+    const bytes = await courseFile(id);
+    // Site generators turn .md files into pages, but copy .txt files.
+    return textOf(bytes ? new Blob([bytes]) : await fetchFromSite(id, /\.(md|markdown|txt)$/i), id);
+  }
   const text = keptInTab(keyOf(id));
   if (text === null) throw new Error(teachTexts().own.notHere(id.slice(FROM_FILE.length, 120)));
   return text;
