@@ -25,7 +25,9 @@ export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type Exam
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { searchableCourse, type Searchable } from './content/searchable.ts';
 export { commandsIn, markedLines } from './engine/file/commands.ts';
-export { readsGuess, stepAt } from './engine/file/lesson.ts';
+export { PlayError } from './engine/play.ts';
+export { TaskSession } from './engine/practice/task-session.ts';
+export { allSteps, readsGuess, stepAt, type Play } from './engine/file/lesson.ts';
 export { shownChoices } from './engine/file/guesses.ts';
 export type { Explanation } from './engine/findings/explanation.ts';
 export { LessonError, problemText, type Problem } from './engine/file/lesson-error.ts';

@@ -72,7 +72,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   main: ['start', 'ui'],
   start: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader'],
-  authoring: ['course', 'lab', 'lessons', 'ui/texts'],
+  authoring: ['code-blocks', 'course', 'lab', 'lab/simulated', 'lessons', 'shell', 'ui/texts'],
 };
 
 /** Each layer of `src/ui` may import only those before it. */

@@ -57,7 +57,7 @@ async function reportClusterGaps(cluster: SimulatedLab, { text, report }: Checke
 
 export async function checkPage(page: Page, { folder, report }: CheckedFile, workspace: Workspace): Promise<void> {
   const reader = new Reader(workspace, page, folder, report);
-  for (const block of page.blocks) await reader.runBlock(block);
+  for (const { commands, fails } of page.blocks) for (const command of commands) await reader.run(command, fails);
   await reader.leave();
 }
 

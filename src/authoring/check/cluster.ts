@@ -14,7 +14,11 @@ export const clusterStarter =
   (course: AuthorCourse, prepared: PreparedClusterCache): StartCluster =>
   async (seed, spec) => {
     const cluster = await simulatedLab(seed, withCourseVersion(spec, course), undefined, { prepared, course });
+    const errors: string[] = [];
+    const unsubscribe = cluster.lab.on('error', ({ message }) => errors.push(message));
     await cluster.settle(cluster.lab.ready, READY_LIMIT_MS, 'starting the cluster');
+    unsubscribe();
+    if (errors.length > 0) throw new Error(errors.join('\n'));
     return cluster;
   };
 

@@ -1,10 +1,11 @@
 /** Checks the files of a course one after the other. Pages share a cluster, and lessons and tasks get their own. */
 import { dirname, join } from 'node:path';
-import { readLesson, readTask, translateLesson, translateTask, type Lesson, type Task } from '#lessons';
+import { readLesson, readTask } from '#lessons';
 import { originalOf } from '../folder/content.ts';
 import { pathInside, textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import { readAllowed } from '../folder/scan.ts';
+import { readContent } from '../site/read-content.ts';
 import { checkLesson, checkPage, checkTask, completes, type CheckedFile } from './check-file.ts';
 import type { StartCluster } from './cluster.ts';
 import { readPage } from './pages/page.ts';
@@ -48,26 +49,19 @@ export class CourseCheck {
 
   async #checkContent(kind: 'lesson' | 'task', path: string): Promise<void> {
     this.report.played[kind]++;
-    const { text, report } = this.#file(path);
+    const { problems, warnings } = await readContent({ ...this.course, content: [{ kind, path }] });
+    for (const [level, found] of [['warning', warnings], ['error', problems]] as const)
+      for (const { file, line, message } of found)
+        if (file === path || originalOf(file) === path) this.report.forFile(file).add({ level, at: line, message });
+    if (problems.some(({ file }) => file === path)) return;
+    const { text } = this.#file(path);
     const read = kind === 'task' ? readTask : readLesson;
-    const { variant, warnings } = read(text, path);
-    for (const { file, line, message } of [...warnings, ...this.course.warnings])
-      if (file === path) report.add({ level: 'warning', at: line, message });
-    for (const [seed, id] of (variant?.ids ?? [undefined]).entries()) {
+    for (const [seed, id] of (read(text, path).variant?.ids ?? [undefined]).entries()) {
       const file = this.#file(path, id);
-      await completes(file.report, async () => {
+      await completes(file.report, () => {
         const content = read(text, path, seed);
-        await this.#readTranslations(path, content);
-        await ('steps' in content ? checkLesson(content, file, this.start) : checkTask(content, file, this.start));
+        return 'steps' in content ? checkLesson(content, file, this.start) : checkTask(content, file, this.start);
       });
-    }
-  }
-
-  async #readTranslations(original: string, content: Lesson | Task): Promise<void> {
-    for (const path of Object.keys(await this.course.read('content'))) {
-      if (path === original || originalOf(path) !== original) continue;
-      const { text, report } = this.#file(path);
-      await completes(report, () => ('steps' in content ? translateLesson(content, text, path) : translateTask(content, text, path)));
     }
   }
 }

@@ -20,7 +20,7 @@ export function kindOf(text: string): 'lesson' | 'task' | undefined {
 export const originalOf = (path: string): string => path.replace(/\.[a-z]{2,3}(-[A-Za-z0-9]{2,8})*(?=\.md$)/, '');
 
 /** Puts `2-pods.md` before `10-jobs.md`. */
-const naturalKey = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
+export const naturalKey = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
 
 export interface Content {
   readonly content: CourseSettings['content'];

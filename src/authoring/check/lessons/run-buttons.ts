@@ -40,7 +40,7 @@ async function start({ session, cluster }: Learner, command: Command, at: number
   await cluster.simulation.run(CLICK_MS);
   if (!(await waitFor(cluster, LIMIT_MS, isReady))) throw new Failure(command.line, 'Run keeps waiting for "ready" or for a {{ }} value');
   const line = textOf(command.text)!;
-  if (reader) return void (await reader.runBlock({ commands: [{ text: line, line: command.line, placeholders }], fails }));
+  if (reader) return void (await reader.run({ text: line, line: command.line, placeholders }, fails));
   if (placeholders.length > 0) return void onFinding({ level: 'skipped', at: command.line, message: `needs a value for ${placeholders.join(', ')}: ${line}` });
   const aborter = new AbortController();
   let output = '';

@@ -25,7 +25,7 @@ const HIGHLIGHT_END = /^\{(?:\{<|%) *(?:\/ ?|end)highlight/;
 const ATTRIBUTE = /\btabernetes(?:-|=["']?)(run|skip|fails)\b/;
 /** It matches an escape, a comment, a code span with its attributes, a `code` element, and the tag of a container. */
 const INLINE =
-  /\\.|<!--(?<comment>[^]*?)(?:-->|$)|(?<!`)(?<ticks>`{1,3})(?!`)(?<span>[^]{1,2000}?)(?<!`)\k<ticks>(?!`)(?<attributes>\{[^{}]*\})?|<code\b(?<tag>[^<>]*)>(?<html>[^<]*)<\/code>|<(?<container>\/?(?:div|details|section|span)\b[^<>]*)>/g;
+  /\\.|<!--(?<comment>[^]*?)(?:-->|$)|(?<!`)(?<ticks>`{1,3})(?!`)(?<span>[^]{1,2000}?)(?<!`)\k<ticks>(?!`)(?<attributes>\{[^{}]*\})?|<code\b(?<tag>[^<>]*)>(?<html>[^<]*)<\/code>|<(?<container>\/?(?:div|details|summary|section|span)\b[^<>]*)>/g;
 const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#39;': "'", '&amp;': '&' };
 
 const indentOf = (line: string): number => line.length - line.trimStart().length;
@@ -125,7 +125,7 @@ class PageScanner {
       const isLink = text[index - 1] === '[' && text[index + whole.length] === ']';
       if (comment) this.#comment = markerIn(comment) ?? this.#comment;
       else if (container?.startsWith('/')) this.#containers.pop();
-      else if (container) this.#containers.push(markerOf(container) ?? this.#containers.at(-1));
+      else if (container) this.#containers.push(container.startsWith('summary') ? 'skip' : (markerOf(container) ?? this.#containers.at(-1)));
       else if ((span ?? html) && !isLink) this.#add({ text: (span ?? decoded(html!)).trim(), line, isInline: true }, attributes ?? tag);
     }
   }

@@ -3,6 +3,7 @@
  * a command needs it, so that an example never ends up in a folder that the course applies as a whole.
  */
 import { posix } from 'node:path';
+import type { FileEntry } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { quoteForShell } from '#shell';
 import type { OnFinding } from '../finding.ts';
@@ -32,7 +33,7 @@ export class PageFiles {
     private readonly onFinding: OnFinding,
   ) {}
 
-  async #stat(path: string): Promise<{ readonly kind: string; readonly size: number } | undefined> {
+  #stat(path: string): Promise<FileEntry | undefined> {
     return this.cluster.settle(this.cluster.lab.files.stat(path));
   }
 
@@ -51,7 +52,7 @@ export class PageFiles {
       const base = await this.#firstWith([...this.#named.slice(0, 1), ...roots], [path]);
       const full = base && posix.resolve(base, path);
       if (!full?.startsWith(`${HOME}/`)) continue;
-      const isDirectory = (await this.#stat(full))?.kind === 'directory';
+      const isDirectory = (await this.#stat(full))?.type === 'directory';
       this.#named = [...new Set([isDirectory ? full : posix.dirname(full), ...this.#named])];
       if (isDirectory) this.#meant = full;
     }

@@ -9,7 +9,7 @@ export interface PageCommand {
 }
 
 /** The commands behind one Run button. With `fails`, at least one of them has to fail. */
-export interface CommandBlock {
+interface CommandBlock {
   readonly commands: readonly PageCommand[];
   readonly fails: boolean;
 }

@@ -1,13 +1,12 @@
 /** Runs the commands of a page as its reader would. */
 import type { SimulatedLab } from '#lab/simulated';
-import { unfinishedPart } from '#shell';
 import { errorMessage } from '#stdlib';
 import { Failure } from '../finding.ts';
 import { gapsInCluster, gapsInOutput } from '../gaps.ts';
 import type { FileReport } from '../report.ts';
 import { kindOfCommand, type CommandKind } from './command-kinds.ts';
 import { PageFiles } from './page-files.ts';
-import type { CommandBlock, Page, PageCommand } from './page.ts';
+import type { Page, PageCommand } from './page.ts';
 import { pauseUntilSettled } from './pause.ts';
 import { Terminal, type Outcome } from './terminal.ts';
 
@@ -17,7 +16,6 @@ const WATCH_MS = 15_000;
 const SERVER_START_MS = 3_000;
 /** Metrics and a CronJob's first run can take a minute. */
 const RETRY_AFTER_MS = [5_000, 60_000];
-const NESTING_MAX = 5;
 const SHOWN_LINES = 4;
 const SHOWN_LENGTH = 300;
 const SHELL_STATE = '/tmp/.shell-state';
@@ -39,6 +37,7 @@ type Result = 'passed' | 'failed' | 'skipped';
 
 export class Reader {
   readonly #files: PageFiles;
+  readonly #passedLines = new Set<number>();
   /** Each forward or proxy runs in a terminal of its own. The value is its output, which names its port. */
   readonly #servers = new Map<Terminal, string>();
   /** The lines of a command whose shell didn't open, and of the `exit` that belongs to it. */
@@ -53,23 +52,24 @@ export class Reader {
     this.#files = new PageFiles(workspace.cluster, workspace.terminal, page, folder, report.add);
   }
 
-  async runBlock({ commands, fails }: CommandBlock): Promise<void> {
-    const results: Result[] = [];
-    for (const command of commands) {
-      const result = await this.#play(command, fails).catch((error: unknown) => {
-        throw new Failure(command.line, errorMessage(error));
-      });
-      if (result !== 'passed' && kindOfCommand(command.text) === 'shell') this.#noteMissingShell(command.line);
-      results.push(result);
-    }
-    if (fails && results.every((result) => result === 'passed'))
+  /** With `fails`, at least one command of its block has to fail. */
+  async run(command: PageCommand, fails: boolean): Promise<void> {
+    const result = await this.#play(command, fails).catch((error: unknown) => {
+      throw new Failure(command.line, errorMessage(error));
+    });
+    if (result === 'passed') this.#passedLines.add(command.line);
+    else if (kindOfCommand(command.text) === 'shell') this.#noteMissingShell(command.line);
+    if (!fails) return;
+    const block = this.page.blocks.find((each) => each.fails && each.commands.some(({ line }) => line === command.line));
+    const commands = block?.commands ?? [command];
+    if (result === 'passed' && commands.every(({ line }) => this.#passedLines.has(line)))
       this.report.add({ level: 'error', at: commands[0]!.line, message: 'this block is marked "fails", but it succeeds' });
   }
 
   /** Leaves the page with a free prompt on the workstation. */
   async leave(): Promise<void> {
     await this.#stopServers();
-    await this.#leaveShells();
+    await this.workspace.terminal.returnToWorkstation();
     await this.#files.leave();
   }
 
@@ -97,7 +97,6 @@ export class Reader {
     };
     const reason = this.#whySkipped(command, kind);
     if (reason) return end('skipped', reason);
-    if (unfinishedPart(text)) return end('failed', 'the command is incomplete');
     const { state, exitCode, output } = await this.#run(command, kind, mayFail);
     this.report.command(at, text, output);
     const gaps = mayFail ? [] : gapsInOutput(text, output);
@@ -114,10 +113,14 @@ export class Reader {
   async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {
     const { cluster, terminal } = this.workspace;
     // Pages often say only in prose that the reader should leave the container, or use another terminal.
-    const tool = /^(?:kubectl|k|helm|minikube)(?= )/.exec(command.text)?.[0];
-    if (tool && terminal.isNested && !(await terminal.query(`command -v ${tool}`))) {
-      this.report.add({ level: 'warning', at: command.line, message: `the open shell has no ${tool}, so readers have to type: exit` });
-      await this.#leaveShells();
+    const isForWorkstation = /^(?:kubectl|k|helm|minikube) /.test(command.text);
+    const program = command.text.split(' ', 1)[0]!;
+    const isMisplaced = terminal.isInClient
+      ? isForWorkstation || kind === 'query'
+      : terminal.isNested && isForWorkstation && !(await terminal.query(`command -v ${program}`));
+    if (isMisplaced) {
+      this.report.add({ level: 'warning', at: command.line, message: `the open session has no ${program}, so readers have to exit it first` });
+      await terminal.returnToWorkstation();
     }
     if (!terminal.isNested) await this.#files.prepare(command);
     if (kind === 'server' && !terminal.isNested) return this.#startServer(command.text);
@@ -151,11 +154,5 @@ export class Reader {
       terminal.close();
       this.#servers.delete(terminal);
     }
-  }
-
-  async #leaveShells(): Promise<void> {
-    const { terminal } = this.workspace;
-    for (let depth = 0; terminal.isNested && depth < NESTING_MAX; depth++) await terminal.run('exit', COMMAND_LIMIT_MS);
-    if (terminal.isNested) terminal.close();
   }
 }

@@ -12,12 +12,17 @@ const PROMPT_MS = 35_000;
 const OUTPUT_LENGTH_MAX = 4 * 1024 ** 2;
 const TAIL_LENGTH = 1_000;
 
-/** Every shell turns on bracketed paste at its prompt, and so does a full-screen program. */
-const [PASTE_ON, PASTE_OFF] = ['\x1b[?2004h', '\x1b[?2004l'];
-const [FULL_SCREEN_ON, FULL_SCREEN_OFF] = ['\x1b[?1049h', '\x1b[?1049l'];
-const SIGNALS = /\x1b\[\?(?:2004|1049)[hl]|\x1b\]133;(?:C|D;(\d+))/g;
-/** These end a command, a client such as psql, less, vim and nano. */
-const STOP_KEYS = ['\x03', '\x04', 'q', '\x1b:q!\r', '\x18n'];
+/** The modes that a program turns on: bracketed paste at a shell's prompt, and the Meta key at that of a client such as psql. */
+const MODES: Readonly<Record<string, 'shell' | 'client' | 'full-screen'>> = { 2004: 'shell', 1034: 'client', 1049: 'full-screen' };
+/** `C` and `D` mark the start and end of a command on the workstation, and `d` the end of one in another shell. */
+const SIGNALS = /\x1b\[\?(2004|1034|1049)([hl])|\x1b\]133;([CDd]);(\d*)/g;
+const PROMPT_END = /\x1b\[\?(?:2004|1034)l/;
+/** A Run button sends this key before its command. */
+const HOST_COMMAND = '\x1b[202~';
+const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
+const NESTING_MAX = 5;
+/** These end a command, its input, less, vim and nano. */
+const STOP_KEYS = [CTRL_C, CTRL_D, 'q', '\x1b:q!\r', '\x18n'];
 
 export interface Outcome {
   /** In the states `waiting` (for input) and `running`, the command still has the terminal. */
@@ -31,30 +36,34 @@ export class Terminal {
   #received = '';
   #tail = '';
   #receivedAtMs = 0;
-  #isAtPrompt = false;
-  #isFullScreen = false;
-  /** It's undefined while a command of the workstation's shell is running. */
-  #exitCode: number | undefined = 0;
+  #mode: (typeof MODES)[string] | undefined;
+  #isCommandOpen = false;
+  #exitCode = 0;
 
   constructor(private readonly cluster: SimulatedLab) {}
 
-  /** Whether the prompt is that of another shell, as after `kubectl exec -it` or `ssh`. */
+  /** Whether the prompt isn't the workstation's, as after `kubectl exec -it` or `ssh`. */
   get isNested(): boolean {
-    return this.#session !== undefined && this.#exitCode === undefined;
+    return this.#session !== undefined && this.#isCommandOpen;
+  }
+
+  get isInClient(): boolean {
+    return this.isNested && this.#mode === 'client';
   }
 
   get #isFree(): boolean {
-    return this.#isAtPrompt || !this.#session;
+    return this.#mode === 'shell' || this.#mode === 'client' || !this.#session;
   }
 
   #receive(data: string): void {
     if (this.#received.length < OUTPUT_LENGTH_MAX) this.#received += data;
     this.#tail = (this.#tail + data).slice(-TAIL_LENGTH);
     this.#receivedAtMs = this.cluster.simulation.nowMs;
-    for (const [signal, exitCode] of data.matchAll(SIGNALS)) {
-      if (signal === FULL_SCREEN_ON || signal === FULL_SCREEN_OFF) this.#isFullScreen = signal === FULL_SCREEN_ON;
-      else if (signal === PASTE_ON || signal === PASTE_OFF) this.#isAtPrompt = signal === PASTE_ON && !this.#isFullScreen;
-      else [this.#exitCode, this.#isFullScreen] = [exitCode === undefined ? undefined : Number(exitCode), false];
+    for (const [, number = '', change, mark, exitCode] of data.matchAll(SIGNALS)) {
+      // Full-screen programs use bracketed paste too.
+      if (this.#mode !== 'full-screen' || MODES[number] !== 'shell') this.#mode = change === 'h' ? MODES[number] : undefined;
+      if (mark === 'C' || mark === 'D') this.#isCommandOpen = mark === 'C';
+      if (exitCode) this.#exitCode = Number(exitCode);
     }
   }
 
@@ -67,41 +76,41 @@ export class Terminal {
     const onExit = (exitCode: number): void => {
       if (session === this.#session) [this.#session, this.#exitCode] = [undefined, exitCode];
     };
-    [this.#isAtPrompt, this.#isFullScreen, this.#exitCode] = [false, false, 0];
+    [this.#mode, this.#isCommandOpen] = [undefined, false];
     this.#session = session = await settle(lab.terminal(SIZE, onOutput, onExit, { marks: true }));
-    if (!(await waitFor(this.cluster, PROMPT_MS, () => this.#isAtPrompt))) throw new Error("the workstation's shell shows no prompt");
+    if (!(await waitFor(this.cluster, PROMPT_MS, () => this.#mode === 'shell'))) throw new Error("the workstation's shell shows no prompt");
     return session;
   }
 
   /** What the last command has printed, without its echo and the next prompt. */
   get #output(): string {
-    const afterEcho = this.#received.slice(Math.max(0, this.#received.indexOf(PASTE_OFF)));
-    const printed = this.#isAtPrompt ? afterEcho.slice(0, afterEcho.lastIndexOf(PASTE_ON)) : afterEcho;
+    const afterEcho = this.#received.slice(Math.max(0, this.#received.search(PROMPT_END)));
+    const promptAt = afterEcho.lastIndexOf(this.#mode === 'client' ? '\x1b[?1034h' : '\x1b[?2004h');
+    const printed = this.#isFree && promptAt >= 0 ? afterEcho.slice(0, promptAt) : afterEcho;
     const plain = stripVTControlCharacters(printed.replace(/\x1b\][^\x07\x1b]*\x07/g, '').replace(/\x1b\[\d+;1H/g, '\n'));
     return plain.split('\n').map((line) => line.trimEnd().split('\r').at(-1)).join('\n').trimEnd();
   }
 
-  async #type(command: string, limitMs: number): Promise<Outcome> {
+  async run(command: string, limitMs: number): Promise<Outcome> {
     const session = this.#session ?? (await this.#open());
-    [this.#received, this.#tail, this.#isAtPrompt] = ['', '', false];
-    session.write(`\x1b[200~${command}\x1b[201~\r`);
+    [this.#received, this.#tail, this.#mode, this.#exitCode] = ['', '', undefined, 0];
+    session.write(`${HOST_COMMAND}\x1b[200~${command.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`);
+    const isQuietFor = (ms: number): boolean => this.cluster.simulation.nowMs - this.#receivedAtMs > ms;
     const isWaiting = (): boolean =>
-      this.cluster.simulation.nowMs - this.#receivedAtMs > PROMPT_MS &&
-      (this.#isFullScreen || /[>#$:?\])] ?$/.test(stripVTControlCharacters(this.#tail.split('\x07').at(-1)!)));
-    await waitFor(this.cluster, limitMs, () => this.#isFree || isWaiting() || this.#received.length >= OUTPUT_LENGTH_MAX);
+      isQuietFor(PROMPT_MS) && (this.#mode === 'full-screen' || /[>#$:?\])] ?$/.test(stripVTControlCharacters(this.#tail.split('\x07').at(-1)!)));
+    const isOver = (): boolean => this.#isFree || isWaiting() || this.#received.length >= OUTPUT_LENGTH_MAX;
+    const hasMissedPrompt = (): boolean => isQuietFor(KEY_LIMIT_MS) && this.#tail.includes('try pressing enter.');
+    if ((await waitFor(this.cluster, limitMs, () => isOver() || hasMissedPrompt())) && !isOver()) {
+      session.write('\r');
+      await waitFor(this.cluster, limitMs, isOver);
+    }
     if (this.#isFree) return { state: 'ended', exitCode: this.#exitCode, output: this.#output };
     return { state: isWaiting() ? 'waiting' : 'running', output: this.#output };
   }
 
-  async run(command: string, limitMs: number): Promise<Outcome> {
-    const outcome = await this.#type(command, limitMs);
-    // A container's shell doesn't report exit codes to the terminal.
-    return outcome.state === 'ended' && this.isNested ? { ...outcome, exitCode: Number(await this.query('echo $status')) } : outcome;
-  }
-
   /** Returns the one line that a command of our own prints. It keeps `$?`, and ignores what background jobs print meanwhile. */
   async query(command: string): Promise<string> {
-    const { output } = await this.#type(`(status=$?; echo "<<<$(${command})>>>"; exit $status) && :`, KEY_LIMIT_MS);
+    const { output } = await this.run(`(status=$?; echo "<<<$(${command})>>>"; exit $status) && :`, KEY_LIMIT_MS);
     await this.stop();
     return /<<<(.*)>>>$/m.exec(output)?.[1] ?? '';
   }
@@ -111,9 +120,18 @@ export class Terminal {
     for (const keys of STOP_KEYS) {
       if (this.#isFree) return;
       this.#session?.write(keys);
-      await waitFor(this.cluster, keys === '\x03' || keys === '\x04' ? PROMPT_MS : KEY_LIMIT_MS, () => this.#isFree);
+      await waitFor(this.cluster, keys === CTRL_C || keys === CTRL_D ? PROMPT_MS : KEY_LIMIT_MS, () => this.#isFree);
     }
     if (!this.#isFree) this.close();
+  }
+
+  async returnToWorkstation(): Promise<void> {
+    for (let depth = 0; this.isNested && depth < NESTING_MAX; depth++) {
+      this.#mode = undefined;
+      this.#session?.write(CTRL_D);
+      if (!(await waitFor(this.cluster, PROMPT_MS, () => this.#isFree))) await this.stop();
+    }
+    if (this.isNested) this.close();
   }
 
   close(): void {

@@ -1,0 +1,118 @@
+/** Runs `tabernetes check` on small courses with planted mistakes. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, sep } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { checkCourse } from '../../../../src/authoring/check/index.ts';
+import { prepared } from '../../student.ts';
+
+/** Each finding comes with the text of the line that it names. */
+async function check(files: Record<string, string>, ...args: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'my course '));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), `\ufeff${text.replaceAll('\n', '\r\n')}`);
+  }
+  const printed: string[] = [];
+  const print = (text: string): void => void printed.push(text.replace(folder + sep, ''));
+  const exitCode = await checkCourse([folder, ...args], { print, printError: print, prepared });
+  const findings = printed.flatMap((text) => {
+    const [, file, line, finding] = /^(\S+):(\d+): ((?:error|lacks|warning|skipped): .*)/.exec(text) ?? [];
+    return file ? `${files[file]!.split('\n')[Number(line) - 1]!.trim()} ⇒ ${finding}` : [];
+  });
+  return { exitCode, findings, output: printed.join('\n') };
+}
+
+const fence = (info: string, ...lines: string[]): string => `\n\`\`\`${info}\n${lines.join('\n')}\n\`\`\`\n`;
+const sh = (...lines: string[]): string => fence('sh', '# tabernetes: run', ...lines);
+const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}`;
+const hasConfigMap = (name: string): string => `configmaps.exists(c, c.metadata.name == "${name}")`;
+
+it('plays pages in a terminal, on one cluster', async () => {
+  const { exitCode, findings, output } = await check(
+    {
+      'start/a.yaml': configMap('a'),
+      '2-first.md': [
+        sh('POD=web', 'kubectl run web --image=nginx', 'kubectl exec -it web -- sh', 'echo "in $(hostname)!x"', 'exit'),
+        sh('kubectl get pods -w', 'kubectl port-forward $POD 8080:80', 'kubectl port-forward pod/web 8080:80', 'curl -s localhost:8080'),
+        sh('kubectl run -it --rm box --image=busybox -- sh', 'echo "in $(hostname)"', 'kubectl get pod web'),
+        'Go to the folder `start`.',
+        fence('yaml', configMap('example')),
+        sh('kubectl apply -f .'),
+        'Save this as `mine.yaml`.',
+        fence('yaml', configMap('b')),
+        sh('kubectl create -f mine.yaml'),
+      ].join(''),
+      '10-second.md': sh('kubectl get cm a b', 'test "$PWD $POD" = "$HOME web"') + fence('sh', '# tabernetes: fails', 'ls -l', 'kubectl get cm example'),
+    },
+    '--verbose',
+  );
+  expect(findings).toMatchInlineSnapshot();
+  for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors']) expect(output).toContain(text);
+  expect(exitCode).toBe(0);
+});
+
+it('reports failures, what the lab lacks and what it skips, and never hangs', async () => {
+  const { exitCode, findings } = await check({
+    'a.md': [
+      sh('kubectl run shop --image=example/shop:2', 'kubectl exec -it shop -- sh', 'ls /nothing', 'exit'),
+      sh('kubectl exec -it <pod> -- sh', 'rm -r .kube', 'exit'),
+      sh('docker ps', 'kubectl delete widgets --all', 'kubectl apply -f https://example.org/a.yaml', 'helm list --burst-limit 5'),
+      sh('A=1', 'kubectl edit pod shop', 'read -p "Name: " name', '(vim a)', 'watch date', 'cat', 'echo "open'),
+      fence('sh', '# tabernetes: fails', 'ls -l'),
+      sh('test $A = 1'),
+    ].join(''),
+  });
+  expect(findings).toMatchInlineSnapshot();
+  expect(exitCode).toBe(1);
+});
+
+it('follows the order of its arguments, and can give each page a new cluster', async () => {
+  const files = { 'a.md': sh('kubectl delete cm a'), 'b.md': sh('kubectl create cm a') };
+  expect(await check(files, 'b.md', 'a.md')).toMatchObject({ exitCode: 0 });
+  expect(await check(files, 'b.md', 'a.md', '--fresh')).toMatchObject({ exitCode: 1 });
+});
+
+it('finds the mistakes of lessons, and continues after a broken file', async () => {
+  const head = '---\nid: a\ntitle: A\nminutes: 1\n---\n';
+  const { findings } = await check({
+    'a.md': `${head}## One${fence('checks', 'a: { says: A, when: "pods.(" }')}${fence('solution', '- jump: high')}`,
+    'b.md': [
+      `${head}## Early`,
+      fence('checks', 'any: { says: A, when: pods.size() > 0 }'),
+      fence('solution', '- kubectl create cm first'),
+      '## Guarded',
+      sh('kubectl get cm -w', 'ls /nothing'),
+      fence('checks', `made: { says: A, when: '${hasConfigMap('b')}' }`, 'kept: { says: B, when: "true", never: nodes.size() == 0 }'),
+      fence('solution', '- kubectl create cm b'),
+      fence('solution', '- kubectl get cm', '- kubectl create cm'),
+      fence('trick', '- kubectl create cm c'),
+      fence('trick', '- kubectl create cm b -n kube-public'),
+    ].join(''),
+  });
+  expect(findings).toMatchInlineSnapshot();
+});
+
+it('finds the mistakes of a task in each variant', async () => {
+  const { findings } = await check({
+    'task.md': [
+      '---\nid: t\nkind: task\ntitle: T\nminutes: 1\ndomain: workloads\n---\n',
+      fence('variants', 'one: { name: a }', 'two: { name: b }'),
+      '## Task',
+      fence('checks', 'made:', '  says: A', `  when: ${hasConfigMap('[[name]]')}`, 'any: { says: B, when: pods.size() > 0 }', 'kept: { says: C, when: nodes.size() > 0, penalty: 1 }'),
+      fence('solution', '- kubectl create cm a'),
+      fence('trick', '- kubectl create cm b'),
+    ].join(''),
+  });
+  expect(findings).toMatchInlineSnapshot();
+});
+
+it.each([
+  [{ 'a.md': 'No commands.' }, [], 2, 'nothing to check'],
+  [{ 'a.md': sh('ls') }, ['b.md'], 2, 'no page, lesson or task at "b.md"'],
+  [{}, ['--fast'], 2, "Unknown option '--fast'"],
+  [{ 'course.yaml': 'titel: A' }, [], 1, 'course.yaml:1: error: '],
+])('refuses %j with the arguments %j', async (files, args, exitCode, message) => {
+  expect(await check(files, ...args)).toMatchObject({ exitCode, output: expect.stringContaining(message) });
+});
