@@ -22,7 +22,7 @@ Options:
 Commands for course authors, each with its own --help:
   tabernetes build [FOLDER]  build a lab with your course's files, lessons and tasks
   tabernetes dev [FOLDER]    preview the course, and reload when you save
-  tabernetes check [FOLDER]  play its commands and solutions without a browser
+  tabernetes check FOLDER    play its commands and solutions without a browser
   tabernetes texts           print the interface texts, for translation`;
 
 const courseOptions = `FOLDER has the course and its optional course.yaml (default: the current folder).

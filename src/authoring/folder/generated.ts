@@ -40,7 +40,9 @@ export function whyFolderGenerated(folder: string, out: string | undefined): str
 
 /** Finds a zip, a SCORM package or a single file that was moved or renamed, and this program's own tarball. */
 export function whyFileGenerated(path: string, bytes: Buffer): string | undefined {
-  if (/^tabernetes(-\d.*)?\.tgz$/.test(basename(path))) return 'the tabernetes package';
+  // npm records where the tarball was on the author's disk.
+  const installsUs = /^package(-lock)?\.json$/.test(basename(path)) && /"tabernetes": *"(file:|git\+)/.test(String(bytes));
+  if (installsUs || /^tabernetes(-\d.*)?\.tgz$/.test(basename(path))) return 'the tabernetes package';
   const isZip = /\.zip$/i.test(path) && bytes.includes('tabernetes-lab.js');
   return isZip || (/\.html?$/i.test(path) && bytes.includes('id="packed-workers"')) ? OWN_OUTPUT : undefined;
 }

@@ -109,7 +109,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   // Windows has no executable bit, so a script's first line counts too.
   const executables = Object.keys(files).filter((path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!');
   const id = options.id ?? file.id;
-  const derived = defaultId(options.files === undefined ? folder : filesFolder, file);
+  const derived = defaultId(folder, file);
   return {
     id: id ?? derived.id,
     title: file.title,

@@ -3,6 +3,8 @@ import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Node,
 import type { Problem } from '#lessons';
 
 export interface Schema {
+  readonly $ref?: string;
+  readonly definitions?: Readonly<Record<string, Schema>>;
   readonly type?: string | readonly string[];
   readonly enum?: readonly unknown[];
   readonly minimum?: number;
@@ -73,6 +75,7 @@ export function readBySchema(text: string, file: string, root: Schema): SchemaRe
   }
 
   function read(node: unknown, schema: Schema, name: string, line: number): unknown {
+    if (schema.$ref) return read(node, root.definitions![schema.$ref.replace('#/definitions/', '')]!, name, line);
     if (isAlias(node)) return report(line, `${name} can't be an alias: put a text that starts with * in quotes`);
     const value = isMap(node) ? {} : isSeq(node) ? [] : isScalar(node) ? node.value : null;
     const violation = violationOf(value, schema);

@@ -24,6 +24,8 @@ test.each<[string, string | Uint8Array, string | undefined]>([
   ['bare.json', '{"clusters":[{"cluster":{"server":"x"}}],"users":[{"user":{}}]}', 'kubeconfig'],
   ['lesson.md~', LESSON, 'lesson or task'],
   ['tabernetes-0.3.0.tgz', '', 'the tabernetes package'],
+  ['package.json', '{"dependencies":{"tabernetes":"file:../t.tgz"}}', 'the tabernetes package'],
+  ['app/package.json', '{}', undefined],
   ['public.pem', publicKey.export({ type: 'spki', format: 'pem' }), undefined],
   ['explained.md', `${KUBECONFIG}\n${KEY.split('\n')[0]}\n...`, undefined],
   ['custom.yaml', 'apiVersion: example.org/v1\nkind: Config\nspec: {}', undefined],
