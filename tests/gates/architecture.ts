@@ -66,7 +66,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/bridge': ['lab', 'host'],
   'lab/embedding': ['lab', 'lab/bridge', 'loader'],
   'ui/texts': ['lab/faults', 'live'],
-  ui: ['course', 'loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
+  ui: ['code-blocks', 'course', 'loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
   'lab/browser': ['course', 'lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],

@@ -105,6 +105,8 @@ class InteractiveShell {
     this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
     this.#print(marks?.start(text));
     const status = await run();
+    // The reader may turn the page as soon as a `cd` or an `export` is reported as done.
+    if (this.#editor.isHostCommand && this.options.marks) this.session.process.checkpoint.noteWrite();
     this.#print(marks?.end(status));
   }
 

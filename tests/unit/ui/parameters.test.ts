@@ -14,6 +14,7 @@ describe('the address', () => {
       start: 'auto',
       theme: 'auto',
       embed: false,
+      dock: false,
       readonly: false,
       ephemeral: false,
       keepAttempts: false,
