@@ -14,7 +14,7 @@ const COMMANDS_LENGTH_MAX = 200_000;
 const EARLIER_COMMANDS_MS = 1_500;
 const SHELL_OPENS_MS = 10_000;
 
-const loadFiles = () => import('./host-files.ts');
+const loadFiles = () => import('../../features/workbench/workspace/host-files.ts');
 
 function readCommands(given: string | readonly string[]): string[] {
   const texts = typeof given === 'string' ? [given] : [...given];

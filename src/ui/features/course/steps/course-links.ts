@@ -9,10 +9,9 @@ import { pageCourse } from '../../../state/page-course.ts';
 /** These addresses mean the lab's workstation, and not the learner's own computer. */
 export const isLocalUrl = (url: string): boolean => /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);
 
-async function showFile(views: Views, path: string): Promise<void> {
-  const files = (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(views);
-  await files.open(path);
-  files.reveal();
+async function showFile(views: Views, path: string, text?: string): Promise<void> {
+  await views.lab.lab?.ready;
+  await (await import('../../workbench/workspace/host-files.ts')).openHostFile(views, path, text);
 }
 
 async function openPage(views: Views, id: string): Promise<void> {
@@ -24,8 +23,9 @@ async function follow(views: Views, written: string): Promise<void> {
   const course = pageCourse();
   const path = course ? written.replace(/^\//, '') : written;
   if (/\.md$/i.test(path)) return openPage(views, path);
+  await views.lab.lab?.ready;
   const entry = await views.lab.lab?.files.stat(`./${path}`);
-  if (entry?.type === 'file') return showFile(views, `./${path}`);
+  if (entry?.type === 'file') return showFile(views, `~/${path}`);
   // Site generators link to a page by its folder, or without its extension.
   const stem = path.replace(/\/$|\.html$/, '');
   const files = (await course?.read('files')) ?? {};
@@ -43,17 +43,4 @@ const showFailure = (views: Views) => (error: unknown) => views.lab.notify(() =>
 
 export const followLink = (views: Views, path: string): Promise<void> => follow(views, path).catch(showFailure(views));
 
-/** Returns a function that saves a manifest without replacing a file, and opens it. Later calls return to that file. */
-export function manifestOpener(views: Views, name: string, text: string): () => Promise<void> {
-  let path: string | undefined;
-  async function openManifest(): Promise<void> {
-    const { lab } = views.lab;
-    if (!lab) return;
-    await lab.ready;
-    const bytes = new TextEncoder().encode(`${text}\n`);
-    path ??= await (await import('../../workbench/workspace/restore-files.ts')).freePath(lab.files, name, bytes);
-    if (!(await lab.files.stat(path))) await lab.files.write(path, bytes);
-    await showFile(views, path);
-  }
-  return () => openManifest().catch(showFailure(views));
-}
+export const openManifest = (views: Views, name: string, text: string): Promise<void> => showFile(views, name, `${text}\n`).catch(showFailure(views));

@@ -7,6 +7,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { fillPlaceholders } from '#code-blocks';
 import {
   commandsIn,
+  isOwnLesson,
   stepAt,
   type Block,
   type Check,
@@ -283,6 +284,11 @@ export class LessonView {
   async run(key: string): Promise<void> {
     await this.#uncover();
     await this.#saveFile();
+    // An author's text may have opened any file, by a link or as a manifest.
+    if (isOwnLesson(this.lesson.id) && this.#views.workbench.hasTabs) {
+      await this.attempt(async () => (await import('../../workbench/workspace/host-files.ts')).saveEdits(this.#views));
+      if (this.failure) return;
+    }
     if (this.step?.scene?.show === 'output') this.#views.router.adjust({ scene: { show: 'output' } });
     this.runs.enqueue(key);
   }

@@ -3,11 +3,11 @@
   import { getViews } from '../../../state/context.ts';
   import Button from '../../../components/button.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import { manifestOpener } from './course-links.ts';
+  import { openManifest } from './course-links.ts';
 
   const { name, text }: { name: string; text: string } = $props();
   const views = getViews();
-  const onclick = $derived(manifestOpener(views, name, text));
+  const onclick = (): Promise<void> => openManifest(views, name, text);
 </script>
 
 {#if !views.parameters.readonly && views.parameters.panels.includes('terminal')}

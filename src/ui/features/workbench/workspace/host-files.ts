@@ -1,12 +1,12 @@
-/** Opens a host page's file in the editor, and saves the reader's edits before that page's commands run. */
+/** Opens a file of a host page or a lesson in the editor, and saves the reader's edits before that text's commands run. */
 import type { LabFiles } from '#lab';
-import { openFilesOf } from '../../features/workbench/workspace/open-files.svelte.ts';
-import { HOME, type Tab } from '../../features/workbench/workspace/tab.svelte.ts';
-import { dockTexts } from '../../i18n/en/dock.ts';
-import { workspaceTexts } from '../../i18n/en/workspace.ts';
-import { reasonOf } from '../../i18n/reason-of.ts';
-import type { Views } from '../../state/context.ts';
-import { placeOf } from '../../state/place.ts';
+import { openFilesOf } from './open-files.svelte.ts';
+import { HOME, type Tab } from './tab.svelte.ts';
+import { dockTexts } from '../../../i18n/en/dock.ts';
+import { workspaceTexts } from '../../../i18n/en/workspace.ts';
+import { reasonOf } from '../../../i18n/reason-of.ts';
+import type { Views } from '../../../state/context.ts';
+import { placeOf } from '../../../state/place.ts';
 
 const SEARCHED_DIRECTORIES_MAX = 2_000;
 const TEXT_LENGTH_MAX = 500_000;
@@ -78,7 +78,8 @@ export async function openHostFile(views: Views, path: string, text: string | un
   withdrawOffer?.();
   const provided = await provideFile(views, path, text);
   await editor.open(provided);
-  showEditor(views);
+  if (views.learning.session) editor.reveal();
+  else showEditor(views);
   const tab = editor.active!;
   if (text !== undefined && comparable(tab.text) !== comparable(text)) offerVersion(views, tab, text);
 }
