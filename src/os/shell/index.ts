@@ -26,7 +26,7 @@ export { curlWith, genericPrograms, shell, wgetWith } from './programs/index.ts'
 export { archiveOf, entriesOf, treeOf } from './programs/tar.ts';
 export { substituteVariables } from './programs/text/envsubst.ts';
 export { createShellSession, type ShellSession } from './session.ts';
-export { promptedLines, readPassword } from './terminal/prompts.ts';
+export { promptedLines, readPassword, withoutPromptMarks } from './terminal/prompts.ts';
 export { applySysctlFiles } from './programs/system/sysctl-files.ts';
 export { copyShellState, keepShell, type KeptShell } from './saved-state.ts';
 export { withoutRepeatedNotes } from './kept-jobs.ts';

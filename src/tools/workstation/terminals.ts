@@ -6,6 +6,7 @@ import {
   copyShellState,
   RESTARTABLE,
   runInteractive,
+  withoutPromptMarks,
   withoutRepeatedNotes,
   type Completer,
   type KeptShell,
@@ -72,7 +73,7 @@ export function createTerminals(
       const kept = original ? { ...own, isResumed: true } : own;
       const screen = textWriter((text) => {
         scrollback?.write(text);
-        return onOutput(text);
+        return onOutput(hasMarks ? text : withoutPromptMarks(text));
       });
       const pty = createPseudoTerminal(screen, { size, wantsMarks: hasMarks, requestPage: onRequest });
       const scrollback: Scrollback | undefined = tab && new Scrollback(pty.stdio.terminal);

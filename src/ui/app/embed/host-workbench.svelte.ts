@@ -44,7 +44,7 @@ export function hostWorkbench(views: Views, emit: (run: TerminalRun) => void): P
   let [lastRun, lastFile]: Promise<unknown>[] = [];
 
   function tick(): void {
-    if (lab.phase === 'starting' || lab.phase === 'booting' || lab.isRestoring) return;
+    if (lab.phase === 'starting' || lab.phase === 'booting' || lab.isRestoring || lab.undo.restoring) return;
     if (!lab.lab) queue.clear(new Error(lab.problem));
     else if (terminals.waitingLines.length === 0) queue.tick();
     for (const resolve of waitingForShell.splice(0)) resolve();

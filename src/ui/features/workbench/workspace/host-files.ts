@@ -64,7 +64,7 @@ function offerVersion(views: Views, { name, path }: Tab, text: string): void {
     // The reader may have closed the tab since.
     await editor.open(path);
     const tab = editor.active!;
-    await recovered.add([{ path: tab.path.replace(`${HOME}/`, ''), data: tab.bytes }], parameters.cluster);
+    await recovered.add([{ path: tab.path.replace(`${HOME}/`, ''), data: tab.bytes, modifiedMs: lab.nowMs }], parameters.cluster);
     tab.text = text.replaceAll('\r\n', '\n');
     await tab.save();
   }
