@@ -14,9 +14,13 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
     {
       units: () => [],
       offers: (init, cluster) =>
-        createWorkstation(machine, init, cluster, { programs: workstationPrograms, completer: workstationCompleter, homeFiles }, boot.provisioning.course as workstation.Course | undefined).then(
-          (created) => withSavedOutput(created, machine),
-        ),
+        createWorkstation(
+          machine,
+          init,
+          cluster,
+          { programs: workstationPrograms, completer: workstationCompleter, homeFiles },
+          boot.provisioning.course as workstation.Course | undefined,
+        ).then((created) => withSavedOutput(created, machine)),
     },
     machine,
     boot,

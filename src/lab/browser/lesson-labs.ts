@@ -17,7 +17,8 @@ export function after(ms: number, callback: () => void): () => void {
   /* eslint-enable no-restricted-globals */
 }
 
-type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> & Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
+type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> &
+  Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
 
 /** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
 export function lessonLabs({ prepared, course, ...shared }: SharedOptions, isAlone: boolean) {
@@ -33,9 +34,15 @@ export function lessonLabs({ prepared, course, ...shared }: SharedOptions, isAlo
   return {
     realWallMs,
     openLab: (spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot, isOwn = false): Promise<Lab> =>
-      makeLab({ ...shared, prepared, ...(isOwn && course ? { course, spec: withCourseVersion(spec, course) } : { spec }), mayStart: makeRoom(mayStart), from, cluster: 'lesson', storage: 'memory' }).finally(
-        collectAfterResume,
-      ),
+      makeLab({
+        ...shared,
+        prepared,
+        ...(isOwn && course ? { course, spec: withCourseVersion(spec, course) } : { spec }),
+        mayStart: makeRoom(mayStart),
+        from,
+        cluster: 'lesson',
+        storage: 'memory',
+      }).finally(collectAfterResume),
     schedule: (callback: () => void): void => void after(CHECKS_EVERY_MS, callback),
     standby: isAlone ? undefined : { hasMemory: hasSpareMemory(), download: prefetch, catchUp: catchUpClock, after },
   };

@@ -21,13 +21,19 @@ export const readCourseFiles = async (course: LabCourse): Promise<workstation.Co
 });
 
 /** Reports the outcome in events. A workstation that has lost its power tries again after its next boot. */
-export async function copyCourseFiles(running: () => Partial<workstation.WorkstationManagement> | undefined, events: Events): Promise<void> {
+export async function copyCourseFiles(
+  running: () => Partial<workstation.WorkstationManagement> | undefined,
+  events: Events,
+): Promise<void> {
   const machine = running();
   try {
     const kept = await machine?.copyCourse?.();
     if (!kept) return;
     const names = kept.paths.slice(0, NAMES_MAX).join(', ');
-    events.emit('notice', factEvent({ what: 'course-files-kept', names, more: Math.max(0, kept.paths.length - NAMES_MAX), folder: kept.folder }));
+    events.emit(
+      'notice',
+      factEvent({ what: 'course-files-kept', names, more: Math.max(0, kept.paths.length - NAMES_MAX), folder: kept.folder }),
+    );
   } catch (error) {
     if (machine === running()) events.emit('error', factEvent({ what: 'course-not-copied', reason: errorMessage(error) }));
   }

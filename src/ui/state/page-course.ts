@@ -15,12 +15,13 @@ function courseOf({ archives, ...settings }: CourseManifest): AuthorCourse {
   };
 }
 
-let course: AuthorCourse | undefined;
+const courses = new WeakMap<Element, AuthorCourse>();
 
 export function pageCourse(): AuthorCourse | undefined {
-  if (course) return course;
-  const json = globalThis.document?.querySelector?.('script#course')?.textContent;
-  return (course = json ? courseOf(JSON.parse(json) as CourseManifest) : undefined);
+  const element = globalThis.document?.querySelector?.('script#course');
+  if (!element?.textContent) return undefined;
+  if (!courses.has(element)) courses.set(element, courseOf(JSON.parse(element.textContent) as CourseManifest));
+  return courses.get(element);
 }
 
 /** With the hash, the name fits into the stem that `chooseCluster` keeps for a cluster of another shape. */

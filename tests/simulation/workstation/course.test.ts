@@ -51,7 +51,13 @@ afterAll(() => site.lab.close());
 test("the first keys, line and file operation find the files, which aren't the learner's work", async () => {
   const { lab, settle } = site;
   let screen = '';
-  const typed = lab.terminal({ columns: 80, rows: 24 }, async (text) => void (screen += text), () => undefined).then((terminal) => terminal.write('./run.sh\r'));
+  const typed = lab
+    .terminal(
+      { columns: 80, rows: 24 },
+      async (text) => void (screen += text),
+      () => undefined,
+    )
+    .then((terminal) => terminal.write('./run.sh\r'));
   const [{ stdout }, text] = await settle(Promise.all([lab.run('./run.sh'), lab.files.readText('a.txt'), typed]));
   await site.simulation.run(500);
   expect([stdout, text, screen]).toEqual(['ran\n', 'one', expect.stringContaining('ran\r\n')]);
@@ -106,7 +112,10 @@ test('an update recovers from a failed download, keeps the work and the cluster,
   const { id } = await settle(lab.snapshots.take());
   isOffline = false;
   await settle(internalsOf(lab).copyCourse());
-  expect([await run('cat a.txt b.txt /usr/share/course/b.txt'), messages.at(-1)]).toEqual(['twominetwo', expect.stringContaining('kept: b.txt.')]);
+  expect([await run('cat a.txt b.txt /usr/share/course/b.txt'), messages.at(-1)]).toEqual([
+    'twominetwo',
+    expect.stringContaining('kept: b.txt.'),
+  ]);
   await settle(lab.snapshots.restore(id));
   expect(await run('cat a.txt b.txt')).toBe('twomine');
   expect(lab.spec).toMatchObject({ workers: 1, kubernetesVersion: '1.35', keepsRemoved: true });

@@ -204,7 +204,13 @@ export class Practice implements Tasks {
     if (!isLatest()) throw new TaskLeft();
     let onWorkersFree = (): void => undefined;
     const lab =
-      parked?.lab ?? (await openLab(this.clusterOf(task), new Promise<void>((resolve) => (onWorkersFree = resolve)), from?.snapshot, isOwnLesson(task.id)));
+      parked?.lab ??
+      (await openLab(
+        this.clusterOf(task),
+        new Promise<void>((resolve) => (onWorkersFree = resolve)),
+        from?.snapshot,
+        isOwnLesson(task.id),
+      ));
     await this.host.attempts.current?.save('leaving');
     if (!isLatest()) {
       if (!parked) lab.close({ isReplaced: true });

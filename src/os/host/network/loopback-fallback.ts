@@ -19,7 +19,11 @@ export const withLoopbackFallback = (network: Network, fallback: LoopbackFallbac
       for (const target of targets) {
         const isLast = target === targets.at(-1);
         try {
-          return await network.dial(target.address, target.port, { serverName: address, ...options, ...(!isLast && { timeoutMs: NEXT_AFTER_MS }) });
+          return await network.dial(target.address, target.port, {
+            serverName: address,
+            ...options,
+            ...(!isLast && { timeoutMs: NEXT_AFTER_MS }),
+          });
         } catch (error) {
           if (isLast || hasCode(error, 'EPROTO')) throw error;
         }

@@ -94,7 +94,8 @@ async function clone(process: Process, remote: Remote, options: GivenOptions): P
   tree.set('.git/config', { bytes: new TextEncoder().encode(`[remote "origin"]\n\turl = ${remote.url}\n`), mode: 0o644 });
   const isUsable =
     files.stat(target)?.kind === 'directory'
-      ? files.list(target).length === 0 || (baseName(target) === baseName(repository) && mayJoin(files, remote.home, target, read.value, [...tree.keys()]))
+      ? files.list(target).length === 0 ||
+        (baseName(target) === baseName(repository) && mayJoin(files, remote.home, target, read.value, [...tree.keys()]))
       : !files.stat(target, { follow: false });
   if (!isUsable) throw fatal(`destination path '${directory}' already exists and is not an empty directory.`);
   writeClone(files, target, directory, tree);

@@ -30,7 +30,9 @@ export async function serviceTargets(client: RestClient, port: number): ReturnTy
   const createdMs = ({ metadata }: Service): number => Date.parse(metadata.creationTimestamp ?? '');
   for (const service of [...items].sort((a, b) => createdMs(a) - createdMs(b))) {
     const { type, ports = [] } = service.spec ?? {};
-    const match = ports.find((each) => each.protocol === 'TCP' && (each.nodePort === port || (type === 'LoadBalancer' && each.port === port)));
+    const match = ports.find(
+      (each) => each.protocol === 'TCP' && (each.nodePort === port || (type === 'LoadBalancer' && each.port === port)),
+    );
     if (!match) continue;
     const { nodePort } = match;
     if (nodePort) return (await nodeAddresses(client, service)).map((address) => ({ address, port: nodePort }));

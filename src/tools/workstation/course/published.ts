@@ -18,7 +18,8 @@ export function unpack({ files, executables }: workstation.CourseFiles): Publish
   return new Map(entries.map(([path, bytes]) => [containedPath(path), { bytes, mode: executable.has(path) ? 0o755 : 0o644 }]));
 }
 
-export const hasFolder = (published: Published, folder: string): boolean => [...published.keys()].some((path) => path.startsWith(`${folder}/`));
+export const hasFolder = (published: Published, folder: string): boolean =>
+  [...published.keys()].some((path) => path.startsWith(`${folder}/`));
 
 /** Returns what is at a relative path. It follows no link, so anything but a directory on the way there makes the path `blocked`. */
 export function kindAt(files: Files, root: string, path: string): 'missing' | 'file' | 'blocked' {

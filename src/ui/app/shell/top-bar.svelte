@@ -24,7 +24,8 @@
   <div class="brand">Taber<span>netes</span></div>
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
     <StatusLine />
-    {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster fine-print truncated">{parameters.cluster}</span>{/if}
+    {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster fine-print truncated">{parameters.cluster}</span
+      >{/if}
     <OfflineStatus />
     {#if !startup.elsewhere}
       <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>

@@ -138,7 +138,10 @@ export class LabView {
       }),
       lab.on('error', (error) => {
         if (error.fact?.what === 'course-not-copied')
-          this.notices.addFailure(() => errorText(error), () => import('#lab').then(({ internalsOf }) => internalsOf(lab).copyCourse()));
+          this.notices.addFailure(
+            () => errorText(error),
+            () => import('#lab').then(({ internalsOf }) => internalsOf(lab).copyCourse()),
+          );
         else if (needsNotice(error, this.notices.all)) this.notify(() => errorText(error), 'bad');
       }),
       lab.on('restore', (snapshot) => (this.#restored = snapshot)),
