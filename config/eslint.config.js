@@ -87,7 +87,8 @@ export default ts.config(
   {
     files: ['src/**/*.ts', 'src/**/*.svelte', 'workers/**/*.ts'],
     // The bridge stands between a real network and the tab: half of it is a server in Node, and its time is the real one. So is the loader's.
-    ignores: ['src/os/host/browser/**', 'src/lab/bridge/**', 'src/loader/**'],
+    // The authors' tools are ordinary Node programs.
+    ignores: ['src/authoring/**', 'src/os/host/browser/**', 'src/lab/bridge/**', 'src/loader/**'],
     rules: {
       'no-restricted-globals': ['error', ...closedGlobals],
       'no-restricted-syntax': ['error', ...always, ...closedSyntax],
@@ -100,5 +101,7 @@ export default ts.config(
       'no-restricted-syntax': ['error', ...always, ...closedSyntax.slice(0, 4)],
     },
   },
+  // live.js runs in a course's page, on the reader's clock.
+  { files: ['src/live/**'], rules: { 'no-restricted-globals': 'off' } },
   { files: ['scripts/**', 'config/**', '*.config.*'], languageOptions: { globals: globals.node } },
 );

@@ -68,7 +68,7 @@ describe('the architecture', () => {
   });
 
   test('what a reader of the page sees stands in the catalogue of languages', () => {
-    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !path.startsWith('src/ui/i18n/'));
+    const page = product.filter(({ path }) => path.startsWith('src/ui/') && !/^src\/ui\/(i18n|texts)\//.test(path));
     expect(textProblems(page)).toEqual([]);
   });
 
@@ -76,7 +76,7 @@ describe('the architecture', () => {
     expect(packageProblems(manifest, readText('docs/contribute/DEPENDENCIES.md'))).toEqual([]);
   });
 
-  test.each(['package-lock.json', 'bench/package-lock.json'])('%s names no host', (path) => {
+  test.each(['package-lock.json', 'bench/package-lock.json', 'examples/vitepress/package-lock.json'])('%s names no host', (path) => {
     expect(lockProblems(JSON.parse(readText(path)) as Parameters<typeof lockProblems>[0])).toEqual([]);
   });
 });

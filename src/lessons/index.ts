@@ -5,7 +5,8 @@ export { COMPETENCIES, DOMAIN_WEIGHTS, DOMAINS, type Domain } from './engine/fil
 export { lineText, solutionText } from './engine/file/plain-text.ts';
 export { questionTexts } from './engine/review/review.ts';
 export type { QuestionTexts } from './engine/progress/cards.ts';
-export { isTaskFile, readTask } from './engine/file/read-task.ts';
+export { isTaskFile, readTask, translateTask } from './engine/file/read-task.ts';
+export { translateLesson } from './engine/file/translate.ts';
 export { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './engine/file/task.ts';
 export { TaskLeft, type OpenTask } from './engine/practice/practice.ts';
 export type { Grade } from './engine/practice/grade.ts';
@@ -25,9 +26,12 @@ export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type Exam
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { searchableCourse, type Searchable } from './content/searchable.ts';
 export { commandsIn, markedLines } from './engine/file/commands.ts';
-export { readsGuess, stepAt } from './engine/file/lesson.ts';
+export { PlayError } from './engine/play.ts';
+export { TaskSession } from './engine/practice/task-session.ts';
+export { allSteps, readsGuess, stepAt, type Play } from './engine/file/lesson.ts';
 export { shownChoices } from './engine/file/guesses.ts';
 export type { Explanation } from './engine/findings/explanation.ts';
+export { LessonError, problemText, type Problem } from './engine/file/lesson-error.ts';
 export { readLesson } from './engine/file/read-lesson.ts';
 export { LessonSession } from './engine/session.ts';
 export type { Lesson } from './engine/file/lesson.ts';

@@ -14,7 +14,7 @@ const env = Object.fromEntries(
 export const isWindows = process.platform === 'win32';
 
 /** On Windows, `npm` is a batch file that only a shell can start, so Node runs the script behind it. */
-const NPM: readonly [string, ...string[]] = isWindows
+export const NPM: readonly [string, ...string[]] = isWindows
   ? [process.execPath, process.env['npm_execpath'] ?? join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js')]
   : ['npm'];
 
@@ -39,7 +39,7 @@ export async function installPackage(scratch: string): Promise<string> {
   return project;
 }
 
-/** `npx tabernetes …`. `address` is the first that it prints; `interrupt()` is Ctrl-C, which reaches its whole process group. */
+/** `tabernetes …`. `address` is the first that it prints; `interrupt()` is Ctrl-C, which reaches its whole process group. */
 export function startCommand(cwd: string, args: readonly string[], more: Readonly<Record<string, string>> = {}) {
   const [program, ...script] = NPM;
   const child = spawn(program, [...script, 'exec', '--offline', '--', 'tabernetes', ...args], {

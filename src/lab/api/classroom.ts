@@ -46,6 +46,7 @@ export function lessonsFrom(load: () => Promise<Lessons>): Lessons {
     guess: async (answer) => (await load()).guess(answer),
     act: async () => (await load()).act(),
     next: async () => (await load()).next(),
+    solve: async () => (await load()).solve(),
     reset: async () => (await load()).reset(),
     resetStep: async (step) => (await load()).resetStep(step),
     yourTurn: async (id) => (await load()).yourTurn(id),
@@ -78,7 +79,7 @@ function following<T extends object>(present: () => T): T {
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
-const FRONT = Symbol('front');
+const FRONT = Symbol.for('tabernetes.front');
 
 /** Returns the cluster that a lab with lessons is acting on, or any other lab itself. */
 export const frontOf = (lab: Lab & { readonly [FRONT]?: Lab }): Lab => lab[FRONT] ?? lab;

@@ -7,6 +7,7 @@ import { errorMessage } from '#stdlib';
 import { methods, OPEN_METHODS, type Frame, type FramedPage } from './methods.ts';
 import { platformMessages } from './platforms.ts';
 import { isEnvelope, PROTOCOL, type Envelope, type FrameEvents } from './protocol.ts';
+import { RunOrder } from './run-order.ts';
 
 /** What any parent hears. */
 const OPEN_EVENTS: readonly string[] = [
@@ -57,12 +58,14 @@ const isNamed = (origin: string | undefined): origin is string => /^https?:/.tes
 /** The link of one page to its parent. */
 export class ParentLink implements Frame {
   readonly page: FramedPage;
+  readonly runOrder = new RunOrder();
   readonly #options: LinkOptions;
   readonly #passedOn = new Map<string, () => void>();
   #origin: string | undefined;
   /** The list, or why there is none. */
   #allowed: Promise<readonly string[] | string> | undefined;
-  #openCalls = 0;
+  /** Each open call has the function that answers it. */
+  readonly #openCalls = new Set<(outcome: object) => void>();
 
   constructor(options: LinkOptions) {
     this.#options = options;
@@ -84,13 +87,15 @@ export class ParentLink implements Frame {
     if (source !== this.#options.parent || !isEnvelope(data) || !('method' in data)) return;
     this.#origin = origin;
     const id = typeof data.id === 'string' || typeof data.id === 'number' ? data.id : null;
+    const answer = (outcome: object): void => {
+      if (this.#openCalls.has(answer)) this.#post({ tabernetes: PROTOCOL, id, ...outcome });
+      this.#openCalls.delete(answer);
+    };
     try {
-      if (++this.#openCalls > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are already waiting for a response`);
-      this.#post({ tabernetes: PROTOCOL, id, result: (await this.#call(data)) ?? null });
+      if (this.#openCalls.add(answer).size > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are already waiting for a response`);
+      answer({ result: (await this.#call(data)) ?? null });
     } catch (error) {
-      this.#post({ tabernetes: PROTOCOL, id, error: errorMessage(error) });
-    } finally {
-      this.#openCalls--;
+      answer({ error: errorMessage(error) });
     }
   }
 
@@ -117,6 +122,7 @@ export class ParentLink implements Frame {
   /** Lets go of the lab. */
   close(): void {
     for (const end of this.#passedOn.values()) end();
+    for (const answer of this.#openCalls) answer({ error: 'the lab has restarted' });
   }
 
   async #call({ tabernetes, method: asked, params = [] }: Envelope): Promise<unknown> {

@@ -1,4 +1,5 @@
 /** What the lessons and the tasks of a course get from the page. */
+import type { AuthorCourse } from '#course';
 import type { Classroom, ClusterSnapshot, ClusterSpec, Lab } from '#lab';
 import type { Device } from '../attempts/device.ts';
 import type { TextStore } from '../progress/records.ts';
@@ -23,6 +24,8 @@ export interface CourseOptions {
   readonly standby?: StandbyOptions | undefined;
   /** The text of a teacher's own lesson; rejects with a sentence. */
   readonly ownText?: (id: string) => Promise<string>;
+  /** It lists the author's lessons and tasks, has their translations, and may turn the built-in ones off. */
+  readonly course?: Pick<AuthorCourse, 'content' | 'builtInContent' | 'read'> | undefined;
   /** Calls back soon. */
   schedule(callback: () => void): void;
   realWallMs(): number;

@@ -67,7 +67,7 @@ export class TaskSession {
   readonly textOf = (template: Template): string | undefined => this.#baseline && textOf(template, this.#valuesIn(this.#baseline.before));
 
   #pluralsIn(piece: unknown): string[] {
-    const names = namesIn(programsIn(piece).join('\n'), true);
+    const names = namesIn(typeof piece === 'string' ? piece : programsIn(piece).join('\n'), true);
     return [...RESOURCES.keys(), ...this.task.resources].filter((plural) => names.has(plural));
   }
 
@@ -159,6 +159,12 @@ export class TaskSession {
       await this.#letPass(RECOVER_MS);
       return this.#look(task, language);
     });
+  }
+
+  /** Reads what a check with this expression would see now. */
+  async valuesFor(expression: string): Promise<Values> {
+    const [state] = await this.#hurried(() => this.#read(this.#pluralsIn(expression), new Set()));
+    return this.#valuesIn(state);
   }
 
   #letPass(ms: number): Promise<void> {

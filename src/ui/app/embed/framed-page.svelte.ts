@@ -1,11 +1,14 @@
 /** What a parent can have this page do. Errors are for its script, and so in English. */
-import type { FramedPage } from '#lab/embedding';
+import type { FramedPage, TerminalRun } from '#lab/embedding';
 import type { Lab } from '#lab';
 import type { Views } from '../../state/context.ts';
-import { LANGUAGES, switchLanguage, type Language } from '../../i18n/languages.ts';
+import { languagesOf, switchLanguage } from '../../i18n/languages.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { THEMES } from '../../state/parameters.ts';
+import { dock } from '../dock/dock.svelte.ts';
+import { hostWorkbench } from './host-workbench.svelte.ts';
 import { progressOf } from './lesson-events.svelte.ts';
+import { pageCourse } from '../../state/page-course.ts';
 
 function oneOf<Choice extends string>(choices: readonly Choice[], asked: string): Choice {
   const found = choices.find((choice) => choice === asked);
@@ -14,7 +17,7 @@ function oneOf<Choice extends string>(choices: readonly Choice[], asked: string)
 }
 
 /** To be called within an effect. */
-export function framedPage(views: Views): FramedPage {
+export function framedPage(views: Views, onRun: (run: TerminalRun) => void): FramedPage {
   const { lab: view, learning, preferences, startup } = views;
   const waiting: (() => void)[] = [];
   const isDecided = (): boolean => view.phase !== 'starting' || startup.elsewhere !== undefined;
@@ -24,20 +27,27 @@ export function framedPage(views: Views): FramedPage {
   async function lab(): Promise<Lab> {
     if (!isDecided()) await new Promise<void>((resolve) => waiting.push(resolve));
     if (!view.lab) throw new Error(view.problem || 'this cluster runs in another tab or frame');
-    return view.lab;
+    // A figure that is out of view continues for the calls of scripts, which `window.lab` tells from the page's own.
+    return window.lab ?? view.lab;
   }
   return {
     lab,
+    ...hostWorkbench(views, onRun),
+    setDock(settings) {
+      if (!views.parameters.dock) throw new Error('this lab is not a dock: add "dock" to its URL');
+      dock.set(settings);
+    },
     setTheme: (theme) => preferences.overrideTheme(oneOf(THEMES, theme)),
-    setLanguage: (language) => switchLanguage(oneOf(Object.keys(LANGUAGES) as Language[], language)),
+    setLanguage: (language) => switchLanguage(oneOf(languagesOf(pageCourse()), language), pageCourse()),
     async openLesson(id, step) {
       const { isOwnLesson } = await import('#lessons');
       try {
         const { lessons } = await lab();
         await lessons.list();
+        if (!learning.course) throw new Error('a lesson needs a frame of its own, but this one shows the cluster of another frame');
         // A host may ask for its lesson at every visit, which must not discard the stored attempt.
         if (learning.lesson?.lesson.id === id && !learning.attempt?.subject.isResumed) await lessons.open(id, step);
-        else await (step === undefined ? learning.course?.choose(id) : learning.course?.resume(id, step));
+        else await (step === undefined ? learning.course.choose(id) : learning.course.resume(id, step));
       } catch (cause) {
         if (!isOwnLesson(id)) throw cause;
         // The reason may quote a file of this site, which the parent has no right to read.

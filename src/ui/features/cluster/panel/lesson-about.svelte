@@ -5,10 +5,11 @@
   import { LESSONS_ABOUT } from '../../../model/lessons-about.ts';
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import Button from '../../../components/button.svelte';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { thing }: { thing: string } = $props();
   const views = getViews();
-  const id = $derived(Object.hasOwn(LESSONS_ABOUT, thing) ? LESSONS_ABOUT[thing] : undefined);
+  const id = $derived(hasBuiltInContent() && Object.hasOwn(LESSONS_ABOUT, thing) ? LESSONS_ABOUT[thing] : undefined);
 </script>
 
 {#if id && views.lab.lab && !views.learning.lesson && !views.parameters.embed && views.parameters.panels.includes('lesson')}

@@ -12,6 +12,7 @@
   import { activePages, handbookTexts } from './pages.ts';
   import SearchResults from './search-results.svelte';
   import { queryOf } from '../../../state/router/topics.ts';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { lab, router } = getViews();
   const texts = $derived(handbookTexts());
@@ -32,6 +33,7 @@
   $effect(() => router.nameTopic(query || titles[current]));
   // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
   $effect(() => {
+    if (!hasBuiltInContent()) return;
     const language = activeLanguage();
     void lab.notices
       .untilLoaded(async () => (await import('#lessons')).lessonHeads(language))

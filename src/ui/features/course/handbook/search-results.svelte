@@ -10,6 +10,7 @@
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import { openTask } from '../../../state/course/open-task.ts';
   import NotLoaded from '../../../components/not-loaded.svelte';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
   const { query }: { query: string } = $props();
   const texts = $derived(handbookTexts());
@@ -17,7 +18,7 @@
 
   async function load(): ReturnType<typeof createSearch> {
     const [pages, glossary, words, language] = [activePages(), activeGlossary(), texts, activeLanguage()];
-    const course = views.router.reaches('learn') ? await (await import('#lessons')).searchableCourse(language) : [];
+    const course = hasBuiltInContent() && views.router.reaches('learn') ? await (await import('#lessons')).searchableCourse(language) : [];
     return createSearch(pages, glossary, words, course);
   }
 

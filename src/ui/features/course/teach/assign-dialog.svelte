@@ -9,7 +9,6 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import { reasonOf } from '../../../i18n/reason-of.ts';
-  import type { Assignment } from '../../../state/parameters.ts';
   import type { ScormVersion } from '../../../state/course/scorm-package.ts';
   import { Task } from '../../../components/task.svelte.ts';
   import { assignmentLink } from './assignment.ts';
@@ -17,6 +16,8 @@
   import PickList from './pick-list.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
+  import { ownEntries, readAssigned, type AssignedItem } from '../../../state/course/assigned.ts';
+  import { pageCourse } from '../../../state/page-course.ts';
 
   const { onclose }: { onclose: () => void } = $props();
   const { learning, parameters } = getViews();
@@ -29,25 +30,27 @@
   const packing = new Task();
   let lessons = $state.raw<readonly string[]>([]);
   let tasks = $state.raw<readonly string[]>([]);
-  let known: Assignment;
 
-  /** The form starts with the URL's assignment, without the IDs that it has no check box for. */
+  /** The form starts with the URL's assignment, without unknown IDs. An own file stays even if it can't be read now. */
   async function load() {
-    const [lessonHeads, taskHeads] = await Promise.all([course.heads(), course.practice.heads()]);
-    known = { lessons: lessonHeads.map(({ id }) => id), tasks: taskHeads.map(({ id }) => id) };
-    lessons = parameters.assignment?.lessons.filter((id) => known.lessons.includes(id)) ?? [];
-    tasks = parameters.assignment?.tasks.filter((id) => known.tasks.includes(id)) ?? [];
+    const entries = ownEntries(parameters.assignment);
+    const [{ items }, builtInLessons, builtInTasks] = await Promise.all([readAssigned(course, entries), course.heads(), course.practice.heads()]);
+    const own = entries.map(({ kind, path }): AssignedItem => items.find(({ id }) => id === path) ?? { kind, id: path, title: path, minutes: 0 });
+    const lessonHeads = [...own.filter(({ kind }) => kind === 'lesson'), ...builtInLessons];
+    const taskHeads = [...own.filter(({ kind }) => kind === 'task'), ...builtInTasks];
+    lessons = parameters.assignment?.lessons.filter((id) => lessonHeads.some((head) => head.id === id)) ?? [];
+    tasks = parameters.assignment?.tasks.filter((id) => taskHeads.some((head) => head.id === id)) ?? [];
     return [lessonHeads, taskHeads] as const;
   }
 
   async function savePackage(version: ScormVersion): Promise<() => string> {
     const chosen = { lessons, tasks };
-    const steps = await Promise.all(chosen.lessons.map(async (id) => [id, (await course.lesson(id)).steps.length] as const));
     const file = `tabernetes-assignment-scorm-${version}.zip`;
     try {
-      const { makePackage } = await import('./make-package.ts');
-      const language = parameters.language && { language: parameters.language };
-      saveFile(file, await makePackage({ version, ...language, steps: Object.fromEntries(steps), assignment: chosen, known }));
+      const [{ makePackage }, { packageAssignment }] = await Promise.all([import('./make-package.ts'), import('./packaged-assignment.ts')]);
+      const { files, ...described } = await packageAssignment(course, chosen);
+      const language = parameters.language ?? pageCourse()?.language;
+      saveFile(file, await makePackage({ version, language, ...described }, files));
     } catch (cause) {
       throw new Error(texts.notPacked(reasonOf(cause)), { cause });
     }
@@ -64,14 +67,14 @@
         <PickList
           title={texts.lessons}
           heads={lessonHeads}
-          groupOf={({ part }) => groups[part].title}
+          groupOf={(head) => ('kind' in head ? (head.ownPart ?? texts.own) : groups[head.part].title)}
           ids={lessons}
           onPicked={(ids) => (lessons = ids)}
         />
         <PickList
           title={texts.tasks}
           heads={taskHeads}
-          groupOf={({ domain }) => learnTexts().end.domains[domain]}
+          groupOf={(head) => ('kind' in head ? (head.ownPart ?? texts.own) : learnTexts().end.domains[head.domain])}
           ids={tasks}
           onPicked={(ids) => (tasks = ids)}
         />

@@ -8,8 +8,10 @@
   import CopyField from '../../../components/copy-field.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
   import Button from '../../../components/button.svelte';
+  import { ownEntries, readAssigned } from '../../../state/course/assigned.ts';
 
-  const course = getViews().learning.course!;
+  const { learning, parameters } = getViews();
+  const course = learning.course!;
   const texts = $derived(teachTexts().results);
   const task = new Task();
   let name = $state('');
@@ -26,7 +28,8 @@
     const { progress, practice } = course;
     progress.refresh();
     const taskHeads = progress.all.tasks.size > 0 ? await practice.heads() : [];
-    saved = resultsText(name.trim(), progress.all, await course.heads(), taskHeads);
+    const { items } = await readAssigned(course, ownEntries(parameters.assignment));
+    saved = resultsText(name.trim(), progress.all, [...items, ...(await course.heads())], [...items, ...taskHeads]);
     const file = `results-${words.join('-')}.json`;
     saveFile(file, [saved]);
     return () => teachTexts().saved(file);

@@ -3,36 +3,47 @@
   import { getViews } from '../../../state/context.ts';
   import Lazy from '../../../components/lazy.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { hasAuthorTools } from '../../../state/offered.ts';
 
-  /** With `isForStudents`, there's only "Hand in results". */
-  const { isInLesson = false, isForStudents = false }: { isInLesson?: boolean; isForStudents?: boolean } = $props();
+  interface Props {
+    isInLesson?: boolean;
+    /** There's only "Hand in results". */
+    isForStudents?: boolean;
+    /** There are only the author's tools for the open task. */
+    isForTask?: boolean;
+  }
+
+  const { isInLesson = false, isForStudents = false, isForTask = false }: Props = $props();
+  const isForAuthors = $derived(isInLesson || isForTask);
   const { learning, parameters } = getViews();
   const loadResults = () => import('./hand-in.svelte');
   const loadTransfer = () => import('./progress-transfer.svelte');
-  const loadTools = () => (isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
+  const loadTools = () => (isForTask ? import('./task-tools.svelte') : isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
   let isHandingIn = $state(false);
   let isTransferring = $state(false);
-  let isTeaching = $derived(isInLesson && learning.isAuthoring);
+  let isTeaching = $derived(isForAuthors && learning.isAuthoring);
 
   function setTeaching(isOpen: boolean): void {
-    if (isInLesson) learning.setAuthoring(isOpen);
+    if (isForAuthors) learning.setAuthoring(isOpen);
     else isTeaching = isOpen;
   }
 </script>
 
 {#if !parameters.readonly}
   <div class="teach">
-    <details class="lesson-more" bind:open={isHandingIn}>
+    {#if !isForTask}
+<details class="lesson-more" bind:open={isHandingIn}>
       <summary>{learnTexts().handIn}</summary>
       {#if isHandingIn}<Lazy load={loadResults} />{/if}
     </details>
-    {#if !isForStudents && (parameters.embed || !isInLesson)}
+{/if}
+    {#if !isForStudents && (parameters.embed || !isForAuthors)}
       <details class="lesson-more" bind:open={isTransferring}>
         <summary>{learnTexts().transfer}</summary>
         {#if isTransferring}<Lazy load={loadTransfer} />{/if}
       </details>
     {/if}
-    {#if !isForStudents && !parameters.embed}
+    {#if !isForStudents && !parameters.embed && (!isForAuthors || hasAuthorTools())}
       <details class="lesson-more" bind:open={() => isTeaching, setTeaching}>
         <summary>{learnTexts().forTeachers}</summary>
         {#if isTeaching}<Lazy load={loadTools} />{/if}

@@ -1,0 +1,67 @@
+/** Checks the files of a course one after the other. Pages share a cluster, and lessons and tasks get their own. */
+import { dirname, join } from 'node:path';
+import { readLesson, readTask } from '#lessons';
+import { originalOf } from '../folder/content.ts';
+import { pathInside, textOf } from '../folder/paths.ts';
+import type { FolderCourse } from '../folder/read-course.ts';
+import { readAllowed } from '../folder/scan.ts';
+import { readContent } from '../site/read-content.ts';
+import { checkLesson, checkPage, checkTask, completes, type CheckedFile } from './check-file.ts';
+import type { StartCluster } from './cluster.ts';
+import { readPage } from './pages/page.ts';
+import { workspaceOn, type Workspace } from './pages/reader.ts';
+import type { Report } from './report.ts';
+import type { Selected } from './selection.ts';
+
+export class CourseCheck {
+  #workspace: Workspace | undefined;
+
+  constructor(
+    private readonly course: FolderCourse,
+    private readonly report: Report,
+    private readonly start: StartCluster,
+  ) {}
+
+  async check({ kind, path }: Selected): Promise<void> {
+    await completes(this.report.forFile(path), () => (kind === 'page' ? this.#checkPage(path) : this.#checkContent(kind, path)));
+  }
+
+  /** The next page gets a new cluster. */
+  closeCluster(): void {
+    this.#workspace?.cluster.lab.close();
+    this.#workspace = undefined;
+  }
+
+  #file(path: string, variant?: string): CheckedFile {
+    const { folder, filesFolder, scan } = this.course;
+    const text = textOf(readAllowed(scan, path)!);
+    return { text, folder: pathInside(filesFolder, dirname(join(folder, path))) ?? '', report: this.report.forFile(path, text, variant) };
+  }
+
+  async #checkPage(path: string): Promise<void> {
+    const file = this.#file(path);
+    const page = readPage(file.text);
+    if (page.blocks.length === 0) return;
+    this.report.played.page++;
+    const workspace = (this.#workspace ??= workspaceOn(await this.start('pages', this.course.cluster)));
+    if (!(await completes(file.report, () => checkPage(page, file, workspace)))) this.closeCluster();
+  }
+
+  async #checkContent(kind: 'lesson' | 'task', path: string): Promise<void> {
+    this.report.played[kind]++;
+    const { problems, warnings } = await readContent({ ...this.course, content: [{ kind, path }] });
+    for (const [level, found] of [['warning', warnings], ['error', problems]] as const)
+      for (const { file, line, message } of found)
+        if (file === path || originalOf(file) === path) this.report.forFile(file).add({ level, at: line, message });
+    if (problems.some(({ file }) => file === path)) return;
+    const { text } = this.#file(path);
+    const read = kind === 'task' ? readTask : readLesson;
+    for (const [seed, id] of (read(text, path).variant?.ids ?? [undefined]).entries()) {
+      const file = this.#file(path, id);
+      await completes(file.report, () => {
+        const content = read(text, path, seed);
+        return 'steps' in content ? checkLesson(content, file, this.start) : checkTask(content, file, this.start);
+      });
+    }
+  }
+}
