@@ -2,7 +2,7 @@
  * Reads zip archives (PKWARE's APPNOTE). It loads on first use. The reader is our own, because fflate's doesn't verify checksums,
  * notice encryption or limit what an entry unpacks to.
  */
-import { Inflate } from 'fflate';
+import { Inflate, inflateSync } from 'fflate';
 
 const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, locator64: 0x07064b50 } as const;
 const EXTRA = { zip64: 0x0001, unicodePath: 0x7075 } as const;
@@ -111,21 +111,27 @@ function* headersOf(archive: Uint8Array): Generator<Header> {
   }
 }
 
-/** Throws a RangeError as soon as the output is longer than `sizeBytes`. */
-function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
+/** Throws as soon as the output is longer than `sizeBytes`. */
+function inflateSlices(packed: Uint8Array, sizeBytes: number): Uint8Array {
   const data = new Uint8Array(sizeBytes);
   let length = 0;
   const stream = new Inflate((chunk) => {
     data.set(chunk, length);
     length += chunk.length;
   });
+  for (let at = 0; at < packed.length; at += SLICE_BYTES)
+    stream.push(packed.subarray(at, at + SLICE_BYTES), at + SLICE_BYTES >= packed.length);
+  return data.subarray(0, length);
+}
+
+function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
   try {
-    for (let at = 0; at < packed.length; at += SLICE_BYTES)
-      stream.push(packed.subarray(at, at + SLICE_BYTES), at + SLICE_BYTES >= packed.length);
+    if (sizeBytes === 0 || packed.length > SLICE_BYTES) return inflateSlices(packed, sizeBytes);
+    // A stream's buffers cost more than unpacking a small file. The extra byte reveals an output that is too long.
+    return inflateSync(packed, { out: new Uint8Array(sizeBytes + 1) });
   } catch (cause) {
     throw new RangeError('invalid Deflate data', { cause });
   }
-  return data.subarray(0, length);
 }
 
 function contentOf(archive: Uint8Array, { offset, method, packedBytes, sizeBytes, crc }: Header): Uint8Array {

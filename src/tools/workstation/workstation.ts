@@ -109,7 +109,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
       const aborter = new AbortController();
       runs.set(id, aborter);
       if (course?.copying) {
-        await Promise.race([course.copying, new Promise((resolve) => aborter.signal.addEventListener('abort', resolve))]);
+        await Promise.race([course.copying, new Promise<void>((resolve) => aborter.signal.addEventListener('abort', () => resolve()))]);
         if (aborter.signal.aborted && runs.delete(id)) return { exitCode: 130 };
       }
       const { shell, end } = await sessionOf(session);
