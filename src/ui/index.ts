@@ -1,6 +1,6 @@
 /** This module is the page. It reads the URL parameters, mounts the components, and shows the lab once it has started. */
 import { mount, unmount } from 'svelte';
-import type { HomeFile, Lab, LabOptions } from '#lab';
+import type { ClusterSpec, HomeFile, Lab, LabOptions } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';
@@ -10,7 +10,7 @@ import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
 import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
-import { linesToRun, type LinesToRun } from './app/shell/lines-to-run.ts';
+import { asCommands, linesToRun, type Joined, type LinesToRun } from './app/shell/lines-to-run.ts';
 import { keepOffline } from './app/shell/offline.ts';
 import { reloadIfPossible } from './components/reload.ts';
 import { addressTexts } from './i18n/en/address.ts';
@@ -27,6 +27,7 @@ import { StorageStatus, type LoadStoredClusters } from './state/storage-status.s
 import { Terminals } from './state/terminals/terminals.svelte.ts';
 import { Router } from './state/router/router.svelte.ts';
 import { AddressBar } from './state/router/address-bar.svelte.ts';
+import { needsOwnFile } from './state/offered.ts';
 import { Layout } from './state/layout.svelte.ts';
 import { Learning } from './state/learning.svelte.ts';
 import { Workbench } from './state/workbench.svelte.ts';
@@ -34,9 +35,11 @@ import { Comparing } from './state/comparing.svelte.ts';
 import { RecoveredFiles } from './state/device/recovered-files.svelte.ts';
 import { Downloads } from './state/downloads/downloads.svelte.ts';
 import { Pictures, type PictureSources } from './state/pictures.svelte.ts';
+import { pageCourse } from './state/page-course.ts';
 import { nameAttempt } from './state/place.ts';
 export { platformProgress, platformStudent } from './state/device/platform-progress.ts';
 export { reasonOf };
+export { pageCourse };
 export { eraseState, followErasing } from './state/device/erase.ts';
 export { deviceProgress, localText, scoped } from './state/device/scope.ts';
 export { loadFirstLanguage } from './state/preferences/first-language.ts';
@@ -66,16 +69,20 @@ export interface MountedPage {
   readonly attemptName: string | undefined;
   /** Whether pods have been changing in the last seconds. */
   isBusy(): boolean;
-  /** Every lab of the page gets the files behind outside URLs, and the dashboard's address, from these. */
-  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl'>;
-  /** The name under which the cluster that the address asks for is stored, or is to be. */
-  chooseCluster(): Promise<string>;
+  /** Every lab of the page gets the files behind outside URLs, the dashboard's address and the author's course from these. */
+  readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
+  /** The name under which the cluster that the address asks for is stored, or is to be. Another frame may be `running` it unstored. */
+  chooseCluster(running?: ClusterSpec): Promise<string>;
+  /** Whether nothing was stored under the chosen name. */
+  isClusterNew(): boolean;
+  /** Whether a lesson or task is open. */
+  isLearning(): boolean;
   /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
   usePictures(sources: PictureSources, isInFront: boolean): void;
   /** Returns the encoded picture of the cluster in front. */
   picture(): string | undefined;
   /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
-  attach(lab: Lab, idle?: Promise<void>): void;
+  attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
   /** Lists these in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Shows the lessons of this course. */
@@ -120,7 +127,7 @@ export function mountPage(
   };
   let isFresh = false;
   const { panels } = parameters;
-  const started = parameters.start === 'auto' ? Promise.resolve() : startup.waitForStart();
+  const started = untilStart(parameters, startup);
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   const ends = [addressBar.follow(parameters.embed)];
   submitByHandInFrame();
@@ -153,17 +160,19 @@ export function mountPage(
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
-    labOptions: { ...fileSourcesOf(views), dashboardUrl },
-    async chooseCluster() {
-      if (!storedSpec) return parameters.cluster;
-      const chosen = await chooseCluster(views, storedSpec);
+    labOptions: { ...fileSourcesOf(views), dashboardUrl, course: pageCourse() },
+    isClusterNew: () => isFresh,
+    isLearning: () => learning.session !== undefined,
+    async chooseCluster(running) {
+      if (!storedSpec || parameters.ephemeral) return parameters.cluster;
+      const chosen = await chooseCluster(views, storedSpec, running);
       isFresh = chosen.isFresh;
       startup.chooseCluster(chosen.name);
       return chosen.name;
     },
     usePictures: (sources, isInFront) => pictures.open(sources, isInFront),
     picture: () => pictures.encode(),
-    attach(attached, idle) {
+    attach(attached, idle, joined) {
       ends.push(
         pictures.attach(attached),
         storage.attach(attached),
@@ -177,7 +186,7 @@ export function mountPage(
       // Only the site has a manifest, and a service worker beside it.
       if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
-      void applyWhenReady(attached, views, linesToRun(views, isFresh));
+      void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));
     },
     list: (stored) => storage.offerClusters(stored),
     async teach(course) {
@@ -206,6 +215,13 @@ export function mountPage(
       void unmount(component);
     },
   };
+}
+
+/** If a frame can't read its lesson or task, it starts no cluster. Its still picture shows the error, and offers Retry. */
+async function untilStart({ start, embed, task, lesson }: PageParameters, startup: Startup): Promise<void> {
+  if (start !== 'auto') return startup.waitForStart();
+  const id = task?.id ?? lesson;
+  if (embed && id && needsOwnFile(id)) await ownText(id).catch(() => startup.waitForStart());
 }
 
 function createMessages(lab: LabView, { panels }: PageParameters): Messages {
@@ -245,7 +261,7 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();
     if (parameters.panels.includes('terminal')) terminals.queue(allowed);
-    else for (const line of allowed) await lab.run(line);
+    else for (const line of asCommands(allowed)) await lab.run(line);
   } catch (error) {
     view.notify(() => addressTexts().notDone(reasonOf(error)), 'bad');
   }

@@ -55,26 +55,29 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...['shell', 'kubeadm', 'crictl', 'node-tools', 'kubectl', 'helm', 'minikube', 'etcdctl', 'provisioning', 'workstation'],
     ...['client', 'host', 'contracts', 'lifecycle'],
   ],
+  course: ['lab'],
   lab: ['contracts', 'lab/faults', 'lifecycle'],
   'lab/faults': [],
   'lab/fetch': ['contracts'],
   'lab/file': [],
   'lab/share': [],
   'lab/watch': ['apimachinery'],
-  lessons: ['lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
+  lessons: ['course', 'lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   'lab/bridge': ['lab', 'host'],
   'lab/embedding': ['lab', 'lab/bridge', 'loader'],
-  ui: ['loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
+  'ui/texts': ['lab/faults', 'live'],
+  ui: ['code-blocks', 'course', 'loader', 'lab/embedding', 'lab', 'lab/share', 'lessons', 'lab/faults', 'apimachinery', 'lifecycle'],
   'lab/library': ['lab', 'lab/browser', 'lab/simulated'],
   'lab/simulated': ['lab/file', 'lab', 'lab/fetch', 'cluster', 'contracts', 'host/simulated'],
-  'lab/browser': ['lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],
+  'lab/browser': ['course', 'lab', 'lab/fetch', 'lab/file', 'host/browser', 'loader'],
   main: ['start', 'ui'],
   start: ['lab', 'lessons', 'lab/browser', 'ui', 'lab/bridge', 'host/browser'],
   workers: ['cluster', 'host', 'host/browser', 'contracts', 'loader'],
+  authoring: ['code-blocks', 'course', 'lab', 'lab/simulated', 'lessons', 'shell', 'ui/texts'],
 };
 
 /** Each layer of `src/ui` may import only those before it. */
-export const uiLayers: readonly string[] = ['i18n', 'components', 'model', 'state', 'features', 'app', 'index.ts'];
+export const uiLayers: readonly string[] = ['i18n', 'texts', 'components', 'model', 'state', 'features', 'app', 'index.ts'];
 
 /** Inside these folders, not even whole subfolders may import each other in a cycle. */
 export const layeredFolders: readonly string[] = ['src/ui/', 'src/lab/'];
@@ -102,6 +105,7 @@ export const nestedModules: Readonly<Record<string, { readonly mayUseEnclosing: 
   'host/simulated': { mayUseEnclosing: true },
   'etcd/client': { mayUseEnclosing: false },
   'containerd/oci': { mayUseEnclosing: false },
+  'ui/texts': { mayUseEnclosing: true },
   'lab/faults': { mayUseEnclosing: true },
   'lab/fetch': { mayUseEnclosing: false },
   'lab/file': { mayUseEnclosing: true },
@@ -152,7 +156,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'diff', modules: ['ui'], why: 'what an edit changes, line by line; loaded with the editor' },
   {
     name: 'fflate',
-    modules: ['ui', 'shell', 'stdlib/zip'],
+    modules: ['authoring', 'ui', 'shell', 'stdlib/zip'],
     why: 'gzip, tar and zip, and progress that has to fit into the 4,096 characters of SCORM 1.2',
   },
   { name: 'minisearch', modules: ['ui'], why: "the handbook's search; loaded with the handbook" },
@@ -161,14 +165,15 @@ export const packages: readonly PackageRule[] = [
   { name: 'xstate', modules: ['lifecycle'], why: 'lifecycles as data, the same for the cluster and for the diagram' },
   {
     name: 'yaml',
-    modules: ['stdlib/yaml', 'lessons', 'shell'],
+    modules: ['authoring', 'stdlib/yaml', 'lessons', 'shell'],
     why: 'manifests, kubeconfigs, static pods, yq, and the fields of lessons',
   },
   { name: 'ts-fsrs', modules: ['lessons'], why: 'the schedule of Review; loaded with the first answer' },
-  { name: 'marked', modules: ['lessons'], why: "lessons' Markdown as tokens, never as HTML" },
+  { name: 'marked', modules: ['lessons', 'authoring'], why: "lessons' Markdown as tokens, and the preview of an author's pages" },
+  { name: 'ignore', modules: ['authoring'], why: 'the patterns of .gitignore, without Git' },
   { name: 'kubernetes-models', modules: ['api'], why: 'the types of the kinds', types: true },
   { name: 'vite', modules: ['lab/bridge'], why: 'the type of a plug-in', types: true },
-  { name: 'node:', modules: ['lab/bridge'], why: 'the half of the bridge that stands in Node' },
+  { name: 'node:', modules: ['lab/bridge', 'authoring'], why: "the bridge's server and the authors' tools run in Node" },
 ];
 
 /**

@@ -18,6 +18,18 @@ export interface PreparedClusterCache {
   get(spec: ClusterSpec): Promise<ClusterSnapshot>;
 }
 
+/** The part of an `AuthorCourse` that a lab needs. */
+export interface LabCourse {
+  readonly id: string;
+  readonly repository?: workstation.Course['repository'];
+  readonly cluster: Partial<ClusterSpec>;
+  readonly servicesOnLocalhost: boolean;
+  readonly executables: readonly string[];
+  readonly filesHash: string;
+  read(part: 'files'): Promise<Readonly<Record<string, Uint8Array>>>;
+  readonly zippedFiles?: () => Promise<Uint8Array>;
+}
+
 /** What a lab is made from. */
 export interface LabOptions extends DownloadOptions {
   /** Returns the address of the page's dashboard, if it has one. */
@@ -45,6 +57,8 @@ export interface LabOptions extends DownloadOptions {
   readonly fetchThrough: (workstation: () => workstation.WorkstationManagement) => Lab['fetch'];
   /** Of `lab.save` and `lab.load`; from `#lab/file`, which stands on the platform's Blob. */
   readonly file: FileFormat;
+  /** The workstation gets this course's files, URLs and Services on `localhost`. The course's `cluster` isn't applied: pass it as `spec`. */
+  readonly course?: LabCourse | undefined;
   /** Without them `lab.lessons` rejects. */
   readonly lessons?: LessonOptions;
   /** New clusters start from these, unless their spec names a seed. */

@@ -15,6 +15,7 @@ import { wipeDisks, writeDisks } from '../snapshots/disks.ts';
 import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
 import { SnapshotStore } from '../snapshots/snapshot-store.ts';
 import { homeFilesIn, type HomeFile } from '../storage/home-files.ts';
+import { copyCourseFiles } from '../workstation/course.ts';
 import type { management } from '#contracts';
 
 const NAME_LENGTH_MAX = 100;
@@ -109,6 +110,12 @@ export class Clusters {
     return homeFilesIn({ disk, files: [] });
   }
 
+  /** Updates the course's files on the workstation. Events report the outcome. */
+  copyCourse(): Promise<void> {
+    const { power, events } = this.parts;
+    return copyCourseFiles(() => power.running.get(WORKSTATION), events);
+  }
+
   /** Hands over the files that the next disk lacks. */
   async #discardHome(next?: management.DiskContents): Promise<void> {
     if (!this.onDiscard) return;
@@ -133,6 +140,11 @@ export class Clusters {
       this.#announce();
       await this.#resume(snapshot);
     });
+  }
+
+  /** Stops time without changing its rate. */
+  holdTime(until: Promise<void>): Promise<void> {
+    return this.parts.time.hold(() => until);
   }
 
   /** Sets the clocks of a paused cluster forward to the device's time. Timers and leases count elapsed time, so they don't notice. */

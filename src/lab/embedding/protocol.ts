@@ -40,7 +40,8 @@ export interface DockSettings {
 
 /** Events by name, with their `detail`. */
 export interface FrameEvents extends LabEvents {
-  readonly hello: { readonly protocol: number };
+  /** With `keepsCalls`, the frame has started over without a reload, and still answers every call. */
+  readonly hello: { readonly protocol: number; readonly keepsCalls?: true };
   readonly ready: { readonly version: string; readonly protocol: number };
   /** CSS pixels. */
   readonly resize: { readonly height: number };
@@ -63,8 +64,8 @@ export interface FrameEvents extends LabEvents {
   readonly leaderChanged: { readonly machine: string; readonly term: number };
   readonly stateSnapshot: { readonly state: Blob };
   readonly terminal: TerminalRun;
-  /** The dock asks its host for this size. */
-  readonly dock: { readonly size: DockSize };
+  /** The dock asks its host for this size. A temporary one is for a view or a dialog, and isn't worth remembering. */
+  readonly dock: { readonly size: DockSize; readonly isTemporary?: true };
   /** The keyboard should return to the host page. */
   readonly leave: Record<string, never>;
 }

@@ -2,12 +2,15 @@
  * What the page's address asks for. Pure: text in, validated parameters and notices out. A bad value falls back to its default and
  * says so; names that nobody knows are ignored, so that links made for a later version still open.
  */
+import { withCourseVersion } from '#course';
 import type { ClusterSpec } from '#lab';
 import { CURRENT, MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
-import { LANGUAGES, type Language } from '../i18n/languages.ts';
+import { languagesOf } from '../i18n/languages.ts';
 import { FIRST_CLUSTER } from '../model/first-cluster.ts';
+import { hasBuiltInContent } from './offered.ts';
+import { defaultCluster, pageCourse } from './page-course.ts';
 
 /** Panels that an address may name. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
@@ -16,6 +19,9 @@ export type NamedPanel = (typeof PANELS)[number];
 
 /** What an embedded lab shows where the address names none. */
 const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
+
+const DOCK_PANELS: readonly NamedPanel[] = ['terminal', 'map', 'files', 'browser'];
+const DOCK_CLUSTER: Partial<ClusterSpec> = { controlPlanes: 1, workers: 2 };
 
 const STARTS = ['auto', 'click', 'visible'] as const;
 
@@ -61,9 +67,11 @@ export interface PageParameters {
   /** Undefined: as the reader chose before, or as the system prefers. */
   readonly looks: DisplayMode | undefined;
   /** Undefined: as the reader chose before, or as the browser prefers. */
-  readonly language: Language | undefined;
+  readonly language: string | undefined;
   /** No chrome around the panels. */
   readonly embed: boolean;
+  /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
+  readonly dock: boolean;
   /** Look, don't touch. */
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
@@ -74,6 +82,8 @@ export interface PageParameters {
   readonly resume: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
+  /** Frames that share a cluster each continue the shells of this number, from 1. */
+  readonly shell: number;
   /** In a frame: tell of height and completion in the words of learning platforms, too. */
   readonly compat: boolean;
   /** Let real clients in through the server of this page. */
@@ -88,6 +98,7 @@ export interface PageParameters {
 
 /** More than any lesson has. */
 const STEPS_MAX = 99;
+const SHELLS_MAX = 999;
 const TRUE_VALUES = ['', '1', 'true', 'yes'];
 const FALSE_VALUES = ['0', 'false', 'no'];
 /** What a stored cluster may be called. */
@@ -192,8 +203,10 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
 }
 
-/** Returns the spec of a new cluster. Only the plain page follows the current release, because other URLs may be older than it. */
-export function newClusterSpec({ spec, courseVersion, embed, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+/** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
+export function newClusterSpec({ spec, courseVersion, embed, dock, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const course = pageCourse() ?? (dock ? { cluster: DOCK_CLUSTER } : undefined);
+  if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
   const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
   return { ...FIRST_CLUSTER, ...(isPlain ? { kubernetesVersion: CURRENT, keepsRemoved: true } : spec) };
@@ -225,9 +238,9 @@ function readRun(read: Reader): readonly string[] {
 
 function readCluster(read: Reader): string {
   const name = read.text('cluster');
-  if (name === null || CLUSTER_NAME.test(name)) return name ?? 'default';
-  read.refuse('cluster', name, ({ clusterName }) => clusterName, 'default');
-  return 'default';
+  if (name === null || CLUSTER_NAME.test(name)) return name ?? defaultCluster();
+  read.refuse('cluster', name, ({ clusterName }) => clusterName, defaultCluster());
+  return defaultCluster();
 }
 
 /** The parameters in an address's query (`?a=b`, with or without the question mark). Never throws. */
@@ -236,8 +249,10 @@ export function readParameters(search: string): PageParameters {
   const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
   const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
   // The compact layout has no Learn home.
-  const embed = read.flag('embed') && !assignment;
+  const dock = read.flag('dock') && !assignment;
+  const embed = (read.flag('embed') && !assignment) || dock;
   const named = [...readPanels(read)];
+  if (dock && named.length === 0) named.push(...DOCK_PANELS);
   // In a whole page these stand at the edge of something.
   if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
   const task = read.text('task');
@@ -246,7 +261,7 @@ export function readParameters(search: string): PageParameters {
   return {
     ...readVersionedSpec(read, embed),
     lesson: (task === null ? lesson : null) ?? undefined,
-    exam: read.flag('exam') && !embed,
+    exam: read.flag('exam') && !embed && hasBuiltInContent(),
     task: task === null ? undefined : { id: task, seed: read.number('seed', 0, Number.MAX_SAFE_INTEGER, ({ variant }) => variant) },
     step: read.number('step', 1, STEPS_MAX, ({ nothing }) => nothing),
     assignment,
@@ -254,15 +269,17 @@ export function readParameters(search: string): PageParameters {
     panels: named.length > 0 ? named : embed ? EMBEDDED_PANELS : PANELS,
     isConfined: embed && named.length > 0,
     start: read.choice('start', STARTS, 'auto') ?? 'auto',
-    language: read.choice('lang', Object.keys(LANGUAGES) as Language[], ({ language }) => language),
+    language: read.choice('lang', languagesOf(pageCourse()), ({ language }) => language),
     looks: read.choice('looks', DISPLAY_MODES, ({ looks }) => looks),
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,
+    dock,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     resume: read.flag('resume', true),
     keepAttempts: read.flag('keepAttempts'),
     cluster: readCluster(read),
+    shell: read.number('shell', 1, SHELLS_MAX, '1') ?? 1,
     compat: !FALSE_VALUES.includes(read.text('compat') ?? ''),
     bridge: read.flag('bridge'),
     speed: read.number('speed', SPEED_RANGE.least, SPEED_RANGE.most, '1', false) ?? 1,

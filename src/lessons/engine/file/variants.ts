@@ -2,6 +2,7 @@
  * One file, many lessons: the block `variants` gives values by name, the seed chooses a variant, and its values take the places of
  * `[[name]]` before the file is read. Whoever plays or shows the lesson sees a plain one.
  */
+import { fnv1a } from '#stdlib';
 import { readFields, type Field } from './fields.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Variant } from './lesson.ts';
@@ -75,18 +76,13 @@ function filled(lines: readonly Line[], values: Values, file: string): Line[] {
   return lines.flatMap(fill);
 }
 
-function readLines<T>(lines: readonly Line[], file: string, read: (text: string) => T): T {
-  try {
-    return read(lines.map(({ text }) => text).join('\n'));
-  } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
-    throw new LessonError({ file, line: lines[error.place.line - 1]?.line ?? 1 }, error.reason);
-  }
-}
+/** `lineOf` maps a line of the text to the line of the file. */
+type Read<T> = (text: string, lineOf?: (line: number) => number) => T;
+
+const readLines = <T>(lines: readonly Line[], read: Read<T>): T => read(lines.map(({ text }) => text).join('\n'), (line) => lines[line - 1]?.line ?? 1);
 
 /** FNV-1a: an order in which neighbours of the file do not follow each other. */
-export const rankOf = (id: string): number =>
-  new TextEncoder().encode(id).reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
+export const rankOf = (id: string): number => fnv1a(id);
 
 /**
  * Reads a lesson's text as it is for a seed. The variants stand in one shuffled ring, so that from any seed on each comes once before the
@@ -96,7 +92,7 @@ export function readVariant<T extends object>(
   text: string,
   file: string,
   seed: number,
-  read: (text: string) => T,
+  read: Read<T>,
 ): T & { readonly variant?: Variant } {
   const parts = split(text, file);
   if (!parts) return read(text);
@@ -106,16 +102,16 @@ export function readVariant<T extends object>(
   const id = ids.at(seed % ids.length) ?? parts.block.fail('there is no variant in this block');
   const values = valuesOf(parts.block, id);
   const variant = { id, ids, values: Object.fromEntries([...values].map(([name, { data }]) => [name, data])) };
-  return { ...readLines(filled(parts.lines, values, file), file, read), variant };
+  return { ...readLines(filled(parts.lines, values, file), read), variant };
 }
 
 /** Reads a translation for the variant of its lesson. Values that it does not give, such as commands, are the lesson's. */
-export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: (text: string) => T): T {
+export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: Read<T>): T {
   if (!variant) return read(text);
   const parts = split(text, file);
   if (!parts) throw new LessonError({ file, line: 1 }, 'the lesson has a block "variants", its translation has none');
   const fields = parts.block.fields(ALL, ...variant.ids);
   for (const id of variant.ids) parts.block.need(fields, id);
   const original = Object.entries(variant.values).map(([name, data]) => [name, { data }] as const);
-  return readLines(filled(parts.lines, new Map([...original, ...valuesOf(parts.block, variant.id)]), file), file, read);
+  return readLines(filled(parts.lines, new Map([...original, ...valuesOf(parts.block, variant.id)]), file), read);
 }

@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { ClusterSpec } from '#lab';
   import { getViews } from '../../state/context.ts';
+  import { needsOwnFile } from '../../state/offered.ts';
+  import { componentTexts } from '../../i18n/en/components.ts';
   import { embedTexts } from '../../i18n/en/embed.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { inActiveLanguage } from '../../i18n/languages.ts';
@@ -9,11 +11,17 @@
   import { mapHeightPx, reportHeight } from './heights.ts';
   import { STILL_HEADS, type StillHead } from './still-heads.ts';
   import StillPicture from './still-picture.svelte';
+  import { clusterDiagram, etcdDiagram } from './still-diagram.ts';
+  import { isView } from '../../state/named-panels.ts';
+  import { newClusterSpec } from '../../state/parameters.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
 
   /** Head, task and closed terminal of the lab that follows, so that the host's page need not move when it starts. */
   const AROUND_MAP_PX = 148;
+  /** The title, the caption, the button and the line below it. */
+  const AROUND_DIAGRAM_PX = 170;
+  const PADDING_PX = 16;
   /** What a lesson's `cluster` leaves out. */
   const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
 
@@ -21,37 +29,52 @@
   const texts = $derived(embedTexts().still);
   const kind = parameters.task !== undefined ? 'task' : parameters.lesson !== undefined ? 'lesson' : undefined;
   const id = parameters.task?.id ?? parameters.lesson;
-  let head = $state.raw<StillHead | undefined>(STILL_HEADS[`${kind}/${id}`]);
+  const file = id && needsOwnFile(id) ? id : undefined;
+  let head = $state.raw<StillHead | undefined>(file ? undefined : STILL_HEADS[`${kind}/${id}`]);
   let problem = $state.raw<unknown>();
   let widthPx = $state(0);
-  const shape = $derived(kind ? { ...SMALLEST, ...head?.shape } : parameters.spec);
+  const shape = $derived({ ...SMALLEST, ...(kind ? head?.shape : newClusterSpec(parameters, true)) });
+  const isEtcd = parameters.panels.find(isView) === 'etcd';
+  const diagram = $derived((isEtcd ? etcdDiagram : clusterDiagram)(shape, widthPx - PADDING_PX, texts));
 
   async function readOwnFile(url: string): Promise<void> {
     const { title, cluster } = await (await import('../../features/course/teach/own-lessons.ts')).readOwnHead(url);
     head = { title: { en: title, de: title }, shape: cluster };
   }
-  if (id?.endsWith('.md')) readOwnFile(id).catch((error: unknown) => (problem = error));
+
+  async function load(): Promise<void> {
+    problem = undefined;
+    if (file) await readOwnFile(file).catch((error: unknown) => (problem = error));
+  }
+  let loading = load();
+
+  /** Without its file, the lab would start a cluster that has nothing to do with the lesson. */
+  async function start(): Promise<void> {
+    if (problem) loading = load();
+    await loading;
+    if (!problem) startup.start();
+  }
 
   function startWhenVisible(element: HTMLElement): () => void {
     const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) startup.start();
+      if (entries.some(({ isIntersecting }) => isIntersecting)) void start();
     });
     observer.observe(element);
     return () => observer.disconnect();
   }
 
   $effect(() => {
-    if (widthPx > 0) reportHeight(mapHeightPx(shape, widthPx) + AROUND_MAP_PX);
+    if (widthPx > 0) reportHeight(Math.max(mapHeightPx(shape, widthPx) + AROUND_MAP_PX, diagram.height + AROUND_DIAGRAM_PX));
   });
 </script>
 
 <main class="flex-column" bind:clientWidth={widthPx} {@attach parameters.start === 'visible' && startWhenVisible}>
   <h1 class:visually-hidden={!head}>{head ? inActiveLanguage(head.title) : frameTexts().title}</h1>
   {#if problem}<p role="alert">{reasonOf(problem)}</p>{/if}
-  <div><StillPicture {shape} /></div>
-  <Button variant="primary" isLarge onclick={() => startup.start()}>
-    <Icon name="Play" />
-    {kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
+  <StillPicture {diagram} />
+  <Button variant="primary" isLarge onclick={start}>
+    {#if !problem}<Icon name="Play" />{/if}
+    {problem ? componentTexts().retry : kind === 'task' ? texts.startTask : kind ? texts.startLesson : texts.start}
   </Button>
   <p class="soft">{texts.means}</p>
 </main>
@@ -63,10 +86,6 @@
     justify-content: center;
     gap: var(--s2);
     padding: var(--s2);
-  }
-  div {
-    padding-bottom: var(--s4);
-    overflow: hidden;
   }
   main > :global(button) {
     flex: none;

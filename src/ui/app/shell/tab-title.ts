@@ -4,6 +4,7 @@ import { mapTexts } from '../../i18n/en/map.ts';
 import { inActiveLanguage } from '../../i18n/languages.ts';
 import type { Views } from '../../state/context.ts';
 import { isReading, type Router } from '../../state/router/router.svelte.ts';
+import { pageCourse } from '../../state/page-course.ts';
 
 function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Router): string | undefined {
   if (stage === 'dashboard') return [dashboard.plural, dashboard.name].filter(Boolean).join('/');
@@ -22,5 +23,5 @@ export function tabTitle({ router, learning, panels }: Views): string {
     router.front && router.front !== 'view'
       ? [views[router.front]]
       : [panel && inActiveLanguage(panel.title), pageName(router), views[router.stage]];
-  return [learning.isExam ? views.exam : open, ...screen, 'Tabernetes'].filter(Boolean).join(' · ');
+  return [learning.isExam ? views.exam : open, ...screen, pageCourse()?.title ?? 'Tabernetes'].filter(Boolean).join(' · ');
 }

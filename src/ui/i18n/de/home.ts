@@ -8,7 +8,7 @@ export const home: Catalogue['home'] = {
     minutes: (minutes) => `${minutes} Min.`,
     done: 'Geschafft',
     atStep: (step) => `Bei Schritt ${step}`,
-    made: 'Die Lektionen hat ein Sprachmodell geschrieben. Sie werden auf diesem simulierten Cluster getestet.',
+    made: 'Die mitgelieferten Lektionen hat ein Sprachmodell geschrieben. Sie werden auf diesem simulierten Cluster getestet.',
     spent: (minutes) => `Du hast ${minutes} Min. gelernt.`,
     saved: 'Der Fortschritt wird auf diesem Gerät gespeichert.',
     reset: 'Fortschritt zurücksetzen …',

@@ -6,6 +6,7 @@ import { isStorageBlocked } from '../storage-blocked.ts';
 export const learn: Catalogue['learn'] = {
   transfer: 'Fortschritt exportieren oder importieren',
   assignment: { title: 'Dein Arbeitsauftrag', back: 'Zurück zum Arbeitsauftrag' },
+  course: { title: 'Dein Kurs', back: 'Zurück zum Kurs' },
   handIn: 'Ergebnisse abgeben',
   forTeachers: 'Für Lehrende',
   notKept: (reason) =>
@@ -50,6 +51,11 @@ export const learn: Catalogue['learn'] = {
     refused: 'Nicht ganz. Sieh dir den Cluster noch einmal an und versuche eine andere Antwort.',
     again: 'Erneut prüfen',
     replay: { election: 'Wahl noch einmal ansehen', request: 'Weg der Anfrage ansehen' },
+  },
+  markdown: {
+    details: 'Einzelheiten',
+    replace: (placeholder) => `Ersetze ${placeholder} durch`,
+    noFile: (path) => `Die Datei ${path} gibt es in diesem Lab nicht.`,
   },
   command: {
     run: 'Ausführen',

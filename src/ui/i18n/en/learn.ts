@@ -6,6 +6,7 @@ import { isStorageBlocked } from '../storage-blocked.ts';
 export const english = {
   transfer: 'Export or import progress',
   assignment: { title: 'Your assignment', back: 'Back to the assignment' },
+  course: { title: 'Your course', back: 'Back to the course' },
   handIn: 'Hand in results',
   forTeachers: 'For teachers',
   notKept: (reason: string) =>
@@ -49,6 +50,11 @@ export const english = {
     refused: 'Not quite. Look at the cluster again, and then try another answer.',
     again: 'Check again',
     replay: { election: 'Replay the election', request: 'Replay the request' },
+  },
+  markdown: {
+    details: 'Details',
+    replace: (placeholder: string) => `Replace ${placeholder} with`,
+    noFile: (path: string) => `The file ${path} isn’t in this lab.`,
   },
   command: {
     run: 'Run',

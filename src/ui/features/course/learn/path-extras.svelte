@@ -5,8 +5,9 @@
   import { homeTexts } from '../../../i18n/en/home.ts';
   import PracticeCard from './practice-card.svelte';
   import ReviewCard from '../review/review-card.svelte';
+  import { hasBuiltInContent } from '../../../state/offered.ts';
 
-  const { router } = getViews();
+  const { router, learning } = getViews();
   const handbook = $derived(homeTexts().handbook);
   let query = $state('');
 
@@ -17,8 +18,8 @@
 </script>
 
 <div class="home-cards">
-  <PracticeCard />
-  <ReviewCard />
+  {#if hasBuiltInContent()}<PracticeCard />{/if}
+  {#if hasBuiltInContent() || learning.watch(learning.course)?.review.cards.size}<ReviewCard />{/if}
   <div class="home-card">
     <h3>{handbook.title}</h3>
     <p class="soft">{handbook.lead}</p>

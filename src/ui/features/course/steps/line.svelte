@@ -4,9 +4,12 @@
   import { activeGlossary } from '../../inspect/glossary/glossary.ts';
   import { markTerms } from '../../inspect/glossary/term-marks.ts';
   import Term from '../../inspect/glossary/term.svelte';
+  import { isLocalUrl } from './course-links.ts';
+  import LabLink from './lab-link.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import { getPaper } from './on-paper.ts';
   import SeeLink from './see-link.svelte';
+  import LessonImage from './lesson-image.svelte';
 
   const { parts, at, isPlain = false }: { parts: readonly Inline[]; at: number; isPlain?: boolean } = $props();
   const paper = getPaper();
@@ -25,7 +28,8 @@
 
 {#snippet line(all: readonly Inline[])}
   {#each all as part, index (index)}
-    {#if marks?.has(part)}
+    {#if 'isBreak' in part}<br />
+    {:else if marks?.has(part)}
       {#each marks.get(part) ?? [] as { text, term }, piece (piece)}
         {#if term}<Term id={term} text={view.text(text, at)} isBrief={isPredicting} />{:else}{view.text(text, at)}{/if}
       {/each}
@@ -34,9 +38,12 @@
           part.text,
           at,
         )}{/if}
-    {:else if part.kind === 'image'}<img src={part.address} alt={plain(part.parts)} />
+    {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
+    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}>{@render line(part.parts)}</svelte:element>
+    {:else if part.kind === 'file' || (part.kind === 'link' && isLocalUrl(part.address))}
+      {#if isPlain || paper?.hasCluster === false}{@render line(part.parts)}{:else}<LabLink target={part.kind === 'file' ? part.path : part.address}>{@render line(part.parts)}</LabLink>{/if}
     {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target} isOneWord={!plain(part.parts).includes(' ')}
         >{@render line(part.parts)}</SeeLink
       >
@@ -50,9 +57,6 @@
 {@render line(parts)}
 
 <style>
-  img {
-    max-width: 100%;
-  }
   code {
     font: max(var(--text-small), 0.87em) var(--mono);
   }

@@ -12,6 +12,8 @@
   import CheckedList from './checked-list.svelte';
   import ModelSolution from './model-solution.svelte';
   import Button from '../../../components/button.svelte';
+  import { entriesOf } from '../../../state/course/assigned.ts';
+  import { AssignmentView } from '../../../state/course/assignment-view.svelte.ts';
 
   interface Props {
     task: Task;
@@ -25,7 +27,8 @@
   const { task, grade, instead, children }: Props = $props();
   const views = getViews();
   const path = new PathView(views);
-  const lesson = $derived(path.heads.find(({ id }) => id === task.lesson));
+  const own = new AssignmentView(views, entriesOf());
+  const lesson = $derived([...own.items, ...path.heads].find(({ id }) => id === task.lesson));
 </script>
 
 <div class="graded flex-wrap" data-graded>
@@ -39,7 +42,7 @@
         <p class="soft">
           {practiceTexts().grade.revisit}
           <!-- A frame has no way back from a lesson to its task. -->
-          {#if views.parameters.embed}<a class="link" href="?lesson={lesson.id}&lang={activeLanguage()}" target="_blank" rel="noopener"
+          {#if views.parameters.embed}<a class="link" href="?lesson={encodeURIComponent(lesson.id)}&lang={activeLanguage()}" target="_blank" rel="noopener"
               >{lesson.title}</a
             >
           {:else}<Button variant="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</Button>{/if}

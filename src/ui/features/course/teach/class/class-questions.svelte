@@ -11,15 +11,16 @@
   import { missedQuestions } from './missed-questions.ts';
   import type { Student } from './students.ts';
   import Notice from '../../../../components/notice.svelte';
+  import { isInCourse } from '../../../../state/offered.ts';
 
   const { students }: { students: readonly Student[] } = $props();
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
-  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }) }));
+  const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }, 'quizQuestions') }));
 
   /** An ID comes from a student's file, so it's never fetched as a URL. */
   async function lesson(id: string, seed: number) {
-    if (!(await course.heads()).some((head) => head.id === id)) return undefined;
+    if (!isInCourse(id, 'lesson') && !(await course.heads()).some((head) => head.id === id)) return undefined;
     // eslint-disable-next-line no-restricted-globals -- the page gets a turn between two lessons
     await new Promise((resolve) => setTimeout(resolve));
     return course.lesson(id, seed);

@@ -22,7 +22,7 @@
   const { onclose }: { onclose: () => void } = $props();
   const course = getViews().learning.course!;
   const texts = $derived(teachTexts().class);
-  const load = () => Promise.all([course.heads(), course.practice.heads()]);
+  const load = () => Promise.all([course.list(), course.practice.list()]);
   let loading = $state.raw(load());
   let files = $state.raw<readonly ResultFile[]>([]);
   let refused = $state.raw<readonly RefusedFile[]>([]);

@@ -1,0 +1,44 @@
+/** Lists the lessons and tasks of an assignment. The content of an author's course is the assignment of a URL that names none. */
+import type { CourseSettings } from '#course';
+import { isOwnLesson, type Course, type LessonHead } from '#lessons';
+import { reasonOf } from '../../i18n/reason-of.ts';
+import type { Assignment } from '../parameters.ts';
+import { pageCourse } from '../page-course.ts';
+
+export type Entries = CourseSettings['content'];
+
+export interface AssignedItem extends Pick<LessonHead, 'id' | 'title' | 'minutes' | 'ownPart' | 'lang'> {
+  readonly kind: 'lesson' | 'task';
+}
+
+export interface Assigned {
+  readonly items: readonly AssignedItem[];
+  /** Each is an unknown ID, or the reason why a file can't be read. */
+  readonly problems: readonly string[];
+}
+
+export function entriesOf(assignment?: Assignment): Entries {
+  if (!assignment) return pageCourse()?.content ?? [];
+  return (['lesson', 'task'] as const).flatMap((kind) => assignment[`${kind}s`].map((path) => ({ kind, path })));
+}
+
+/** Returns the author's files in the course and in the assignment, each once. */
+export const ownEntries = (assignment?: Assignment): Entries => [
+  ...new Map([...entriesOf(), ...entriesOf(assignment)].filter(({ path }) => isOwnLesson(path)).map((entry) => [entry.path, entry])).values(),
+];
+
+/** Rejects only if the built-in content can't be loaded. */
+export async function readAssigned(course: Course, entries: Entries, language?: string): Promise<Assigned> {
+  async function read({ kind, path }: Entries[number]): Promise<AssignedItem | string> {
+    const source = kind === 'lesson' ? course : course.practice;
+    const head = isOwnLesson(path)
+      ? await source.ownHead(path, language).catch(reasonOf)
+      : ((await source.heads(language)).find(({ id }) => id === path) ?? path.slice(0, 60));
+    return typeof head === 'string' ? head : { ...head, kind };
+  }
+  const found = await Promise.all(entries.map(read));
+  return {
+    items: found.filter((each) => typeof each !== 'string'),
+    problems: [...new Set(found.filter((each) => typeof each === 'string'))],
+  };
+}
