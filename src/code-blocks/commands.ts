@@ -12,11 +12,12 @@ interface Command {
 type FindStart = (line: string, index: number, previous: Command | undefined) => number | undefined;
 
 /** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
-const PROMPT = /^ *(\(\S+\) )?([$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]+[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
+const PROMPT = /^ *(\(\S+\) )?([$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** These also start other lines, such as those of `curl -v`. */
 const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
-const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal)$/;
+const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;
 const UNLABELED = /^(|te?xt|plain(text)?|none|default|fallback)$/;
+const PRINTS_TEXT = /\b(env|printenv|cat|logs|echo|help|history)\b[^>]*$/;
 const OPENS_SHELL = /^(ssh|su|sudo (su|-[is]))\b| -(it|ti|i)\b/;
 /** More lines than these without one known program are output, such as that of `env`. */
 const MAX_DOUBTFUL_LINES = 3;
@@ -32,7 +33,7 @@ function afterPrompt(whole: string): number | undefined {
   return doubtful && !isPowerShell(line) && isLikely(line.slice(doubtful)) ? doubtful : undefined;
 }
 
-const afterRootPrompt = (line: string): number | undefined => (line.startsWith('# ') && isLikely(line.slice(2)) ? 2 : undefined);
+const afterRootPrompt = (line: string): number | undefined => (line.startsWith('#') && isLikely(line.slice(1)) ? 1 + indentOf(line.slice(1)) : undefined);
 
 /** Reads one command with all its lines. */
 function readCommand(lines: readonly string[], first: number, column: number): string[] {
@@ -72,6 +73,8 @@ function startFinder(lines: readonly string[], isForced: boolean, isShell: boole
     const before = previous?.text.slice(0, RATED_LENGTH) ?? '';
     const column = afterPrompt(line);
     hasPrompts ||= column !== undefined;
+    // Authors sometimes forget a prompt.
+    if (hasPrompts && /^(kubectl|helm) /.test(line) && isLikely(line) && !PRINTS_TEXT.test(before) && !before.startsWith('helm')) return 0;
     if (hasPrompts) return column ?? (OPENS_SHELL.test(before) || lines[previous?.line ?? -1]?.[0] === '#' ? afterRootPrompt(line) : undefined);
     if (isBlankOrComment(line)) return undefined;
     const rating = rate(line);
@@ -79,7 +82,7 @@ function startFinder(lines: readonly string[], isForced: boolean, isShell: boole
     if (isForced || isPowerShell(line) || opensGroup(lines, index)) isOutput = false;
     else if (isOutput) isOutput = indentOf(line) > 0 || !(followsGap ? isLikely(line) : rating === 'known' && /^exit| /.test(line));
     else if (rating !== 'possible') isOutput = !rating;
-    else if (/\b(env|printenv|cat|logs|echo)\b[^>]*$/.test(before) && !followsGap) isOutput = true;
+    else if (PRINTS_TEXT.test(before) && !followsGap) isOutput = true;
     else isOutput = index > lastLikely && !isShell;
     return isOutput ? undefined : indentOf(line);
   };
@@ -93,7 +96,7 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
   const content = lines.filter((line) => !isBlankOrComment(line));
   const first = lines[commands[0]!.line]!;
   const hasPrompt = afterPrompt(first) !== undefined;
-  if (!SHELL.test(language) && !UNLABELED.test(language)) return first === content[0] && (hasPrompt || rate(first) === 'known');
+  if (!SHELL.test(language) && !UNLABELED.test(language)) return first === content[0] && (hasPrompt || rate(first) === 'known' || first.startsWith('./'));
   if (hasPrompt) return first === content[0] || indentOf(first) === 0;
   if (first !== content[0]) return indentOf(first) === 0 && commands.filter(({ text }) => /^\S+ /.test(text) && rate(text) === 'known').length * 2 >= content.length;
   // A list of names may start with that of a program.
@@ -112,6 +115,6 @@ export function findCommands(lines: readonly string[], language: string, isForce
     return isRootSession ? collect(lines, afterRootPrompt) : [];
   }
   const portable = commands.filter(({ text }) => !isPowerShell(text.split('\n', 1)[0]!));
-  const hasBothVariants = lines.some((line) => line.includes('#') && /linux|mac|bash|nix/i.test(line));
+  const hasBothVariants = language !== 'powershell' && lines.some((line) => line.includes('#') && /linux|mac|bash|nix|if .{0,20}windows/i.test(line));
   return portable.length === commands.length || hasBothVariants ? portable : [];
 }

@@ -18,7 +18,7 @@ export function isWholeCommand(command: string): boolean {
   if (rate(command) !== 'known' || args.length === 0) return false;
   if (/^(ls|df|ps|free|uname|ss|netstat)$/.test(name) || / (--help|-h|--version)$/.test(command)) return true;
   const operands = args.filter((word, at) => !word.startsWith('-') && !/^-[no]$/.test(args[at - 1] ?? ''));
-  if (!isTool(name)) return args.some((word) => !word.startsWith('-'));
+  if (!isTool(name)) return args.some((word) => !/^(-|(en|de)coded$|(shell|script|command|pod|container)s?$)/.test(word));
   const [verb = '<'] = operands;
   if (verb.startsWith('<') || (LACKS_VALUE.test(command) && verb !== 'logs' && !command.includes(' -- '))) return false;
   if (NEEDS_NO_OPERAND.test(operands.at(-1)!) || / -[fku] [^-]/.test(command)) return true;

@@ -2,7 +2,7 @@
 import { contextsOf, unquotedPart } from './scanner.ts';
 
 const CANDIDATE =
-  /(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{3,60}(?![\w=])/gu;
+  /(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{3,60}(?![\w=])/gu;
 const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
 /** A placeholder is judged by this many characters before it. */
 const LOOK_BEHIND = 200;
@@ -25,7 +25,7 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     if (contexts[at] !== '.') return false;
     if (!/^\w/.test(found)) return !/(jsonpath|template|--set \S+)=$/.test(before);
     // After a pipe or `--`, such a word is the name of a variable, as in `printenv POD_NAME`.
-    return /[_-](NAME|IP|ID|PORT)$/.test(found) && /^(kubectl|helm|curl|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
+    return /[_-](NAME|IP|ID|PORT)$/.test(found) && /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
   }
 
   return command.replace(CANDIDATE, (found, at: number) => (isPlaceholder(found, at) ? replace(found, contexts[at]!) : found));

@@ -23,7 +23,7 @@ const SOURCE_CODE = /^\S+ +(:?=|:|\{$)|^export (default|const|function|class|\{)
 const TABLE_ROW = /^\S+\s{2,}[^\s-].*\S\s{2,}[^\s\\|-]|^\S+\s+(\d+\/\d+|Ready|Active)\s|^\S+(\s{3,}|\t)[^\s\\-]/;
 const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that|not|to|of|with|and|from)( |$)|^\S+( \w+){2,}[.:!]$/;
 const MESSAGE = /^\S+ (version:? \D{0,2}\d|v?\d+\.\d+\.\d+( |$)|\w+: )|^\S+( \S+)? ([a-z]{3,}ed|rolled (out|back))$/;
-const ASSIGNMENTS = /^([A-Za-z_]\w*=\S*( +|$))+/;
+const ASSIGNMENTS = /^([A-Za-z_]\w*=(?!=|$)\S*( +|$))+/;
 
 /** The start of a line decides, which bounds the cost of every pattern. */
 export const RATED_LENGTH = 300;
@@ -36,19 +36,19 @@ export const isTool = (name: string): boolean => TOOLS.has(name) || /^[a-z][a-z0
 export function rate(line: string): Rating {
   const start = line.trim().slice(0, RATED_LENGTH);
   const code = unquotedPart(start).replace(/<\w[^<>]*>/g, '<_>');
-  if (COMPOUND.test(code) || /^\w+="?(\$\(|`)/.test(start)) return 'known';
+  if (COMPOUND.test(code) || /^\w+=("?(\$\(|`)|\()/.test(start)) return 'known';
   const command = code.replace(/^[({] ?(?=\w+ )/, '').replace(ASSIGNMENTS, '');
   if (command === '') return code ? 'possible' : undefined;
   if (command === '\\' || command.startsWith('&& ')) return command === code ? undefined : 'likely';
   const name = /^[^\s;|>]*/.exec(command)![0];
-  const hasFlags = / --?[a-zA-Z]| (\||&&) [a-z]| \\$/.test(command);
+  const hasFlags = / --?[a-zA-Z]| (\||&&) ?[a-z]| \\$/.test(command);
   if (name === 'echo' && !/^echo\s{2}/.test(command)) return 'known';
-  if (SOURCE_CODE.test(command) || TABLE_ROW.test(command)) return undefined;
+  if (SOURCE_CODE.test(command) || (TABLE_ROW.test(command) && !/^kubectl +[a-z]/.test(command))) return undefined;
   const isKnown = isTool(name) || PROGRAMS.has(name);
   if (SENTENCE.test(command.split(' -')[0]!)) return undefined;
   if (MESSAGE.test(command) && !(isKnown && /ed$/.test(command))) return undefined;
   if (isKnown || (AMBIGUOUS.has(name) && (hasFlags || / (kubectl|curl|\S*[/.~$<])/.test(command)))) return 'known';
-  if (/^(\.\.?\/\S*[^\s/:]|\S+\.sh)$/.test(name)) return /\.(ya?ml|json|md|txt)$/.test(name) ? undefined : 'likely';
+  if (/^(\.\.?\/\S*[^\s/:]|(\S*\/)?[\w-]+\.sh)$/.test(name)) return /\.(ya?ml|json|md|txt)$/.test(name) ? undefined : 'likely';
   if (/^\S*\bs?bin\/[\w.-]+ /.test(command) || (hasFlags && /^(~\/|\$\w+\/?)?[a-z][\w/-]*$/.test(name))) return 'likely';
   return AMBIGUOUS.has(name) || /^[a-z][a-z0-9-]* [a-z][a-z-]*( [^\s(){;,]+)*$/.test(command) ? 'possible' : undefined;
 }

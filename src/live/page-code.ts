@@ -1,11 +1,10 @@
 /** Reads code out of the markup that site generators make: its text, language and file name, and the author's marker. */
-import { markerIn } from '#code-blocks';
+import { fileNameNear, markerIn } from '#code-blocks';
 
 /** Line numbers, annotations and buttons. */
 const NOT_CODE = 'button,.linenos,.lineno,.ln,.line-number,.line-numbers-rows,.md-annotation,.conum,.conum+b,[style*="user-select"]';
 const WRAPPER = /highlight|chroma|language-|code-?block|literal-block|sourceCode/i;
 const TITLE = '.filename,.caption-text,figcaption,[class*=title i]';
-const FILE_NAME = /^(~\/)?[\p{L}\d_.][\p{L}\d_./-]{0,200}\.(ya?ml|json)$/u;
 
 /** Returns every block, and the inline code that isn't part of a link, a heading or another control. */
 export const findCode = (): HTMLElement[] =>
@@ -62,22 +61,14 @@ function tabLabel(block: Element): Element | undefined {
   return block.closest('.vp-code-group')?.querySelectorAll('label')[[...block.parentElement!.children].indexOf(block)];
 }
 
-/** Looks in the block's title, then in the text before it, and then in what follows, such as `kubectl apply -f web.yaml`. */
 export function fileNameOf(code: HTMLElement): string | undefined {
   const block = wrappersOf(code).at(-1)!;
-  const namesIn = (text?: string | null): string[] =>
-    (text ?? '')
-      .split(/[\s"'“”„(),]|[.:](?!\S)/)
-      .filter((word) => FILE_NAME.test(word));
   const contentOf = (element?: Element | null): string => (element ? textOf(codeParts(element.querySelector('pre code') ?? element)) : '');
   const title = [...block.querySelectorAll(TITLE)].find((element) => !code.contains(element)) ?? tabLabel(block);
-  const before = contentOf(block.previousElementSibling);
   const next = block.nextElementSibling;
-  // A command that applies a file belongs to the manifest before it, and a sentence to the manifest after it.
-  const after = [contentOf(next), contentOf(next?.nextElementSibling)];
-  return (
-    namesIn(block.getAttribute('title') ?? title?.textContent)[0] ??
-    namesIn(/ -f |apiVersion/.test(before) ? '' : before).at(-1) ??
-    namesIn(after.some((text) => text.includes('apiVersion')) ? '' : after.join(' '))[0]
-  );
+  return fileNameNear({
+    title: block.getAttribute('title') ?? title?.textContent,
+    before: contentOf(block.previousElementSibling),
+    after: `${contentOf(next)} ${contentOf(next?.nextElementSibling)}`,
+  });
 }

@@ -11,7 +11,7 @@ const GET = 'kubectl get pods';
 const TABLE = 'NAME    READY   STATUS\nsleep   1/1     Running\ncurl    1/1     Running';
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    name: other\n  name: web\nspec:\n  containers:\n  - image: nginx';
 
-test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
+test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', ':~$ ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
   'strips the prompt "%s" and skips the output', (prompt) => {
   for (const language of ['', 'bash', 'console'])
     expect(commandsOf(`${prompt}${GET}\n${TABLE}\n\n${prompt}ls -l\ntotal 0\n`, { language })).toEqual([GET, 'ls -l']);
@@ -32,6 +32,8 @@ test.each([
   "ls # it's short",
   'echo $((1<<2))',
   'NAME=web',
+  'names=(\n  a b\n)',
+  "curl [THE POD'S IP]",
   'gcloud container clusters create demo',
   'unheard-of sync --all',
   'ETCDCTL_API=3 etcdctl member list',
@@ -70,6 +72,10 @@ test('inline code needs a whole command', () => {
   const whole = [GET, 'kubectl apply -f .', 'kubectl delete pod/web', 'kubectl logs <pod>', 'helm list', 'cd shop', 'ls -l'];
   const names = ['kubectl', 'kubectl apply', 'kubectl apply -f', 'kubectl exec -it', 'kubectl rollout undo', 'helm repo add', 'tail -f', 'set image', 'app=web'];
   expect([...whole, ...names].flatMap((text) => commandsOf(text, { isInline: true }))).toEqual(whole);
+});
+
+test('leaves out the lines for Windows', () => {
+  expect(commandsOf(`# If you use Windows:\n./setup.ps1\n\n${GET}`)).toEqual([GET]);
 });
 
 test('the author has the last word', () => {

@@ -1,0 +1,12 @@
+/** Finds the name that a page gives to a manifest's file. */
+
+const FILE_NAME = /^(~\/)?[\p{L}\d_.][\p{L}\d_./-]{0,200}\.(ya?ml|json)$/u;
+
+const namesIn = (text: string): string[] => text.split(/[\s"'`*=“”„()[\],]|[.:](?!\S)/).filter((word) => FILE_NAME.test(word));
+
+/**
+ * Looks in the block's title, then in the paragraph or block `before` it, and then in the two `after` it. They may be text or Markdown.
+ * Between two manifests, a command that applies a file belongs to the first, and a sentence to the second.
+ */
+export const fileNameNear = ({ title = '', before = '', after = '' }): string | undefined =>
+  namesIn(title)[0] ?? namesIn(/ -f |apiVersion/.test(before) ? '' : before).at(-1) ?? namesIn(after.includes('apiVersion') ? '' : after)[0];
