@@ -1,6 +1,6 @@
 /**
  * Does what a page asks for in prose before a command can find its files: changing to a directory, or saving a manifest. It acts only when
- * a command needs it, so that an example never ends up in a folder that the course applies as a whole.
+ * a command needs it, so that an unnamed example never ends up in a folder that the course applies as a whole.
  */
 import { posix } from 'node:path';
 import type { FileEntry } from '#lab';
@@ -59,11 +59,12 @@ export class PageFiles {
   }
 
   async #saveManifests(directory: string, paths: readonly string[], line: number): Promise<void> {
-    for (const path of paths) {
-      const full = posix.resolve(directory, path);
-      const hasName = (name: string): boolean => posix.basename(name) === posix.basename(path);
-      const manifest = this.page.manifests.findLast((each) => each.line < line && each.names.some(hasName));
-      if (!manifest || this.#saved.get(full) === manifest || (!this.#saved.has(full) && (await this.#stat(full))?.size)) continue;
+    const needed = paths.map((path) => posix.resolve(directory, path));
+    const latest = new Map(this.page.manifests.filter((each) => each.line < line).map((each) => [each.name, each]));
+    for (const [path, manifest] of latest) {
+      const full = posix.resolve(directory, path.replace(/^~/, HOME));
+      const isNeeded = needed.includes(full) || (manifest.isNamed && needed.includes(posix.dirname(full)));
+      if (!isNeeded || this.#saved.get(full) === manifest || (!this.#saved.has(full) && (await this.#stat(full))?.size)) continue;
       await this.cluster.settle(this.cluster.lab.files.write(full, manifest.text));
       this.#saved.set(full, manifest);
       this.onFinding({ level: 'note', at: manifest.line, message: `saved this manifest as ${path}` });

@@ -1,6 +1,6 @@
 /** Reads what live.js would offer on a page, and the paths that its text mentions. */
-import { readBlock } from '#code-blocks';
-import { codeInMarkdown } from './code-in-markdown.ts';
+import { fileNameNear, readBlock } from '#code-blocks';
+import { codeInMarkdown, type Code } from './code-in-markdown.ts';
 
 export interface PageCommand {
   readonly text: string;
@@ -17,8 +17,10 @@ interface CommandBlock {
 export interface Manifest {
   readonly text: string;
   readonly line: number;
-  /** The name under which live.js opens it, and those that the text around it suggests. */
-  readonly names: readonly string[];
+  /** The name under which live.js opens it. */
+  readonly name: string;
+  /** Whether that name comes from the page, instead of from the object. */
+  readonly isNamed: boolean;
 }
 
 export interface Page {
@@ -29,22 +31,31 @@ export interface Page {
 }
 
 const PATH = /^[\p{L}\d_~./-]{2,200}$/u;
-const manifestFilesIn = (text = ''): string[] => text.split(/[\s"'=:[\]]/).filter((word) => PATH.test(word) && /\.(?:ya?ml|json)$/.test(word));
+const NEARBY_LINES = 40;
+
+/** Splits lines into paragraphs and fenced blocks. */
+function blocksIn(lines: readonly string[]): string[] {
+  const parts = lines.join('\n').split(/^[ \t>]*(?:```|~~~).*$/m);
+  return parts.flatMap((part, index) => (index % 2 === 1 ? part : part.split(/\n[ \t>]*\n/))).filter((block) => block.trim());
+}
+
+function nameNear({ text, line, info }: Code, lines: readonly string[]): string | undefined {
+  const [opening, closing] = [Math.max(0, line - 2), line - 1 + text.split('\n').length];
+  const [upward = ''] = blocksIn(lines.slice(Math.max(0, opening - NEARBY_LINES), opening).reverse());
+  const after = blocksIn(lines.slice(closing + 1, closing + NEARBY_LINES)).slice(0, 2);
+  return fileNameNear({ title: info, before: upward.split('\n').reverse().join('\n'), after: after.join('\n') });
+}
 
 export function readPage(markdown: string): Page {
   const [blocks, manifests, mentions]: [CommandBlock[], Manifest[], Page['mentions'][number][]] = [[], [], []];
-  /** The file that was named last since the previous manifest. */
-  let named: string[] = [];
-  /** The names of the previous manifest, until a file is named after it. */
-  let openNames: string[] | undefined;
-  for (const { text, line, isInline, info, marker } of codeInMarkdown(markdown)) {
+  const lines = markdown.split('\n');
+  for (const code of codeInMarkdown(markdown)) {
+    const { text, line, isInline, info, marker } = code;
     const language = /^[{. ]*([\w-]+)(?![\w=-])/.exec(info ?? '')?.[1];
     const block = readBlock(text, { language, isInline, force: marker === 'fails' ? undefined : marker });
     if (block.kind === 'manifest') {
-      openNames = [block.name, ...manifestFilesIn(info), ...named];
-      manifests.push({ text: `${text}\n`, line, names: openNames });
-      if (openNames.length > 1) openNames = undefined;
-      named = [];
+      const name = nameNear(code, lines);
+      manifests.push({ text: `${text}\n`, line, name: name ?? block.name, isNamed: name !== undefined });
     } else if (block.kind === 'commands') {
       const commands = block.commands.map((command) => ({
         text: command.text,
@@ -52,13 +63,7 @@ export function readPage(markdown: string): Page {
         placeholders: block.placeholders.filter((placeholder) => command.text.includes(placeholder)),
       }));
       blocks.push({ commands, fails: marker === 'fails' });
-      openNames?.push(...manifestFilesIn(text).filter((name) => !name.includes('/')).slice(0, 1));
-      openNames = undefined;
-      named = /^(?:vim?|nano|code|edit|touch) /.test(commands.at(-1)!.text) ? manifestFilesIn(commands.at(-1)!.text) : [];
-    } else if (isInline && PATH.test(text)) {
-      mentions.push({ path: text, line });
-      if (manifestFilesIn(text).length > 0) named = [text];
-    }
+    } else if (isInline && PATH.test(text)) mentions.push({ path: text, line });
   }
   return { blocks, manifests, mentions };
 }

@@ -40,6 +40,7 @@ it('plays pages in a terminal, on one cluster', async () => {
         'Go to the folder `start`.',
         fence('yaml', configMap('example')),
         sh('kubectl apply -f .'),
+ 'That applied the folder.\n\n',
         'Save this as `mine.yaml`.',
         fence('yaml', configMap('b')),
         sh('kubectl create -f mine.yaml'),
