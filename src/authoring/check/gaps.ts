@@ -3,7 +3,7 @@ import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from './cluster.ts';
 
 const LINE_LENGTH_MAX = 500;
-const MISSING_PROGRAM = /([\w.+-]+): command not found$|^\S*sh: (?:\d+: )?([\w.+-]+): not found$|exec: "([^"]+)": executable file not found/;
+const MISSING_PROGRAM = / ([\w.+-]+): command not found$|^\S*sh: (?:\d+: )?([\w.+-]+): not found$|exec: "([^"]+)": (?:executable file not found|stat )/;
 const MISSING_API = /no matches for kind "(\w+)" in version "([^"]+)"|doesn't have a resource type "([^"]+)"/;
 const NO_INTERNET = /no way to the Internet|there's no Internet here/;
 const LIMITATION =
@@ -25,7 +25,7 @@ function gapInLine(line: string, command: string): string | undefined {
 /** Each gap starts with its kind, as in `program: docker`. */
 export function gapsInOutput(command: string, output: string): string[] {
   const start = command.slice(0, LINE_LENGTH_MAX);
-  const gaps = output.split('\n').map((line) => gapInLine(line.slice(0, LINE_LENGTH_MAX).trim(), start));
+  const gaps = [...new Set(output.split('\n'))].map((line) => gapInLine(line.slice(0, LINE_LENGTH_MAX).trim(), start));
   // The shell follows "command not found" with advice, which isn't another gap.
   const isAdvice = (index: number): boolean => /^program/.test(gaps[index - 1] ?? '') && /^(flag|feature)/.test(gaps[index]!);
   return [...new Set(gaps.flatMap((gap, index) => (gap && !isAdvice(index) ? gap : [])))];

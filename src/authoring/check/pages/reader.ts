@@ -10,8 +10,7 @@ import type { Page, PageCommand } from './page.ts';
 import { pauseUntilSettled } from './pause.ts';
 import { Terminal, type Outcome } from './terminal.ts';
 
-const COMMAND_LIMIT_MINUTES = 6;
-const COMMAND_LIMIT_MS = COMMAND_LIMIT_MINUTES * 60_000;
+const COMMAND_LIMIT_MS = 6 * 60_000;
 const WATCH_MS = 15_000;
 const SERVER_START_MS = 3_000;
 /** Metrics and a CronJob's first run can take a minute. */
@@ -107,7 +106,7 @@ export class Reader {
     for (const message of gaps) this.report.add({ level: 'lacks', at, message });
     if (state === 'waiting') return end('skipped', 'waits for input');
     if (state === 'ended') return exitCode === 0 || kind === 'exit' ? 'passed' : end('failed', `exit code ${exitCode}`, output);
-    return kind === 'watch' || kind === 'server' ? 'passed' : end('failed', `doesn't end within ${COMMAND_LIMIT_MINUTES} minutes`, output);
+    return kind === 'watch' || kind === 'server' ? 'passed' : end('failed', "was stopped, because it doesn't end or prints too much", output);
   }
 
   async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {

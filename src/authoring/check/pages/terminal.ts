@@ -9,7 +9,7 @@ const SIZE = { columns: 200, rows: 50 };
 const KEY_LIMIT_MS = 5_000;
 /** A program that has shown a prompt for this long waits for input. */
 const PROMPT_MS = 35_000;
-const OUTPUT_LENGTH_MAX = 4 * 1024 ** 2;
+const OUTPUT_LENGTH_MAX = 2 * 1024 ** 2;
 const TAIL_LENGTH = 1_000;
 
 /** The modes that a program turns on: bracketed paste at a shell's prompt, and the Meta key at that of a client such as psql. */

@@ -10,7 +10,7 @@ import { prepared } from '../../student.ts';
 async function check(files: Record<string, string>, ...args: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'my course '));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, text] of Object.entries(files)) {
+  for (const [path, text] of Object.entries({ 'course.yaml': 'cluster: { workers: 1 }', ...files })) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), `\ufeff${text.replaceAll('\n', '\r\n')}`);
   }
@@ -49,7 +49,12 @@ it('plays pages in a terminal, on one cluster', async () => {
     },
     '--verbose',
   );
-  expect(findings).toMatchInlineSnapshot();
+  expect(findings).toMatchInlineSnapshot(`
+    [
+      "kubectl get pod web ⇒ warning: the open session has no kubectl, so readers have to exit it first",
+      "kubectl apply -f . ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
+    ]
+  `);
   for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors']) expect(output).toContain(text);
   expect(exitCode).toBe(0);
 });
@@ -60,12 +65,33 @@ it('reports failures, what the lab lacks and what it skips, and never hangs', as
       sh('kubectl run shop --image=example/shop:2', 'kubectl exec -it shop -- sh', 'ls /nothing', 'exit'),
       sh('kubectl exec -it <pod> -- sh', 'rm -r .kube', 'exit'),
       sh('docker ps', 'kubectl delete widgets --all', 'kubectl apply -f https://example.org/a.yaml', 'helm list --burst-limit 5'),
-      sh('A=1', 'kubectl edit pod shop', 'read -p "Name: " name', '(vim a)', 'watch date', 'cat', 'echo "open'),
+      sh('A=1', 'kubectl edit pod shop', 'read -p "Name: " name', '(vim a)', 'watch date', 'yes | cat', 'echo "open'),
       fence('sh', '# tabernetes: fails', 'ls -l'),
       sh('test $A = 1'),
     ].join(''),
   });
-  expect(findings).toMatchInlineSnapshot();
+  expect(findings).toMatchInlineSnapshot(`
+    [
+      "kubectl run shop --image=example/shop:2 ⇒ lacks: image: a stand-in runs in place of example/shop:2",
+      "ls /nothing ⇒ error: exit code 2: ls /nothing",
+      "kubectl exec -it <pod> -- sh ⇒ skipped: needs a value for <pod>: kubectl exec -it <pod> -- sh",
+      "rm -r .kube ⇒ skipped: needs the shell of line 12: rm -r .kube",
+      "exit ⇒ skipped: needs the shell of line 12: exit",
+      "docker ps ⇒ lacks: program: docker",
+      "docker ps ⇒ error: exit code 127: docker ps",
+      "kubectl delete widgets --all ⇒ lacks: API: widgets",
+      "kubectl delete widgets --all ⇒ error: exit code 1: kubectl delete widgets --all",
+      "kubectl apply -f https://example.org/a.yaml ⇒ lacks: outside URL: https://example.org/a.yaml",
+      "kubectl apply -f https://example.org/a.yaml ⇒ error: exit code 1: kubectl apply -f https://example.org/a.yaml",
+      "helm list --burst-limit 5 ⇒ lacks: flag: Warning: the lab doesn't support --burst-limit and ignores it: the lab's Helm doesn't throttle its requests",
+      "kubectl edit pod shop ⇒ skipped: opens an editor: kubectl edit pod shop",
+      "read -p "Name: " name ⇒ skipped: waits for input: read -p "Name: " name",
+      "(vim a) ⇒ skipped: waits for input: (vim a)",
+      "yes | cat ⇒ error: was stopped, because it doesn't end or prints too much: yes | cat",
+      "echo "open ⇒ error: exit code 2: echo "open",
+      "ls -l ⇒ error: this block is marked "fails", but it succeeds",
+    ]
+  `);
   expect(exitCode).toBe(1);
 });
 
@@ -84,7 +110,7 @@ it('finds the mistakes of lessons, and continues after a broken file', async () 
       fence('checks', 'any: { says: A, when: pods.size() > 0 }'),
       fence('solution', '- kubectl create cm first'),
       '## Guarded',
-      sh('kubectl get cm -w', 'ls /nothing'),
+      sh('kubectl get cm -w', 'ls /nothing', 'kubectl create cm b'),
       fence('checks', `made: { says: A, when: '${hasConfigMap('b')}' }`, 'kept: { says: B, when: "true", never: nodes.size() == 0 }'),
       fence('solution', '- kubectl create cm b'),
       fence('solution', '- kubectl get cm', '- kubectl create cm'),
@@ -92,7 +118,16 @@ it('finds the mistakes of lessons, and continues after a broken file', async () 
       fence('trick', '- kubectl create cm b -n kube-public'),
     ].join(''),
   });
-  expect(findings).toMatchInlineSnapshot();
+  expect(findings).toMatchInlineSnapshot(`
+    [
+      "a: { says: A, when: "pods.(" } ⇒ error: "pods.(" isn't a valid expression: Syntax error: extraneous input '('",
+      "- jump: high ⇒ error: "jump" isn't an action; the actions are a command, run, fault, end, remove, wait, request, cluster, guess and act",
+      "any: { says: A, when: pods.size() > 0 } ⇒ error: the check "any" passes before the student acts",
+      "\`\`\`trick ⇒ error: this trick passes the step",
+      "- kubectl create cm ⇒ error: "kubectl create cm" ended with 1: error: exactly one NAME is required, got 0",
+      "ls /nothing ⇒ error: exit code 2: ls /nothing",
+    ]
+  `);
 });
 
 it('finds the mistakes of a task in each variant', async () => {
@@ -106,7 +141,13 @@ it('finds the mistakes of a task in each variant', async () => {
       fence('trick', '- kubectl create cm b'),
     ].join(''),
   });
-  expect(findings).toMatchInlineSnapshot();
+  expect(findings).toMatchInlineSnapshot(`
+    [
+      "any: { says: B, when: pods.size() > 0 } ⇒ error: (variant one) the check "any" passes before the student acts",
+      "\`\`\`solution ⇒ error: (variant two) this solution earns 1 of 2 points, and fails: made (found: no configmap/b)",
+      "\`\`\`trick ⇒ error: (variant two) this trick earns full points",
+    ]
+  `);
 });
 
 it.each([
