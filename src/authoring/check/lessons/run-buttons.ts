@@ -19,6 +19,7 @@ const MARK_VALUES_MS = 1_500;
 
 export interface Ran {
   readonly command: Command;
+  readonly line: string;
   readonly output: string;
   readonly marked: readonly number[];
 }
@@ -57,7 +58,7 @@ async function start({ session, cluster }: Learner, command: Command, at: number
     const fail = (reason: string): void => onFinding({ level: 'error', at: command.line, message: `${reason}: ${line}\n${output}` });
     if (!expected?.runsUntilStopped && (exitCode !== 0) !== fails) fail(fails ? 'marked "fails", but succeeds' : `exit code ${exitCode}`);
     else if (expected?.mark && marked.length === 0) fail('no line of the output has the mark');
-    onRan?.({ command, output, marked });
+    onRan?.({ command, line, output, marked });
   };
 }
 

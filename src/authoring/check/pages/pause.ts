@@ -6,7 +6,7 @@ const LOOK_EVERY_MS = 1_500;
 const PAUSE_MAX_MS = 90_000;
 
 interface Pod {
-  readonly metadata: { readonly uid: string; readonly deletionTimestamp?: string };
+  readonly metadata: { readonly name: string; readonly uid: string; readonly deletionTimestamp?: string };
   readonly status: { readonly phase: string; readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
@@ -16,18 +16,19 @@ const isAtRest = ({ metadata, status: { phase, conditions = [] } }: Pod): boolea
 
 const stateOf = ({ metadata, status }: Pod): string => `${metadata.uid} ${status.phase} ${metadata.deletionTimestamp}`;
 
-/** A pod that outlasts the pause is added to `stuck`, and isn't waited for again until its phase changes. */
-export async function pauseUntilSettled(cluster: SimulatedLab, stuck: Set<string>): Promise<void> {
+/** Returns the names of the pods that outlast the pause. They're added to `stuck`, and ignored until their phase changes. */
+export async function pauseUntilSettled(cluster: SimulatedLab, stuck: Set<string>): Promise<string[]> {
   const { simulation } = cluster;
   const endMs = simulation.nowMs + PAUSE_MAX_MS;
-  let busy: string[] = [];
+  let busy: Pod[] = [];
   while (simulation.nowMs < endMs) {
     // After the last pod, one more round lets endpoints and kube-proxy follow.
     const wasSettled = busy.length === 0;
     await simulation.run(LOOK_EVERY_MS);
     const pods = await listObjects<Pod>(cluster, '/api/v1/pods');
-    busy = pods.filter((pod) => !isAtRest(pod) && !stuck.has(stateOf(pod))).map(stateOf);
-    if (wasSettled && busy.length === 0) return;
+    busy = pods.filter((pod) => !isAtRest(pod) && !stuck.has(stateOf(pod)));
+    if (wasSettled && busy.length === 0) break;
   }
-  for (const state of busy) stuck.add(state);
+  for (const pod of busy) stuck.add(stateOf(pod));
+  return busy.map(({ metadata }) => metadata.name);
 }

@@ -100,7 +100,8 @@ export class Reader {
     this.report.command(at, text, output);
     const gaps = mayFail ? [] : gapsInOutput(text, output);
     if (kind !== 'query') {
-      await pauseUntilSettled(cluster, stuckPods);
+      const pods = await pauseUntilSettled(cluster, stuckPods);
+      if (pods.length > 0) this.report.add({ level: 'warning', at, message: shortened(`these pods don't become ready: ${pods.join(', ')}`) });
       gaps.push(...(await gapsInCluster(cluster, seenEvents)).map(({ message }) => message));
     }
     for (const message of gaps) this.report.add({ level: 'lacks', at, message });

@@ -67,7 +67,7 @@ it('reports failures, what the lab lacks and what it skips, and never hangs', as
       sh('docker ps', 'kubectl delete widgets --all', 'kubectl apply -f https://example.org/a.yaml', 'helm list --burst-limit 5'),
       sh('A=1', 'kubectl edit pod shop', 'read -p "Name: " name', '(vim a)', 'watch date', 'yes | cat', 'echo "open'),
       fence('sh', '# tabernetes: fails', 'ls -l'),
-      sh('test $A = 1'),
+      sh('test $A = 1', 'kubectl run typo --image=nginx:nope'),
     ].join(''),
   });
   expect(findings).toMatchInlineSnapshot(`
@@ -90,6 +90,8 @@ it('reports failures, what the lab lacks and what it skips, and never hangs', as
       "yes | cat ⇒ error: was stopped, because it doesn't end or prints too much: yes | cat",
       "echo "open ⇒ error: exit code 2: echo "open",
       "ls -l ⇒ error: this block is marked "fails", but it succeeds",
+      "kubectl run typo --image=nginx:nope ⇒ warning: these pods don't become ready: typo",
+      "kubectl run typo --image=nginx:nope ⇒ lacks: image: nginx:nope can't be pulled",
     ]
   `);
   expect(exitCode).toBe(1);
