@@ -148,9 +148,8 @@ export abstract class LabElement extends HTMLElement {
     query.set('theme', this.#wantedTheme());
     const terminals = this.#group().filter((other) => other.matches(':not([panels]),[panels*=terminal]'));
     if (terminals.indexOf(this) > 0) query.set('shell', String(terminals.indexOf(this) + 1));
-    if (query.get('cluster') === DOCK) query.delete('cluster');
     // Unnamed elements don't share a cluster. A lesson or task brings its own, and so needs none.
-    else if (!query.has('cluster') && !query.has('ephemeral')) {
+    if (!query.has('cluster') && !query.has('ephemeral')) {
       if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
       else query.set('cluster', this.#freeCluster());
     }

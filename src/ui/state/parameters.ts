@@ -72,6 +72,8 @@ export interface PageParameters {
   readonly embed: boolean;
   /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
   readonly dock: boolean;
+  /** A figure that starts before the dock creates the cluster that the dock would. */
+  readonly isDockCluster: boolean;
   /** Look, don't touch. */
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
@@ -98,6 +100,7 @@ export interface PageParameters {
 
 /** More than any lesson has. */
 const STEPS_MAX = 99;
+const DOCK_NAME = '@dock';
 const SHELLS_MAX = 999;
 const TRUE_VALUES = ['', '1', 'true', 'yes'];
 const FALSE_VALUES = ['0', 'false', 'no'];
@@ -204,8 +207,8 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
 }
 
 /** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
-export function newClusterSpec({ spec, courseVersion, embed, dock, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
-  const course = pageCourse() ?? (dock ? { cluster: DOCK_CLUSTER } : undefined);
+export function newClusterSpec({ spec, courseVersion, embed, isDockCluster, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const course = pageCourse() ?? (isDockCluster ? { cluster: DOCK_CLUSTER } : undefined);
   if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
   const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
@@ -238,6 +241,7 @@ function readRun(read: Reader): readonly string[] {
 
 function readCluster(read: Reader): string {
   const name = read.text('cluster');
+  if (name === DOCK_NAME) return defaultCluster();
   if (name === null || CLUSTER_NAME.test(name)) return name ?? defaultCluster();
   read.refuse('cluster', name, ({ clusterName }) => clusterName, defaultCluster());
   return defaultCluster();
@@ -274,6 +278,7 @@ export function readParameters(search: string): PageParameters {
     theme: read.choice('theme', THEMES, 'auto') ?? 'auto',
     embed,
     dock,
+    isDockCluster: dock || read.text('cluster') === DOCK_NAME,
     readonly: read.flag('readonly'),
     ephemeral: read.flag('ephemeral'),
     resume: read.flag('resume', true),
