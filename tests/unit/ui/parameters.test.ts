@@ -24,6 +24,8 @@ describe('the address', () => {
       run: [],
       bridge: false,
       compat: true,
+      shell: 1,
+      isDockCluster: false,
       notices: [],
     });
   });
