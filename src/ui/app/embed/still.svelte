@@ -8,7 +8,7 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { inActiveLanguage } from '../../i18n/languages.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
-  import { mapHeightPx, reportHeight } from './heights.ts';
+  import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import { STILL_HEADS, type StillHead } from './still-heads.ts';
   import StillPicture from './still-picture.svelte';
   import { clusterDiagram, etcdDiagram } from './still-diagram.ts';
@@ -64,7 +64,8 @@
   }
 
   $effect(() => {
-    if (widthPx > 0) reportHeight(Math.max(mapHeightPx(shape, widthPx) + AROUND_MAP_PX, diagram.height + AROUND_DIAGRAM_PX));
+    const labPx = isEtcd ? WANTED_PX.view : mapHeightPx(shape, widthPx) + AROUND_MAP_PX;
+    if (widthPx > 0) reportHeight(Math.max(labPx, diagram.height + AROUND_DIAGRAM_PX));
   });
 </script>
 
