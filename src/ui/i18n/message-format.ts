@@ -56,7 +56,7 @@ export function parseMessage(text: string): Message {
 export const placeholdersIn = (message: Message): Placeholder[] =>
   message.flatMap((part) => (typeof part === 'string' ? [] : [part, ...[...part.cases.values()].flatMap(placeholdersIn)]));
 
-/** Returns the function that fills messages in a language. A list counts by its length, and `none` selects an empty or false value. */
+/** Returns the function that fills messages in a language. A list counts by its length, and `none` selects an empty, false or negative value. */
 export function messageFormatter(language: string): (message: Message, args: readonly unknown[]) => string {
   // eslint-disable-next-line no-restricted-globals -- the text is for the reader, and no cluster depends on it
   const { PluralRules, NumberFormat } = Intl;
@@ -68,7 +68,7 @@ export function messageFormatter(language: string): (message: Message, args: rea
     const [text, count] = Array.isArray(value) ? [value.join(', '), value.length] : [String(value ?? ''), Number(value)];
     if (!kind) return text;
     if (cases.size === 0) return numbers.format(kind === 'seconds' ? count / 1_000 : count);
-    const [exact, category] = kind === 'plural' ? [`=${count}`, plurals.select(count)] : [text, value && text ? 'other' : 'none'];
+    const [exact, category] = kind === 'plural' ? [`=${count}`, plurals.select(count)] : [text, value && text && !(count < 0) ? 'other' : 'none'];
     return format(cases.get(exact) ?? cases.get(category) ?? cases.get('other')!, args);
   }
   const format = (message: Message, args: readonly unknown[]): string =>

@@ -58,18 +58,25 @@ function messageOf(print: (args: readonly unknown[]) => string | undefined, args
   const name = `{${index}}`;
   const wordingFor = (value: unknown): string | undefined => {
     const changed = args.with(index, value);
-    return print(changed) === print(args)?.replaceAll(name, String(value)) ? undefined : messageOf(print, changed, index + 1);
+    const isSame = [name, String(value), ''].some((shown) => print(changed) === print(args)?.replaceAll(name, shown));
+    return isSame ? undefined : messageOf(print, changed, index + 1);
   };
   if (other.includes(`{${index}, seconds}`)) return other;
   const [zero, one, none] = [wordingFor(0), wordingFor(1), wordingFor('') ?? wordingFor(undefined)];
-  if (one === undefined && none !== undefined) return choice(`${index}, select`, { none: zero ?? none, other });
+  if (one === undefined && none !== undefined) return choice(`${index}, select`, { none, other });
   // In some languages, "one" also covers 0 or 21, so it's only for a wording that shows the number.
-  const singular = other.includes(name) ? one?.replace(/(?<![\w{=.])1(?!\w)/, name) : one;
   return choice(`${index}, plural`, {
     ...(zero !== undefined && { '=0': zero }),
-    ...(singular !== undefined && { [singular.includes(name) ? 'one' : '=1']: singular }),
+    ...(one !== undefined && { [one.includes(name) ? 'one' : '=1']: one }),
     other,
   });
+}
+
+/** Turns each 1 of a singular wording back into the placeholder that the plural wording has in its place. */
+function withPlaceholders(singular: string | undefined, plural = ''): string | undefined {
+  const pattern = /\{[^}]*\}|\b1\b/g;
+  const names = [...(plural.match(pattern) ?? [])];
+  return singular?.match(pattern)?.length === names.length ? singular.replace(pattern, () => names.shift()!) : singular;
 }
 
 function messagesOf(text: TextFunction, key: string): Entry[] {
@@ -83,7 +90,7 @@ function messagesOf(text: TextFunction, key: string): Entry[] {
   return names.map((name) => {
     const print = printer(name);
     const isFaithful = print(argsFor(1)) === print(argsFor(-1)) && !/undefined|NaN/.test(print(argsFor(1))!);
-    return [name, isFaithful ? messageOf(print, argsFor(1)) : undefined];
+    return [name, isFaithful ? messageOf((args) => withPlaceholders(print(args), print(args.map((arg, at) => (arg === 1 ? argsFor(1)[at] : arg)))), argsFor(1)) : undefined];
   });
 }
 

@@ -63,6 +63,7 @@ export function writtenMessages(): FlatTexts {
     'status.machinesOff': '{0} {0, plural, one {is} other {are}} off',
     'story.sentences.lost': select(0, losses, (loss) => story.sentences.lost(loss, '{1}', placeholder(2))),
     'story.sentences.returns': select(0, losses, (loss) => story.sentences.returns(loss, '{1}')),
+    'topology.even': '{0} etcd members tolerate {1} {1, plural, one {failure} other {failures}}, the same as one member fewer, because their quorum is {2}. The extra member only adds a machine that can fail.',
     'teach.class.combine': 'Combine files with the same name, and keep the best results: {0}',
   };
 }

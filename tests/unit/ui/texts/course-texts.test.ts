@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkTexts, englishTexts } from '#ui/texts';
 import { activePages } from '../../../../src/ui/features/course/handbook/pages.ts';
+import { counted } from '../../../../src/ui/i18n/counted.ts';
 import { de } from '../../../../src/ui/i18n/de/index.ts';
 import { learnTexts } from '../../../../src/ui/i18n/en/learn.ts';
 import { inActiveLanguage, switchLanguage } from '../../../../src/ui/i18n/languages.ts';
@@ -39,6 +40,12 @@ test('a derived plural says what its function says', () => {
       expect.soft(format(parseMessage(english[key]!), args), key).toBe(text(...args));
     }
   }
+});
+
+test('a derived message keeps each placeholder in its place', () => {
+  const text = (a: number, b: number, more: string) => `1 of ${counted(a, 'a', 'as')}, ${counted(b, 'b', 'bs')}${more && `: ${more}`}`;
+  const message = '1 of {0} {0, plural, one {a} other {as}}, {1} {1, plural, one {b} other {bs}}{2, select, none {} other {: {2}}}';
+  expect(deriveMessages(text, 'key')).toEqual([['key', message]]);
 });
 
 test.for<[string, unknown[], string]>([
