@@ -33,7 +33,9 @@ function afterPrompt(whole: string): number | undefined {
   return doubtful && !isPowerShell(line) && isLikely(line.slice(doubtful)) ? doubtful : undefined;
 }
 
-const afterRootPrompt = (line: string): number | undefined => (line.startsWith('#') && isLikely(line.slice(1)) ? 1 + indentOf(line.slice(1)) : undefined);
+function afterRootPrompt(line: string): number | undefined {
+ const column = /^\s*# */.exec(line)?.[0].length;
+ return column && isLikely(line.slice(column)) ? column : undefined; }
 
 /** Reads one command with all its lines. */
 function readCommand(lines: readonly string[], first: number, column: number): string[] {

@@ -18,6 +18,12 @@ function isHydrating(): boolean {
   return waitsForVue || document.documentElement.dataset['hasHydrated'] === 'false';
 }
 
+/** Despite `user-select`, a browser copies an input's value, and line breaks around a button. Both return before the next paint. */
+function hideWhileCopying(sheet: CSSStyleSheet): void {
+  const index = sheet.insertRule('input:not(:focus),:host([data-place=inline]) .bar{display:none!important}');
+  requestAnimationFrame(() => sheet.deleteRule(index));
+}
+
 function enhancePage(scriptUrl: string, course: CourseTexts): void {
   const texts = createTexts(course, () => document.documentElement.lang);
   const sheet = createSheet(shadowCss);
@@ -47,6 +53,7 @@ function enhancePage(scriptUrl: string, course: CourseTexts): void {
   document.adoptedStyleSheets.push(createSheet(pageCss));
   changes.observe(document.documentElement, { childList: true, characterData: true, subtree: true });
   addEventListener('resize', schedule);
+  addEventListener('copy', () => hideWhileCopying(sheet), true);
   addEventListener('toggle', schedule, true);
   // A page in the back/forward cache must not keep the cluster, which the next page needs.
   addEventListener('pagehide', ({ persisted }) => persisted && dock.unload());

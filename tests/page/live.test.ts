@@ -81,6 +81,11 @@ test('a placeholder has to be filled, and the block then shows each state', asyn
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.type('web\n');
   expect(await page.locator('pre').innerText()).toBe('kubectl logs <pod> -f');
+  await context.grantPermissions(['clipboard-read']);
+  await page.getByRole('textbox').blur();
+  await page.locator('code').selectText();
+  await page.keyboard.press('ControlOrMeta+c');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('kubectl logs <pod> -f');
   await emit('hello');
   await firstArguments('terminal.run').toEqual([['kubectl logs web -f']]);
   const { id } = (await calls('terminal.run'))[0]![1] as { id: string };
