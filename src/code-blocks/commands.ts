@@ -12,7 +12,7 @@ interface Command {
 type FindStart = (line: string, index: number, previous: Command | undefined) => number | undefined;
 
 /** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
-const PROMPT = /^ *(\(\S+\) )?([$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
+const PROMPT = /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** These also start other lines, such as those of `curl -v`. */
 const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
 const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;
@@ -104,7 +104,7 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
   // A list of names may start with that of a program.
   if (commands.every(({ text }) => !/\s/.test(text)) && content.length > commands.length) return /^(ls|pwd|env|\.\/.*)$/.test(first);
   const hasLikely = commands.some(({ line }) => isLikely(lines[line]!) || opensGroup(lines, line));
-  return hasLikely || (commands.length === content.length && commands.length <= MAX_DOUBTFUL_LINES);
+  return hasLikely || (commands.length === content.length && commands.length <= MAX_DOUBTFUL_LINES && /^([A-Z_\d]+=|\w+$)/.test(first));
 }
 
 export function findCommands(lines: readonly string[], language: string, isForced: boolean): Command[] {

@@ -2,7 +2,7 @@
 import { contextsOf, unquotedPart } from './scanner.ts';
 
 const CANDIDATE =
-  /(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{3,60}(?![\w=])/gu;
+  /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
 const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
 /** A placeholder is judged by this many characters before it. */
 const LOOK_BEHIND = 200;
@@ -17,6 +17,8 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     const before = command.slice(Math.max(0, at - LOOK_BEHIND), at);
     // `sed s/<name>/web/` replaces a placeholder in a file.
     if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
+    const isOperand = /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
+    if (/^(<[< ]|[a-z])/.test(found)) return isOperand && contexts[at] === '.' && !before.endsWith('=');
     if (found[0] === '<') {
       const isRedirection = /\.\w+>$| \d>$/.test(found) && /[\w/&]/.test(command[at + found.length] ?? '');
       return !isRedirection && !closingTags.has(found.slice(1, -1).split(' ')[0]!);
@@ -25,7 +27,7 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     if (contexts[at] !== '.') return false;
     if (!/^\w/.test(found)) return !/(jsonpath|template|--set \S+)=$/.test(before);
     // After a pipe or `--`, such a word is the name of a variable, as in `printenv POD_NAME`.
-    return /[_-](NAME|IP|ID|PORT)$/.test(found) && /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
+    return isOperand && /(NAME|^POD|^NAMESPACE|[_-](IP|ID|PORT))$/.test(found);
   }
 
   return command.replace(CANDIDATE, (found, at: number) => (isPlaceholder(found, at) ? replace(found, contexts[at]!) : found));

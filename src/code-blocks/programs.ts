@@ -10,18 +10,18 @@ const TOOLS = words(`kubectl k oc helm kubeadm minikube kind k3d k3s microk8s ku
 
 const PROGRAMS = words(`ab alias awk base64 bash cat cd cfssl chmod chown clear cp curl df diff dig dmesg dpkg du echo egrep env envsubst
   eval exit export gpg grep gunzip gzip hey hostname htop htpasswd ifconfig iptables iptables-save jq k9s kill killall kubectx kubens kubeseal
-  ln logout ls lsblk lsmod lsof md5sum mkdir modprobe mv nano nc netstat nohup nsenter nslookup ping pkill popd printenv printf ps psql pushd pwd
+  ln logout ls lsblk lsmod lsof make md5sum mkdir modprobe mv nano nc netstat nohup nsenter nslookup ping pkill popd printenv printf ps psql pushd pwd
   python python3 rm rmdir rsync scp sed seq sh sha256sum sleep ss ssh ssh-keygen stern su sudo swapoff tail tar tcpdump tee telnet tmux touch
   tr traceroute tree umount uname unset unzip uptime useradd usermod vi vim wc wget which whoami xargs yq zsh`);
 
 /** These names are also ordinary words, or common names of pods. */
-const AMBIGUOUS = words(`code command complete cut date dd exec fg file find free go head history host http id install ip java jobs less make
+const AMBIGUOUS = words(`code command complete cut date dd exec fg file find free go head history host http id install ip java jobs less
   man more mount mysql node open read set sort source stat test time timeout top type wait watch .`);
 
 const COMPOUND = /^(for (\w+ in .*[^:{]$|\(\()|(if|while|until) (\[|! |true|:|.*; ?(then|do)\b)|(function )?[\w-]+ ?\(\) ?\{|\[\[? .* \]\]? (&&|\|\|))/;
 const SOURCE_CODE = /^\S+ +(:?=|:|\{$)|^export (default|const|function|class|\{)/;
 const TABLE_ROW = /^\S+\s{2,}[^\s-].*\S\s{2,}[^\s\\|-]|^\S+\s+(\d+\/\d+|Ready|Active)\s|^\S+(\s{3,}|\t)[^\s\\-]/;
-const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that|not|to|of|with|and|from)( |$)|^\S+( \w+){2,}[.:!]$/;
+const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that|not|to|of|with|and|from|sure)( |$)|^\S+( \w+){2,}[.:!]$/;
 const MESSAGE = /^\S+ (version:? \D{0,2}\d|v?\d+\.\d+\.\d+( |$)|\w+: )|^\S+( \S+)? ([a-z]{3,}ed|rolled (out|back))$/;
 const ASSIGNMENTS = /^([A-Za-z_]\w*=(?!=|$)\S*( +|$))+/;
 
@@ -40,7 +40,7 @@ export function rate(line: string): Rating {
   const command = code.replace(/^[({] ?(?=\w+ )/, '').replace(ASSIGNMENTS, '');
   if (command === '') return code ? 'possible' : undefined;
   if (command === '\\' || command.startsWith('&& ')) return command === code ? undefined : 'likely';
-  const name = /^[^\s;|>]*/.exec(command)![0];
+  const name = /^[^\s;|]*/.exec(command)![0];
   const hasFlags = / --?[a-zA-Z]| (\||&&) ?[a-z]| \\$/.test(command);
   if (name === 'echo' && !/^echo\s{2}/.test(command)) return 'known';
   if (SOURCE_CODE.test(command) || (TABLE_ROW.test(command) && !/^kubectl +[a-z]/.test(command))) return undefined;

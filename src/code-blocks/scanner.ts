@@ -4,7 +4,7 @@
  */
 
 /** A token is a here-document's operator, a placeholder, an escape, an operator, a word or any other character. */
-const TOKEN = /<<<|<<-? *(?:'[\w .-]+'|"[\w .-]+"|\\?[A-Za-z_][\w.-]*)|[<[]\w[\w ]{0,30}'[sS] [\w ]{1,30}[>\]]|\\.?|\$[({]|&&|[\w./=-]+|[^]/g;
+const TOKEN = /<<<|<<[a-z][\w -]{0,60}>>|<<-? *(?:'[\w .-]+'|"[\w .-]+"|\\?[A-Za-z_][\w.-]*)|[<[]\w[\w ]{0,30}'[sS] [\w ]{1,30}[>\]]|\\.?|\$[({]|&&|[\w./=-]+|[^]/g;
 const CLOSERS = new Map(Object.entries({ '(': ')', '$(': ')', '${': '}', '"': '"', "'": "'", '`': '`' }));
 const COMPOUNDS = new Map(Object.entries({ if: 'fi', case: 'esac', for: 'done', while: 'done', until: 'done', '{': '}' }));
 
@@ -64,7 +64,7 @@ export class Scanner {
     const opened = CLOSERS.get(token) ?? ((this.#startsCommand || token === '{') && COMPOUNDS.get(token));
     if (token === closer && (this.#startsCommand || token.length === 1)) this.#closers.pop();
     else if (opened) this.#closers.push(opened);
-    else if (/^<<[^<]/.test(token))
+    else if (/^<<[^<>]+$/.test(token))
       this.#documents.push({ end: token.replace(/^<<-? *|['"\\]/g, ''), isLiteral: /['"\\]/.test(token), stripsTabs: token[2] === '-' });
   }
 }

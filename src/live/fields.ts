@@ -8,7 +8,7 @@ export interface Field {
   readonly host: HTMLElement;
 }
 
-export const labelOf = (placeholder: string): string => placeholder.replace(/^[<[{]|[>\]}]$/g, '');
+export const labelOf = (placeholder: string): string => placeholder.replace(/^[<[{ ]+|[ >\]}]+$/g, '');
 
 /** Puts `host` in place of the characters from `start` to `end`. A highlighter may have spread them over several elements. */
 function replaceText(code: Element, start: number, end: number, host: Element): void {

@@ -11,7 +11,7 @@ const GET = 'kubectl get pods';
 const TABLE = 'NAME    READY   STATUS\nsleep   1/1     Running\ncurl    1/1     Running';
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    name: other\n  name: web\nspec:\n  containers:\n  - image: nginx';
 
-test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', ':~$ ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
+test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', ':~$ ', '➜  demo git:(main) ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
   'strips the prompt "%s" and skips the output', (prompt) => {
   for (const language of ['', 'bash', 'console'])
     expect(commandsOf(`${prompt}${GET}\n${TABLE}\n\n${prompt}ls -l\ntotal 0\n`, { language })).toEqual([GET, 'ls -l']);
@@ -52,7 +52,7 @@ test.each(['yaml', 'js', 'powershell'])('finds commands that are labeled %s', (l
 });
 
 test.each([
-  TABLE, '', 'pod/web created', 'service "web" deleted', 'kubectl controls the cluster.', 'git version 2.43.0', 'minikube version: v1.33.0',
+  TABLE, '', 'pod/web created', 'hello world', 'uid=0(root) gid=0(root)', 'mysql> select 1;', 'service "web" deleted', 'kubectl controls the cluster.', 'git version 2.43.0', 'minikube version: v1.33.0',
   'A=1\nB=2\nC=3\nD=4', '# watch the pods', '> GET / HTTP/1.1\n> Host: web', 'NOTES:\nTo connect, run:\n  kubectl get svc',
   'FROM alpine\nRUN apk add \\\n  curl jq', '$pod = kubectl get pods\nkubectl logs $pod', 'kubectl get pods | Select-String web',
   'export default {\n  a: 1,\n};', 'for pod in pods:\n    print(pod)', '#!/bin/sh\nset -e\nls', 'kubectl get TYPE [-o wide]',
@@ -89,7 +89,8 @@ test.each<[string, string[]]>([
   ['kubectl logs <pod-name> -n <your name> # or <other>', ['<pod-name>', '<your name>']],
   ['kubectl exec [POD] -c CONTAINER_NAME -- printenv POD_NAME', ['[POD]', 'CONTAINER_NAME']],
   ['export YOUR_ID=YOUR_TOKEN:$YOUR_NAME', ['YOUR_TOKEN']],
-  ['cat <a >b; cat <in.txt>out; diff <(ls) b', []],
+  ['kubectl get pods web-xxxxx-yyyyy <<one>> < another one >', ['web-xxxxx-yyyyy', '<<one>>', '< another one >']],
+  ['cat < a > b; cat <a >b; cat <in.txt>out; diff <(ls) b', []],
   [`kubectl get pods -o jsonpath='{range .items[*]} {end}' | tr [a-z] [A-Z]`, []],
   ['cat <<EOF>a\n<title><your name></title><br>\n [INPUT]\nEOF', ['<your name>']],
   ['sed "s/<name>/web/" a', []],
