@@ -12,7 +12,8 @@ interface Command {
 type FindStart = (line: string, index: number, previous: Command | undefined) => number | undefined;
 
 /** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
-const PROMPT = /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
+const PROMPT =
+  /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** These also start other lines, such as those of `curl -v`. */
 const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
 const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;
@@ -34,8 +35,9 @@ function afterPrompt(whole: string): number | undefined {
 }
 
 function afterRootPrompt(line: string): number | undefined {
- const column = /^\s*# */.exec(line)?.[0].length;
- return column && isLikely(line.slice(column)) ? column : undefined; }
+  const column = /^\s*# */.exec(line)?.[0].length;
+  return column && isLikely(line.slice(column)) ? column : undefined;
+}
 
 /** Reads one command with all its lines. */
 function readCommand(lines: readonly string[], first: number, column: number): string[] {
@@ -77,7 +79,8 @@ function startFinder(lines: readonly string[], isForced: boolean, isShell: boole
     hasPrompts ||= column !== undefined;
     // Authors sometimes forget a prompt.
     if (hasPrompts && /^(kubectl|helm) /.test(line) && isLikely(line) && !PRINTS_TEXT.test(before) && !before.startsWith('helm')) return 0;
-    if (hasPrompts) return column ?? (OPENS_SHELL.test(before) || lines[previous?.line ?? -1]?.[0] === '#' ? afterRootPrompt(line) : undefined);
+    if (hasPrompts)
+      return column ?? (OPENS_SHELL.test(before) || lines[previous?.line ?? -1]?.[0] === '#' ? afterRootPrompt(line) : undefined);
     if (isBlankOrComment(line)) return undefined;
     const rating = rate(line);
     const followsGap = isBlankOrComment(lines[index - 1] ?? '');
@@ -98,9 +101,13 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
   const content = lines.filter((line) => !isBlankOrComment(line));
   const first = lines[commands[0]!.line]!;
   const hasPrompt = afterPrompt(first) !== undefined;
-  if (!SHELL.test(language) && !UNLABELED.test(language)) return first === content[0] && (hasPrompt || rate(first) === 'known' || first.startsWith('./'));
+  if (!SHELL.test(language) && !UNLABELED.test(language))
+    return first === content[0] && (hasPrompt || rate(first) === 'known' || first.startsWith('./'));
   if (hasPrompt) return first === content[0] || indentOf(first) === 0;
-  if (first !== content[0]) return indentOf(first) === 0 && commands.filter(({ text }) => /^\S+ /.test(text) && rate(text) === 'known').length * 2 >= content.length;
+  if (first !== content[0])
+    return (
+      indentOf(first) === 0 && commands.filter(({ text }) => /^\S+ /.test(text) && rate(text) === 'known').length * 2 >= content.length
+    );
   // A list of names may start with that of a program.
   if (commands.every(({ text }) => !/\s/.test(text)) && content.length > commands.length) return /^(ls|pwd|env|\.\/.*)$/.test(first);
   const hasLikely = commands.some(({ line }) => isLikely(lines[line]!) || opensGroup(lines, line));
@@ -117,6 +124,7 @@ export function findCommands(lines: readonly string[], language: string, isForce
     return isRootSession ? collect(lines, afterRootPrompt) : [];
   }
   const portable = commands.filter(({ text }) => !isPowerShell(text.split('\n', 1)[0]!));
-  const hasBothVariants = language !== 'powershell' && lines.some((line) => line.includes('#') && /linux|mac|bash|nix|if .{0,20}windows/i.test(line));
+  const hasBothVariants =
+    language !== 'powershell' && lines.some((line) => line.includes('#') && /linux|mac|bash|nix|if .{0,20}windows/i.test(line));
   return portable.length === commands.length || hasBothVariants ? portable : [];
 }

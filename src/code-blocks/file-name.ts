@@ -9,4 +9,6 @@ const namesIn = (text: string): string[] => text.split(/[\s"'`*=“”„()[\],]
  * Between two manifests, a command that applies a file belongs to the first, and a sentence to the second.
  */
 export const fileNameNear = ({ title = '', before = '', after = '' }): string | undefined =>
-  namesIn(title)[0] ?? namesIn(/ -f |apiVersion/.test(before) ? '' : before).at(-1) ?? namesIn(after.includes('apiVersion') ? '' : after)[0];
+  namesIn(title)[0] ??
+  namesIn(/ -f |apiVersion/.test(before) ? '' : before).at(-1) ??
+  namesIn(after.includes('apiVersion') ? '' : after)[0];

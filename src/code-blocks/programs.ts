@@ -18,7 +18,8 @@ const PROGRAMS = words(`ab alias awk base64 bash cat cd cfssl chmod chown clear 
 const AMBIGUOUS = words(`code command complete cut date dd exec fg file find free go head history host http id install ip java jobs less
   man more mount mysql node open read set sort source stat test time timeout top type wait watch .`);
 
-const COMPOUND = /^(for (\w+ in .*[^:{]$|\(\()|(if|while|until) (\[|! |true|:|.*; ?(then|do)\b)|(function )?[\w-]+ ?\(\) ?\{|\[\[? .* \]\]? (&&|\|\|))/;
+const COMPOUND =
+  /^(for (\w+ in .*[^:{]$|\(\()|(if|while|until) (\[|! |true|:|.*; ?(then|do)\b)|(function )?[\w-]+ ?\(\) ?\{|\[\[? .* \]\]? (&&|\|\|))/;
 const SOURCE_CODE = /^\S+ +(:?=|:|\{$)|^export (default|const|function|class|\{)/;
 const TABLE_ROW = /^\S+\s{2,}[^\s-].*\S\s{2,}[^\s\\|-]|^\S+\s+(\d+\/\d+|Ready|Active)\s|^\S+(\s{3,}|\t)[^\s\\-]/;
 const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that|not|to|of|with|and|from|sure)( |$)|^\S+( \w+){2,}[.:!]$/;

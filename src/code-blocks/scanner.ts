@@ -4,7 +4,8 @@
  */
 
 /** A token is a here-document's operator, a placeholder, an escape, an operator, a word or any other character. */
-const TOKEN = /<<<|<<[a-z][\w -]{0,60}>>|<<-? *(?:'[\w .-]+'|"[\w .-]+"|\\?[A-Za-z_][\w.-]*)|[<[]\w[\w ]{0,30}'[sS] [\w ]{1,30}[>\]]|\\.?|\$[({]|&&|[\w./=-]+|[^]/g;
+const TOKEN =
+  /<<<|<<[a-z][\w -]{0,60}>>|<<-? *(?:'[\w .-]+'|"[\w .-]+"|\\?[A-Za-z_][\w.-]*)|[<[]\w[\w ]{0,30}'[sS] [\w ]{1,30}[>\]]|\\.?|\$[({]|&&|[\w./=-]+|[^]/g;
 const CLOSERS = new Map(Object.entries({ '(': ')', '$(': ')', '${': '}', '"': '"', "'": "'", '`': '`' }));
 const COMPOUNDS = new Map(Object.entries({ if: 'fi', case: 'esac', for: 'done', while: 'done', until: 'done', '{': '}' }));
 

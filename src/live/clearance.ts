@@ -32,5 +32,6 @@ export function keepClear(dockHeight: number): void {
   const marks: Marks = new Map();
   for (const child of body.children) findMarks(child, innerHeight - dockHeight, false, marks);
   if (body.scrollHeight > body.clientHeight + 1) marks.set(body, 'grow');
-  for (const [element, mark] of marks) if (!element.closest(`[${MARK}]:not(body)`) && !element.hasAttribute(MARK)) element.setAttribute(MARK, mark);
+  for (const [element, mark] of marks)
+    if (!element.closest(`[${MARK}]:not(body)`) && !element.hasAttribute(MARK)) element.setAttribute(MARK, mark);
 }

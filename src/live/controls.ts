@@ -22,7 +22,8 @@ export function trackControls(shared: Shared): () => void {
   const sizes = new ResizeObserver(shared.onResize);
   return () => {
     // Routers that cache pages as clones lose the shadow roots.
-    for (const host of document.querySelectorAll('tabernetes-control,tabernetes-field')) if (!host.shadowRoot) host.replaceWith(...host.childNodes);
+    for (const host of document.querySelectorAll('tabernetes-control,tabernetes-field'))
+      if (!host.shadowRoot) host.replaceWith(...host.childNodes);
     for (const [code, { text, control }] of known) {
       if (code.isConnected && control?.isIntact !== false && textOf(codeParts(code)) === text) continue;
       control?.remove();

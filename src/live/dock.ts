@@ -87,7 +87,11 @@ export class Dock {
     setVariables(this.#host, look);
     keepClear(height);
     if (!this.link.isOpen) return;
-    const calls = { setTheme: theme, setLang: this.#texts.language(), 'dock.set': { size: this.#size, isNarrow: this.#narrow.matches, look } };
+    const calls = {
+      setTheme: theme,
+      setLang: this.#texts.language(),
+      'dock.set': { size: this.#size, isNarrow: this.#narrow.matches, look },
+    };
     for (const [method, value] of Object.entries(calls)) if (this.#hasChanged(method, value)) this.link.call(method, [value]);
   }
 

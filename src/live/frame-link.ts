@@ -48,7 +48,11 @@ export class FrameLink {
     this.#runs.set(id, update);
     update('queued');
     // A result can't tell a stopped run from one without an exit code, so the last event ends the run.
-    const call = this.call('terminal.run', [commands, { id }], ({ result, error }) => result ?? update(error ? 'failed' : 'stopped', error));
+    const call = this.call(
+      'terminal.run',
+      [commands, { id }],
+      ({ result, error }) => result ?? update(error ? 'failed' : 'stopped', error),
+    );
     return () => (this.#waiting.delete(call) ? update('stopped') : this.call('terminal.interrupt', [id]));
   }
 

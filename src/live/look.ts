@@ -7,7 +7,11 @@ const FALLBACKS = { light: { background: '#ffffff', accent: '#2456c4' }, dark: {
 const MAX_LINKS = 30;
 
 function isGray(color: string): boolean {
-  const channels = color.match(/[\d.]+/g)?.slice(0, 3).map(Number) ?? [];
+  const channels =
+    color
+      .match(/[\d.]+/g)
+      ?.slice(0, 3)
+      .map(Number) ?? [];
   return color.startsWith('rgb') && Math.max(...channels) - Math.min(...channels) < 50;
 }
 

@@ -25,7 +25,8 @@ export function codeParts(element: Element): (Text | '\n')[] {
   return parts;
 }
 
-export const textOf = (parts: readonly (Text | string)[]): string => parts.map((part) => (part instanceof Text ? part.data : part)).join('');
+export const textOf = (parts: readonly (Text | string)[]): string =>
+  parts.map((part) => (part instanceof Text ? part.data : part)).join('');
 
 /** The code together with its line numbers, which may be in the neighboring cell of a table. */
 export function boxOf(code: HTMLElement): HTMLElement {

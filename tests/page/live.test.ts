@@ -37,9 +37,12 @@ afterAll(async () => {
 });
 
 async function open(content: string): Promise<void> {
-  files.set('/lab/index.html', FRAME).set('/', `<!doctype html><html lang="en"><title>Course</title>
+  files.set('/lab/index.html', FRAME).set(
+    '/',
+    `<!doctype html><html lang="en"><title>Course</title>
     <meta http-equiv="Content-Security-Policy" content="default-src 'self'; require-trusted-types-for 'script'">
-    <link rel="stylesheet" href="site.css"><script src="lab/live.js"></script><script src="lab/live.js" defer></script><main>${content}</main>`);
+    <link rel="stylesheet" href="site.css"><script src="lab/live.js"></script><script src="lab/live.js" defer></script><main>${content}</main>`,
+  );
   const previous = page;
   page = await context.newPage();
   await previous.close();
@@ -48,9 +51,10 @@ async function open(content: string): Promise<void> {
 }
 
 const button = (name: string): Locator => page.getByRole('button', { name });
-const inFrame = <Result>(code: string): Promise<Result> => page.frameLocator('iframe').locator('#page').evaluate<Result>(code);
+const inFrame = <Result>(code: string): Promise<Result> => page.frameLocator('iframe').locator('#page').evaluate(code);
 const emit = (event: string, detail = {}): Promise<void> => inFrame(`post(${JSON.stringify({ event, detail })})`);
-const calls = (method: string): Promise<unknown[][]> => inFrame(`calls.filter((call) => call.method === '${method}').map((call) => call.params)`);
+const calls = (method: string): Promise<unknown[][]> =>
+  inFrame(`calls.filter((call) => call.method === '${method}').map((call) => call.params)`);
 const firstArguments = (method: string) => expect.poll(async () => (await calls(method)).map(([first]) => first));
 const box = (locator: Locator): Promise<DOMRect> => locator.evaluate((element) => element.getBoundingClientRect().toJSON());
 

@@ -11,8 +11,27 @@ const GET = 'kubectl get pods';
 const TABLE = 'NAME    READY   STATUS\nsleep   1/1     Running\ncurl    1/1     Running';
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n    name: other\n  name: web\nspec:\n  containers:\n  - image: nginx';
 
-test.each(['', '$ ', '  $ ', '# ', '> ', '% ', '❯ ', 'me@host:~/a$ ', 'me@mac demo % ', '[root@a ~]# ', ':~$ ', '➜  demo git:(main) ', '/ # ', '/app # ', 'bash-5.2# ', 'PS> ', 'PS C:\\a> ', '(venv) $ ', 'controlplane $ '])(
-  'strips the prompt "%s" and skips the output', (prompt) => {
+test.each([
+  '',
+  '$ ',
+  '  $ ',
+  '# ',
+  '> ',
+  '% ',
+  '❯ ',
+  'me@host:~/a$ ',
+  'me@mac demo % ',
+  '[root@a ~]# ',
+  ':~$ ',
+  '➜  demo git:(main) ',
+  '/ # ',
+  '/app # ',
+  'bash-5.2# ',
+  'PS> ',
+  'PS C:\\a> ',
+  '(venv) $ ',
+  'controlplane $ ',
+])('strips the prompt "%s" and skips the output', (prompt) => {
   for (const language of ['', 'bash', 'console'])
     expect(commandsOf(`${prompt}${GET}\n${TABLE}\n\n${prompt}ls -l\ntotal 0\n`, { language })).toEqual([GET, 'ls -l']);
 });
@@ -52,11 +71,31 @@ test.each(['yaml', 'js', 'powershell'])('finds commands that are labeled %s', (l
 });
 
 test.each([
-  TABLE, '', 'pod/web created', 'hello world', 'uid=0(root) gid=0(root)', 'mysql> select 1;', 'service "web" deleted', 'kubectl controls the cluster.', 'git version 2.43.0', 'minikube version: v1.33.0',
-  'A=1\nB=2\nC=3\nD=4', '# watch the pods', '> GET / HTTP/1.1\n> Host: web', 'NOTES:\nTo connect, run:\n  kubectl get svc',
-  'FROM alpine\nRUN apk add \\\n  curl jq', '$pod = kubectl get pods\nkubectl logs $pod', 'kubectl get pods | Select-String web',
-  'export default {\n  a: 1,\n};', 'for pod in pods:\n    print(pod)', '#!/bin/sh\nset -e\nls', 'kubectl get TYPE [-o wide]',
-  'spec:\n  replicas: 2', `${POD}\n  ...`, POD.replace('  name: web', '  name: web\n  uid: 1f'), POD.replace('nginx', '{{ .Values.image }}'),
+  TABLE,
+  '',
+  'pod/web created',
+  'hello world',
+  'uid=0(root) gid=0(root)',
+  'mysql> select 1;',
+  'service "web" deleted',
+  'kubectl controls the cluster.',
+  'git version 2.43.0',
+  'minikube version: v1.33.0',
+  'A=1\nB=2\nC=3\nD=4',
+  '# watch the pods',
+  '> GET / HTTP/1.1\n> Host: web',
+  'NOTES:\nTo connect, run:\n  kubectl get svc',
+  'FROM alpine\nRUN apk add \\\n  curl jq',
+  '$pod = kubectl get pods\nkubectl logs $pod',
+  'kubectl get pods | Select-String web',
+  'export default {\n  a: 1,\n};',
+  'for pod in pods:\n    print(pod)',
+  '#!/bin/sh\nset -e\nls',
+  'kubectl get TYPE [-o wide]',
+  'spec:\n  replicas: 2',
+  `${POD}\n  ...`,
+  POD.replace('  name: web', '  name: web\n  uid: 1f'),
+  POD.replace('nginx', '{{ .Values.image }}'),
 ])('%j is text', (text) => {
   for (const language of ['', 'sh']) expect(readBlock(text, { language })).toEqual({ kind: 'text' });
 });
@@ -70,7 +109,17 @@ test.each([
 
 test('inline code needs a whole command', () => {
   const whole = [GET, 'kubectl apply -f .', 'kubectl delete pod/web', 'kubectl logs <pod>', 'helm list', 'cd shop', 'ls -l'];
-  const names = ['kubectl', 'kubectl apply', 'kubectl apply -f', 'kubectl exec -it', 'kubectl rollout undo', 'helm repo add', 'tail -f', 'set image', 'app=web'];
+  const names = [
+    'kubectl',
+    'kubectl apply',
+    'kubectl apply -f',
+    'kubectl exec -it',
+    'kubectl rollout undo',
+    'helm repo add',
+    'tail -f',
+    'set image',
+    'app=web',
+  ];
   expect([...whole, ...names].flatMap((text) => commandsOf(text, { isInline: true }))).toEqual(whole);
 });
 
@@ -97,7 +146,9 @@ test.each<[string, string[]]>([
 ])('finds the placeholders of %j', (text, placeholders) => expect(readBlock(text)).toMatchObject({ placeholders }));
 
 test('a value stays text wherever it goes', () => {
-  expect(fillPlaceholders(`echo <a> '<a>' "<a>"`, new Map([['<a>', `it's $&`]]))).toBe(String.raw`echo it\'s\ \$\& 'it'\''s $&' "it's \$&"`);
+  expect(fillPlaceholders(`echo <a> '<a>' "<a>"`, new Map([['<a>', `it's $&`]]))).toBe(
+    String.raw`echo it\'s\ \$\& 'it'\''s $&' "it's \$&"`,
+  );
 });
 
 test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', { timeout: 10_000 }, (piece) => {
