@@ -30,20 +30,20 @@ export async function playExampleCourse(folder: string): Promise<void> {
 
   await follow('Serve lunch');
   await button('Run: kubectl get pods --watch').click();
-  await terminal().toMatch(/canteen\s+1\/1\s+Running\s+0\s/);
+  await terminal().toMatch(/--watch[^]*canteen\s+1\/1\s+Running\s+0\s/);
   await button('Stop').click();
   await states().toEqual(['Stopped', 'Fill in pod-name']);
   // VitePress logs a hydration mismatch as an error.
   expect(errors).toEqual([]);
 
-  await page.evaluate(() => frames[0]!.navigator.serviceWorker.ready.then(Boolean));
+  // The lab has one service worker, and the example's pages have another.
+  const workers = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ active }) => active?.state));
+  await expect.poll(workers).toEqual(['activated', 'activated']);
   await server.close();
-  await dock.getByRole('button', { name: 'More' }).click();
-  await dock.getByText('Close the lab').click();
-  await page.locator('iframe').waitFor({ state: 'detached' });
+  await page.reload();
   await page.getByRole('textbox', { name: 'pod-name' }).fill('canteen');
   await button('Run: kubectl exec').click();
-  await states().toEqual(['Stopped', 'Done']);
+  await states().toEqual(['', 'Done']);
   await terminal().toMatch(/localhost\s+Open.for.lunch/);
   await follow('Write the menu');
   await button('Run: kubectl describe').click();

@@ -1,3 +1,5 @@
+import { writeServiceWorker } from './offline.js';
+
 const base = '/lunchbox/';
 
 export default {
@@ -5,6 +7,8 @@ export default {
   title: 'Lunchbox Workshop',
   head: [['script', { src: `${base}lab/live.js`, defer: '' }]],
   srcExclude: ['public/**'],
+  transformHead: () => [['script', {}, `navigator.serviceWorker?.register('${base}offline.js')`]],
+  buildEnd: writeServiceWorker,
   themeConfig: {
     nav: [{ text: 'Exercises', link: '/lab/index.html#learn', target: '_blank' }],
     sidebar: [
