@@ -37,9 +37,12 @@ afterAll(async () => {
 });
 
 async function open(content: string): Promise<void> {
-  files.set('/lab/index.html', FRAME).set('/', `<!doctype html><html lang="en"><title>Course</title>
+  files.set('/lab/index.html', FRAME).set(
+    '/',
+    `<!doctype html><html lang="en"><title>Course</title>
     <meta http-equiv="Content-Security-Policy" content="default-src 'self'; require-trusted-types-for 'script'">
-    <link rel="stylesheet" href="site.css"><script src="lab/live.js"></script><script src="lab/live.js" defer></script><main>${content}</main>`);
+    <link rel="stylesheet" href="site.css"><script src="lab/live.js"></script><script src="lab/live.js" defer></script><main>${content}</main>`,
+  );
   const previous = page;
   page = await context.newPage();
   await previous.close();
@@ -48,9 +51,10 @@ async function open(content: string): Promise<void> {
 }
 
 const button = (name: string): Locator => page.getByRole('button', { name });
-const inFrame = <Result>(code: string): Promise<Result> => page.frameLocator('iframe').locator('#page').evaluate<Result>(code);
+const inFrame = <Result>(code: string): Promise<Result> => page.frameLocator('iframe').locator('#page').evaluate(code);
 const emit = (event: string, detail = {}): Promise<void> => inFrame(`post(${JSON.stringify({ event, detail })})`);
-const calls = (method: string): Promise<unknown[][]> => inFrame(`calls.filter((call) => call.method === '${method}').map((call) => call.params)`);
+const calls = (method: string): Promise<unknown[][]> =>
+  inFrame(`calls.filter((call) => call.method === '${method}').map((call) => call.params)`);
 const firstArguments = (method: string) => expect.poll(async () => (await calls(method)).map(([first]) => first));
 const box = (locator: Locator): Promise<DOMRect> => locator.evaluate((element) => element.getBoundingClientRect().toJSON());
 
@@ -81,6 +85,11 @@ test('a placeholder has to be filled, and the block then shows each state', asyn
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.type('web\n');
   expect(await page.locator('pre').innerText()).toBe('kubectl logs <pod> -f');
+  await context.grantPermissions(['clipboard-read']);
+  await page.getByRole('textbox').blur();
+  await page.locator('code').selectText();
+  await page.keyboard.press('ControlOrMeta+c');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('kubectl logs <pod> -f');
   await emit('hello');
   await firstArguments('terminal.run').toEqual([['kubectl logs web -f']]);
   const { id } = (await calls('terminal.run'))[0]![1] as { id: string };
