@@ -105,6 +105,6 @@ it('lets a task have more headings', () => expect(readTask(`${TASK}## Notes`, 'a
 
 it('keeps the attempts that were stored with a hash of the whole file', () => {
   const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', '$ ls')}${fence('sh', 'ls <a>')}${CHECKED}`;
-  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 1111)).toBe(true);
-  expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 2222)).toBe(true);
+  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 3762561007)).toBe(true);
+  expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 4097840782)).toBe(true);
 });
