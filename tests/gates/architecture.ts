@@ -62,7 +62,7 @@ export const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'lab/file': [],
   'lab/share': [],
   'lab/watch': ['apimachinery'],
-  lessons: ['course', 'lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
+  lessons: ['code-blocks', 'course', 'lab', 'lab/faults', 'lab/watch', 'apimachinery', 'lifecycle'],
   'lab/bridge': ['lab', 'host'],
   'lab/embedding': ['lab', 'lab/bridge', 'loader'],
   'ui/texts': ['lab/faults', 'live'],

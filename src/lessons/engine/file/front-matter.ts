@@ -13,7 +13,7 @@ const LANGUAGE_TAG = /^[a-z]{2,3}(?:-[a-z0-9]{2,8})*$/i;
 const WORDS_PER_MINUTE = 100;
 
 /** These names are close to one of ours, but site generators and authors mean something else by them. */
-const OTHER_FIELDS = 'authors questions cover source sources numbered port chart code more score doc term teams langs long step'.split(' ');
+const OTHER_FIELDS = 'authors questions cover source sources numbered port chart code more score teams langs long step'.split(' ');
 
 export function dialectOf(text: string, file: string): Dialect {
   const { head, body } = splitFile(text, file);

@@ -1,5 +1,5 @@
 /** Decides what a code block is: commands to run, a manifest to open, or a sample to read. */
-import { markerIn, readBlock } from '#code-blocks';
+import { fileNameNear, markerIn, readBlock } from '#code-blocks';
 import { splitCommands } from '../commands.ts';
 import { readShownText } from '../expressions.ts';
 import type { Place } from '../lesson-error.ts';
@@ -10,7 +10,6 @@ import type { Code } from './tree.ts';
 
 /** In a lesson, all of such a block is commands, unless it has prompts. */
 const SHELL = ['sh', 'bash', 'shell'];
-const FILE_NAME = /(?:\b(?:title|file|filename)=["']?|\[)(\w[\w./-]*\.(?:ya?ml|json))\b/;
 
 const lineCount = (text: string): number => text.split('\n').length;
 
@@ -58,7 +57,7 @@ function readSession(text: string, commands: readonly { text: string; line: numb
   return [...blocks, ...sampleUntil(lines.length)];
 }
 
-export function readCode({ token: { lang = '', text, codeBlockStyle }, place, option: outer }: Code): Block[] {
+export function readCode({ token: { lang = '', text, codeBlockStyle }, place, near, option: outer }: Code): Block[] {
   const start = { ...place, line: place.line + (codeBlockStyle === 'indented' ? 0 : 1) };
   const option = markerIn(text) ?? /\btabernetes(?:-|=["']?)(\w+)/.exec(lang)?.[1] ?? outer;
   if (option && !['run', 'skip', 'fails'].includes(option)) warn(place, `"tabernetes: ${option}" has no effect: use run, skip or fails`);
@@ -67,7 +66,7 @@ export function readCode({ token: { lang = '', text, codeBlockStyle }, place, op
   if (option === 'skip' || (!isPage(place) && language === 'text' && !option)) return [{ kind: 'sample', text }];
   if (!isPage(place) && SHELL.includes(lang) && !hasPrompts) return readScript(text, start, option);
   const block = readBlock(text, { language, ...(option === 'run' && { force: option }) });
-  if (block.kind === 'manifest') return [{ kind: 'sample', text, fileName: FILE_NAME.exec(lang)?.[1] ?? block.name }];
+  if (block.kind === 'manifest') return [{ kind: 'sample', text, fileName: fileNameNear({ title: lang, ...near }) ?? block.name }];
   return [{ kind: 'sample', text, ...(block.kind === 'commands' && { shownAs: readSession(text, block.commands, start, option) }) }];
 }
 

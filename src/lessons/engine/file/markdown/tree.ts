@@ -21,6 +21,8 @@ export interface Code {
   readonly token: Tokens.Code;
   /** What the author has said in `<!-- tabernetes: … -->` or on an element around it. */
   readonly option: string | undefined;
+  /** The Markdown of the block before it and of the two after it, which may name its file. */
+  readonly near: { readonly before?: string; readonly after?: string };
 }
 
 export type TreeNode = Element | Code | { readonly type: 'text'; readonly place: Place; readonly tokens: readonly Token[] };
@@ -46,6 +48,11 @@ const element = (name: string, place: Place, children: TreeNode[] = [], attribut
 const optionOf = ({ attributes }: Element): string | undefined =>
   attributes['data-tabernetes'] ?? /\btabernetes-(\w+)/.exec(attributes.class ?? '')?.[1];
 
+function textNear(tokens: readonly Token[], at: number): Code['near'] {
+  const blocks = (from: number, to: number): string[] => tokens.slice(from, to).flatMap(({ type, raw }) => (type === 'space' ? [] : raw));
+  return { before: blocks(Math.max(0, at - 2), at).at(-1) ?? '', after: blocks(at + 1, at + 5).slice(0, 2).join('\n') };
+}
+
 class TreeBuilder {
   readonly #lines: readonly string[];
   readonly #start: Place;
@@ -65,9 +72,11 @@ class TreeBuilder {
     const outerFloor = this.#floor;
     this.#floor = this.#open.push(parent);
     let { line } = parent.place;
-    for (const token of tokens) {
+    for (const [at, token] of tokens.entries()) {
       line = this.#locate(token, line);
-      this.#addToken(token as MarkedToken, { ...this.#start, line });
+      const place = { ...this.#start, line };
+      if (token.type === 'code') this.#addCode(token as Tokens.Code, place, textNear(tokens, at));
+      else this.#addToken(token as MarkedToken, place);
       for (const name of this.#lateEnds.splice(0)) this.#end(name);
       line += token.raw.split('\n').length - 1;
     }
@@ -108,8 +117,6 @@ class TreeBuilder {
         const rows = [token.header, ...token.rows].map((row) => element('tr', place, row.map(cell)));
         return this.#add(element('table', place, rows));
       }
-      case 'code':
-        return this.#addCode(token, place);
       case 'html':
         return this.#addHtml(token.raw.trim(), place);
       case 'paragraph':
@@ -119,8 +126,8 @@ class TreeBuilder {
     }
   }
 
-  #addCode(token: Tokens.Code, place: Place): void {
-    this.#add({ type: 'code', place, token, option: this.#option ?? this.#open.map(optionOf).findLast(Boolean) });
+  #addCode(token: Tokens.Code, place: Place, near: Code['near'] = {}): void {
+    this.#add({ type: 'code', place, token, near, option: this.#option ?? this.#open.map(optionOf).findLast(Boolean) });
     this.#option = undefined;
   }
 
