@@ -6,7 +6,8 @@ export const hasBuiltInContent = (): boolean => pageCourse()?.builtInContent ?? 
 export const hasCourseContent = (kind?: 'lesson' | 'task'): boolean =>
   pageCourse()?.content.some((entry) => !kind || entry.kind === kind) ?? false;
 
-export const isInCourse = (id: string, kind: 'lesson' | 'task'): boolean => pageCourse()?.content.some((entry) => entry.path === id && entry.kind === kind) ?? false;
+export const isInCourse = (id: string, kind: 'lesson' | 'task'): boolean =>
+  pageCourse()?.content.some((entry) => entry.path === id && entry.kind === kind) ?? false;
 
 /** The tools show solutions, so a published course doesn't have them. */
 export const hasAuthorTools = (): boolean => !pageCourse() || pageCourse()?.isPreview === true;

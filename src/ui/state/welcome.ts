@@ -4,7 +4,13 @@ import { keptChoice } from './preferences/kept-choices.ts';
 import { hasBuiltInContent, hasCourseContent } from './offered.ts';
 
 export const offersFirstLesson = ({ learning, parameters: { embed, readonly, panels } }: Views): boolean =>
-  hasBuiltInContent() && !hasCourseContent() && !learning.session && !embed && !readonly && panels.includes('lesson') && !keptChoice('lessons', ['begun']);
+  hasBuiltInContent() &&
+  !hasCourseContent() &&
+  !learning.session &&
+  !embed &&
+  !readonly &&
+  panels.includes('lesson') &&
+  !keptChoice('lessons', ['begun']);
 
 /** Until the first command or action on the map, the welcome replaces the controls that a newcomer doesn't need yet. */
 export const isWelcoming = (views: Views): boolean => !views.preferences.isWelcomeDismissed && offersFirstLesson(views);

@@ -51,7 +51,8 @@ function isMeantToFail(line: string, lesson: Lesson, textOf: TextOf): boolean {
 }
 
 /** The commands that a step's text gives, with today's values. */
-export const givenCommands = (step: Step, textOf: TextOf): string[] => commandsIn(step.text, false).flatMap(({ text, placeholders }) => (placeholders ? [] : (textOf(text) ?? [])));
+export const givenCommands = (step: Step, textOf: TextOf): string[] =>
+  commandsIn(step.text, false).flatMap(({ text, placeholders }) => (placeholders ? [] : (textOf(text) ?? [])));
 
 /** What the coach knows when a command fails. */
 export interface FailureContext {

@@ -48,7 +48,8 @@ function compile(text: string, place: Place): CelProgram {
 }
 
 /** A wrong expression is reported, and `false` takes its place so that the rest of the file can be checked. */
-export const readExpression = (text: string, place: Place): CelProgram => recover(place, () => compile(text, place)) ?? compile('false', place);
+export const readExpression = (text: string, place: Place): CelProgram =>
+  recover(place, () => compile(text, place)) ?? compile('false', place);
 
 /** The identifiers in an expression, outside its strings. With `withFields`, those after a dot count too, as in `before.pods`. */
 export function namesIn(text: string, withFields = false): ReadonlySet<string> {

@@ -59,10 +59,16 @@ export type Block =
   | { readonly kind: 'details'; readonly summary: readonly Inline[]; readonly isOpen: boolean; readonly blocks: readonly Block[] }
   | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
   | { readonly kind: 'rule' }
-  | { readonly kind: 'table'; readonly head: readonly (readonly Inline[])[]; readonly rows: readonly (readonly (readonly Inline[])[])[]; readonly align?: readonly string[] }
+  | {
+      readonly kind: 'table';
+      readonly head: readonly (readonly Inline[])[];
+      readonly rows: readonly (readonly (readonly Inline[])[])[];
+      readonly align?: readonly string[];
+    }
   | Command
   | {
-      readonly kind: 'sample'; readonly text: string;
+      readonly kind: 'sample';
+      readonly text: string;
       /** If it holds commands, these blocks are shown in its place: the commands, and the comments and outputs between them. */
       readonly shownAs?: readonly Block[];
       /** If it's a manifest, it opens in the editor under this name. */

@@ -74,4 +74,5 @@ function readPlay(field: Field): Play {
 }
 
 /** A list of them, or a single one. */
-export const readPlays = (field: Field): Play[] => (field.isList ? field.list() : [field]).flatMap((each) => readOptional(each, readPlay) ?? []);
+export const readPlays = (field: Field): Play[] =>
+  (field.isList ? field.list() : [field]).flatMap((each) => readOptional(each, readPlay) ?? []);

@@ -113,7 +113,8 @@ function yourTurnOf(sections: readonly Section[], last: Step): YourTurn | undefi
   const section = sections.find((each) => fieldsOf(each, 'task').length > 0);
   if (!section) return undefined;
   return readOptional(fieldsOf(section, 'task')[0], (task) => {
-    if (section !== sections.at(-1) || sections.length === 1) task.fail('the section with the "task" block must come last, after the steps');
+    if (section !== sections.at(-1) || sections.length === 1)
+      task.fail('the section with the "task" block must come last, after the steps');
     if (last.guess || last.act || lacks(section, 'checks') || fieldsOf(section, 'checks')[0]?.entries().length === 0)
       task.fail('a task needs checks, and it can have neither a guess nor a button');
     return { ...last, setup: readPlays(task.need(task.fields('setup'), 'setup')) };
@@ -134,7 +135,10 @@ function demandUniqueChecks(steps: readonly Section[]): void {
 export const readLessonHead = (text: string, file: string): LessonHead =>
   readWhole(file, dialectOf(text, file), (start) => {
     const fields = headFields(readHead(text, start), HEAD);
-    return headOf(fields, readCommonHead(fields, text, file, () => readFirstHeading(text, start)));
+    return headOf(
+      fields,
+      readCommonHead(fields, text, file, () => readFirstHeading(text, start)),
+    );
   }).value;
 
 /** Reads only the shape of a lesson's cluster, which is much quicker than reading the lesson. Throws LessonError. */
@@ -145,9 +149,11 @@ export function readLessonCluster(text: string, file: string): Lesson['cluster']
 
 /** Returns the whole lesson, as it is for this seed. Throws a LessonError that lists all mistakes. */
 export function readLesson(text: string, file: string, seed = 0): Lesson {
-  const { value: lesson, warnings, variant } = readVariant(text, file, seed, (plain, lineOf) =>
-    readWhole(file, dialectOf(text, file), (start) => readPlain(plain, start), lineOf),
-  );
+  const {
+    value: lesson,
+    warnings,
+    variant,
+  } = readVariant(text, file, seed, (plain, lineOf) => readWhole(file, dialectOf(text, file), (start) => readPlain(plain, start), lineOf));
   const all = [...warnings, ...(lesson.isPage ? [] : warningsOf(text, file, lesson.about))];
   return { ...lesson, ...(variant && { variant }), warnings: all.sort((a, b) => a.line - b.line) };
 }

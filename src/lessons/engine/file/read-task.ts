@@ -17,7 +17,21 @@ import { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './task.ts'
 import { readTranslatedVariant, readVariant } from './variants.ts';
 import { CHECK_FIELDS, readCommonCheck, translateChecks } from './checks.ts';
 
-const HEAD = ['id', 'kind', 'title', 'minutes', 'part', 'lang', 'domain', 'competencies', 'lesson', 'cluster', 'setup', 'expendable', 'resources'] as const;
+const HEAD = [
+  'id',
+  'kind',
+  'title',
+  'minutes',
+  'part',
+  'lang',
+  'domain',
+  'competencies',
+  'lesson',
+  'cluster',
+  'setup',
+  'expendable',
+  'resources',
+] as const;
 
 /** These say how the learner got somewhere, or when. A task is graded by the cluster's state alone. */
 const HISTORIES = ['requests', 'commands', 'fetches', 'etcdctl', 'looks', 'spans', 'gone', 'guess', 'seconds', 'since', 'ticked'];
@@ -120,7 +134,10 @@ export function readTaskHead(text: string, file: string): TaskHead {
   const start = { file, line: 1 };
   const short = plainText(text, file).replace(/^(?:setup|expendable):.*\n(?:(?:(?:[ #]|- ).*)?\n)*/gm, (field) => field.replace(/.+/g, ''));
   const fields = taskFields(readHead(short, start));
-  return headOf(fields, readCommonHead(fields, text, file, () => readFirstHeading(text, start)));
+  return headOf(
+    fields,
+    readCommonHead(fields, text, file, () => readFirstHeading(text, start)),
+  );
 }
 
 export function translateTaskHead<Head extends TaskHead>(task: Head, text: string, file: string): Head {
@@ -146,4 +163,6 @@ function translatePlain(task: Task, text: string, start: Place): Task {
 
 /** Throws LessonError for a translation that doesn't fit its task. */
 export const translateTask = (task: Task, text: string, file: string): Task =>
-  readTranslatedVariant(text, file, task.variant, (plain, lineOf) => readWhole(file, 'lesson', (start) => translatePlain(task, plain, start), lineOf)).value;
+  readTranslatedVariant(text, file, task.variant, (plain, lineOf) =>
+    readWhole(file, 'lesson', (start) => translatePlain(task, plain, start), lineOf),
+  ).value;

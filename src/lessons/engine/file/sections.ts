@@ -31,7 +31,8 @@ export function blocksBefore({ text, fenced }: Pick<Section, 'text' | 'fenced'>)
   return { guess: Math.min(before('guess') ?? act, act), act };
 }
 
-export const fieldsOf = ({ fenced }: Section, name: Fenced): Field[] => fenced.filter((each) => each.name === name).map(({ field }) => field);
+export const fieldsOf = ({ fenced }: Section, name: Fenced): Field[] =>
+  fenced.filter((each) => each.name === name).map(({ field }) => field);
 
 export const lacks = (section: Section, name: Fenced): boolean => fieldsOf(section, name).length === 0 && !section.broken.includes(name);
 
@@ -57,9 +58,11 @@ interface Options {
 const WHY = /^why\??$/i;
 const HINT = /^hint:\s*(.+)$/i;
 
-const sourceOf = (heading: TreeNode): string => (heading.type === 'element' ? heading.attributes.source : undefined) ?? headingText(heading);
+const sourceOf = (heading: TreeNode): string =>
+  (heading.type === 'element' ? heading.attributes.source : undefined) ?? headingText(heading);
 
-const isHintOrWhy = (node: TreeNode): boolean => headingDepth(node) > 0 && !isPage(node.place) && [WHY, HINT].some((name) => name.test(sourceOf(node)));
+const isHintOrWhy = (node: TreeNode): boolean =>
+  headingDepth(node) > 0 && !isPage(node.place) && [WHY, HINT].some((name) => name.test(sourceOf(node)));
 
 /** Returns the names of the lab's blocks in a node and inside it. */
 const fencedIn = (node: TreeNode): Fenced[] =>
@@ -159,7 +162,8 @@ export function readSections(text: string, firstLine: Place, options: Options = 
   const leading = nodes.slice(0, starts[0]);
   const common = { head, resources, firstHeading: () => firstHeadingIn(all) };
   const first = readSection(undefined, all[0]!.place, leading, options);
-  if (steps.length === 0 || (isPage(start) && commandsIn(first.text).length > 0)) return { ...common, introduction: [], steps: [first, ...steps] };
+  if (steps.length === 0 || (isPage(start) && commandsIn(first.text).length > 0))
+    return { ...common, introduction: [], steps: [first, ...steps] };
   const misplaced = leading.filter((node) => isHintOrWhy(node) || fencedIn(node).length > 0);
   for (const { place } of misplaced.slice(0, 1)) report(place, 'this must come after the title of a step ("## …")');
   return { ...common, introduction: first.text, steps };

@@ -74,7 +74,12 @@ function withOutputs(told: readonly Block[], original: readonly Block[], outputs
   });
 }
 
-function stepIn<S extends Step>(step: S, { title, place, text, hints, why, fenced }: Section & { title: string }, head: Field, outputs: OutputFields): S {
+function stepIn<S extends Step>(
+  step: S,
+  { title, place, text, hints, why, fenced }: Section & { title: string },
+  head: Field,
+  outputs: OutputFields,
+): S {
   const of = (name: 'guess' | 'act' | 'checks' | 'review', isThere: boolean): Field | undefined => {
     const field = fenced.find((each) => each.name === name)?.field;
     if (isThere !== (field !== undefined))
@@ -121,7 +126,9 @@ export function translateHead<Head extends LessonHead>(lesson: Head, text: strin
 export function translateLesson(lesson: Lesson, text: string, file: string): Lesson {
   const hasBlocks = allSteps(lesson).some(({ checks, guess, act }) => checks.length > 0 || guess || act);
   const dialect = lesson.isPage ? 'page' : hasBlocks ? 'lesson' : 'walk-through';
-  return readTranslatedVariant(text, file, lesson.variant, (plain, lineOf) => readWhole(file, dialect, (start) => translatePlain(lesson, plain, start), lineOf)).value;
+  return readTranslatedVariant(text, file, lesson.variant, (plain, lineOf) =>
+    readWhole(file, dialect, (start) => translatePlain(lesson, plain, start), lineOf),
+  ).value;
 }
 
 function translatePlain(lesson: Lesson, text: string, start: Place): Lesson {

@@ -79,7 +79,8 @@ function filled(lines: readonly Line[], values: Values, file: string): Line[] {
 /** `lineOf` maps a line of the text to the line of the file. */
 type Read<T> = (text: string, lineOf?: (line: number) => number) => T;
 
-const readLines = <T>(lines: readonly Line[], read: Read<T>): T => read(lines.map(({ text }) => text).join('\n'), (line) => lines[line - 1]?.line ?? 1);
+const readLines = <T>(lines: readonly Line[], read: Read<T>): T =>
+  read(lines.map(({ text }) => text).join('\n'), (line) => lines[line - 1]?.line ?? 1);
 
 /** FNV-1a: an order in which neighbours of the file do not follow each other. */
 export const rankOf = (id: string): number => fnv1a(id);
@@ -88,12 +89,7 @@ export const rankOf = (id: string): number => fnv1a(id);
  * Reads a lesson's text as it is for a seed. The variants stand in one shuffled ring, so that from any seed on each comes once before the
  * first comes again. Throws LessonError.
  */
-export function readVariant<T extends object>(
-  text: string,
-  file: string,
-  seed: number,
-  read: Read<T>,
-): T & { readonly variant?: Variant } {
+export function readVariant<T extends object>(text: string, file: string, seed: number, read: Read<T>): T & { readonly variant?: Variant } {
   const parts = split(text, file);
   if (!parts) return read(text);
   const ids = variantsOf(parts.block)

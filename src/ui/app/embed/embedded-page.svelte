@@ -128,8 +128,7 @@
         <ErrorBoundary
           >{#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<TimeBar />{/if}</ErrorBoundary
         >
-        {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary
-            >{/key}{/if}
+        {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
       </div>
       {#if hasTerminal}<ErrorBoundary><TerminalPanel /></ErrorBoundary>{/if}
     </main>

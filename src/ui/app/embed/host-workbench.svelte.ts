@@ -36,7 +36,10 @@ function showTerminal({ router, layout, terminals, parameters }: Views): void {
 }
 
 /** Call it within an effect. Calls wait while the cluster is starting or another tab has it. */
-export function hostWorkbench(views: Views, emit: (run: TerminalRun) => void): Pick<FramedPage, 'runInTerminal' | 'interruptTerminal' | 'openFile'> {
+export function hostWorkbench(
+  views: Views,
+  emit: (run: TerminalRun) => void,
+): Pick<FramedPage, 'runInTerminal' | 'interruptTerminal' | 'openFile'> {
   const { lab, terminals, startup, workbench, recovered, parameters } = views;
   const queue = new CommandQueue(terminals, emit);
   const waitingForShell: (() => void)[] = [];
@@ -69,7 +72,8 @@ export function hostWorkbench(views: Views, emit: (run: TerminalRun) => void): P
     await lastFile;
     const untilTick = (): Promise<void> => new Promise((resolve) => waitingForShell.push(resolve));
     await untilTick();
-    const isShellOpening = (): boolean => parameters.panels.includes('terminal') && (terminals.front?.tracker?.status ?? 'starting') === 'starting';
+    const isShellOpening = (): boolean =>
+      parameters.panels.includes('terminal') && (terminals.front?.tracker?.status ?? 'starting') === 'starting';
     for (let waitedMs = 0; isShellOpening() && waitedMs < SHELL_OPENS_MS; waitedMs += TICK_MS) await untilTick();
     if (earlierRun && !terminals.busy) await succeedsWithin(earlierRun, EARLIER_COMMANDS_MS);
     await (await loadFiles()).openHostFile(views, path, text);

@@ -24,7 +24,9 @@ export function entriesOf(assignment?: Assignment): Entries {
 
 /** Returns the author's files in the course and in the assignment, each once. */
 export const ownEntries = (assignment?: Assignment): Entries => [
-  ...new Map([...entriesOf(), ...entriesOf(assignment)].filter(({ path }) => isOwnLesson(path)).map((entry) => [entry.path, entry])).values(),
+  ...new Map(
+    [...entriesOf(), ...entriesOf(assignment)].filter(({ path }) => isOwnLesson(path)).map((entry) => [entry.path, entry]),
+  ).values(),
 ];
 
 /** Rejects only if the built-in content can't be loaded. */

@@ -63,7 +63,8 @@ describe('Markdown', () => {
     expect(blocksOf(`\`${written}\``)).toEqual([{ kind: 'paragraph', parts: [{ kind: 'code', text: [shown ?? written] }] }]);
   });
 
-  it('still refuses a misspelled value', () => expect(() => blocksOf(`{{ etdc.leader }}\n${TASK}`)).toThrow("undeclared reference to 'etdc'"));
+  it('still refuses a misspelled value', () =>
+    expect(() => blocksOf(`{{ etdc.leader }}\n${TASK}`)).toThrow("undeclared reference to 'etdc'"));
 
   it('refuses a solution inside a list, where the learner would read it', () => {
     expect(() => blocksOf('- a\n  ~~~solution\n  - ls\n  ~~~')).toThrow(`the block "solution" can't be inside a list`);

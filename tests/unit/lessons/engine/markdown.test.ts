@@ -50,7 +50,10 @@ describe('an ordinary page', () => {
     ['<table><tr><th>a<th>b<tr><td>1</td><td>2</td></tr></table>', 'a | b\n1 | 2'],
     ['3. a\n4. b', '3. a\n4. b'],
     [fence('output', 'ready: true') + fence('solution', 'Think: [') + fence('check', 'OK'), 'ready: true\n\nThink: [\n\nOK'],
-    ...['> [!TIP]\n> a', '!!! tip\n\n    a', '::: tip\na\n:::', '{{% notice tip %}}\na\n{{% /notice %}}'].map((each) => [`${each}\n\nb`, '> Tip\n> \n> a\n\nb']),
+    ...['> [!TIP]\n> a', '!!! tip\n\n    a', '::: tip\na\n:::', '{{% notice tip %}}\na\n{{% /notice %}}'].map((each) => [
+      `${each}\n\nb`,
+      '> Tip\n> \n> a\n\nb',
+    ]),
   ])('shows %j', (text, shown) => expect(blocksText(blocksOf(text))).toBe(shown));
 
   it.each([
@@ -74,7 +77,13 @@ describe('an ordinary page', () => {
 
 describe.each(['\n\n\n\n\n', HEAD])('code after %j', (head) => {
   it.each([
-    [fence('sh', '$ kubectl get pods\nNAME   READY\n$ ls'), [{ text: ['kubectl get pods'], line: 7 }, { text: ['ls'], line: 9 }]],
+    [
+      fence('sh', '$ kubectl get pods\nNAME   READY\n$ ls'),
+      [
+        { text: ['kubectl get pods'], line: 7 },
+        { text: ['ls'], line: 9 },
+      ],
+    ],
     [`<details>\n<summary>S</summary>\n${fence('bash title="a"', 'ls -l')}</details>`, [{ line: 9 }]],
     ['- a\n\n- b\n  > ~~~console\n  > $ ls\n  > ~~~', [{ line: 10 }]],
     ['    kubectl get pods', [{ line: 6 }]],
@@ -83,14 +92,18 @@ describe.each(['\n\n\n\n\n', HEAD])('code after %j', (head) => {
   ])('has the commands of %j', (text, commands) => expect(commandsIn(blocksOf(head + text))).toMatchObject(commands));
 
   it('names a manifest', () => {
-    expect(blocksOf(head + fence('yaml title="a.yaml"', 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b'))).toMatchObject([{ fileName: 'a.yaml' }]);
+    expect(blocksOf(head + fence('yaml title="a.yaml"', 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b'))).toMatchObject([
+      { fileName: 'a.yaml' },
+    ]);
   });
 });
 
 describe('mistakes', () => {
   it('are listed together, once each', () => {
     const checks = fence('checks', 'a: { says: A, wen: "true" }\nb: { says: B, when: podz, after: a }');
-    expect(linesOfMistakes(`---\ntitel: A\nminutes: x\n---\n## A\nText\n{{ nope }}\n${checks}${fence('solution', '[ls')}`)).toEqual([2, 3, 7, 9, 10, 13]);
+    expect(linesOfMistakes(`---\ntitel: A\nminutes: x\n---\n## A\nText\n{{ nope }}\n${checks}${fence('solution', '[ls')}`)).toEqual([
+      2, 3, 7, 9, 10, 13,
+    ]);
     expect(linesOfMistakes(TASK.replace('domain', 'domian').replace('says', 'say').replace('solution', 'solutions'))).toEqual([6, 13, 15]);
   });
 

@@ -20,7 +20,9 @@ const isNamed =
 function lineOf(node: TreeNode): Inline[] {
   if (node.type === 'text') return readInlines(node.tokens, node.place);
   if (node.type === 'code') return [{ kind: 'code', text: [node.token.text] }];
-  return node.children.flatMap((child, at) => (at === 0 ? lineOf(child) : [{ kind: 'text', text: [' '], isBreak: true }, ...lineOf(child)]));
+  return node.children.flatMap((child, at) =>
+    at === 0 ? lineOf(child) : [{ kind: 'text', text: [' '], isBreak: true }, ...lineOf(child)],
+  );
 }
 
 const without = (pattern: RegExp, part: Inline): Inline =>
@@ -60,7 +62,10 @@ function tableOf({ children }: Element): Block[] {
   const caption = innerBlocks(children.filter((child) => !isRow(child)));
   if (!head) return caption;
   const align = head.map((cell) => (cell.type === 'element' && /^(?:center|right)$/.exec(cell.attributes.align ?? '')?.[0]) || '');
-  return [...caption, { kind: 'table', head: head.map(lineOf), rows: rows.map((row) => row.map(lineOf)), ...(align.some(Boolean) && { align }) }];
+  return [
+    ...caption,
+    { kind: 'table', head: head.map(lineOf), rows: rows.map((row) => row.map(lineOf)), ...(align.some(Boolean) && { align }) },
+  ];
 }
 
 const titled = (parts: readonly Inline[], blocks: readonly Block[]): Block => ({
@@ -74,7 +79,10 @@ function quoteOf({ children }: Element): Block {
   const [first, ...rest] = blocks[0]?.kind === 'paragraph' ? blocks[0].parts : [];
   const kind = first?.kind === 'text' && ALERT.exec(lineText([first]))?.[1];
   if (!first || !kind) return { kind: 'quote', blocks };
-  return titled([{ kind: 'text', text: [capitalized(kind)] }], blocks.with(0, { kind: 'paragraph', parts: [without(ALERT, first), ...rest] }));
+  return titled(
+    [{ kind: 'text', text: [capitalized(kind)] }],
+    blocks.with(0, { kind: 'paragraph', parts: [without(ALERT, first), ...rest] }),
+  );
 }
 
 function detailsOf({ children, attributes }: Element): Block {

@@ -44,7 +44,12 @@ function readSession(text: string, commands: readonly { text: string; line: numb
   const lines = text.split('\n');
   let end = 0;
   const sampleUntil = (line: number): Block[] => {
-    const between = lines.slice(end, line).filter((each) => !markerIn(each)).join('\n').replace(/^\n+/, '').trimEnd();
+    const between = lines
+      .slice(end, line)
+      .filter((each) => !markerIn(each))
+      .join('\n')
+      .replace(/^\n+/, '')
+      .trimEnd();
     return between === '' ? [] : [{ kind: 'sample', text: between }];
   };
   const blocks = commands.flatMap((command) => {

@@ -50,7 +50,12 @@ const optionOf = ({ attributes }: Element): string | undefined =>
 
 function textNear(tokens: readonly Token[], at: number): Code['near'] {
   const blocks = (from: number, to: number): string[] => tokens.slice(from, to).flatMap(({ type, raw }) => (type === 'space' ? [] : raw));
-  return { before: blocks(Math.max(0, at - 2), at).at(-1) ?? '', after: blocks(at + 1, at + 5).slice(0, 2).join('\n') };
+  return {
+    before: blocks(Math.max(0, at - 2), at).at(-1) ?? '',
+    after: blocks(at + 1, at + 5)
+      .slice(0, 2)
+      .join('\n'),
+  };
 }
 
 class TreeBuilder {

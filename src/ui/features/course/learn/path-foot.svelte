@@ -27,7 +27,11 @@
 </script>
 
 <footer class="small-text">
-  <p class="soft">{hasBuiltInContent() ? texts.made : ''} {minutes > 0 ? texts.spent(minutes) : ''} {path.problem || isUncounted() ? '' : storage.saved}</p>
+  <p class="soft">
+    {hasBuiltInContent() ? texts.made : ''}
+    {minutes > 0 ? texts.spent(minutes) : ''}
+    {path.problem || isUncounted() ? '' : storage.saved}
+  </p>
   {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
     <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>

@@ -84,7 +84,13 @@
     const [does, next, { title, back }] = ['next-in-course', course.after(view.lesson.id), learnTexts().course];
     if (!next) return { does, lead: texts.upNext, title: pageCourse()?.title ?? title, button: back, open: () => router.go('learn') };
     const lead = [texts.upNext, next.ownPart, homeTexts().path.minutes(next.minutes)].filter(Boolean).join(' · ');
-    return { does, lead, title: next.title, button: next.kind === 'task' ? practiceTexts().list.next : texts.next, open: () => course.open(next) };
+    return {
+      does,
+      lead,
+      title: next.title,
+      button: next.kind === 'task' ? practiceTexts().list.next : texts.next,
+      open: () => course.open(next),
+    };
   }
 
   const assigned = $derived(assignmentOffer() ?? courseOffer());

@@ -71,7 +71,11 @@
     {/if}
   </div>
   {#if key !== undefined}
-    {#if block.placeholders}<PlaceholderFields bind:this={fields} placeholders={block.placeholders} onEnter={(event) => isBusy || onclick(event)} />{/if}
+    {#if block.placeholders}<PlaceholderFields
+        bind:this={fields}
+        placeholders={block.placeholders}
+        onEnter={(event) => isBusy || onclick(event)}
+      />{/if}
     <div role="status">
       {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
     </div>

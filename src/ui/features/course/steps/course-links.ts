@@ -7,7 +7,8 @@ import { openTask } from '../../../state/course/open-task.ts';
 import { pageCourse } from '../../../state/page-course.ts';
 
 /** These addresses mean the lab's workstation, and not the learner's own computer. */
-export const isLocalUrl = (url: string): boolean => /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);
+export const isLocalUrl = (url: string): boolean =>
+  /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);
 
 async function showFile(views: Views, path: string, text?: string): Promise<void> {
   await views.lab.lab?.ready;
@@ -43,4 +44,5 @@ const showFailure = (views: Views) => (error: unknown) => views.lab.notify(() =>
 
 export const followLink = (views: Views, path: string): Promise<void> => follow(views, path).catch(showFailure(views));
 
-export const openManifest = (views: Views, name: string, text: string): Promise<void> => showFile(views, name, `${text}\n`).catch(showFailure(views));
+export const openManifest = (views: Views, name: string, text: string): Promise<void> =>
+  showFile(views, name, `${text}\n`).catch(showFailure(views));

@@ -108,7 +108,9 @@ export class LessonView {
 
   #lineOf(block: Command): string | undefined {
     const text = this.wholeText(block.text, this.at);
-    return text === undefined || block.placeholders?.some((each) => !this.filledIn.get(each)) ? undefined : this.fill(block, text).trimEnd();
+    return text === undefined || block.placeholders?.some((each) => !this.filledIn.get(each))
+      ? undefined
+      : this.fill(block, text).trimEnd();
   }
 
   /** Replaces those of a command's placeholders that the learner has filled in. */

@@ -41,9 +41,13 @@
     {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
-    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}>{@render line(part.parts)}</svelte:element>
+    {:else if part.kind === 'del' || part.kind === 'sub' || part.kind === 'sup'}<svelte:element this={part.kind}
+        >{@render line(part.parts)}</svelte:element
+      >
     {:else if part.kind === 'file' || (part.kind === 'link' && isLocalUrl(part.address))}
-      {#if isPlain || paper?.hasCluster === false}{@render line(part.parts)}{:else}<LabLink target={part.kind === 'file' ? part.path : part.address}>{@render line(part.parts)}</LabLink>{/if}
+      {#if isPlain || paper?.hasCluster === false}{@render line(part.parts)}{:else}<LabLink
+          target={part.kind === 'file' ? part.path : part.address}>{@render line(part.parts)}</LabLink
+        >{/if}
     {:else if part.kind === 'see' && !isPlain && !paper}<SeeLink target={part.target} isOneWord={!plain(part.parts).includes(' ')}
         >{@render line(part.parts)}</SeeLink
       >

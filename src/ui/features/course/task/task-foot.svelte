@@ -61,8 +61,13 @@
       >
     {:else if grade && !parameters.embed && isInCourse(task.id, 'task')}
       {@const item = course.after(task.id)}
-      <Button variant={isFull && 'primary'} data-does="next-in-course" title={item?.title} onclick={({ detail }) => detail <= 1 && (item ? course.open(item) : router.go('learn'))}
-        >{!item ? learnTexts().course.back : item.kind === 'task' ? practiceTexts().list.next : learnTexts().end.next}</Button>
+      <Button
+        variant={isFull && 'primary'}
+        data-does="next-in-course"
+        title={item?.title}
+        onclick={({ detail }) => detail <= 1 && (item ? course.open(item) : router.go('learn'))}
+        >{!item ? learnTexts().course.back : item.kind === 'task' ? practiceTexts().list.next : learnTexts().end.next}</Button
+      >
     {:else if next}
       <Button variant={isFull && 'primary'} data-does="next-task" title={next.title} onclick={opening(next.id)}
         >{practiceTexts().list.next}</Button

@@ -34,8 +34,14 @@
   /** The form starts with the URL's assignment, without unknown IDs. An own file stays even if it can't be read now. */
   async function load() {
     const entries = ownEntries(parameters.assignment);
-    const [{ items }, builtInLessons, builtInTasks] = await Promise.all([readAssigned(course, entries), course.heads(), course.practice.heads()]);
-    const own = entries.map(({ kind, path }): AssignedItem => items.find(({ id }) => id === path) ?? { kind, id: path, title: path, minutes: 0 });
+    const [{ items }, builtInLessons, builtInTasks] = await Promise.all([
+      readAssigned(course, entries),
+      course.heads(),
+      course.practice.heads(),
+    ]);
+    const own = entries.map(
+      ({ kind, path }): AssignedItem => items.find(({ id }) => id === path) ?? { kind, id: path, title: path, minutes: 0 },
+    );
     const lessonHeads = [...own.filter(({ kind }) => kind === 'lesson'), ...builtInLessons];
     const taskHeads = [...own.filter(({ kind }) => kind === 'task'), ...builtInTasks];
     lessons = parameters.assignment?.lessons.filter((id) => lessonHeads.some((head) => head.id === id)) ?? [];

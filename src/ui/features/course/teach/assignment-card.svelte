@@ -45,7 +45,10 @@
     <header class="wrapping-row">
       <div>
         <h2 {id} class="breakable">{assignment ? learnTexts().assignment.title : (pageCourse()?.title ?? learnTexts().course.title)}</h2>
-        <p class="soft">{texts.standing(items.length - left.length, items.length)} {items.some(({ kind }) => kind === 'task') ? texts.taskRule : ''}</p>
+        <p class="soft">
+          {texts.standing(items.length - left.length, items.length)}
+          {items.some(({ kind }) => kind === 'task') ? texts.taskRule : ''}
+        </p>
       </div>
       {#if left[0]}
         <Button variant="primary" isLarge title={left[0].title} onclick={() => view.open(left[0]!)}>
@@ -57,7 +60,7 @@
     {#if problems.length > 0}
       <Notice tone="error">
         {#if assignment}{texts.unknown(problems.join(', '))}{:else}{problems.join(' ')}
-        <Button onclick={() => view.load()}>{componentTexts().retry}</Button>{/if}
+          <Button onclick={() => view.load()}>{componentTexts().retry}</Button>{/if}
       </Notice>
     {/if}
     {#each starts as start, index (index)}

@@ -24,7 +24,10 @@ async function launchTexts(language: string | undefined): Promise<ScormPackage['
 /** Resolves to the parts of the zip file. Each file is compressed as it arrives, so the page stays responsive. */
 export async function makePackage(described: ScormPackage, added: ReadonlyMap<string, Blob>): Promise<Uint8Array<ArrayBuffer>[]> {
   const kit = (await (await fetchFile('scorm-kit.json')).json()) as Kit;
-  const attribute = JSON.stringify({ ...described, texts: await launchTexts(described.language) }).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const attribute = JSON.stringify({ ...described, texts: await launchTexts(described.language) }).replace(
+    /[&<>"]/g,
+    (character) => `&#${character.charCodeAt(0)};`,
+  );
   const listed = [...added.keys()].map((name) => `<file href="${urlOf(name)}"/>`).join('');
   const texts = {
     'imsmanifest.xml': kit.manifests[described.version].replace('</resource>', (end) => listed + end),

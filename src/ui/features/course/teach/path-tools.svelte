@@ -45,22 +45,22 @@
 </div>
 {#if dialog}<Lazy load={DIALOGS[dialog]} props={{ onclose: () => (dialog = undefined) }} />{/if}
 {#if hasAuthorTools()}
-<h3>{texts.paper.title}</h3>
-<div class="controls">
-  <label>
-    {texts.paper.lesson}
-    <select bind:value={id}>
-      {#each lessons as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
-    </select>
-  </label>
-  <PaperButtons {id} seed={0} />
-</div>
-<h3>{texts.own.title}</h3>
-<p class="soft">{texts.own.lead}</p>
-{#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
-<form class="controls" onsubmit={open}>
-  <OwnFileButton kind="lesson" label={texts.own.file} {task} onRead={openOwn} />
-  <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
-  <Button type="submit">{texts.own.open}</Button>
-</form>
+  <h3>{texts.paper.title}</h3>
+  <div class="controls">
+    <label>
+      {texts.paper.lesson}
+      <select bind:value={id}>
+        {#each lessons as head (head.id)}<option value={head.id}>{head.title}</option>{/each}
+      </select>
+    </label>
+    <PaperButtons {id} seed={0} />
+  </div>
+  <h3>{texts.own.title}</h3>
+  <p class="soft">{texts.own.lead}</p>
+  {#if task.errorText}<Notice tone="error">{task.errorText}</Notice>{/if}
+  <form class="controls" onsubmit={open}>
+    <OwnFileButton kind="lesson" label={texts.own.file} {task} onRead={openOwn} />
+    <label>{texts.own.address}<input bind:value={address} placeholder={EXAMPLE} required autocapitalize="off" spellcheck="false" /></label>
+    <Button type="submit">{texts.own.open}</Button>
+  </form>
 {/if}

@@ -18,7 +18,8 @@
   const { learning, parameters } = getViews();
   const loadResults = () => import('./hand-in.svelte');
   const loadTransfer = () => import('./progress-transfer.svelte');
-  const loadTools = () => (isForTask ? import('./task-tools.svelte') : isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte'));
+  const loadTools = () =>
+    isForTask ? import('./task-tools.svelte') : isInLesson ? import('./lesson-tools.svelte') : import('./path-tools.svelte');
   let isHandingIn = $state(false);
   let isTransferring = $state(false);
   let isTeaching = $derived(isForAuthors && learning.isAuthoring);
@@ -32,11 +33,11 @@
 {#if !parameters.readonly}
   <div class="teach">
     {#if !isForTask}
-<details class="lesson-more" bind:open={isHandingIn}>
-      <summary>{learnTexts().handIn}</summary>
-      {#if isHandingIn}<Lazy load={loadResults} />{/if}
-    </details>
-{/if}
+      <details class="lesson-more" bind:open={isHandingIn}>
+        <summary>{learnTexts().handIn}</summary>
+        {#if isHandingIn}<Lazy load={loadResults} />{/if}
+      </details>
+    {/if}
     {#if !isForStudents && (parameters.embed || !isForAuthors)}
       <details class="lesson-more" bind:open={isTransferring}>
         <summary>{learnTexts().transfer}</summary>

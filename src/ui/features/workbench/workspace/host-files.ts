@@ -44,7 +44,10 @@ async function provideFile({ lab, terminals }: Views, given: string, text: strin
     foundPaths.set(key, copy);
     return copy;
   }
-  await lab.undo.run(() => workspaceTexts().saveStep(given), () => files.write(path, text));
+  await lab.undo.run(
+    () => workspaceTexts().saveStep(given),
+    () => files.write(path, text),
+  );
   return path;
 }
 
