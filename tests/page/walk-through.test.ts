@@ -12,9 +12,9 @@ cluster: { controlPlanes: 1, workers: 1 }
 
 ## Create
 
-- [ ] Save this as \`shop.yaml\`:
+- [ ] Save this file.
 
-~~~yaml
+~~~yaml title="shop.yaml"
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -91,10 +91,13 @@ describe.each(['\n\n\n\n\n', HEAD])('code after %j', (head) => {
     [`<!-- tabernetes: skip -->\n${fence('sh', 'ls')}<!-- tabernetes: fails -->\n${fence('sh', 'ls a')}`, [{ output: { fails: true } }]],
   ])('has the commands of %j', (text, commands) => expect(commandsIn(blocksOf(head + text))).toMatchObject(commands));
 
-  it('names a manifest', () => {
-    expect(blocksOf(head + fence('yaml title="a.yaml"', 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b'))).toMatchObject([
-      { fileName: 'a.yaml' },
-    ]);
+  it.each([
+    ['', 'yaml title="a.yaml"', ''],
+    ['Save it as `a.yaml`:\n\n', 'yaml', ''],
+    ['', '', `\nThen:\n\n${fence('sh', 'kubectl apply -f a.yaml')}`],
+  ])('names manifest %#', (before, language, after) => {
+    const manifest = fence(language, 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b');
+    expect(blocksOf(head + before + manifest + after)).toContainEqual(expect.objectContaining({ fileName: 'a.yaml' }));
   });
 });
 
