@@ -1,5 +1,5 @@
 /** Lessons as data: each stands in the path, and each language tells it with the same steps, commands and values of the cluster. */
-import { readLesson } from '#lessons';
+import { problemText, readLesson } from '#lessons';
 import { LessonError } from '../../src/lessons/engine/file/lesson-error.ts';
 import { shownIn } from '../../src/lessons/engine/values.ts';
 import { allSteps, type Step } from '../../src/lessons/engine/file/lesson.ts';
@@ -29,7 +29,8 @@ function problemsOf(id: string, files: ReadonlyMap<string, string>, languages: r
   try {
     const lesson = readLesson(files.get(`${id}/lesson.md`)!, `${id}/lesson.md`, seed);
     if (lesson.id !== id) return [`${id}/lesson.md calls itself "${lesson.id}"`];
-    if (lesson.warnings.length > 0) return [...lesson.warnings];
+    if (lesson.warnings.length > 0) return lesson.warnings.map(problemText);
+    if (lesson.ownPart && lesson.ownPart !== lesson.part) return [`${id}/lesson.md names the unknown part "${lesson.ownPart}"`];
     const problems = languages.flatMap((language) => {
       const file = `${language}/${id}.md`;
       const text = files.get(file);

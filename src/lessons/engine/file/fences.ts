@@ -13,7 +13,7 @@ const FIRST_FIELDS = {
 
 /** Ordinary pages use some of the names too, but not with these fields. */
 const LESSON_BLOCK =
-  /^ {0,3}(?:`{3,9}|~{3,9}) ?(?:(?:checks?|guess(?:es)?|acts?):? *\n(?:(?!```|~~~)[^]){0,2000}?\b(?:says|when|ask|choices|truth|do)["']?:|variants *\n|scene *\nshow:|output *\n(?:mark:.*\nsays:|fails: true|runs-until-stopped:))/im;
+  /^[ >]{0,20}(?:`{3,9}|~{3,9}) ?(?:(?:checks?|guess(?:es)?|acts?):? *\n(?:(?!```|~~~)[^]){0,2000}?\b(?:says|when|ask|choices|truth|do)["']?:|variants *\n|scene *\nshow:|output *\n(?:mark:.*\nsays:|fails: true|runs-until-stopped:))/im;
 
 export const hasLessonBlock = (text: string): boolean => LESSON_BLOCK.test(text);
 

@@ -162,7 +162,9 @@ function translatePlain(task: Task, text: string, start: Place): Task {
 }
 
 /** Throws LessonError for a translation that doesn't fit its task. */
-export const translateTask = (task: Task, text: string, file: string): Task =>
-  readTranslatedVariant(text, file, task.variant, (plain, lineOf) =>
+export function translateTask(task: Task, text: string, file: string): Task {
+  const { value, warnings } = readTranslatedVariant(text, file, task.variant, (plain, lineOf) =>
     readWhole(file, 'lesson', (start) => translatePlain(task, plain, start), lineOf),
-  ).value;
+  );
+  return { ...value, warnings: [...task.warnings, ...warnings] };
+}

@@ -126,9 +126,10 @@ export function translateHead<Head extends LessonHead>(lesson: Head, text: strin
 export function translateLesson(lesson: Lesson, text: string, file: string): Lesson {
   const hasBlocks = allSteps(lesson).some(({ checks, guess, act }) => checks.length > 0 || guess || act);
   const dialect = lesson.isPage ? 'page' : hasBlocks ? 'lesson' : 'walk-through';
-  return readTranslatedVariant(text, file, lesson.variant, (plain, lineOf) =>
+  const { value, warnings } = readTranslatedVariant(text, file, lesson.variant, (plain, lineOf) =>
     readWhole(file, dialect, (start) => translatePlain(lesson, plain, start), lineOf),
-  ).value;
+  );
+  return { ...value, warnings: [...lesson.warnings, ...warnings] };
 }
 
 function translatePlain(lesson: Lesson, text: string, start: Place): Lesson {
