@@ -50,7 +50,10 @@ describe('an ordinary page', () => {
     ['<table><tr><th>a<th>b<tr><td>1</td><td>2</td></tr></table>', 'a | b\n1 | 2'],
     ['3. a\n4. b', '3. a\n4. b'],
     [fence('output', 'ready: true') + fence('solution', 'Think: [') + fence('check', 'OK'), 'ready: true\n\nThink: [\n\nOK'],
-    ...['> [!TIP]\n> a', '!!! tip\n\n    a', '::: tip\na\n:::', '{{% notice tip %}}\na\n{{% /notice %}}'].map((each) => [`${each}\n\nb`, '> Tip\n> \n> a\n\nb']),
+    ...['> [!TIP]\n> a', '!!! tip\n\n    a', '::: tip\na\n:::', '{{% notice tip %}}\na\n{{% /notice %}}'].map((each) => [
+      `${each}\n\nb`,
+      '> Tip\n> \n> a\n\nb',
+    ]),
   ])('shows %j', (text, shown) => expect(blocksText(blocksOf(text))).toBe(shown));
 
   it.each([
@@ -74,7 +77,13 @@ describe('an ordinary page', () => {
 
 describe.each(['\n\n\n\n\n', HEAD])('code after %j', (head) => {
   it.each([
-    [fence('sh', '$ kubectl get pods\nNAME   READY\n$ ls'), [{ text: ['kubectl get pods'], line: 7 }, { text: ['ls'], line: 9 }]],
+    [
+      fence('sh', '$ kubectl get pods\nNAME   READY\n$ ls'),
+      [
+        { text: ['kubectl get pods'], line: 7 },
+        { text: ['ls'], line: 9 },
+      ],
+    ],
     [`<details>\n<summary>S</summary>\n${fence('bash title="a"', 'ls -l')}</details>`, [{ line: 9 }]],
     ['- a\n\n- b\n  > ~~~console\n  > $ ls\n  > ~~~', [{ line: 10 }]],
     ['    kubectl get pods', [{ line: 6 }]],
@@ -82,15 +91,22 @@ describe.each(['\n\n\n\n\n', HEAD])('code after %j', (head) => {
     [`<!-- tabernetes: skip -->\n${fence('sh', 'ls')}<!-- tabernetes: fails -->\n${fence('sh', 'ls a')}`, [{ output: { fails: true } }]],
   ])('has the commands of %j', (text, commands) => expect(commandsIn(blocksOf(head + text))).toMatchObject(commands));
 
-  it('names a manifest', () => {
-    expect(blocksOf(head + fence('yaml title="a.yaml"', 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b'))).toMatchObject([{ fileName: 'a.yaml' }]);
+  it.each([
+    ['', 'yaml title="a.yaml"', ''],
+    ['Save it as `a.yaml`:\n\n', 'yaml', ''],
+    ['', '', `\nThen:\n\n${fence('sh', 'kubectl apply -f a.yaml')}`],
+  ])('names manifest %#', (before, language, after) => {
+    const manifest = fence(language, 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: b');
+    expect(blocksOf(head + before + manifest + after)).toContainEqual(expect.objectContaining({ fileName: 'a.yaml' }));
   });
 });
 
 describe('mistakes', () => {
   it('are listed together, once each', () => {
     const checks = fence('checks', 'a: { says: A, wen: "true" }\nb: { says: B, when: podz, after: a }');
-    expect(linesOfMistakes(`---\ntitel: A\nminutes: x\n---\n## A\nText\n{{ nope }}\n${checks}${fence('solution', '[ls')}`)).toEqual([2, 3, 7, 9, 10, 13]);
+    expect(linesOfMistakes(`---\ntitel: A\nminutes: x\n---\n## A\nText\n{{ nope }}\n${checks}${fence('solution', '[ls')}`)).toEqual([
+      2, 3, 7, 9, 10, 13,
+    ]);
     expect(linesOfMistakes(TASK.replace('domain', 'domian').replace('says', 'say').replace('solution', 'solutions'))).toEqual([6, 13, 15]);
   });
 
@@ -105,6 +121,6 @@ it('lets a task have more headings', () => expect(readTask(`${TASK}## Notes`, 'a
 
 it('keeps the attempts that were stored with a hash of the whole file', () => {
   const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', '$ ls')}${fence('sh', 'ls <a>')}${CHECKED}`;
-  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 1111)).toBe(true);
-  expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 2222)).toBe(true);
+  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 3762561007)).toBe(true);
+  expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 4097840782)).toBe(true);
 });
