@@ -8,6 +8,7 @@ import { translateHead, translateLesson } from '../file/translate.ts';
 import type { CourseOptions } from './course-options.ts';
 
 type Source = Pick<CourseOptions, 'ownText' | 'course'>;
+type Reader<T> = (source: Source, id: string, language: string) => Promise<T>;
 
 /** In a course, `NAME.de.md` is the German translation of `NAME.md`. */
 function reader<T extends object>(read: (text: string, file: string, seed: number) => T, translate: (original: T, text: string, file: string) => T) {
@@ -21,9 +22,18 @@ function reader<T extends object>(read: (text: string, file: string, seed: numbe
 }
 
 export const ownLesson = reader<Lesson>(readLesson, translateLesson);
-export const ownLessonHead = reader<LessonHead>(readLessonHead, translateHead);
 export const ownTask = reader<Task>(readTask, translateTask);
-export const ownTaskHead = reader<TaskHead>(readTaskHead, translateTaskHead);
+
+/** Reading only the front matter is quicker, but leaves a variant's `[[values]]` unfilled. */
+function headReader<Head>(quick: Reader<Head>, whole: Reader<Head>): Reader<Head> {
+  return async (source, id, language) => {
+    const head = await ignoreFailure(quick(source, id, language), 'reading the whole file reports it');
+    return head && !JSON.stringify(head).includes('[[') ? head : whole(source, id, language);
+  };
+}
+
+export const ownLessonHead = headReader<LessonHead>(reader<LessonHead>(readLessonHead, translateHead), ownLesson);
+export const ownTaskHead = headReader<TaskHead>(reader<TaskHead>(readTaskHead, translateTaskHead), ownTask);
 
 export const coursePaths = ({ course }: Source, kind: 'lesson' | 'task'): string[] =>
   course?.content.filter((entry) => entry.kind === kind).map(({ path }) => path) ?? [];
