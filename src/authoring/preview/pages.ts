@@ -46,7 +46,6 @@ export const pageOf = (state: PreviewState, title: string, body: string): string
 <title>${escapeHtml(title)}</title>
 <style>${STYLE}</style>
 ${reloadTag(state)}
-<script src="${LAB_PATH}live.js" defer></script>
 </head>
 <body>
 <nav lang="en"><a href="/">Overview</a> · <a href="${LAB_PATH}">Open the lab</a></nav>

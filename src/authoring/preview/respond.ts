@@ -18,6 +18,7 @@ export interface Reply {
 const HTML = 'text/html; charset=utf-8';
 const SCRIPT = 'text/javascript; charset=utf-8';
 const TEXT = 'text/plain; charset=utf-8';
+const LIVE_TAG = `<script src="${LAB_PATH}live.js" defer></script>\n`;
 const PAGE_POLICY = "default-src 'self'; style-src 'unsafe-inline'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
 const reply = (type: string, body: Reply['body'], policy?: string): Reply => ({
@@ -49,7 +50,7 @@ function courseReply(state: PreviewState, course: FolderCourse, path: string): R
   const isServed = source && (course.pages.includes(path) || isImage(path) || course.homeSources.has(source));
   // The file may have become a link since the scan.
   const bytes = isServed && realPath(source) === source && readAllowed(course.scan, path);
-  if (bytes && isMarkdown(path)) return page(pageOf(state, path, renderMarkdown(textOf(bytes))));
+  if (bytes && isMarkdown(path)) return page(pageOf(state, path, LIVE_TAG + renderMarkdown(textOf(bytes))));
   const format = posix.extname(path).slice(1).toLowerCase().replace('svg', 'svg+xml').replace('jpg', 'jpeg');
   if (bytes) return reply(isImage(path) ? `image/${format}` : TEXT, bytes, 'sandbox');
   const stem = path.replace(/(\.html|\/)$/, '');

@@ -19,7 +19,7 @@ export async function describeCourse(course: FolderCourse, teacherFiles: SiteFil
     ...section('Published as lessons and tasks', [...new Set([...course.content.map(({ path }) => path), ...Object.keys(content)])]),
     ...section('Packed from the output folder', Object.keys(teacherFiles)),
     ...section(
-      'Left out (to publish a hidden, ignored or secret file, list its path under "files.include" in course.yaml)',
+      'Left out (to publish a hidden, ignored or secret file, list it in course.yaml, as in "files: [., PATH]")',
       [...course.leftOut].filter(([path]) => !(path in content)).map(([path, reason]) => `${path} (${reason})`).sort(),
     ),
     `Course ID: ${course.id}${course.isIdFromFolderName ? ` (from the folder's name; set "id" in course.yaml to keep it after a rename)` : ''}`,
