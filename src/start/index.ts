@@ -65,7 +65,13 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
 }
 
-function offerToTakeOver(page: MountedPage, parameters: PageParameters, ownership: Ownership, why: 'open' | 'moved', show: typeof showPage): void {
+function offerToTakeOver(
+  page: MountedPage,
+  parameters: PageParameters,
+  ownership: Ownership,
+  why: 'open' | 'moved',
+  show: typeof showPage,
+): void {
   page.runsElsewhere({
     why,
     async takeOver() {

@@ -104,7 +104,10 @@ test('shows its views in readable colors, and adds nothing to the history', asyn
   await call('dock.set', { look: { background: 'white', text: '#eee', accent: '#0b6b66', font: 'Arial' } });
   for (const name of ['Map', 'Browser', 'Terminal']) await click(name, 'tab');
   await hasHeight(224);
-  expect(await frame().evaluate(() => ['--ink', '--accent'].map((name) => document.documentElement.style.getPropertyValue(name)))).toEqual(['', 'rgb(11 107 102)']);
+  expect(await frame().evaluate(() => ['--ink', '--accent'].map((name) => document.documentElement.style.getPropertyValue(name)))).toEqual([
+    '',
+    'rgb(11 107 102)',
+  ]);
   expect(await seriousViolations(frame())).toEqual([]);
   await click('Collapse');
   await hasHeight(38);

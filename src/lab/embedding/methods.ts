@@ -68,7 +68,9 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
     page.runInTerminal(commands, textOption('id', options)),
   ),
   'terminal.interrupt': changes('string?', ({ page }, id?: string) => page.interruptTerminal(id)),
-  'files.open': changes('string, object?', ({ page }, path: string, options?: Record<string, unknown>) => page.openFile(path, textOption('text', options))),
+  'files.open': changes('string, object?', ({ page }, path: string, options?: Record<string, unknown>) =>
+    page.openFile(path, textOption('text', options)),
+  ),
   'dock.set': harmless('object', ({ page }, settings: DockSettings) => page.setDock(settings)),
   setTheme: harmless('string', ({ page }, theme: string) => page.setTheme(theme)),
   setLang: harmless('string', ({ page }, language: string) => page.setLanguage(language)),

@@ -2,6 +2,7 @@
  * Keeps a host page's `run` calls in order within each session. A call can't simply wait for the end of the one before it, which may be
  * a port-forward that it needs, or a `kubectl wait` that needs it. So each call holds its session only for a limited time.
  */
+/* eslint-disable no-restricted-globals -- the host page's clock, which runs even while the lab is paused */
 
 const HOLD_MS = { endless: 1_000, other: 10_000 } as const;
 

@@ -47,7 +47,11 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
     };
     const chooseOwnTab: typeof chooseTab = (tabs) => {
       const choice = chooseTab!(tabsOfSet(tabs, shells));
-      return { ...choice, tab: storedTab(choice.tab, shells), copyOf: choice.copyOf && storedTab({ number: choice.copyOf, title: '' }, shells).number };
+      return {
+        ...choice,
+        tab: storedTab(choice.tab, shells),
+        copyOf: choice.copyOf && storedTab({ number: choice.copyOf, title: '' }, shells).number,
+      };
     };
     const session = await lab.terminal(size, show, exit, { ...options, chooseTab: chooseTab && chooseOwnTab });
     return {

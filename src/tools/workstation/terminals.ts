@@ -48,7 +48,10 @@ export function createTerminals(
   init: Process,
   startShell: (checkpointKey: string) => Promise<HeldShell>,
   completer: Completer,
-): Pick<workstation.WorkstationManagement, 'terminalTabs' | 'openTerminal' | 'terminalInput' | 'terminalResize' | 'terminalDirectory' | 'closeTerminal'> {
+): Pick<
+  workstation.WorkstationManagement,
+  'terminalTabs' | 'openTerminal' | 'terminalInput' | 'terminalResize' | 'terminalDirectory' | 'closeTerminal'
+> {
   const open = new Map<string, OpenTerminal>();
   const startedEarly = new Map(init.kernel!.resumable(TERMINAL, RESTARTABLE).map((key) => [key, startShell(key)]));
   let tabs: readonly workstation.TerminalTab[] = init.checkpoint.keep('terminal-tabs', () => tabs) ?? [];

@@ -207,7 +207,10 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
 }
 
 /** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
-export function newClusterSpec({ spec, courseVersion, embed, isDockCluster, bridge, run }: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+export function newClusterSpec(
+  { spec, courseVersion, embed, isDockCluster, bridge, run }: PageParameters,
+  isFramed: boolean,
+): Partial<ClusterSpec> {
   const course = pageCourse() ?? (isDockCluster ? { cluster: DOCK_CLUSTER } : undefined);
   if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
   if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };

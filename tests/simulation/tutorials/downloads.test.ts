@@ -107,7 +107,10 @@ test.each<[(string | number)[], boolean[]]>([
   [['sleep 9', 'link:\x03', GET], [true]],
   [[`link:read; ${GET}`, 'yes'], [false]],
   // A host page's command is recalled in every way, and then typed.
-  [[`link:\x1b[202~${GET} -s`, '\x1b[A', '!!', '\x12curl', '\x1b[A\x15\x0e\x19', '\x1b[A -S', '\x1b[A', `${GET} -s`, '\x1b[A'], [...new Array<boolean>(7).fill(false), true, true]],
+  [
+    [`link:\x1b[202~${GET} -s`, '\x1b[A', '!!', '\x12curl', '\x1b[A\x15\x0e\x19', '\x1b[A -S', '\x1b[A', `${GET} -s`, '\x1b[A'],
+    [...new Array<boolean>(7).fill(false), true, true],
+  ],
   [[`link:${GET} \\`, '-s'], [false]],
   [[`link:sleep 1\r${GET}`, 'true', 1000], [false]],
   [['sleep 1', `link:${GET}`, 'true', 1000], [false]],

@@ -7,7 +7,8 @@ import { LineEditor } from './line-editor.ts';
 const META_KEY_MODE = ['\x1b[?1034h', '\x1b[?1034l'] as const;
 
 /** A program in a container can't know whether its terminal wants marks, so one that doesn't removes them. */
-export const withoutPromptMarks = (output: string): string => META_KEY_MODE.reduce<string>((text, mark) => text.replaceAll(mark, ''), output);
+export const withoutPromptMarks = (output: string): string =>
+  META_KEY_MODE.reduce<string>((text, mark) => text.replaceAll(mark, ''), output);
 
 /** Reads a line from the terminal without echo. */
 export async function readPassword(terminal: Terminal, prompt: string): Promise<string> {

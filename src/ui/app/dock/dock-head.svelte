@@ -50,7 +50,12 @@
   async function reset(): Promise<void> {
     const { question, means, action } = texts.reset;
     if (!(await ask({ title: question, lines: [means], answers: [{ id: 'reset', label: action, isDestructive: true }] }))) return;
-    await lab.undo.run(() => undoTexts().newCluster, () => lab.lab?.reset()).catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
+    await lab.undo
+      .run(
+        () => undoTexts().newCluster,
+        () => lab.lab?.reset(),
+      )
+      .catch((error: unknown) => lab.notify(() => reasonOf(error), 'bad'));
   }
 
   function openFullLab(): void {
@@ -84,7 +89,9 @@
   {/if}
   {#if dock.isOpen}
     <Menu label={texts.more} {items}>
-      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}><Icon name="Ellipsis" /></Button>{/snippet}
+      {#snippet trigger(props)}<Button variant="quiet" aria-label={texts.more} title={texts.more} {...props}
+          ><Icon name="Ellipsis" /></Button
+        >{/snippet}
     </Menu>
   {:else}
     <Button variant="quiet" aria-label={texts.close} title={texts.close} onclick={close}><Icon name="X" /></Button>

@@ -15,7 +15,8 @@ export function checkLook(look: DockLook): void {
   for (const [name, value = ''] of Object.entries(look)) {
     if (!Object.hasOwn(PROPERTIES, name)) throw new Error(`"look" has only ${Object.keys(PROPERTIES).join(', ')}`);
     const isPlain = typeof value === 'string' && value.length <= VALUE_LENGTH_MAX && !/(?:var|env|attr|if)\(/i.test(value);
-    if (value !== '' && !(isPlain && CSS.supports(PROPERTIES[name]!, value))) throw new Error(`look.${name} must be a CSS ${PROPERTIES[name]}`);
+    if (value !== '' && !(isPlain && CSS.supports(PROPERTIES[name]!, value)))
+      throw new Error(`look.${name} must be a CSS ${PROPERTIES[name]}`);
   }
 }
 
@@ -47,7 +48,8 @@ export function applyLook({ background, text, accent, font }: DockLook): void {
   };
   const adopt = (name: string, color: string | undefined, against: readonly string[]): void => {
     const rgb = color && paint(color);
-    if (rgb && against.every((other) => contrast(rgb, paint(token(other))) >= CONTRAST_MIN)) root.style.setProperty(name, `rgb(${rgb.join(' ')})`);
+    if (rgb && against.every((other) => contrast(rgb, paint(token(other))) >= CONTRAST_MIN))
+      root.style.setProperty(name, `rgb(${rgb.join(' ')})`);
   };
   adopt('--panel', background, TEXT_TOKENS);
   adopt('--bg', background && `color-mix(in srgb, ${background} 97%, ${token('--ink')})`, TEXT_TOKENS);

@@ -9,9 +9,15 @@ export const dock: Catalogue['dock'] = {
   reset: {
     action: 'Cluster zurücksetzen',
     question: 'Cluster zurücksetzen?',
-    means: 'Ein neuer Cluster ersetzt diesen samt Inhalt. Dateien, die du erstellt oder geändert hast, findest du unter „Gerettete Dateien“.',
+    means:
+      'Ein neuer Cluster ersetzt diesen samt Inhalt. Dateien, die du erstellt oder geändert hast, findest du unter „Gerettete Dateien“.',
   },
-  summary: { title: 'Nodes und deine Pods', openMap: 'Karte öffnen', controlPlane: 'API-Server, Scheduler, Controller', noPods: 'Keiner deiner Pods' },
+  summary: {
+    title: 'Nodes und deine Pods',
+    openMap: 'Karte öffnen',
+    controlPlane: 'API-Server, Scheduler, Controller',
+    noPods: 'Keiner deiner Pods',
+  },
   busy: {
     running: (command) => `Der nächste Befehl wartet, weil „${command}“ noch läuft.`,
     fullScreen: (command) => `Der nächste Befehl startet, sobald du „${command}“ beendest.`,
@@ -20,7 +26,8 @@ export const dock: Catalogue['dock'] = {
   },
   exitSkipped: 'exit wurde übersprungen, weil du schon auf der Workstation bist.',
   file: {
-    differs: (name) => `Deine Datei ${name} weicht von der Version auf der Seite ab. Wenn du sie ersetzt, findest du deine unter „Gerettete Dateien“.`,
+    differs: (name) =>
+      `Deine Datei ${name} weicht von der Version auf der Seite ab. Wenn du sie ersetzt, findest du deine unter „Gerettete Dateien“.`,
     usePage: 'Version der Seite verwenden',
   },
 };

@@ -11,7 +11,12 @@ export const english = {
     question: 'Reset the cluster?',
     means: 'A new cluster replaces this one and everything in it. Files that you created or changed are kept in Recovered files.',
   },
-  summary: { title: 'Nodes and your pods', openMap: 'Open map', controlPlane: 'API server, scheduler, controllers', noPods: 'None of your pods' },
+  summary: {
+    title: 'Nodes and your pods',
+    openMap: 'Open map',
+    controlPlane: 'API server, scheduler, controllers',
+    noPods: 'None of your pods',
+  },
   busy: {
     running: (command: string) => `The next command is waiting, because “${command}” is still running.`,
     fullScreen: (command: string) => `The next command runs when you quit “${command}”.`,

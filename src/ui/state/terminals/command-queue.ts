@@ -62,7 +62,9 @@ export class CommandQueue {
   add(commands: readonly string[], prepare: Block['prepare'], id = `run-${++this.#lastId}`): Promise<{ exitCode: number | null }> {
     if (this.#blocks.length >= BLOCKS_MAX) throw new Error(`${BLOCKS_MAX} calls of terminal.run haven't ended yet`);
     this.emit({ id, state: 'queued' });
-    return new Promise((resolve, reject) => this.#blocks.push({ id, waiting: [...commands], sent: [], phase: 'queued', prepare, resolve, reject }));
+    return new Promise((resolve, reject) =>
+      this.#blocks.push({ id, waiting: [...commands], sent: [], phase: 'queued', prepare, resolve, reject }),
+    );
   }
 
   /** Stops the blocks with this ID. Without one, it stops all blocks and whatever is running in the shell that is shown. */
@@ -139,7 +141,11 @@ export class CommandQueue {
     if (isWaiting && !sent.hasGotEnter && hasMissedPrompt(command)) {
       sent.hasGotEnter = true;
       shell.send('\r');
-    } else if (command.isFullScreen || (command.hasLoggedIn && !this.#next) || (isWaiting && /[:?\])] ?$/.test(command.written.slice(-2)))) {
+    } else if (
+      command.isFullScreen ||
+      (command.hasLoggedIn && !this.#next) ||
+      (isWaiting && /[:?\])] ?$/.test(command.written.slice(-2)))
+    ) {
       sent.hasGotKeyboard = true;
       this.terminals.focus();
     }

@@ -1,4 +1,5 @@
 /** Calls of `run` keep their order, and none can block its session forever. */
+/* eslint-disable no-restricted-globals, no-restricted-syntax -- the timers and the date are fake */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RunOrder } from '../../../../src/lab/embedding/run-order.ts';
 
