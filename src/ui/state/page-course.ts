@@ -27,10 +27,25 @@ export function pageCourse(): AuthorCourse | undefined {
 /** With the hash, the name fits into the stem that `chooseCluster` keeps for a cluster of another shape. */
 const ID_LENGTH_MAX = 27;
 
-/** Returns the name of the stored cluster for a URL without `cluster`. Courses with the same ID differ in their folder or file name. */
+/** Courses with the same ID differ in their folder or file name. */
+function suffixOf(id: string): string {
+  const page = location.pathname.replace(/\.html?$/, '').replace(/\/(?:index)?$/, '');
+  return `-${fnv1a(scoped(id, page)).toString(36)}`;
+}
+
+/** Returns the name of the stored cluster for a URL without `cluster`. */
 export function defaultCluster(): string {
   const id = pageCourse()?.id;
-  if (id === undefined) return 'default';
-  const page = location.pathname.replace(/\.html?$/, '').replace(/\/(?:index)?$/, '');
-  return `${id.slice(0, ID_LENGTH_MAX)}-${fnv1a(scoped(id, page)).toString(36)}`;
+  return id === undefined ? 'default' : id.slice(0, ID_LENGTH_MAX) + suffixOf(id);
+}
+
+/** Returns the course's own name for a named cluster. One that is stored under the plain name, as from before the course, still opens. */
+export async function courseCluster(name: string, findStored: (name: string) => Promise<unknown>): Promise<string> {
+  const id = pageCourse()?.id;
+  if (id === undefined || name.includes(suffixOf(id))) return name;
+  const stem = name.length > ID_LENGTH_MAX ? `${fnv1a(name).toString(36)}-${name}`.slice(0, ID_LENGTH_MAX) : name;
+  const own = stem + suffixOf(id);
+  // A cluster that can't be read counts as stored. Opening it reports the error.
+  const isStored = (each: string): Promise<boolean> => findStored(each).then(Boolean, () => true);
+  return (await isStored(own)) || !(await isStored(name)) ? own : name;
 }

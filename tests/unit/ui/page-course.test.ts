@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { courseCluster } from '../../../src/ui/state/page-course.ts';
 import { newClusterSpec, readParameters } from '../../../src/ui/state/parameters.ts';
 
 afterEach(() => {
@@ -17,12 +18,23 @@ function pageWith(manifest: object) {
   };
 }
 
-test('each folder and each single file has its own cluster, unless the URL names one', () => {
+test('each folder and each single file has its own cluster', () => {
   const open = pageWith({});
   const count = (...paths: string[]): number => new Set(paths.map((path) => open(path).cluster)).size;
   expect(count('/a/', '/a/index.html', '/a')).toBe(1);
   expect(count('/', '/a/', '/b/', '/a/one.html', '/a/two.html')).toBe(5);
-  expect(open('/a/', '?cluster=mine').cluster).toBe('mine');
+});
+
+test('each course has its own named clusters, and still opens a stored one', async () => {
+  const open = pageWith({});
+  const choose = (path: string, name: string, ...stored: string[]) =>
+    courseCluster(open(path, `?cluster=${name}`).cluster, async (each) => stored.includes(each));
+  const own = await choose('/a/', 'lab-1');
+  expect(await choose('/b/', 'lab-1', own)).not.toBe(own);
+  expect(await choose('/a/', own)).toBe(own);
+  expect(await choose('/a/', 'lab-1', 'lab-1')).toBe('lab-1');
+  expect(await choose('/a/', 'lab-1', 'lab-1', own)).toBe(own);
+  expect(await choose('/a/', 'x'.repeat(62))).not.toBe(await choose('/a/', 'x'.repeat(63)));
 });
 
 test("the course's spec is only for a new cluster, and the URL wins", () => {

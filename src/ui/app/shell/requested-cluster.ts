@@ -4,6 +4,7 @@ import { UNVERSIONED } from '#releases';
 import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
+import { courseCluster } from '../../state/page-course.ts';
 import { readParameters, specAddress } from '../../state/parameters.ts';
 import { keepChoice, keptChoice } from '../../state/preferences/kept-choices.ts';
 
@@ -47,7 +48,8 @@ export async function chooseCluster(
   storedSpec: StoredSpec,
   running?: ClusterSpec,
 ): Promise<{ name: string; isFresh: boolean }> {
-  const { cluster, spec, embed } = parameters;
+  const { spec, embed } = parameters;
+  const cluster = await courseCluster(parameters.cluster, storedSpec);
   for (const name of namesFor(cluster, spec)) {
     const [read] = await Promise.allSettled([storedSpec(name)]);
     // Opening it fails in the same way, and that is said.
