@@ -19,7 +19,13 @@ export const downloadArchive = cached(async (url): Promise<Uint8Array> => {
   return new Uint8Array(await (await download(new URL(url, location.href).href)).arrayBuffer());
 });
 
+/** A file is unpacked when it's first read, because unpacking all of a large course would block the page. */
 export const readArchive = cached(async (url): Promise<CourseFiles> => {
-  const [{ unzipFiles }, archive] = await Promise.all([import('#stdlib/zip'), downloadArchive(url)]);
-  return unzipFiles(archive);
+  const [{ zipEntries }, archive] = await Promise.all([import('#stdlib/zip'), downloadArchive(url)]);
+  const files = {};
+  for (const entry of zipEntries(archive)) {
+    let bytes: Uint8Array | undefined;
+    if (!entry.path.endsWith('/')) Object.defineProperty(files, entry.path, { enumerable: true, get: () => (bytes ??= entry.read()) });
+  }
+  return files;
 });

@@ -1,5 +1,6 @@
+import { zipSync } from 'fflate';
 import { afterEach, expect, test, vi } from 'vitest';
-import { courseCluster } from '../../../src/ui/state/page-course.ts';
+import { courseCluster, pageCourse } from '../../../src/ui/state/page-course.ts';
 import { newClusterSpec, readParameters } from '../../../src/ui/state/parameters.ts';
 
 afterEach(() => {
@@ -43,4 +44,13 @@ test("the course's spec is only for a new cluster, and the URL wins", () => {
   const open = pageWith({ cluster: { workers: 2, kubernetesVersion: '1.34' } });
   expect(open('/', '?workers=3').newSpec).toEqual({ workers: 3, kubernetesVersion: '1.34' });
   expect(open('/', '?kubernetesVersion=1.33').newSpec).toEqual({ workers: 2, kubernetesVersion: '1.33' });
+});
+
+test('the page unpacks only the files that it reads', async () => {
+  const zip = Buffer.from(zipSync({ a: Buffer.from('fine'), b: Buffer.from('damaged') }, { level: 0 }));
+  zip.write('x', zip.indexOf('damaged'));
+  pageWith({ archives: { files: { url: `data:;base64,${zip.toString('base64')}` } } });
+  const files = await pageCourse()!.read('files');
+  expect([Object.keys(files), new TextDecoder().decode(files.a)]).toEqual([['a', 'b'], 'fine']);
+  expect(() => files.b).toThrow('ZIP_DAMAGED');
 });
