@@ -5,6 +5,9 @@ import { problemText } from '../file/lesson-error.ts';
 import type { Task } from '../file/task.ts';
 import { rankOf } from '../file/variants.ts';
 
+/** It's added to the 32-bit hash of a teacher's file, to tell it from the first format. */
+const SECOND_FORMAT = 2 ** 32;
+
 const hashOf = (parts: unknown): number => rankOf(JSON.stringify(parts));
 
 /** A stored attempt keeps its own version, so it stays valid when a built-in lesson or task moves to another one. */
@@ -33,7 +36,7 @@ function detailsOf(file: Lesson | Task): unknown {
 export function fingerprintOf(file: Lesson | Task): number {
   const checks = 'steps' in file ? allSteps(file).map((step) => [step.guess?.id, step.act?.plays, conditionsOf(step)]) : conditionsOf(file);
   const parts = [shapeOf(file.cluster), file.setup, checks];
-  return hashOf(isOwnLesson(file.id) ? [parts, detailsOf(file)] : parts);
+  return isOwnLesson(file.id) ? SECOND_FORMAT + hashOf([parts, detailsOf(file)]) : hashOf(parts);
 }
 
 /** The fields that blocks and their text have gained since the first release that stored attempts, by `kind`. */
@@ -53,6 +56,10 @@ function firstJsonOf(file: Lesson | Task): string {
   });
 }
 
-/** The first release that stored attempts hashed all of a teacher's file, as it was parsed. The next save replaces that hash. */
+/**
+ * The first release that stored attempts hashed all of a teacher's file, as it was parsed. If the file is now parsed differently, that hash
+ * can't be checked, and the learner keeps their work. The next save replaces it.
+ */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
-  stored === fingerprintOf(file) || (isOwnLesson(file.id) && stored === rankOf(firstJsonOf(file)));
+  stored === fingerprintOf(file) ||
+  (isOwnLesson(file.id) && stored < SECOND_FORMAT && (file.hasLaterSyntax ?? stored === rankOf(firstJsonOf(file))));

@@ -102,7 +102,8 @@ export class LessonAttempts {
       const replayed = await this.replay(id, step);
       return (await attempts.mayReplace(stored)) ? replayed : this.resume(id, startsOver, undefined, showsEnd);
     }
-    const hasChanged = !matchesFingerprint(lesson, head.fingerprint);
+    const lacksStep = state.passed.length > lesson.steps.length || (yourTurn !== undefined && !lesson.yourTurn);
+    const hasChanged = lacksStep || !matchesFingerprint(lesson, head.fingerprint);
     if (hasChanged || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];

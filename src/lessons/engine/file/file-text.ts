@@ -68,3 +68,9 @@ export function demandReadable({ text, place }: Piece): void {
     if (!open && TOO_DEEP.test(line) && /[^-*\s]/.test(line)) fail(at, 'these quotes or lists are nested too deeply');
   }
 }
+
+/** Prompts, admonitions, generators' directives, our markers and most entities were plain text for the first release that stored attempts. */
+const LATER_SYNTAX =
+  /^[ \t>]*(?:(?:[\w.-]+@\S+[$#]|\$|!!!|===) |\?\?\?|:::|\[[!^]|\{[:%])|\btabernetes:|&(?!(?:lt|gt|quot|amp|#39);)#?\w+;/m;
+
+export const hasLaterSyntax = (text: string): boolean => LATER_SYNTAX.test(text);

@@ -259,6 +259,8 @@ export interface Lesson extends LessonHead, Frame {
   readonly resources: readonly string[];
   /** What is probably a mistake, but doesn't keep the lesson from opening. */
   readonly warnings: readonly Problem[];
+  /** An earlier release parsed its text differently. See `matchesFingerprint`. */
+  readonly hasLaterSyntax?: true;
   /** Its file is ordinary Markdown. */
   readonly isPage?: true;
   /** Not for the learner's eyes: it may be the answer. */

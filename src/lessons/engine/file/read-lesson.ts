@@ -4,6 +4,7 @@ import { readCluster } from './cluster.ts';
 import { readExpression } from './expressions.ts';
 import type { Fenced } from './fences.ts';
 import type { Field } from './fields.ts';
+import { hasLaterSyntax } from './file-text.ts';
 import { FRAME, readFrame, readScene } from './frame.ts';
 import { readGuess } from './guesses.ts';
 import { asText, asTexts, dialectOf, headFields, readCommonHead, readDetail, readHead } from './front-matter.ts';
@@ -178,5 +179,6 @@ function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
     steps: yourTurn ? steps.slice(0, -1) : steps,
     ...(yourTurn && { yourTurn }),
     ...(isPage(start) && { isPage: true }),
+    ...(hasLaterSyntax(text) && { hasLaterSyntax: true }),
   };
 }

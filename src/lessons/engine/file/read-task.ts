@@ -6,7 +6,7 @@ import { namesIn } from './expressions.ts';
 import type { Fenced } from './fences.ts';
 import type { Field } from './fields.ts';
 import { readCompetencies } from './frame.ts';
-import { plainText, splitFile } from './file-text.ts';
+import { hasLaterSyntax, plainText, splitFile } from './file-text.ts';
 import { asText, asTexts, headFields, isMisspelling, readCommonHead, readHead } from './front-matter.ts';
 import type { Place } from './lesson-error.ts';
 import type { Inline, Play } from './lesson.ts';
@@ -119,6 +119,7 @@ function readPlain(text: string, start: Place): Omit<Task, 'warnings'> {
     tricks: fieldsOf(section, 'trick').map(readActions),
     expendable: readOptional(fields.expendable, asTexts) ?? [],
     resources,
+    ...(hasLaterSyntax(text) && { hasLaterSyntax: true }),
   };
 }
 

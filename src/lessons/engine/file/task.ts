@@ -38,6 +38,8 @@ export interface Task extends TaskHead {
   /** The plurals of the custom resources that its expressions may name. */
   readonly resources: readonly string[];
   readonly warnings: readonly Problem[];
+  /** An earlier release parsed its text differently. See `matchesFingerprint`. */
+  readonly hasLaterSyntax?: true;
   readonly variant?: Variant;
 }
 

@@ -1,7 +1,7 @@
 /** Ordinary Markdown as a lesson, and the list of a file's mistakes. */
 import { commandsIn, isTaskFile, LessonError, readLesson, readTask } from '#lessons';
 import { describe, expect, it } from 'vitest';
-import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
+import { fingerprintOf, matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
 import { blocksText } from '../../../../src/lessons/engine/file/plain-text.ts';
 
 const read = (text: string) => readLesson(text, 'week/one.md');
@@ -120,7 +120,13 @@ describe('mistakes', () => {
 it('lets a task have more headings', () => expect(readTask(`${TASK}## Notes`, 'a.md').text.at(-1)).toMatchObject({ kind: 'heading' }));
 
 it('keeps the attempts that were stored with a hash of the whole file', () => {
-  const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', '$ ls')}${fence('sh', 'ls <a>')}${CHECKED}`;
+  const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', 'ls -l')}${fence('sh', 'ls <a>')}${CHECKED}`;
   expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 3762561007)).toBe(true);
   expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 4097840782)).toBe(true);
+});
+
+it.each([fence('sh', '$ ls'), '&copy;', '> [!TIP]\n> a', '::: tip\na\n:::'])('keeps such an attempt although %j is parsed differently', (text) => {
+  const own = (more: string) => ({ ...readTask(TASK + more, 'a.md'), id: 'a.md' });
+  expect([matchesFingerprint(own(text), 1), matchesFingerprint(own('a &amp; b'), 1)]).toEqual([true, false]);
+  expect(matchesFingerprint({ ...own(text), checks: [] }, fingerprintOf(own(text)))).toBe(false);
 });
