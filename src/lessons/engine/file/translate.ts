@@ -1,5 +1,6 @@
 /** Puts the texts of another language into a lesson. The file of a translation has the same steps, and of each block only what a reader sees. */
 import { readLine } from './markdown/inlines.ts';
+import { commandsIn } from './commands.ts';
 import type { Field } from './fields.ts';
 import { FRAME_TEXTS, readFrameTexts } from './frame.ts';
 import {
@@ -55,8 +56,9 @@ type OutputFields = Map<Output, Field>;
 
 /** Gives each command of a translated text the `output` of the original's command, with the translation's labels. */
 function withOutputs(told: readonly Block[], original: readonly Block[], outputs: OutputFields, head: Field): Block[] {
-  const commands = original.filter((block) => block.kind === 'commands');
-  return told.map((block) => {
+  const commands = commandsIn(original.filter(({ kind }) => kind === 'commands' || kind === 'sample'));
+  return told.map(function withOutput(block): Block {
+    if (block.kind === 'sample' && block.shownAs) return { ...block, shownAs: block.shownAs.map(withOutput) };
     if (block.kind !== 'commands') return block;
     const command = commands.shift();
     const { mark, ready } = command?.output ?? {};

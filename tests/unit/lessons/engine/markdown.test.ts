@@ -3,6 +3,7 @@ import { commandsIn, isTaskFile, LessonError, readLesson, readTask } from '#less
 import { describe, expect, it } from 'vitest';
 import { fingerprintOf, matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
 import { blocksText } from '../../../../src/lessons/engine/file/plain-text.ts';
+import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 
 const read = (text: string) => readLesson(text, 'week/one.md');
 const blocksOf = (text: string) => read(text).steps[0]!.text;
@@ -129,4 +130,10 @@ it.each([fence('sh', '$ ls'), '&copy;', '> [!TIP]\n> a', '::: tip\na\n:::'])('ke
   const own = (more: string) => ({ ...readTask(TASK + more, 'a.md'), id: 'a.md' });
   expect([matchesFingerprint(own(text), 1), matchesFingerprint(own('a &amp; b'), 1)]).toEqual([true, false]);
   expect(matchesFingerprint({ ...own(text), checks: [] }, fingerprintOf(own(text)))).toBe(false);
+});
+
+it('gives the output of a command with a prompt to the same command of a translation', () => {
+  const body = (output: string): string => `## A\n${fence('console', '$ ls a')}${output}${fence('sh', 'ls')}`;
+  const { steps } = translateLesson(read(HEAD + body(fence('output', 'fails: true'))), body(''), 'one.de.md');
+  expect(commandsIn(steps[0]!.text).map(({ output }) => output?.fails)).toEqual([true, undefined]);
 });
