@@ -28,6 +28,8 @@ $ kubectl apply -f <file>
 ~~~
 </details>
 
+Then \`kubectl get ns -o name\` lists it.
+
 ## Look
 
 Open http://localhost:8080, or the [next page](next.md).
@@ -53,6 +55,8 @@ test('a page without checks is a walk-through', async () => {
   await lesson.button('run').click();
   await page.keyboard.type('shop.yaml\n');
   await lesson.commands.getByText('namespace/shop-2 created').first().waitFor();
+  await page.getByRole('button', { name: 'Run: kubectl get ns -o name' }).click();
+  await page.locator('.xterm-rows', { hasText: 'namespace/kube-public' }).waitFor();
   expect(await seriousViolations(page)).toEqual([]);
 
   await lesson.button('continue').click();

@@ -11,7 +11,8 @@ export type Style = 'strong' | 'emphasis' | 'del' | 'sub' | 'sup';
 
 /** A piece of a line. `see` leads to a thing of the lab: a component, a machine, `machine/component`, a view. */
 export type Inline =
-  | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true }
+  /** Code with a `command` has a Run button. */
+  | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true; readonly command?: string }
   | { readonly kind: Style; readonly parts: readonly Inline[] }
   | { readonly kind: 'see'; readonly target: string; readonly parts: readonly Inline[] }
   | { readonly kind: 'link'; readonly address: string; readonly parts: readonly Inline[] }

@@ -68,6 +68,13 @@ describe('an ordinary page', () => {
     ['[a](javascript:x)', { kind: 'text' }],
   ])('reads %j', (text, part) => expect(blocksOf(text)).toMatchObject([{ parts: [part] }]));
 
+  it('can run whole commands in backticks, unless the author opts out', () => {
+    const text = 'Use `kubectl`: `kubectl logs <pod>` or `$ kubectl get pods`.';
+    expect(JSON.stringify(blocksOf(text)).match(/"command":"[^"]*"/g)).toEqual(['"command":"kubectl get pods"']);
+    const skipped = `<!-- tabernetes: skip -->\n\`ls -l\`\n\n<div data-tabernetes="skip">\n\n${text}\n\n</div>`;
+    expect(JSON.stringify(blocksOf(skipped))).not.toContain('command');
+  });
+
   it('has task lists, and disclosures whose end tag is in a list', () => {
     expect(blocksOf('<details><summary>S</summary>\n\n- [x] a\n- b\n  </details>\n\nc')).toMatchObject([
       { kind: 'details', summary: [{ text: ['S'] }], blocks: [{ checked: [true, null], items: [[{ text: ['a'] }], [{ text: ['b'] }]] }] },

@@ -2,8 +2,8 @@
 import { fencedAs } from '../fences.ts';
 import type { Block, Inline } from '../lesson.ts';
 import { lineText } from '../plain-text.ts';
-import { isPage, report } from '../reading.ts';
-import { readCode, readInlineCommand } from './code.ts';
+import { report } from '../reading.ts';
+import { readCode, readParagraph } from './code.ts';
 import { readInlines, readLine } from './inlines.ts';
 import { capitalized } from './tokens.ts';
 import { headingDepth, type Element, type TreeNode } from './tree.ts';
@@ -102,7 +102,7 @@ export function readBlocks(node: TreeNode): Block[] {
   if (node.type === 'code') return readCode(node);
   if (node.type === 'text') {
     const parts = lineOf(node);
-    return (isPage(node.place) && readInlineCommand(parts, node.place)) || (parts.length > 0 ? [{ kind: 'paragraph', parts }] : []);
+    return parts.length > 0 ? readParagraph(parts, node) : [];
   }
   switch (node.name) {
     case 'hr':

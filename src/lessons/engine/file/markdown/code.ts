@@ -6,7 +6,7 @@ import type { Place } from '../lesson-error.ts';
 import type { Block, Command, Inline, Template } from '../lesson.ts';
 import { lineText } from '../plain-text.ts';
 import { isPage, warn } from '../reading.ts';
-import type { Code } from './tree.ts';
+import type { Code, Paragraph } from './tree.ts';
 
 /** In a lesson, all of such a block is commands, unless it has prompts. */
 const SHELL = ['sh', 'bash', 'shell'];
@@ -75,9 +75,16 @@ export function readCode({ token: { lang = '', text, codeBlockStyle }, place, ne
   return [{ kind: 'sample', text, ...(block.kind === 'commands' && { shownAs: readSession(text, block.commands, start, option) }) }];
 }
 
-/** A paragraph that is only a command in backticks counts as a block. */
-export function readInlineCommand(parts: readonly Inline[], place: Place): Command[] | undefined {
-  if (parts.length !== 1 || parts[0]!.kind !== 'code') return undefined;
-  const block = readBlock(lineText(parts).slice(1, -1), { isInline: true });
-  return block.kind === 'commands' ? block.commands.map(({ text }) => commandOf([text], place, block.placeholders)) : undefined;
+/** In a page, a command in backticks can be run. If it's all of its paragraph, it counts as a block. */
+export function readParagraph(parts: readonly Inline[], { place, option }: Paragraph): Block[] {
+  if (!isPage(place) || option === 'skip') return [{ kind: 'paragraph', parts }];
+  const found = parts.map((part) => (part.kind === 'code' ? readBlock(lineText([part]).slice(1, -1), { isInline: true }) : undefined));
+  const [first] = found;
+  if (parts.length === 1 && first?.kind === 'commands')
+    return first.commands.map(({ text }) => commandOf([text], place, first.placeholders, option));
+  const marked = parts.map((part, at) => {
+    const block = found[at];
+    return block?.kind === 'commands' && block.placeholders.length === 0 ? { ...part, command: block.commands[0]!.text } : part;
+  });
+  return [{ kind: 'paragraph', parts: marked }];
 }

@@ -25,7 +25,14 @@ export interface Code {
   readonly near: { readonly before?: string; readonly after?: string };
 }
 
-export type TreeNode = Element | Code | { readonly type: 'text'; readonly place: Place; readonly tokens: readonly Token[] };
+export interface Paragraph {
+  readonly type: 'text';
+  readonly place: Place;
+  readonly tokens: readonly Token[];
+  readonly option?: Code['option'];
+}
+
+export type TreeNode = Element | Code | Paragraph;
 
 const DEPTH_MAX = 100;
 /** The parser drops a few lines, such as a repeated link definition, so a token may be this much further down than counted. */
@@ -132,18 +139,23 @@ class TreeBuilder {
   }
 
   #addCode(token: Tokens.Code, place: Place, near: Code['near'] = {}): void {
-    this.#add({ type: 'code', place, token, near, option: this.#option ?? this.#open.map(optionOf).findLast(Boolean) });
+    this.#add({ type: 'code', place, token, near, option: this.#takeOption() });
+  }
+
+  #takeOption(): Code['option'] {
+    const option = this.#option ?? this.#open.map(optionOf).findLast(Boolean);
     this.#option = undefined;
+    return option;
   }
 
   /** A block tag in the middle of a paragraph splits it. */
   #addText(all: readonly Token[], place: Place): void {
+    const option = this.#takeOption();
     let tokens: Token[] = [];
     const flush = (): void => {
-      if (tokens.some(({ raw }) => !/^(?:<\/?br ?\/?>)?$/i.test(raw.trim()))) this.#add({ type: 'text', place, tokens });
+      if (tokens.some(({ raw }) => !/^(?:<\/?br ?\/?>)?$/i.test(raw.trim()))) this.#add({ type: 'text', place, tokens, option });
       tokens = [];
     };
-    this.#option = undefined;
     for (const token of all) {
       const tag = token.type === 'html' ? leadingTag(token.raw) : undefined;
       if (tag && isBlockTag(tag)) {

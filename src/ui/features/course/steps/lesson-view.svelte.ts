@@ -283,14 +283,29 @@ export class LessonView {
     await this.attempt(() => this.session.act());
   }
 
-  async run(key: string): Promise<void> {
+  /** Resolves to false if the learner's edits couldn't be saved. */
+  async #prepareRun(): Promise<boolean> {
     await this.#uncover();
     await this.#saveFile();
     // An author's text may have opened any file, by a link or as a manifest.
     if (isOwnLesson(this.lesson.id) && this.#views.workbench.hasTabs) {
       await this.attempt(async () => (await import('../../workbench/workspace/host-files.ts')).saveEdits(this.#views));
-      if (this.failure) return;
+      if (this.failure) return false;
     }
+    return true;
+  }
+
+  /** Runs a command that is part of a sentence. It may be meant for a container's shell, and its output is in the terminal. */
+  async runInline(line: string): Promise<void> {
+    if (!(await this.#prepareRun())) return;
+    const { terminals, router } = this.#views;
+    if (terminals.front?.tracker?.status === 'login') terminals.front.run(line);
+    else await this.runLine(line);
+    router.showTerminal();
+  }
+
+  async run(key: string): Promise<void> {
+    if (!(await this.#prepareRun())) return;
     if (this.step?.scene?.show === 'output') this.#views.router.adjust({ scene: { show: 'output' } });
     this.runs.enqueue(key);
   }

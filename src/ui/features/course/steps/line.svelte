@@ -5,6 +5,7 @@
   import { markTerms } from '../../inspect/glossary/term-marks.ts';
   import Term from '../../inspect/glossary/term.svelte';
   import { isLocalUrl } from './course-links.ts';
+  import InlineRun from './inline-run.svelte';
   import LabLink from './lab-link.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
   import { getPaper } from './on-paper.ts';
@@ -37,7 +38,7 @@
       {#if part.kind === 'code'}<code class:flag={String(part.text[0]).startsWith('-')}>{view.text(part.text, at)}</code>{:else}{view.text(
           part.text,
           at,
-        )}{/if}
+        )}{/if}{#if part.command && open?.mayRun}<InlineRun command={part.command} />{/if}
     {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>
