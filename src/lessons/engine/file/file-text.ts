@@ -71,6 +71,6 @@ export function demandReadable({ text, place }: Piece): void {
 
 /** Prompts, admonitions, generators' directives, our markers and most entities were plain text for the first release that stored attempts. */
 const LATER_SYNTAX =
-  /^[ \t>]*(?:(?:[\w.-]+@\S+[$#]|\$|!!!|===) |\?\?\?|:::|\[[!^]|\{[:%])|\btabernetes:|&(?!(?:lt|gt|quot|amp|#39);)#?\w+;/m;
+  /^[ \t>]*(?:(?:[\w.-]+@\S+[$#]|\$|!!!|===) |\?\?\?|:::|\[\^|\{[:%])|> ?\[!|\w&amp;\w|\btabernetes:|&(?!(?:lt|gt|quot|amp|#39);)#?\w+;/m;
 
 export const hasLaterSyntax = (text: string): boolean => LATER_SYNTAX.test(text);

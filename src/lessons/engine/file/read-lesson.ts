@@ -179,6 +179,7 @@ function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
     steps: yourTurn ? steps.slice(0, -1) : steps,
     ...(yourTurn && { yourTurn }),
     ...(isPage(start) && { isPage: true }),
-    ...(hasLaterSyntax(text) && { hasLaterSyntax: true }),
+    // Warnings were hashed too, and those from reading are all newer.
+    ...((hasLaterSyntax(text) || start.reading!.warnings.length > 0) && { hasLaterSyntax: true }),
   };
 }
