@@ -129,7 +129,7 @@ it('lets a task have more headings', () => expect(readTask(`${TASK}## Notes`, 'a
 
 it('keeps the attempts that were stored with a hash of the whole file', () => {
   const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', 'ls -l')}${fence('sh', 'ls <a>')}${CHECKED}`;
-  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 2165096750)).toBe(true);
+  expect(matchesFingerprint({ ...readLesson(text, 'a.md'), id: 'a.md' }, 2165096750)).toBe(true);
   expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 4097840782)).toBe(true);
   expect(read(text).hasLaterSyntax).toBeUndefined();
   expect(read(text + fence('', 'kubectl get pod {{ a }}')).hasLaterSyntax).toBe(true);
