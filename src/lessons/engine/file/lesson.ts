@@ -11,7 +11,8 @@ export type Style = 'strong' | 'emphasis' | 'del' | 'sub' | 'sup';
 
 /** A piece of a line. `see` leads to a thing of the lab: a component, a machine, `machine/component`, a view. */
 export type Inline =
-  | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true }
+  /** Code with a `command` has a Run button. */
+  | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true; readonly command?: string }
   | { readonly kind: Style; readonly parts: readonly Inline[] }
   | { readonly kind: 'see'; readonly target: string; readonly parts: readonly Inline[] }
   | { readonly kind: 'link'; readonly address: string; readonly parts: readonly Inline[] }
@@ -259,6 +260,8 @@ export interface Lesson extends LessonHead, Frame {
   readonly resources: readonly string[];
   /** What is probably a mistake, but doesn't keep the lesson from opening. */
   readonly warnings: readonly Problem[];
+  /** An earlier release parsed its text differently. See `matchesFingerprint`. */
+  readonly hasLaterSyntax?: true;
   /** Its file is ordinary Markdown. */
   readonly isPage?: true;
   /** Not for the learner's eyes: it may be the answer. */

@@ -1,8 +1,9 @@
 /** Ordinary Markdown as a lesson, and the list of a file's mistakes. */
 import { commandsIn, isTaskFile, LessonError, readLesson, readTask } from '#lessons';
 import { describe, expect, it } from 'vitest';
-import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
+import { fingerprintOf, matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
 import { blocksText } from '../../../../src/lessons/engine/file/plain-text.ts';
+import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 
 const read = (text: string) => readLesson(text, 'week/one.md');
 const blocksOf = (text: string) => read(text).steps[0]!.text;
@@ -67,6 +68,13 @@ describe('an ordinary page', () => {
     ['[a](javascript:x)', { kind: 'text' }],
   ])('reads %j', (text, part) => expect(blocksOf(text)).toMatchObject([{ parts: [part] }]));
 
+  it('can run whole commands in backticks, unless the author opts out', () => {
+    const text = 'Use `kubectl`: `kubectl logs <pod>` or `$ kubectl get pods`.';
+    expect(JSON.stringify(blocksOf(text)).match(/"command":"[^"]*"/g)).toEqual(['"command":"kubectl get pods"']);
+    const skipped = `<!-- tabernetes: skip -->\n\`ls -l\`\n\n<div data-tabernetes="skip">\n\n${text}\n\n</div>`;
+    expect(JSON.stringify(blocksOf(skipped))).not.toContain('command');
+  });
+
   it('has task lists, and disclosures whose end tag is in a list', () => {
     expect(blocksOf('<details><summary>S</summary>\n\n- [x] a\n- b\n  </details>\n\nc')).toMatchObject([
       { kind: 'details', summary: [{ text: ['S'] }], blocks: [{ checked: [true, null], items: [[{ text: ['a'] }], [{ text: ['b'] }]] }] },
@@ -120,7 +128,21 @@ describe('mistakes', () => {
 it('lets a task have more headings', () => expect(readTask(`${TASK}## Notes`, 'a.md').text.at(-1)).toMatchObject({ kind: 'heading' }));
 
 it('keeps the attempts that were stored with a hash of the whole file', () => {
-  const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', '$ ls')}${fence('sh', 'ls <a>')}${CHECKED}`;
-  expect(matchesFingerprint({ ...read(text), id: 'a.md' }, 3762561007)).toBe(true);
+  const text = `${HEAD}## A\n[a](#nope)  \nb\n\n2. c\n\n| a |\n| -: |\n\n${fence('console', 'ls -l')}${fence('sh', 'ls <a>')}${CHECKED}`;
+  expect(matchesFingerprint({ ...readLesson(text, 'a.md'), id: 'a.md' }, 2165096750)).toBe(true);
   expect(matchesFingerprint({ ...readTask(TASK, 'a.md'), id: 'a.md' }, 4097840782)).toBe(true);
+  expect(read(text).hasLaterSyntax).toBeUndefined();
+  expect(read(text + fence('', 'kubectl get pod {{ a }}')).hasLaterSyntax).toBe(true);
+});
+
+it.each([fence('sh', '$ ls'), '&copy;', '- > [!TIP]', 'https://a.b/?a&amp;b', '::: tip'])('keeps such an attempt although %j is parsed differently', (text) => {
+  const own = (more: string) => ({ ...readTask(TASK + more, 'a.md'), id: 'a.md' });
+  expect([matchesFingerprint(own(text), 1), matchesFingerprint(own('a &amp; b'), 1)]).toEqual([true, false]);
+  expect(matchesFingerprint({ ...own(text), checks: [] }, fingerprintOf(own(text)))).toBe(false);
+});
+
+it('gives the output of a command with a prompt to the same command of a translation', () => {
+  const body = (output: string): string => `## A\n${fence('console', '$ ls a')}${output}${fence('sh', 'ls')}`;
+  const { steps } = translateLesson(read(HEAD + body(fence('output', 'fails: true'))), body(''), 'one.de.md');
+  expect(commandsIn(steps[0]!.text).map(({ output }) => output?.fails)).toEqual([true, undefined]);
 });
