@@ -126,7 +126,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     filesFolder,
     pages: content.pages,
     leftOut: homeScan.leftOut,
-    warnings: content.warnings,
+    warnings: [...content.warnings, ...(texts?.warnings ?? [])],
     isIdFromFolderName: id === undefined && derived.isFromFolderName,
     scan,
     homeSources: new Set(Object.keys(files).map((path) => homeScan.files.get(path)!.source)),

@@ -7,11 +7,14 @@ import { readBySchema } from './schema.ts';
 
 const TEXTS_FILE = 'texts.json';
 
-export function readTexts(text: string, file: string): { readonly files: CourseFiles; readonly problems: readonly Problem[] } {
+export function readTexts(text: string, file: string): { files: CourseFiles; problems: Problem[]; warnings: Problem[] } {
   const { value, problems, places } = readBySchema(text, file, { type: 'object', additionalProperties: { type: 'string' } });
   const lines = new Map(places.map(({ name, line }) => [name, line]));
-  for (const message of checkTexts(value)) problems.push({ file, line: lines.get(/"([^"]+)"/.exec(message)?.[1] ?? '') ?? 1, message });
-  return { files: { [TEXTS_FILE]: Buffer.from(JSON.stringify(value)) }, problems };
+  const { texts, errors, warnings } = checkTexts(value as Record<string, string>);
+  const located = (remarks: typeof errors): Problem[] =>
+    remarks.map(([key, message]) => ({ file, line: lines.get(key) ?? 1, message: `"${key}": ${message}` }));
+  const files = { [TEXTS_FILE]: Buffer.from(JSON.stringify(texts)) };
+  return { files, problems: [...problems, ...located(errors)], warnings: located(warnings) };
 }
 
 /** live.js and the SCORM launch page run outside the lab, so each gets its own texts. */

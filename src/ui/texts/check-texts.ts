@@ -1,6 +1,7 @@
 /** Checks a course's language file against the English texts. */
 import { parseMessage, placeholdersIn } from '../i18n/message-format.ts';
-import { englishTexts } from './english-texts.ts';
+import type { FlatTexts } from '../i18n/overlay.ts';
+import { englishByPath, keyOf } from './english-texts.ts';
 
 function problemsOf(key: string, text: string, english: string): string[] {
   const [found, expected] = [placeholdersIn(parseMessage(text)), placeholdersIn(parseMessage(english))];
@@ -16,20 +17,37 @@ function problemsOf(key: string, text: string, english: string): string[] {
   ];
 }
 
-/** Takes the parsed file, and returns a sentence for each problem. A missing or empty text isn't one, because it falls back to English. */
-export function checkTexts(texts: unknown): string[] {
-  if (typeof texts !== 'object' || texts === null || Array.isArray(texts)) return ['the file must be an object that maps keys to texts'];
-  const english = new Map(Object.entries(englishTexts()));
-  return Object.entries(texts).flatMap(([key, text]) => {
-    const original = english.get(key);
-    if (original === undefined) return `"${key}": there is no such key ("tabernetes texts" lists them)`;
-    if (typeof text !== 'string') return `"${key}": the text must be a string`;
-    try {
-      const problems = new Set(text === '' ? [] : problemsOf(key, text, original));
-      return [...problems].map((problem) => `"${key}": ${problem} (in English: ${JSON.stringify(original)})`);
-    } catch (error) {
-      if (error instanceof SyntaxError) return `"${key}": ${error.message}`;
-      throw error;
+type Remark = readonly [key: string, message: string];
+
+interface CheckedTexts {
+  /** The usable texts, by the paths that the page looks up. */
+  readonly texts: FlatTexts;
+  readonly errors: readonly Remark[];
+  /** Another release may have other keys and placeholders, so those never stop a build. Such a text appears in English. */
+  readonly warnings: readonly Remark[];
+}
+
+export function checkTexts(given: FlatTexts): CheckedTexts {
+  const originals = Object.entries(englishByPath()).map(([path, english]) => ({ path, english, key: keyOf(path, english) }));
+  const englishByKey = new Map(originals.map(({ key, english }) => [key, english]));
+  const usable = new Map<string, string>();
+  const [errors, warnings]: [Remark[], Remark[]] = [[], []];
+  for (const [key, text] of Object.entries(given)) {
+    if (text === '') continue;
+    const english = englishByKey.get(key);
+    if (english === undefined) {
+      warnings.push([key, 'this release has no such key ("tabernetes texts" lists them)']);
+      continue;
     }
-  });
+    try {
+      const problems = [...new Set(problemsOf(key, text, english))];
+      if (problems.length === 0) usable.set(key, text);
+      else warnings.push([key, `${problems.join(', ')}, so the English text is used: ${JSON.stringify(english)}`]);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      errors.push([key, error.message]);
+    }
+  }
+  const texts = originals.filter(({ key }) => usable.has(key)).map(({ path, key }) => [path, usable.get(key)!] as const);
+  return { texts: Object.fromEntries(texts), errors, warnings };
 }

@@ -3,6 +3,7 @@
 /// <reference types="vite/client" />
 import { faults } from '#lab/faults';
 import { LIVE_TEXTS } from '#live';
+import { fnv1a } from '#stdlib';
 import { labelKey, type FlatTexts } from '../i18n/overlay.ts';
 import { PANEL_TITLES } from '../i18n/panel-titles.ts';
 import { scormTexts } from '../i18n/scorm-texts.ts';
@@ -15,17 +16,27 @@ export function englishCatalogs(): Record<string, unknown> {
   return { live: LIVE_TEXTS, ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])), scorm: scormTexts.en };
 }
 
-function labels(): string[] {
+export function englishLabels(): string[] {
   const acts = faults.flatMap(({ texts, onLink, remedy }) => [texts, onLink, remedy?.texts]);
   return [...Object.values(PANEL_TITLES).map(({ en }) => en), ...acts.flatMap((act) => (act ? [act.en.title, act.en.does] : []))];
 }
 
-export function englishTexts(): FlatTexts {
+/** The page looks texts up by these paths. */
+export function englishByPath(): FlatTexts {
   const derived = Object.entries(englishCatalogs()).flatMap(([region, texts]) => deriveMessages(texts, region));
   const all = Object.entries({ ...Object.fromEntries(derived), ...writtenMessages() });
   return Object.fromEntries([
     // In the handbook, `figure` is a diagram's ID.
     ...all.flatMap(([key, message]) => (message && !/^handbook.*\.figure$/.test(key) ? [[key, message] as const] : [])),
-    ...labels().map((text) => [labelKey(text), text] as const),
+    ...englishLabels().map((text) => [labelKey(text), text] as const),
   ]);
 }
+
+/** In a later release, a position in a list may hold another text. So an author's key has a hash of the English text in its place. */
+export function keyOf(path: string, english: string): string {
+  const named = path.replace(/\.\d+(?=\.|$)/g, '');
+  return named === path ? path : `${named}.${fnv1a(english).toString(36)}`;
+}
+
+export const englishTexts = (): FlatTexts =>
+  Object.fromEntries(Object.entries(englishByPath()).map(([path, english]) => [keyOf(path, english), english]));

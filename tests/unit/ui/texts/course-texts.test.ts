@@ -7,10 +7,10 @@ import { de } from '../../../../src/ui/i18n/de/index.ts';
 import { learnTexts } from '../../../../src/ui/i18n/en/learn.ts';
 import { inActiveLanguage, switchLanguage } from '../../../../src/ui/i18n/languages.ts';
 import { messageFormatter, parseMessage } from '../../../../src/ui/i18n/message-format.ts';
-import { createOverlay } from '../../../../src/ui/i18n/overlay.ts';
+import { createOverlay, labelKey } from '../../../../src/ui/i18n/overlay.ts';
 import { PANEL_TITLES } from '../../../../src/ui/i18n/panel-titles.ts';
 import { deriveMessages } from '../../../../src/ui/texts/derive-messages.ts';
-import { englishCatalogs } from '../../../../src/ui/texts/english-texts.ts';
+import { englishByPath, englishCatalogs, englishLabels, keyOf } from '../../../../src/ui/texts/english-texts.ts';
 import { writtenMessages } from '../../../../src/ui/texts/written-messages.ts';
 
 const english = englishTexts();
@@ -24,7 +24,8 @@ test('every text has a key, and those that cannot be derived are in written-mess
   expect(derived.filter(([key, message]) => message === undefined && !written.some((each) => isBelow(each, key)))).toEqual([]);
   expect(written.filter((each) => !derived.some(([key]) => isBelow(each, key)))).toEqual([]);
   expect(Object.keys(de).filter((region) => !(region in catalogs))).toEqual([]);
-  expect(checkTexts(english)).toEqual([]);
+  expect(checkTexts(english)).toEqual({ texts: englishByPath(), errors: [], warnings: [] });
+  expect(englishLabels().filter((label) => english[labelKey(label)] !== label)).toEqual([]);
 });
 
 test('a derived plural says what its function says', () => {
@@ -60,25 +61,32 @@ test.for<[string, unknown[], string]>([
 });
 
 test('all problems of a file are reported', () => {
-  const problems = checkTexts({
+  const { texts, errors, warnings } = checkTexts({
     constructor: 'x',
-    'learn.handIn': 3,
     'learn.transfer': '',
     'learn.step.of': '{0} sur {2} {total}',
     'learn.foot.checksLeft': '{0, plural, one {x}}',
     'learn.foot.commandsLeft': '{0, plural, other {x',
     'live.fillIn': '{0, number}',
   });
-  const expected = ['no such key', 'a string', 'no placeholder {2}', 'no placeholder {total}', '{1} is missing', '"other"', 'closing brace', 'only plain'];
-  expect(problems).toEqual(expected.map((part): unknown => expect.stringContaining(part)));
-  expect(checkTexts([])).toHaveLength(1);
+  expect(errors.join('\n')).toMatch(/^.*"other".*\n.*closing brace$/);
+  expect(warnings.join('\n')).toMatch(/^.*no such key.*\n.*no placeholder \{2\}.*\{total\}.*\{1\} is missing.*\n.*only plain.*$/);
+  expect(texts).toEqual({});
+});
+
+test('a text in a list follows its English wording, and not its position', () => {
+  const stages = 'controlPlaneScenes.access.stages';
+  const [moved, removed] = [keyOf(`${stages}.3`, 'Authentication'), keyOf(`${stages}.1`, 'An earlier stage')];
+  const { texts, warnings } = checkTexts({ [moved]: 'Authentification', [removed]: 'x', [`${stages}.2`]: 'x' });
+  expect(texts).toEqual({ [`${stages}.0`]: 'Authentification' });
+  expect(warnings).toHaveLength(2);
 });
 
 test('the course’s language covers every kind of catalog, and falls back to English', async () => {
   vi.stubGlobal('document', { documentElement: {} });
   onTestFinished(() => switchLanguage('en').then(() => void vi.unstubAllGlobals()));
   const texts = { 'learn.step.of': 'Étape {0} sur {1}', 'handbookChapter.cluster.title': 'Le cluster', 'labels.faults': 'Pannes' };
-  expect(checkTexts(texts)).toEqual([]);
+  expect(checkTexts(texts).texts).toEqual(texts);
   const course = { language: 'fr', read: () => Promise.resolve({ 'texts.json': Buffer.from(JSON.stringify(texts)) }) };
   const shown = () => [learnTexts().step.of(1, 2), activePages()['cluster']?.title, inActiveLanguage<string>(PANEL_TITLES.faults), learnTexts().foot.back];
   await switchLanguage('fr', course);
