@@ -1,6 +1,7 @@
 /** Takes a lesson's session through its steps on a simulated cluster. */
 import type { SimulatedLab } from '#lab/simulated';
 import { LessonSession, stepAt, type Lesson } from '#lessons';
+import { Failure } from '../finding.ts';
 import { blockLandmarks, located, stepLandmarks } from './landmarks.ts';
 
 const SETUP_LIMIT_MS = 10 * 60_000;
@@ -32,13 +33,16 @@ export async function openLesson(lesson: Lesson, cluster: SimulatedLab, lab = cl
 export const hasPassed = ({ session: { state } }: Learner, step: number): boolean => state.step > step || state.yourTurn === 'passed';
 
 /** Passes the open step. A step without that solution uses its first. */
-export function solveStep({ session, settle }: Learner, solution = 0): Promise<void> {
-  const { title, solutions, act } = stepAt(session.lesson, session.state.step)!;
+export async function solveStep(learner: Learner, solution = 0): Promise<void> {
+  const { session, settle } = learner;
+  const at = session.state.step;
+  const { title, solutions, act } = stepAt(session.lesson, at)!;
   const index = solutions[solution] ? solution : 0;
   const plays = solutions[index] ?? [];
   const isButton = act && plays.every((play) => play.do === 'act');
-  const block = [...stepLandmarks(session.lesson, session.state.step), ...(isButton ? blockLandmarks('act') : blockLandmarks('solution', index))];
-  return located(block, isButton ? act.plays : plays, settle(session.solve(index), `the solution of "${title}"`));
+  const block = [...stepLandmarks(session.lesson, at), ...(isButton ? blockLandmarks('act') : blockLandmarks('solution', index))];
+  await located(block, isButton ? act.plays : plays, settle(session.solve(index), `the solution of "${title}"`));
+  if (!hasPassed(learner, at)) throw new Failure(block, `"${title}" hasn't passed after its solution`);
 }
 
 /** Passes the steps before `step`, and opens that one. */
