@@ -8,6 +8,7 @@ import { readAllowed } from '../folder/scan.ts';
 import { readContent } from '../site/read-content.ts';
 import { checkLesson, checkPage, checkTask, completes, type CheckedFile } from './check-file.ts';
 import type { StartCluster } from './cluster.ts';
+import { codeInMarkdown } from './pages/code-in-markdown.ts';
 import { readPage } from './pages/page.ts';
 import { workspaceOn, type Workspace } from './pages/reader.ts';
 import type { Report } from './report.ts';
@@ -40,6 +41,9 @@ export class CourseCheck {
 
   async #checkPage(path: string): Promise<void> {
     const file = this.#file(path);
+    const checks = codeInMarkdown(file.text).find(({ info, marker }) => info === 'checks' && marker !== 'skip');
+    const message = 'these checks are ignored: a lesson or task has to start with front matter between two "---" lines';
+    if (checks) file.report.add({ level: 'error', at: checks.line - 1, message });
     const page = readPage(file.text);
     if (page.blocks.length === 0) return;
     this.report.played.page++;

@@ -54,6 +54,7 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   try {
     const course = await readCourse(folder, { files: values.files });
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
+    if (names.length === 0) for (const { file, line, message } of course.warnings) report.forFile(file).add({ level: 'warning', at: line, message });
     for (const file of selectFiles(course, names)) {
       await check.check(file);
       if (values.fresh) check.closeCluster();

@@ -155,6 +155,8 @@ it('finds the mistakes of a task in each variant', async () => {
 it.each([
   [{ 'a.md': 'No commands.' }, [], 2, 'nothing to check'],
   [{ 'a.md': sh('ls') }, ['b.md'], 2, 'no page, lesson or task at "b.md"'],
+  [{ 'a.md': `---\nid: a\n## One${fence('checks', 'a: {}')}` }, [], 1, 'a.md:4: error: these checks are ignored'],
+  [{ 'course.yaml': 'language: fr\ntexts: fr.yaml', 'fr.yaml': 'a: b' }, [], 2, 'fr.yaml:1: warning: '],
   [{}, ['--fast'], 2, "Unknown option '--fast'"],
   [{ 'course.yaml': 'titel: A' }, [], 1, 'course.yaml:1: error: '],
 ])('refuses %j with the arguments %j', async (files, args, exitCode, message) => {
