@@ -23,6 +23,12 @@ it.each([
 
 it.each([
   ['kubectl get -w pods', 'watch'],
+  ['kubectl get pods -wo wide', 'watch'],
+  ['kubectl get pods -w|grep web', 'watch'],
+  ['kubectl apply -f a && watch kubectl get pods', 'watch'],
+  ['kubectl attach web', 'watch'],
+  ['cd a && kubectl --context b port-forward web 80 >/dev/null 2>&1', 'server'],
+  ['kubectl port-forward web 80 & curl localhost', 'other'],
   ['kubectl logs web -f', 'watch'],
   ['kubectl get -f web.yaml', 'query'],
   ['kubectl get pods | grep -w web', 'query'],
