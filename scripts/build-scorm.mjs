@@ -49,5 +49,6 @@ await pack('build:scorm', options, async ({ lang: language, out, site, ...asked 
   const content = await (isAssignment ? assignmentOf(library, asked, known) : contentOf(library, asked.lesson, language));
   const { name: taught, title, added, ...described } = content;
   const name = language ? `${taught}-${language}` : taught;
-  for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known })) writeZip(join(out, file), files);
+  for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known }))
+    writeZip(join(out, file), files);
 });

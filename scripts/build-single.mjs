@@ -62,24 +62,24 @@ function policyFor(...scripts) {
 
 /** The package ships this text, and `tabernetes build` adds a course to it. */
 export async function buildSingleFile() {
-const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
-const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
-const browserCheck = readFileSync(join(root, 'public/browser-check.js'), 'utf8').replaceAll('\r', '');
-const added = {
-  '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
-  '</body>': `<script>${browserCheck}</script>\n<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
-};
-return html
-  .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')
-  .replace(/default-src [^"]+/, policyFor(browserCheck, script))
-  .replace(/<\/(head|body)>/g, (end) => added[end] + end);
+  const [{ html, style, script, output }, workers] = await Promise.all([buildPage(), buildWorkers('cjs')]);
+  const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'public/favicon.svg'), 'base64')}`;
+  const browserCheck = readFileSync(join(root, 'public/browser-check.js'), 'utf8').replaceAll('\r', '');
+  const added = {
+    '</head>': `<link rel="icon" href="${icon}" />\n<style>${style}</style>\n`,
+    '</body>': `<script>${browserCheck}</script>\n<script type="application/json" id="packed-workers">${packWorkers(workers)}</script>\n<script type="text/plain" id="licences">${licencesOf([...output, ...workers])}</script>\n<script type="module">${script}</script>\n`,
+  };
+  return html
+    .replace(/\s*(<script\b[^>]*><\/script>|<link\b[^>]*>|<!--.*?-->)/gs, '')
+    .replace(/default-src [^"]+/, policyFor(browserCheck, script))
+    .replace(/<\/(head|body)>/g, (end) => added[end] + end);
 }
 
 if (isMain(import.meta.url)) {
-disableInlining();
-const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
-const whole = await buildSingleFile();
-mkdirSync(dirname(file), { recursive: true });
-writeFileSync(file, whole);
-console.log(`${file}: ${(Buffer.byteLength(whole) / 2 ** 20).toFixed(1)} MiB`);
+  disableInlining();
+  const file = resolve(process.argv[2] ?? join(root, 'release/tabernetes.html'));
+  const whole = await buildSingleFile();
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, whole);
+  console.log(`${file}: ${(Buffer.byteLength(whole) / 2 ** 20).toFixed(1)} MiB`);
 }

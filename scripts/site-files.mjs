@@ -10,7 +10,8 @@ export function filesOf(folder) {
 }
 
 /** The entries have the current time, because web servers tell browsers about a new version by the files' dates. */
-export const zipOf = (files) => Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]))));
+export const zipOf = (files) =>
+  Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]))));
 
 export const SITE_ZIP = 'tabernetes-site.zip';
 

@@ -1,7 +1,21 @@
 // @ts-check
 /** `tabernetes build`. It makes every format in memory first, so a mistake leaves the output folder as it was. */
 import { join, resolve } from 'node:path';
-import { amountOf, CourseError, locateCourse, describeCourse, problemLine, readContent, readCourse, readTeacherFiles, realPath, singleFileWithCourse, siteWithCourse, textsWithPrefix, writeOutput } from '#authoring';
+import {
+  amountOf,
+  CourseError,
+  locateCourse,
+  describeCourse,
+  problemLine,
+  readContent,
+  readCourse,
+  readTeacherFiles,
+  realPath,
+  singleFileWithCourse,
+  siteWithCourse,
+  textsWithPrefix,
+  writeOutput,
+} from '#authoring';
 import { lessonHeads, lessonOf, taskHeads, trackOf } from '#lessons';
 import { builtInIds, coreSteps, scormKitOf, scormPackages } from '../scorm/packages.mjs';
 import { filesOf, SCORM_KIT, SERVICE_WORKER, SITE_ZIP, zipOf } from '../site-files.mjs';

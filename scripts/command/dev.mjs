@@ -14,7 +14,12 @@ import { readArguments } from './arguments.mjs';
 /** On the lab's usual port, its service worker would answer for the preview's pages. */
 const USUAL_PORT = 5273;
 
-const OPTIONS = /** @type {const} */ ({ files: { type: 'string' }, id: { type: 'string' }, port: { type: 'string' }, open: { type: 'boolean' } });
+const OPTIONS = /** @type {const} */ ({
+  files: { type: 'string' },
+  id: { type: 'string' },
+  port: { type: 'string' },
+  open: { type: 'boolean' },
+});
 
 /** @type {(state: PreviewState, request: import('node:http').IncomingMessage) => ReturnType<typeof respond>} */
 function replyTo(state, request) {
@@ -54,7 +59,11 @@ export async function startPreview(folder, site, options, print) {
     return reply !== undefined;
   };
   try {
-    const server = await serveOnPort({ folder: site, basePath: LAB_PATH, bridge: { handle, upgrade: () => false } }, options.port, USUAL_PORT);
+    const server = await serveOnPort(
+      { folder: site, basePath: LAB_PATH, bridge: { handle, upgrade: () => false } },
+      options.port,
+      USUAL_PORT,
+    );
     return { url: new URL('/', server.url).href, close: () => server.close().finally(stop) };
   } catch (error) {
     stop();

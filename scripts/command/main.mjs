@@ -28,7 +28,11 @@ const COMMANDS = {
 
 /** @type {Command} */
 async function serve(args, { site }) {
-  const { values, positionals } = parseArgs({ args, options: { ...labOptions, version: { type: 'boolean', short: 'v' } }, allowPositionals: true });
+  const { values, positionals } = parseArgs({
+    args,
+    options: { ...labOptions, version: { type: 'boolean', short: 'v' } },
+    allowPositionals: true,
+  });
   const command = positionals.join(' ');
   if (Object.hasOwn(COMMANDS, positionals[0] ?? '')) throw new UsageError(`Put "${positionals[0]}" before its options.`);
   if (command !== '' && command !== 'lab') throw new UsageError(`There is no command "${command}".`);

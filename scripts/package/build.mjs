@@ -54,7 +54,10 @@ function bundle(entries, outDir, plugins, target, output) {
 
 /** The entries share their chunks, so the package has the simulator only once. */
 export const bundleForNode = (entries, outDir, plugins, extension = 'js') =>
-  bundle(entries, outDir, [apiDescriptions(), ...plugins], 'node', { entryFileNames: `[name].${extension}`, chunkFileNames: `chunks/[name]-[hash].${extension}` });
+  bundle(entries, outDir, [apiDescriptions(), ...plugins], 'node', {
+    entryFileNames: `[name].${extension}`,
+    chunkFileNames: `chunks/[name]-[hash].${extension}`,
+  });
 
 async function writeSingleFile(file) {
   const params = { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 };
@@ -71,7 +74,10 @@ export async function buildPackage(folder) {
     await build({ root, logLevel: 'warn', plugins: [licences.plugin], build: { outDir: site } });
     await Promise.all([
       writeSingleFile(join(folder, 'single.html.br')),
-      bundle(['src/lab/library/browser.ts'], folder, [licences.plugin, usingFilesOf(site)], 'webworker', { entryFileNames: '[name].js', codeSplitting: false }),
+      bundle(['src/lab/library/browser.ts'], folder, [licences.plugin, usingFilesOf(site)], 'webworker', {
+        entryFileNames: '[name].js',
+        codeSplitting: false,
+      }),
       // It holds all that machines run, so its licences are also those of the site's workers.
       bundleForNode(['src/lab/library/simulated.ts', 'scripts/package/command.mjs'], folder, [licences.plugin]),
     ]);

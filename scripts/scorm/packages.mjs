@@ -15,7 +15,11 @@ import { launchPage, manifest, versions } from './documents.mjs';
  * @returns {SiteFiles}
  */
 function packageFiles({ [SERVICE_WORKER]: _worker, 'manifest.webmanifest': _manifest, [SCORM_KIT]: kit, ...site }, script) {
-  return { ...site, 'index.html': withoutOfflineCopy(String(site['index.html'])), 'scorm.js': script ?? JSON.parse(String(kit)).texts['scorm.js'] };
+  return {
+    ...site,
+    'index.html': withoutOfflineCopy(String(site['index.html'])),
+    'scorm.js': script ?? JSON.parse(String(kit)).texts['scorm.js'],
+  };
 }
 
 /** @type {(site: SiteFiles, launchScript?: string) => string} */

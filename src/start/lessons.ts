@@ -2,7 +2,17 @@
 import type { Classroom, LessonOptions } from '#lab';
 import { lessonParts, type PageWorkers, preparedAddresses as prepared } from '#lab/browser';
 import type { Course, Device } from '#lessons';
-import { deviceProgress, loadFollowCourse, localText, mayFollowLink, ownText, pageCourse, platformProgress, platformStudent, scoped } from '#ui';
+import {
+  deviceProgress,
+  loadFollowCourse,
+  localText,
+  mayFollowLink,
+  ownText,
+  pageCourse,
+  platformProgress,
+  platformStudent,
+  scoped,
+} from '#ui';
 import type { PageParameters, MountedPage } from '#ui';
 import { errorMessage } from '#stdlib';
 import { attemptsIn, claim, valuesIn } from './browser-storage.ts';

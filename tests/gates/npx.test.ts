@@ -10,7 +10,9 @@ const unsafeIn = (text: string): string[] => (text.match(RUNNER) ?? []).filter((
 
 test('the manual, the examples and the help run only the installed command', () => {
   const folders = ['docs', 'examples', 'scripts', '.github', 'src/authoring', 'src/ui/i18n'];
-  const paths = ['README.md', 'CHANGELOG.md', ...folders.flatMap((folder) => listFiles(folder))].filter((path) => !/node_modules|\.png$/.test(path));
+  const paths = ['README.md', 'CHANGELOG.md', ...folders.flatMap((folder) => listFiles(folder))].filter(
+    (path) => !/node_modules|\.png$/.test(path),
+  );
   expect(paths.flatMap((path) => unsafeIn(readText(path)).map((command) => `${path}: ${command}`))).toEqual([]);
 });
 

@@ -54,7 +54,12 @@ test('a still picture has the title and machines of its lesson or task, without 
   page.on('response', (response) => void (response.url().endsWith('.js') && scripts.push(response.text())));
   await page.goto(`${tab.url}?embed&start=click&lesson=who-is-who`);
   await textOf(page.locator('h1')).toBe('Meet the components');
-  expect(await page.locator('[data-kind=machine] text').allTextContents()).toEqual(['worker-1', 'worker-2', 'load balancer', 'control-plane']);
+  expect(await page.locator('[data-kind=machine] text').allTextContents()).toEqual([
+    'worker-1',
+    'worker-2',
+    'load balancer',
+    'control-plane',
+  ]);
   expect((await Promise.all(scripts)).filter((text) => text.includes('### Why'))).toEqual([]);
   page.removeAllListeners('response');
   await page.goto(`${tab.url}?embed&start=click&task=${TASK}`);

@@ -35,7 +35,9 @@ async function testTask(id: string): Promise<void> {
   const declare = (trial: TaskTrial, seed: number): void => {
     const task = variants[seed % variants.length]!;
     it(`gives ${trial.name}${task.variant ? ` (${task.variant.id})` : ''}`, () =>
-      trial === solutions[0] ? playModelSolution(task, trial, seed === 0) : withAttempt(task, (attempt) => trial.run(attempt, failOnFinding)));
+      trial === solutions[0]
+        ? playModelSolution(task, trial, seed === 0)
+        : withAttempt(task, (attempt) => trial.run(attempt, failOnFinding)));
   };
   // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.
   for (const seed of isSampled && first.domain !== 'troubleshooting' ? [0] : variants.keys()) declare(solutions[0]!, seed);

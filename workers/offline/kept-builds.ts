@@ -3,7 +3,12 @@ import { download } from '#loader';
 
 declare const self: ServiceWorkerGlobalScope;
 /** Written in by scripts/site-variants.mjs: a hash of all files, their names, and the script and course archives that index.html names. */
-declare const BUILD: { readonly version: string; readonly files: readonly string[]; readonly entry: string; readonly archives: readonly string[] };
+declare const BUILD: {
+  readonly version: string;
+  readonly files: readonly string[];
+  readonly entry: string;
+  readonly archives: readonly string[];
+};
 
 const { version, files, entry, archives } = BUILD;
 const { scope } = self.registration;

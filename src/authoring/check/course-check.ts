@@ -54,7 +54,10 @@ export class CourseCheck {
   async #checkContent(kind: 'lesson' | 'task', path: string): Promise<void> {
     this.report.played[kind]++;
     const { problems, warnings } = await readContent({ ...this.course, content: [{ kind, path }] });
-    for (const [level, found] of [['warning', warnings], ['error', problems]] as const)
+    for (const [level, found] of [
+      ['warning', warnings],
+      ['error', problems],
+    ] as const)
       for (const { file, line, message } of found)
         if (file === path || originalOf(file) === path) this.report.forFile(file).add({ level, at: line, message });
     if (problems.some(({ file }) => file === path)) return;

@@ -30,7 +30,12 @@ const LINE_MARKUP = /^(?:- )?(?:\{ ?)?(?:run: )?["']?/;
  * stored attempts are matched by a hash of them.
  */
 export function lineOf(text: string, landmarks: Landmarks): number {
-  const lines = text.split('\n').map((line) => line.trim().replace(/^[`~]{3,} */, '```').replace(LINE_MARKUP, ''));
+  const lines = text.split('\n').map((line) =>
+    line
+      .trim()
+      .replace(/^[`~]{3,} */, '```')
+      .replace(LINE_MARKUP, ''),
+  );
   let found = 0;
   for (const landmark of landmarks.filter(Boolean)) {
     // A variant's value or a live value has replaced the rest of the line.

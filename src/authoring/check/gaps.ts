@@ -3,7 +3,8 @@ import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from './cluster.ts';
 
 const LINE_LENGTH_MAX = 500;
-const MISSING_PROGRAM = / ([\w.+-]+): command not found$|^\S*sh: (?:\d+: )?([\w.+-]+): not found$|exec: "([^"]+)": (?:executable file not found|stat )/;
+const MISSING_PROGRAM =
+  / ([\w.+-]+): command not found$|^\S*sh: (?:\d+: )?([\w.+-]+): not found$|exec: "([^"]+)": (?:executable file not found|stat )/;
 const MISSING_API = /no matches for kind "(\w+)" in version "([^"]+)"|doesn't have a resource type "([^"]+)"/;
 const NO_INTERNET = /no way to the Internet|there's no Internet here/;
 const LIMITATION =

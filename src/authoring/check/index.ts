@@ -24,7 +24,12 @@ Options:
 
 The exit code is 1 after an error, and 2 for wrong arguments or if there's nothing to check.`;
 
-const OPTIONS = { files: { type: 'string' }, fresh: { type: 'boolean' }, verbose: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
+const OPTIONS = {
+  files: { type: 'string' },
+  fresh: { type: 'boolean' },
+  verbose: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
 
 interface Environment {
   readonly print?: Print;
@@ -54,7 +59,8 @@ async function run(args: string[], { print = console.log, prepared = createPrepa
   try {
     const course = await readCourse(folder, { files: values.files });
     const check = new CourseCheck(course, report, clusterStarter(course, prepared));
-    if (names.length === 0) for (const { file, line, message } of course.warnings) report.forFile(file).add({ level: 'warning', at: line, message });
+    if (names.length === 0)
+      for (const { file, line, message } of course.warnings) report.forFile(file).add({ level: 'warning', at: line, message });
     for (const file of selectFiles(course, names)) {
       await check.check(file);
       if (values.fresh) check.closeCluster();

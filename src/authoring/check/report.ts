@@ -33,7 +33,12 @@ export class Report {
   get summary(): string {
     const { error, lacks, warning, skipped } = this.#counts;
     const files = Object.entries(this.played).flatMap(([kind, count]) => (count > 0 ? counted(count, kind) : []));
-    const found = [counted(error, 'error'), `${counted(lacks, 'thing')} that the lab lacks`, counted(warning, 'warning'), `${skipped} skipped`];
+    const found = [
+      counted(error, 'error'),
+      `${counted(lacks, 'thing')} that the lab lacks`,
+      counted(warning, 'warning'),
+      `${skipped} skipped`,
+    ];
     return `Checked ${files.join(', ') || 'the course'} with ${counted(this.#commands, 'command')}: ${found.join(', ')}.`;
   }
 

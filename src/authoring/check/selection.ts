@@ -11,16 +11,22 @@ export interface Selected {
 }
 
 /** A folder's own page comes before the others in it. */
-const orderOf = (path: string): string => naturalKey(path.toLowerCase().replace(/(?<=^|\/)(?:readme|_?index)\.md$|\.md$/, '')).replaceAll('/', '\0');
+const orderOf = (path: string): string =>
+  naturalKey(path.toLowerCase().replace(/(?<=^|\/)(?:readme|_?index)\.md$|\.md$/, '')).replaceAll('/', '\0');
 
 /** A name is a file or a folder, relative to the course's folder or to the working directory. */
-export function selectFiles({ folder, pages, content }: Pick<FolderCourse, 'folder' | 'pages' | 'content'>, names: readonly string[]): Selected[] {
+export function selectFiles(
+  { folder, pages, content }: Pick<FolderCourse, 'folder' | 'pages' | 'content'>,
+  names: readonly string[],
+): Selected[] {
   const sorted = pages.toSorted((one, other) => (orderOf(one) < orderOf(other) ? -1 : 1));
   const all: Selected[] = [...sorted.map((path) => ({ kind: 'page' as const, path })), ...content];
   const filesAt = (full: string): Selected[] => {
     const wanted = pathInside(folder, realPath(full));
     if (wanted === undefined) return [];
-    return all.filter(({ kind, path }) => wanted === '' || `${path}/`.startsWith(`${wanted}/`) || (kind !== 'page' && path === originalOf(wanted)));
+    return all.filter(
+      ({ kind, path }) => wanted === '' || `${path}/`.startsWith(`${wanted}/`) || (kind !== 'page' && path === originalOf(wanted)),
+    );
   };
   const named = names.flatMap((name) => {
     const found = [filesAt(resolve(folder, name)), filesAt(resolve(name))].find(({ length }) => length > 0);

@@ -6,7 +6,8 @@ import { isImage, linksIn } from './media.ts';
 import { isMarkdown, pathInside, textOf } from './paths.ts';
 import { readAllowed, whyMissing, type Scan } from './scan.ts';
 
-export const frontMatterOf = (text: string): string => /^\s*--- *\n[^]*?\n--- *$/m.exec(text.trimStart().startsWith('---') ? text : '')?.[0] ?? '';
+export const frontMatterOf = (text: string): string =>
+  /^\s*--- *\n[^]*?\n--- *$/m.exec(text.trimStart().startsWith('---') ? text : '')?.[0] ?? '';
 
 /** Site generators also use `id`, `title` and `kind`, so those alone don't make a lesson. */
 export function kindOf(text: string): 'lesson' | 'task' | undefined {
@@ -66,7 +67,10 @@ export function findContent(root: string, scan: Scan, listed: readonly string[] 
   return {
     content: [...chosen].map((path) => ({ kind: kinds.get(path) ?? 'lesson', path })),
     files,
-    pages: markdown.filter(({ source }) => !sources.has(source)).map(({ path }) => path).sort(),
+    pages: markdown
+      .filter(({ source }) => !sources.has(source))
+      .map(({ path }) => path)
+      .sort(),
     sources,
     warnings: [...withSecrets.map((file) => ({ file, line: 1, message: whyMissing(scan, file) })), ...addImages(scan, files)],
   };

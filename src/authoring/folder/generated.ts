@@ -10,7 +10,11 @@ export const GENERATED_SITE = 'output of a site generator';
 
 const GENERATORS = [
   { config: /^mkdocs\.ya?ml$/, setting: /^site_dir: *["']?([^"'#\n]+)/m, outputs: ['site'] },
-  { config: /^hugo\.(toml|ya?ml|json)$|^\.hugo_build\.lock$/, setting: /^publishDir *[:=] *["']?([^"'#\n]+)/im, outputs: ['public', 'resources/_gen'] },
+  {
+    config: /^hugo\.(toml|ya?ml|json)$|^\.hugo_build\.lock$/,
+    setting: /^publishDir *[:=] *["']?([^"'#\n]+)/im,
+    outputs: ['public', 'resources/_gen'],
+  },
   { config: /^_config\.ya?ml$/, setting: /^destination: *["']?([^"'#\n]+)/m, outputs: ['_site'] },
 ] as const;
 

@@ -59,7 +59,12 @@ export function enterFolder(rules: IgnoreRules, folder: string): IgnoreRules {
   const outer = rules.map(({ base, patterns }) => {
     const path = pathInside(base, folder);
     if (!path || !patterns.ignores(`${path}/`)) return { base, patterns };
-    return { base, patterns: noPatterns().add(patterns).add(`!/${path.replace(/[^/]+/g, '*')}/`) };
+    return {
+      base,
+      patterns: noPatterns()
+        .add(patterns)
+        .add(`!/${path.replace(/[^/]+/g, '*')}/`),
+    };
   });
   const text = optionalText(join(folder, '.gitignore'));
   return text === '' ? outer : [{ base: folder, patterns: noPatterns().add(text) }, ...outer];

@@ -35,7 +35,9 @@ function requireFewEnough(paths: Iterable<string>): void {
   const entries = new Set(paths);
   for (const path of entries) if (path.includes('/')) entries.add(posix.dirname(path));
   if (entries.size > UPLOAD_LIMITS.entries)
-    throw new CourseError(`The home directory would get ${entries.size} files and folders, and the limit is ${UPLOAD_LIMITS.entries}.\n${ADVICE}`);
+    throw new CourseError(
+      `The home directory would get ${entries.size} files and folders, and the limit is ${UPLOAD_LIMITS.entries}.\n${ADVICE}`,
+    );
 }
 
 /** `settings` are the real paths of course.yaml and its texts. Every file that isn't returned gets a reason in the scan. */
@@ -52,7 +54,8 @@ export function readHome(scan: Scan, include: readonly string[], content: Conten
     const bytes = readAllowed(scan, path);
     if (!bytes) return;
     // The search for lessons covers neither an editor's backups nor a hidden or outside folder of files.
-    if (/\.md\b/i.test(path) && kindOf(textOf(readAllowed(scan, originalOf(path)) ?? bytes))) return void scan.leftOut.set(path, 'lesson or task');
+    if (/\.md\b/i.test(path) && kindOf(textOf(readAllowed(scan, originalOf(path)) ?? bytes)))
+      return void scan.leftOut.set(path, 'lesson or task');
     home.set(path, bytes);
     totalBytes += bytes.length;
     if (totalBytes > UPLOAD_LIMITS.bytes) throw tooLarge(scan, home);

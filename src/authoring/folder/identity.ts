@@ -23,7 +23,9 @@ export function defaultId(folder: string, { repository }: CourseFile): { readonl
   const local = origin?.replace(/[\\/]?\.git$|[\\/]\.$/, '') ?? root;
   const name = (url?.replace(/^\w+:/, '') ?? basename(local)).normalize().toLowerCase();
   const path = pathInside(root, folder);
-  const words = basename(name).slice(0, SLUG_LENGTH_MAX).match(/[a-z0-9]+/g) ?? ['course'];
+  const words = basename(name)
+    .slice(0, SLUG_LENGTH_MAX)
+    .match(/[a-z0-9]+/g) ?? ['course'];
   return { id: [...words, hashOf(`${name}\n${path}`).slice(0, 8)].join('-'), isFromFolderName: url === undefined };
 }
 

@@ -16,7 +16,8 @@ export const realPath = (path: string): string =>
 export const isUtf16 = (bytes: Uint8Array): boolean => bytes[0] === 0xff && bytes[1] === 0xfe;
 
 /** Drops a byte order mark, and accepts Windows line ends. */
-export const textOf = (bytes: Uint8Array): string => new TextDecoder(isUtf16(bytes) ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll('\r\n', '\n');
+export const textOf = (bytes: Uint8Array): string =>
+  new TextDecoder(isUtf16(bytes) ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll('\r\n', '\n');
 
 /** Returns '' for anything but a regular file, so it never follows a link. */
 export const optionalText = (path: string): string => (existsSync(path) && lstatSync(path).isFile() ? textOf(readFileSync(path)) : '');

@@ -35,7 +35,8 @@ export interface FolderCourse extends AuthorCourse {
 
 const leavesByLink = (folder: string, path: string): boolean =>
   pathInside(folder, path) !== undefined && pathInside(realPath(folder), realPath(path)) === undefined;
-const sorted = (files: Map<string, Uint8Array>): CourseFiles => Object.fromEntries([...files].sort(([one], [other]) => (one < other ? -1 : 1)));
+const sorted = (files: Map<string, Uint8Array>): CourseFiles =>
+  Object.fromEntries([...files].sort(([one], [other]) => (one < other ? -1 : 1)));
 
 function filesFolderOf(folder: string, file: CourseFile, option: string | undefined): string {
   const named = option ?? file.files.folder;
@@ -84,7 +85,8 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const file = readCourseFile(folder);
   const filesFolder = filesFolderOf(folder, file, options.files);
   const out = options.out === undefined ? undefined : outputFolderOf(options.out, [resolve(given), folder, filesFolder]);
-  const scanOf = (root: string, listed: readonly string[]): Scan => scanFolder(root, { top: folder, listed: new Set(listed), out, onFolder: options.onFolder });
+  const scanOf = (root: string, listed: readonly string[]): Scan =>
+    scanFolder(root, { top: folder, listed: new Set(listed), out, onFolder: options.onFolder });
   const named = [...(file.content ?? []), ...(file.texts ? [file.texts] : [])];
   const included = file.files.include.filter((pattern) => pattern !== '.');
   const scan = scanOf(folder, [...named, ...included.map((path) => posix.join(pathInside(folder, filesFolder) ?? '..', path))]);
@@ -99,7 +101,9 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
     ...file.problems,
     ...named.filter((path) => !scan.files.has(path)).map((path) => file.problemAt(path, whyMissing(scan, path))),
     ...unmatched.map((pattern) => file.problemAt(pattern, whyMissing(homeScan, pattern))),
-  ].sort((one, other) => one.line - other.line).concat(texts?.problems ?? []);
+  ]
+    .sort((one, other) => one.line - other.line)
+    .concat(texts?.problems ?? []);
   if (problems.length > 0) throw new CourseError(problems);
 
   const content = findContent(folder, scan, file.content);
@@ -107,7 +111,9 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles));
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {} };
   // Windows has no executable bit, so a script's first line counts too.
-  const executables = Object.keys(files).filter((path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!');
+  const executables = Object.keys(files).filter(
+    (path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!',
+  );
   const id = options.id ?? file.id;
   const derived = defaultId(folder, file);
   return {

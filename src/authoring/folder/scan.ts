@@ -71,7 +71,9 @@ export function scanFolder(root: string, { top, listed, out, onFolder }: ScanOpt
   /** A folder that is left out for `outerReason` is entered only to find the listed paths in it. */
   function visit(folder: string, rules: IgnoreRules, outerReason?: string): void {
     onFolder?.(join(root, folder));
-    const paths = readdirSync(join(root, folder)).sort().map((name) => posix.join(folder, name));
+    const paths = readdirSync(join(root, folder))
+      .sort()
+      .map((name) => posix.join(folder, name));
     count += paths.length;
     if (count > ENTRIES_MAX) throw new CourseError(`${root} has more than ${ENTRIES_MAX} files and folders. Name the course's own folder.`);
     for (const site of paths.flatMap((path) => generatorOutputs(join(root, path)))) sites.add(site);

@@ -64,8 +64,14 @@ export function overviewOf(state: PreviewState): string {
   const title = state.course?.title ?? 'Course preview';
   const sections = [
     `<h1>${escapeHtml(title)}</h1><p>This page reloads when you save a file.</p>`,
-    linkList('Lessons and tasks', state.course?.content.map((item) => [item.path, labUrlOf(item)])),
-    linkList('Pages', state.course?.pages.map((path) => [path, urlOf(path)])),
+    linkList(
+      'Lessons and tasks',
+      state.course?.content.map((item) => [item.path, labUrlOf(item)]),
+    ),
+    linkList(
+      'Pages',
+      state.course?.pages.map((path) => [path, urlOf(path)]),
+    ),
     problemList('Warnings', state.warnings),
   ];
   return pageOf(state, title, sections.join('\n'));

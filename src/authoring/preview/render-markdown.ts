@@ -4,13 +4,17 @@ import { frontMatterOf } from '../folder/content.ts';
 
 export const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 
-const PLAIN_TAG = /^<(\/?(?:b|br|code|details|div|em|h[1-6]|hr|i|img|kbd|li|ol|p|pre|span|strong|sub|summary|sup|table|tbody|td|th|thead|tr|ul))[\s/>]/i;
+const PLAIN_TAG =
+  /^<(\/?(?:b|br|code|details|div|em|h[1-6]|hr|i|img|kbd|li|ol|p|pre|span|strong|sub|summary|sup|table|tbody|td|th|thead|tr|ul))[\s/>]/i;
 const KEPT_ATTRIBUTE = /\s(data-tabernetes|class|src|alt|width)=(?:"([^"]*)"|'([^']*)')/g;
 
 function safeHtml(html: string): string {
   return html.replace(/<!--[^]*?(?:-->|$)|<[^<>]*>?/g, (tag) => {
     if (tag.startsWith('<!--')) return /^<!--\s*tabernetes:[\w\s]+-->$/.test(tag) ? tag : '';
-    const attributes = Array.from(tag.matchAll(KEPT_ATTRIBUTE), ([, name, double, single]) => ` ${name}="${escapeHtml(double ?? single!)}"`);
+    const attributes = Array.from(
+      tag.matchAll(KEPT_ATTRIBUTE),
+      ([, name, double, single]) => ` ${name}="${escapeHtml(double ?? single!)}"`,
+    );
     const name = PLAIN_TAG.exec(tag)?.[1];
     return name ? `<${name}${attributes.join('')}>` : escapeHtml(tag);
   });
@@ -29,7 +33,10 @@ export function renderMarkdown(text: string): string {
     renderer: {
       html: (token) => safeHtml(token.text),
       heading({ depth, text: title, tokens }) {
-        const id = title.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-');
+        const id = title
+          .toLowerCase()
+          .replace(/[^\p{L}\p{N} _-]/gu, '')
+          .replaceAll(' ', '-');
         return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
     },

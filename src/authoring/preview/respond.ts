@@ -23,7 +23,12 @@ const PAGE_POLICY = "default-src 'self'; style-src 'unsafe-inline'; img-src 'sel
 
 const reply = (type: string, body: Reply['body'], policy?: string): Reply => ({
   status: 200,
-  headers: { 'content-type': type, 'cache-control': 'no-store', 'x-content-type-options': 'nosniff', ...(policy && { 'content-security-policy': policy }) },
+  headers: {
+    'content-type': type,
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+    ...(policy && { 'content-security-policy': policy }),
+  },
   body,
 });
 const page = (html: string, status = 200): Reply => ({ ...reply(HTML, html, PAGE_POLICY), status });

@@ -29,7 +29,9 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles):
     const { problems, warnings } = await readContent(course);
     const labFiles = await siteWithCourse(site, { ...course, isPreview: true });
     const shown = [...course.scan.files].filter(([path]) => isMarkdown(path) || isImage(path));
-    const version = hashOf([labFiles['index.html'], ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join('\n'));
+    const version = hashOf(
+      [labFiles['index.html'], ...shown.map(([path, { source }]) => `${path} ${statSync(source).mtimeMs}`)].join('\n'),
+    );
     return { version, course, labFiles, errors: problems.map(problemLine), warnings: warnings.map(problemLine) };
   } catch (error) {
     return { version: hashOf(errorMessage(error)), labFiles: {}, errors: [errorMessage(error)], warnings: [] };
@@ -37,7 +39,12 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles):
 }
 
 /** Resolves after the first `onState`, to a function that stops watching. */
-export async function watchCourse(folder: string, options: ReadOptions, site: SiteFiles, onState: (state: PreviewState) => void): Promise<() => void> {
+export async function watchCourse(
+  folder: string,
+  options: ReadOptions,
+  site: SiteFiles,
+  onState: (state: PreviewState) => void,
+): Promise<() => void> {
   const watchers: FSWatcher[] = [];
   let timer: NodeJS.Timeout | undefined;
   function schedule(delayMs: number): void {

@@ -55,7 +55,11 @@ interface SchemaResult {
 export function readBySchema(text: string, file: string, root: Schema): SchemaResult {
   const lineCounter = new LineCounter();
   const { contents, errors } = parseDocument(text, { lineCounter, prettyErrors: false });
-  const problems = errors.map(({ pos, message }) => ({ file, line: lineCounter.linePos(pos[0]).line, message: `invalid YAML: ${message}` }));
+  const problems = errors.map(({ pos, message }) => ({
+    file,
+    line: lineCounter.linePos(pos[0]).line,
+    message: `invalid YAML: ${message}`,
+  }));
   const places: SchemaResult['places'] = [];
   const lineOf = (node: unknown): number => lineCounter.linePos((node as Node | null)?.range?.[0] ?? 0).line;
   const report = (line: number, message: string): undefined => void problems.push({ file, line, message });
@@ -64,7 +68,8 @@ export function readBySchema(text: string, file: string, root: Schema): SchemaRe
     const { properties = {}, additionalProperties, required = [], dependencies = {} } = schema;
     for (const name of required) if (!map.has(name)) report(lineOf(map), `${prefix}${name} is missing`);
     for (const [name, needed] of Object.entries(dependencies))
-      if (map.has(name) && !needed.every((each) => map.has(each))) report(lineOf(map.get(name, true)), `${name} also needs ${needed.join(', ')}`);
+      if (map.has(name) && !needed.every((each) => map.has(each)))
+        report(lineOf(map.get(name, true)), `${name} also needs ${needed.join(', ')}`);
     const entries = map.items.map(({ key, value }) => {
       const name = String(key);
       const inner = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;

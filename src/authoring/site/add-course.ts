@@ -36,7 +36,8 @@ async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffe
     const files = await course.read(part);
     const hash = part === 'files' ? course.filesHash : hashOfFiles(files);
     // Servers and the service worker cache a name of this form forever.
-    if (Object.keys(files).length > 0) archives[part] = { url: publish(zipOf(files), `assets/course-${part}-${hash.slice(0, 8)}.zip`), hash };
+    if (Object.keys(files).length > 0)
+      archives[part] = { url: publish(zipOf(files), `assets/course-${part}-${hash.slice(0, 8)}.zip`), hash };
   }
   // The fields are named, because a course from a folder also knows paths on the author's disk.
   const { id, title, repository, cluster, servicesOnLocalhost, content, builtInContent, isPreview, language, executables } = course;

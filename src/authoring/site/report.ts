@@ -20,7 +20,10 @@ export async function describeCourse(course: FolderCourse, teacherFiles: SiteFil
     ...section('Packed from the output folder', Object.keys(teacherFiles)),
     ...section(
       'Left out (to publish a hidden, ignored or secret file, list it in course.yaml, as in "files: [., PATH]")',
-      [...course.leftOut].filter(([path]) => !(path in content)).map(([path, reason]) => `${path} (${reason})`).sort(),
+      [...course.leftOut]
+        .filter(([path]) => !(path in content))
+        .map(([path, reason]) => `${path} (${reason})`)
+        .sort(),
     ),
     `Course ID: ${course.id}${course.isIdFromFolderName ? ` (from the folder's name; set "id" in course.yaml to keep it after a rename)` : ''}`,
     `Repository: ${course.repository?.url ?? 'none'}`,

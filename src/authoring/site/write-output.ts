@@ -70,7 +70,9 @@ export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFi
     .filter(({ path }) => path !== EMBED_FILE || !hasEmbedFile)
     .sort((one, other) => ENTRY_FILES.indexOf(one.path) - ENTRY_FILES.indexOf(other.path));
   const before = readRecord(out);
-  const made = files.filter(({ path }) => path !== EMBED_FILE).map(({ format, path, content }): Entry => [format, path, fingerprintOf(content)]);
+  const made = files
+    .filter(({ path }) => path !== EMBED_FILE)
+    .map(({ format, path, content }): Entry => [format, path, fingerprintOf(content)]);
   const known = new Set([...before, ...made].map(([, path, hash]) => `${hash} ${path}`));
   function conflictAt(path: string): string | undefined {
     const obstacle = obstacleAt(out, path);
@@ -88,7 +90,8 @@ export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFi
   writeWhole(out, BUILD_RECORD, recordText([...before, ...made]));
   for (const { path, content } of files) writeWhole(out, path, content);
   const current = new Set(files.map(({ path }) => path));
-  for (const [format, path] of before) if (format in outputs && !current.has(path) && !conflictAt(path)) rmSync(join(out, path), { force: true });
+  for (const [format, path] of before)
+    if (format in outputs && !current.has(path) && !conflictAt(path)) rmSync(join(out, path), { force: true });
   writeWhole(out, BUILD_RECORD, recordText([...before.filter(([format]) => !(format in outputs)), ...made]));
 }
 

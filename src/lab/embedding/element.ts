@@ -58,9 +58,7 @@ export abstract class LabElement extends HTMLElement {
 
   connectedCallback(): void {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(
-      ':host(:not([hidden])){display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}',
-    );
+    sheet.replaceSync(':host(:not([hidden])){display:block}:host{border:1px solid #8886;border-radius:8px;overflow:hidden}');
     this.#root.adoptedStyleSheets = [sheet];
     this.#isInPage = true;
     addEventListener('message', this.#hear);

@@ -68,7 +68,8 @@ export function messageFormatter(language: string): (message: Message, args: rea
     const [text, count] = Array.isArray(value) ? [value.join(', '), value.length] : [String(value ?? ''), Number(value)];
     if (!kind) return text;
     if (cases.size === 0) return numbers.format(kind === 'seconds' ? count / 1_000 : count);
-    const [exact, category] = kind === 'plural' ? [`=${count}`, plurals.select(count)] : [text, value && text && !(count < 0) ? 'other' : 'none'];
+    const [exact, category] =
+      kind === 'plural' ? [`=${count}`, plurals.select(count)] : [text, value && text && !(count < 0) ? 'other' : 'none'];
     return format(cases.get(exact) ?? cases.get(category) ?? cases.get('other')!, args);
   }
   const format = (message: Message, args: readonly unknown[]): string =>

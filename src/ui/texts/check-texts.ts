@@ -7,7 +7,9 @@ function problemsOf(key: string, text: string, english: string): string[] {
   const [found, expected] = [placeholdersIn(parseMessage(text)), placeholdersIn(parseMessage(english))];
   const lacking = (these: typeof found, those: typeof found): string[] =>
     these.filter(({ argument }) => !those.some((each) => each.argument === argument)).map(({ argument }) => `{${argument}}`);
-  const literal = parseMessage(text).filter((part) => typeof part === 'string').join('');
+  const literal = parseMessage(text)
+    .filter((part) => typeof part === 'string')
+    .join('');
   const named = (literal.match(/\{[a-z]\w*\}/gi) ?? []).filter((name) => !english.includes(name));
   const printed = expected.filter(({ cases }) => cases.size === 0);
   return [

@@ -90,7 +90,12 @@ function messagesOf(text: TextFunction, key: string): Entry[] {
   return names.map((name) => {
     const print = printer(name);
     const isFaithful = print(argsFor(1)) === print(argsFor(-1)) && !/undefined|NaN/.test(print(argsFor(1))!);
-    return [name, isFaithful ? messageOf((args) => withPlaceholders(print(args), print(args.map((arg, at) => (arg === 1 ? argsFor(1)[at] : arg)))), argsFor(1)) : undefined];
+    return [
+      name,
+      isFaithful
+        ? messageOf((args) => withPlaceholders(print(args), print(args.map((arg, at) => (arg === 1 ? argsFor(1)[at] : arg)))), argsFor(1))
+        : undefined,
+    ];
   });
 }
 

@@ -13,7 +13,11 @@ import { writtenMessages } from './written-messages.ts';
 export function englishCatalogs(): Record<string, unknown> {
   const files = import.meta.glob('../i18n/en/*.ts', { import: 'english', eager: true });
   const regionOf = (path: string): string => /([\w-]+)\.ts$/.exec(path)![1]!.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
-  return { live: LIVE_TEXTS, ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])), scorm: scormTexts.en };
+  return {
+    live: LIVE_TEXTS,
+    ...Object.fromEntries(Object.entries(files).map(([path, texts]) => [regionOf(path), texts])),
+    scorm: scormTexts.en,
+  };
 }
 
 export function englishLabels(): string[] {

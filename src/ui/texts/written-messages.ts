@@ -12,7 +12,10 @@ const placeholder = (name: number | string): never => `{${name}}` as never;
 
 /** The last value is the case `other`. */
 const select = <const Value>(argument: number | string, values: readonly Value[], text: (value: Value) => string): string =>
-  choice(`${argument}, select`, Object.fromEntries(values.map((value) => [value === values.at(-1) ? 'other' : String(value), text(value)])));
+  choice(
+    `${argument}, select`,
+    Object.fromEntries(values.map((value) => [value === values.at(-1) ? 'other' : String(value), text(value)])),
+  );
 
 function replayMessages(): FlatTexts {
   const { election, request } = replay;
@@ -59,11 +62,13 @@ export function writtenMessages(): FlatTexts {
     'happenings.machine': select(1, [...words, '{1}'], (state) => happenings.machine('{0}', state)),
     'happenings.component': select(2, [...words, '{2}'], (state) => happenings.component('{0}', '{1}', state)),
     'nodeScene.noSuchPod': "There's no pod named {0} on {1}.",
-    'status.nodes': '{0} of {1} nodes Ready{2, select, none { (last known)} other {}}{3, plural, =0 {} =1 {, {3} cordoned} other {, # cordoned}}',
+    'status.nodes':
+      '{0} of {1} nodes Ready{2, select, none { (last known)} other {}}{3, plural, =0 {} =1 {, {3} cordoned} other {, # cordoned}}',
     'status.machinesOff': '{0} {0, plural, one {is} other {are}} off',
     'story.sentences.lost': select(0, losses, (loss) => story.sentences.lost(loss, '{1}', placeholder(2))),
     'story.sentences.returns': select(0, losses, (loss) => story.sentences.returns(loss, '{1}')),
-    'topology.even': '{0} etcd members tolerate {1} {1, plural, one {failure} other {failures}}, the same as one member fewer, because their quorum is {2}. The extra member only adds a machine that can fail.',
+    'topology.even':
+      '{0} etcd members tolerate {1} {1, plural, one {failure} other {failures}}, the same as one member fewer, because their quorum is {2}. The extra member only adds a machine that can fail.',
     'teach.class.combine': 'Combine files with the same name, and keep the best results: {0}',
   };
 }

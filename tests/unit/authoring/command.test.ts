@@ -22,7 +22,8 @@ async function build(folder: string, out: string, ...options: string[]): Promise
   return filesOf(join(folder, out));
 }
 
-const unzip = (zip: Uint8Array | undefined) => Object.fromEntries(Array.from(zipEntries(zip!), (entry) => [entry.path, Buffer.from(entry.read())]));
+const unzip = (zip: Uint8Array | undefined) =>
+  Object.fromEntries(Array.from(zipEntries(zip!), (entry) => [entry.path, Buffer.from(entry.read())]));
 const manifestOf = (page: unknown): CourseManifest => JSON.parse(/id="course">(.*?)<\/script>/.exec(String(page))![1]!);
 
 test.each([
@@ -43,7 +44,13 @@ test('a second build is the same, after generators and other builds have copied 
   const folder = folderWith({ 'web.yaml': 'a', 'mkdocs.yml': '', 'hugo.toml': 'publishDir = "www"', 'lesson.md': LESSON });
   const first = await build(folder, 'docs/lab');
   const packed = await build(folder, 'release', '--format', 'zip,single');
-  writeFiles(folder, { 'site/a.html': '', 'www/a.html': '', 'book/404.html': '', 'a.zip': packed['tabernetes-site.zip']!, 'a.html': packed['tabernetes.html']! });
+  writeFiles(folder, {
+    'site/a.html': '',
+    'www/a.html': '',
+    'book/404.html': '',
+    'a.zip': packed['tabernetes-site.zip']!,
+    'a.html': packed['tabernetes.html']!,
+  });
   for (const copy of ['site/lab', 'book/lab', 'old']) cpSync(join(folder, 'docs/lab'), join(folder, copy), { recursive: true });
   expect(await build(folder, 'docs/lab')).toEqual(first);
   expect(Object.keys(first).filter((path) => /\.md$|(^|\/)[._]/.test(path))).toEqual([]);
@@ -59,7 +66,13 @@ test('a second build is the same, after generators and other builds have copied 
 
 test('every format has the course', async () => {
   const title = '</script> $& ü';
-  const folder = folderWith({ 'course.yaml': `id: k8s\nlanguage: de\ntitle: "${title}"`, 'ü b.yaml': 'a', 'l.md': LESSON, 't.md': TASK, 'out/downloads/x': '' });
+  const folder = folderWith({
+    'course.yaml': `id: k8s\nlanguage: de\ntitle: "${title}"`,
+    'ü b.yaml': 'a',
+    'l.md': LESSON,
+    't.md': TASK,
+    'out/downloads/x': '',
+  });
   const site = await build(folder, 'out', '--format', 'site,zip,scorm,single', '--no-remote-downloads');
   const scorm = unzip(site['tabernetes-k8s-scorm-2004.zip']);
   for (const files of [site, unzip(site['tabernetes-site.zip']), scorm]) {

@@ -4,7 +4,9 @@ import { errorMessage } from '#stdlib';
 import { Failure, type Landmarks } from '../finding.ts';
 
 export const stepLandmarks = (lesson: Lesson, step: number): Landmarks =>
-  allSteps(lesson).slice(0, step + 1).map(({ title }) => `## ${title}`);
+  allSteps(lesson)
+    .slice(0, step + 1)
+    .map(({ title }) => `## ${title}`);
 
 export const blockLandmarks = (name: string, index = 0): Landmarks => Array<string>(index + 1).fill(`\`\`\`${name}`);
 

@@ -32,7 +32,12 @@ interface Options {
 }
 
 /** Starts a command, and returns a function that waits for its end. */
-async function start({ session, cluster }: Learner, command: Command, at: number, options: Options): Promise<(() => Promise<void>) | undefined> {
+async function start(
+  { session, cluster }: Learner,
+  command: Command,
+  at: number,
+  options: Options,
+): Promise<(() => Promise<void>) | undefined> {
   const { output: expected, placeholders = [] } = command;
   const { onFinding, onRan, reader } = options;
   const fails = expected?.fails ?? false;
@@ -42,7 +47,8 @@ async function start({ session, cluster }: Learner, command: Command, at: number
   if (!(await waitFor(cluster, LIMIT_MS, isReady))) throw new Failure(command.line, 'Run keeps waiting for "ready" or for a {{ }} value');
   const line = textOf(command.text)!;
   if (reader) return void (await reader.run({ text: line, line: command.line, placeholders }, fails));
-  if (placeholders.length > 0) return void onFinding({ level: 'skipped', at: command.line, message: `needs a value for ${placeholders.join(', ')}: ${line}` });
+  if (placeholders.length > 0)
+    return void onFinding({ level: 'skipped', at: command.line, message: `needs a value for ${placeholders.join(', ')}: ${line}` });
   const aborter = new AbortController();
   let output = '';
   const running = cluster.lab.run(line, { session: 'learner', signal: aborter.signal, onOutput: ({ text }) => (output += text) });
@@ -50,7 +56,10 @@ async function start({ session, cluster }: Learner, command: Command, at: number
   return async () => {
     if (expected?.runsUntilStopped) await cluster.simulation.run(WATCH_MS).then(() => aborter.abort());
     const { exitCode } = await cluster.settle(running, LIMIT_MS, line).catch((error: unknown) => {
-      throw new Failure(command.line, `${errorMessage(error)}\nA command that doesn't end needs "runs-until-stopped" in an "output" block.`);
+      throw new Failure(
+        command.line,
+        `${errorMessage(error)}\nA command that doesn't end needs "runs-until-stopped" in an "output" block.`,
+      );
     });
     session.noteCommand({ line, exitCode, output });
     await cluster.simulation.run(expected?.mark?.text.some((part) => typeof part !== 'string') ? MARK_VALUES_MS : 0);
@@ -113,7 +122,11 @@ export async function followText(learner: Learner, options: Options): Promise<vo
   const reportAdvice = (): void => {
     const { advice, step } = session.state;
     if (advice && advice.kind !== 'idle')
-      onFinding({ level: 'warning', at: stepLandmarks(lesson, step), message: `the coach objects to the lesson's own commands: ${JSON.stringify(advice)}` });
+      onFinding({
+        level: 'warning',
+        at: stepLandmarks(lesson, step),
+        message: `the coach objects to the lesson's own commands: ${JSON.stringify(advice)}`,
+      });
   };
   const onRan = (ran: Ran): void => {
     options.onRan?.(ran);

@@ -14,7 +14,11 @@ export interface Attempt {
 }
 
 /** Sets the task up, and closes its cluster after `work`. */
-export async function attemptTask<T>({ lab, settle }: SimulatedLab, session: TaskSession, work: (attempt: Attempt) => Promise<T>): Promise<T> {
+export async function attemptTask<T>(
+  { lab, settle }: SimulatedLab,
+  session: TaskSession,
+  work: (attempt: Attempt) => Promise<T>,
+): Promise<T> {
   try {
     await located(['setup:'], session.task.setup, settle(session.setUp(), LIMIT_MS, 'the setup'));
     return await work({
@@ -50,7 +54,11 @@ export async function gradeSolution(attempt: Attempt, index: number, onFinding: 
   const grade = await attempt.grade();
   const failures = failuresOf(grade);
   if (failures.length > 0)
-    onFinding({ level: 'error', at, message: `this solution earns ${grade.points} of ${grade.of} points, and fails: ${failures.join(', ')}` });
+    onFinding({
+      level: 'error',
+      at,
+      message: `this solution earns ${grade.points} of ${grade.of} points, and fails: ${failures.join(', ')}`,
+    });
 }
 
 async function gradeTrick(attempt: Attempt, index: number, onFinding: OnFinding): Promise<void> {

@@ -77,7 +77,11 @@ class PageScanner {
     else if (INDENTING_BLOCK.test(content)) this.#columns.push(indent + 4);
     else if (/^<pre\b/.test(content)) this.#readPre(content);
     else if (content.startsWith('<!--') && !content.includes('-->'))
-      this.#comment = markerIn(this.#take(this.#index, (each) => each.includes('-->')).join(' ').replace('<!--', ''));
+      this.#comment = markerIn(
+        this.#take(this.#index, (each) => each.includes('-->'))
+          .join(' ')
+          .replace('<!--', ''),
+      );
     else if (!/^#{1,6} /.test(content)) this.#paragraph.push(content);
   }
 
@@ -111,7 +115,12 @@ class PageScanner {
   #readPre(opening: string): void {
     const start = this.#index;
     const html = [...this.#take(start, (line) => line.includes('</pre>')), this.lines[this.#index] ?? ''].join('\n');
-    const text = decoded(html.slice(html.indexOf('<pre')).split('</pre>')[0]!.replace(/<[^<>]*>/g, ''));
+    const text = decoded(
+      html
+        .slice(html.indexOf('<pre'))
+        .split('</pre>')[0]!
+        .replace(/<[^<>]*>/g, ''),
+    );
     this.#add({ text, line: start + 1, info: /language-(\w+)/.exec(opening)?.[1] }, opening);
   }
 
@@ -125,7 +134,8 @@ class PageScanner {
       const isLink = text[index - 1] === '[' && text[index + whole.length] === ']';
       if (comment) this.#comment = markerIn(comment) ?? this.#comment;
       else if (container?.startsWith('/')) this.#containers.pop();
-      else if (container) this.#containers.push(container.startsWith('summary') ? 'skip' : (markerOf(container) ?? this.#containers.at(-1)));
+      else if (container)
+        this.#containers.push(container.startsWith('summary') ? 'skip' : (markerOf(container) ?? this.#containers.at(-1)));
       else if ((span ?? html) && !isLink) this.#add({ text: (span ?? decoded(html!)).trim(), line, isInline: true }, attributes ?? tag);
     }
   }

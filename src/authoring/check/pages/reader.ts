@@ -27,7 +27,12 @@ export interface Workspace {
   readonly seenEvents: Set<string>;
 }
 
-export const workspaceOn = (cluster: SimulatedLab): Workspace => ({ cluster, terminal: new Terminal(cluster), stuckPods: new Set(), seenEvents: new Set() });
+export const workspaceOn = (cluster: SimulatedLab): Workspace => ({
+  cluster,
+  terminal: new Terminal(cluster),
+  stuckPods: new Set(),
+  seenEvents: new Set(),
+});
 
 const shortened = (line: string): string => (line.length > SHOWN_LENGTH ? `${line.slice(0, SHOWN_LENGTH)}…` : line);
 const titleOf = (command: string): string => shortened(command.replace(/\n[^]*/, ' …'));
@@ -101,13 +106,16 @@ export class Reader {
     const gaps = mayFail ? [] : gapsInOutput(text, output);
     if (kind !== 'query') {
       const pods = await pauseUntilSettled(cluster, stuckPods);
-      if (pods.length > 0) this.report.add({ level: 'warning', at, message: shortened(`these pods don't become ready: ${pods.join(', ')}`) });
+      if (pods.length > 0)
+        this.report.add({ level: 'warning', at, message: shortened(`these pods don't become ready: ${pods.join(', ')}`) });
       gaps.push(...(await gapsInCluster(cluster, seenEvents)).map(({ message }) => message));
     }
     for (const message of gaps) this.report.add({ level: 'lacks', at, message });
     if (state === 'waiting') return end('skipped', 'waits for input');
     if (state === 'ended') return exitCode === 0 || kind === 'exit' ? 'passed' : end('failed', `exit code ${exitCode}`, output);
-    return kind === 'watch' || kind === 'server' ? 'passed' : end('failed', "was stopped, because it doesn't end or prints too much", output);
+    return kind === 'watch' || kind === 'server'
+      ? 'passed'
+      : end('failed', "was stopped, because it doesn't end or prints too much", output);
   }
 
   async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {
@@ -119,7 +127,11 @@ export class Reader {
       ? isForWorkstation || kind === 'query'
       : terminal.isNested && isForWorkstation && !(await terminal.query(`command -v ${program}`));
     if (isMisplaced) {
-      this.report.add({ level: 'warning', at: command.line, message: `the open session has no ${program}, so readers have to exit it first` });
+      this.report.add({
+        level: 'warning',
+        at: command.line,
+        message: `the open session has no ${program}, so readers have to exit it first`,
+      });
       await terminal.returnToWorkstation();
     }
     if (!terminal.isNested) await this.#files.prepare(command);

@@ -88,7 +88,11 @@ export class Terminal {
     const promptAt = afterEcho.lastIndexOf(this.#mode === 'client' ? '\x1b[?1034h' : '\x1b[?2004h');
     const printed = this.#isFree && promptAt >= 0 ? afterEcho.slice(0, promptAt) : afterEcho;
     const plain = stripVTControlCharacters(printed.replace(/\x1b\][^\x07\x1b]*\x07/g, '').replace(/\x1b\[\d+;1H/g, '\n'));
-    return plain.split('\n').map((line) => line.trimEnd().split('\r').at(-1)).join('\n').trimEnd();
+    return plain
+      .split('\n')
+      .map((line) => line.trimEnd().split('\r').at(-1))
+      .join('\n')
+      .trimEnd();
   }
 
   async run(command: string, limitMs: number): Promise<Outcome> {
@@ -97,7 +101,8 @@ export class Terminal {
     session.write(`${HOST_COMMAND}\x1b[200~${command.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`);
     const isQuietFor = (ms: number): boolean => this.cluster.simulation.nowMs - this.#receivedAtMs > ms;
     const isWaiting = (): boolean =>
-      isQuietFor(PROMPT_MS) && (this.#mode === 'full-screen' || /[>#$:?\])] ?$/.test(stripVTControlCharacters(this.#tail.split('\x07').at(-1)!)));
+      isQuietFor(PROMPT_MS) &&
+      (this.#mode === 'full-screen' || /[>#$:?\])] ?$/.test(stripVTControlCharacters(this.#tail.split('\x07').at(-1)!)));
     const isOver = (): boolean => this.#isFree || isWaiting() || this.#received.length >= OUTPUT_LENGTH_MAX;
     const hasMissedPrompt = (): boolean => isQuietFor(KEY_LIMIT_MS) && this.#tail.includes('try pressing enter.');
     if ((await waitFor(this.cluster, limitMs, () => isOver() || hasMissedPrompt())) && !isOver()) {

@@ -11,7 +11,10 @@ type Source = Pick<CourseOptions, 'ownText' | 'course'>;
 type Reader<T> = (source: Source, id: string, language: string) => Promise<T>;
 
 /** In a course, `NAME.de.md` is the German translation of `NAME.md`. */
-function reader<T extends object>(read: (text: string, file: string, seed: number) => T, translate: (original: T, text: string, file: string) => T) {
+function reader<T extends object>(
+  read: (text: string, file: string, seed: number) => T,
+  translate: (original: T, text: string, file: string) => T,
+) {
   return async ({ ownText, course }: Source, id: string, language: string, seed = 0): Promise<T> => {
     if (!ownText) throw new Error(`this lab can't read the file "${id.slice(0, 80)}"`);
     const original = read(await ownText(id), id, seed);

@@ -42,7 +42,8 @@ export function launch(described: ScormPackage): void {
   const query = new URLSearchParams({ ephemeral: '1' });
   if (described.language) query.set('lang', language);
   if (lesson) query.set('lesson', lesson);
-  for (const [name, ids] of Object.entries({ ...(described.isCourse ? undefined : described.assignment) })) if (ids.length > 0) query.set(name, ids.join(','));
+  for (const [name, ids] of Object.entries({ ...(described.isCourse ? undefined : described.assignment) }))
+    if (ids.length > 0) query.set(name, ids.join(','));
   frame.src = `index.html?${query}${lesson ? '' : '#learn'}`;
   document.body.append(line, frame);
   // A page that the browser brings back has ended its session.

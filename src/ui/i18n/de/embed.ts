@@ -16,7 +16,14 @@ export const embed: Catalogue['embed'] = {
     startLesson: 'Lektion starten',
     startTask: 'Aufgabe starten',
     means: 'Ein simulierter Kubernetes-Cluster, der vollständig in deinem Browser läuft.',
-    parts: { balancer: 'Load Balancer', apiServer: 'API-Server', scheduler: 'Scheduler', controllers: 'Controller', leader: 'etcd-Leader', follower: 'etcd-Follower' },
+    parts: {
+      balancer: 'Load Balancer',
+      apiServer: 'API-Server',
+      scheduler: 'Scheduler',
+      controllers: 'Controller',
+      leader: 'etcd-Leader',
+      follower: 'etcd-Follower',
+    },
   },
   task: {
     title: 'Schalte den etcd-Leader aus',

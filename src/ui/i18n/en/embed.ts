@@ -16,7 +16,14 @@ export const english = {
     startLesson: 'Start the lesson',
     startTask: 'Start the task',
     means: 'A simulated Kubernetes cluster that runs entirely in your browser.',
-    parts: { balancer: 'load balancer', apiServer: 'API server', scheduler: 'scheduler', controllers: 'controllers', leader: 'etcd leader', follower: 'etcd follower' },
+    parts: {
+      balancer: 'load balancer',
+      apiServer: 'API server',
+      scheduler: 'scheduler',
+      controllers: 'controllers',
+      leader: 'etcd leader',
+      follower: 'etcd follower',
+    },
   },
   task: {
     title: 'Kill the etcd leader',

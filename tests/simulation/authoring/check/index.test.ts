@@ -40,12 +40,13 @@ it('plays pages in a terminal, on one cluster', async () => {
         'Go to the folder `start`.',
         fence('yaml', configMap('example')),
         sh('kubectl apply -f .'),
- 'That applied the folder.\n\n',
+        'That applied the folder.\n\n',
         'Save this as `mine.yaml`.',
         fence('yaml', configMap('b')),
         sh('kubectl create -f mine.yaml'),
       ].join(''),
-      '10-second.md': sh('kubectl get cm a b', 'test "$PWD $POD" = "$HOME web"') + fence('sh', '# tabernetes: fails', 'ls -l', 'kubectl get cm example'),
+      '10-second.md':
+        sh('kubectl get cm a b', 'test "$PWD $POD" = "$HOME web"') + fence('sh', '# tabernetes: fails', 'ls -l', 'kubectl get cm example'),
     },
     '--verbose',
   );
@@ -55,7 +56,8 @@ it('plays pages in a terminal, on one cluster', async () => {
       "kubectl apply -f . ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
     ]
   `);
-  for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors']) expect(output).toContain(text);
+  for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors'])
+    expect(output).toContain(text);
   expect(exitCode).toBe(0);
 });
 
@@ -138,7 +140,14 @@ it('finds the mistakes of a task in each variant', async () => {
       '---\nid: t\nkind: task\ntitle: T\nminutes: 1\ndomain: workloads\n---\n',
       fence('variants', 'one: { name: a }', 'two: { name: b }'),
       '## Task',
-      fence('checks', 'made:', '  says: A', `  when: ${hasConfigMap('[[name]]')}`, 'any: { says: B, when: pods.size() > 0 }', 'kept: { says: C, when: nodes.size() > 0, penalty: 1 }'),
+      fence(
+        'checks',
+        'made:',
+        '  says: A',
+        `  when: ${hasConfigMap('[[name]]')}`,
+        'any: { says: B, when: pods.size() > 0 }',
+        'kept: { says: C, when: nodes.size() > 0, penalty: 1 }',
+      ),
       fence('solution', '- kubectl create cm a'),
       fence('trick', '- kubectl create cm b'),
     ].join(''),

@@ -9,8 +9,11 @@ import { folderWith, hasLinks, KUBECONFIG, LESSON, TASK, type Files } from '../c
 const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
 const KEY = String(privateKey.export({ type: 'pkcs8', format: 'pem' }));
 const empty = (paths: string): Files => Object.fromEntries(paths.split(' ').map((path) => [path, '']));
-const homeOf = async (...args: Parameters<typeof readCourse>): Promise<string> => Object.keys(await (await readCourse(...args)).read('files')).join(' ');
-const origin = (url: string): Files => ({ '.git/config': `[remote "other"]\n\turl = https://example.org/x/y\n[remote "origin"]\n\turl = ${url}\n` });
+const homeOf = async (...args: Parameters<typeof readCourse>): Promise<string> =>
+  Object.keys(await (await readCourse(...args)).read('files')).join(' ');
+const origin = (url: string): Files => ({
+  '.git/config': `[remote "other"]\n\turl = https://example.org/x/y\n[remote "origin"]\n\turl = ${url}\n`,
+});
 
 test.each<[string, string | Uint8Array, string | undefined]>([
   ['notes.txt', KEY, 'private key'],
@@ -61,7 +64,17 @@ test('only an exact path lists a file', async () => {
 
 test.runIf(hasLinks)('a link reaches only what is published anyway', async () => {
   const folder = folderWith({ ...empty('../outside/x.png .env a/x'), key: KEY, 'l.md': `${LESSON}![](out.png)\n![](../outside/x.png)` });
-  const links = { 'out.png': '../outside/x.png', out: '../outside', env: '.env', k: 'key', answers: 'l.md', b: 'a', 'a/up': '..', loop: 'loop', y: 'a/x' };
+  const links = {
+    'out.png': '../outside/x.png',
+    out: '../outside',
+    env: '.env',
+    k: 'key',
+    answers: 'l.md',
+    b: 'a',
+    'a/up': '..',
+    loop: 'loop',
+    y: 'a/x',
+  };
   for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
   expect(await homeOf(folder)).toBe('a/x b/x y');
   const course = await readCourse(folder);
@@ -91,7 +104,12 @@ test('media stays only if a command may need it, and the limit names the largest
 });
 
 test('every checkout has the same ID and repository, without credentials', async () => {
-  const remotes = ['https://me:token@github.com/o/k8s.git', 'git@github.com:o/k8s.git', 'ssh://git@github.com:22/o/k8s/', 'https://github.com/o/k8s?token=1'];
+  const remotes = [
+    'https://me:token@github.com/o/k8s.git',
+    'git@github.com:o/k8s.git',
+    'ssh://git@github.com:22/o/k8s/',
+    'https://github.com/o/k8s?token=1',
+  ];
   for (const [at, remote] of remotes.entries()) {
     const course = await readCourse(folderWith({ ...origin(remote), 'course.yaml': `title: Take ${at}\nfiles: a`, 'a/x': '' }));
     // Learners' stored clusters depend on this value.

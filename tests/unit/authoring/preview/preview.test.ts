@@ -23,7 +23,16 @@ async function preview(files: Files) {
 }
 
 test('it serves only what a build would publish, and only to this computer', async () => {
-  const { url, request } = await preview({ '../outside': '', '.env': '', '.gitignore': 'draft.md', 'draft.md': '', config: KUBECONFIG, 'a/README.md': '# Hi', 'a.html': '', 'l.md': LESSON });
+  const { url, request } = await preview({
+    '../outside': '',
+    '.env': '',
+    '.gitignore': 'draft.md',
+    'draft.md': '',
+    config: KUBECONFIG,
+    'a/README.md': '# Hi',
+    'a.html': '',
+    'l.md': LESSON,
+  });
   expect(url).toMatch(/^http:\/\/127\.0\.0\.1:/);
   for (const path of ['/../outside', '/..%2foutside', '/.env', '/draft.md', '/config', '/%']) expect(await request(path)).toMatch(/^404/);
   for (const path of ['/', '/_lab/page/a.js']) expect(await request(path, 'other.example')).toMatch(/^403/);

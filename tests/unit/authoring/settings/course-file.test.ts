@@ -12,13 +12,33 @@ import { folderWith } from '../course-folder.ts';
 const read = (text: string) => readCourse(folderWith({ 'course.yaml': text, 'fr.json': '{\n"live.run": 3\n}' }));
 
 test('all mistakes are listed together, with their lines', async () => {
-  const lines = ['titel: x', 'id: A', 'cluster:', '  workers: -1', '  nodes: 2', 'content:', '- ../a.md', '- none.md', 'files:', '- /etc', '- C:\\x', '- a\\..\\..', 'repository: x', 'texts: fr.json'];
+  const lines = [
+    'titel: x',
+    'id: A',
+    'cluster:',
+    '  workers: -1',
+    '  nodes: 2',
+    'content:',
+    '- ../a.md',
+    '- none.md',
+    'files:',
+    '- /etc',
+    '- C:\\x',
+    '- a\\..\\..',
+    'repository: x',
+    'texts: fr.json',
+  ];
   const { problems } = (await read(lines.join('\r\n')).catch((error: unknown) => error)) as CourseError;
-  expect(problems.map(({ file, line }) => `${file}:${line}`)).toEqual([...[1, 2, 4, 5, 7, 8, 10, 11, 12, 13, 14].map((line) => `course.yaml:${line}`), 'fr.json:2']);
+  expect(problems.map(({ file, line }) => `${file}:${line}`)).toEqual([
+    ...[1, 2, 4, 5, 7, 8, 10, 11, 12, 13, 14].map((line) => `course.yaml:${line}`),
+    'fr.json:2',
+  ]);
 });
 
 test('a text for another release is left out with a warning', async () => {
-  const course = await readCourse(folderWith({ 'course.yaml': 'language: fr\ntexts: fr.yaml', 'fr.yaml': 'learn.handIn: Rendre\nno.such: x' }));
+  const course = await readCourse(
+    folderWith({ 'course.yaml': 'language: fr\ntexts: fr.yaml', 'fr.yaml': 'learn.handIn: Rendre\nno.such: x' }),
+  );
   expect(course.warnings).toMatchObject([{ file: 'fr.yaml', line: 2 }]);
   expect(String((await course.read('texts'))['texts.json'])).toBe('{"learn.handIn":"Rendre"}');
 });

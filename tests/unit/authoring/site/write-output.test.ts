@@ -7,7 +7,8 @@ import { filesOf } from '../../../../scripts/site-files.mjs';
 import { folderWith, hasLinks, writeFiles } from '../course-folder.ts';
 
 const RECORD = 'tabernetes-build.json';
-const textsIn = (out: string) => Object.fromEntries(Object.entries(filesOf(out)).flatMap(([path, bytes]) => (path === RECORD ? [] : [[path, String(bytes)]])));
+const textsIn = (out: string) =>
+  Object.fromEntries(Object.entries(filesOf(out)).flatMap(([path, bytes]) => (path === RECORD ? [] : [[path, String(bytes)]])));
 
 test("an update keeps the teacher's files, edited files and other formats", () => {
   const out = folderWith({ 'downloads/x': 'mine' });
@@ -22,7 +23,9 @@ test('nothing is written if anything is in the way', () => {
   writeOutput(out, { site: { a: '1', d: '1' } });
   writeFiles(out, { d: 'mine' });
   const before = filesOf(out);
-  expect(() => writeOutput(out, { site: { a: '2', b: '2', 'c/x': '2', d: '2' } })).toThrow(/b wasn't made.*c isn't a folder.*d was changed/s);
+  expect(() => writeOutput(out, { site: { a: '2', b: '2', 'c/x': '2', d: '2' } })).toThrow(
+    /b wasn't made.*c isn't a folder.*d was changed/s,
+  );
   expect(filesOf(out)).toEqual(before);
 });
 

@@ -135,11 +135,14 @@ it('keeps the attempts that were stored with a hash of the whole file', () => {
   expect(read(text + fence('', 'kubectl get pod {{ a }}')).hasLaterSyntax).toBe(true);
 });
 
-it.each([fence('sh', '$ ls'), '&copy;', '- > [!TIP]', 'https://a.b/?a&amp;b', '::: tip'])('keeps such an attempt although %j is parsed differently', (text) => {
-  const own = (more: string) => ({ ...readTask(TASK + more, 'a.md'), id: 'a.md' });
-  expect([matchesFingerprint(own(text), 1), matchesFingerprint(own('a &amp; b'), 1)]).toEqual([true, false]);
-  expect(matchesFingerprint({ ...own(text), checks: [] }, fingerprintOf(own(text)))).toBe(false);
-});
+it.each([fence('sh', '$ ls'), '&copy;', '- > [!TIP]', 'https://a.b/?a&amp;b', '::: tip'])(
+  'keeps such an attempt although %j is parsed differently',
+  (text) => {
+    const own = (more: string) => ({ ...readTask(TASK + more, 'a.md'), id: 'a.md' });
+    expect([matchesFingerprint(own(text), 1), matchesFingerprint(own('a &amp; b'), 1)]).toEqual([true, false]);
+    expect(matchesFingerprint({ ...own(text), checks: [] }, fingerprintOf(own(text)))).toBe(false);
+  },
+);
 
 it('gives the output of a command with a prompt to the same command of a translation', () => {
   const body = (output: string): string => `## A\n${fence('console', '$ ls a')}${output}${fence('sh', 'ls')}`;

@@ -11,7 +11,12 @@ const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 
 function figure(bootMs = 0) {
   let holds = 0;
-  const lab = { ready: after(bootMs), on: () => () => undefined, run: () => after(10_000), machines: { list: async () => [] } } as unknown as Lab;
+  const lab = {
+    ready: after(bootMs),
+    on: () => () => undefined,
+    run: () => after(10_000),
+    machines: { list: async () => [] },
+  } as unknown as Lab;
   const pause = new AutoPause(lab, (until) => void [holds++, until.then(() => holds--)]);
   const onAction = vi.fn();
   const holdsAfter = (ms: number) => vi.advanceTimersByTimeAsync(ms).then(() => holds);

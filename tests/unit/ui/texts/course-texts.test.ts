@@ -31,7 +31,9 @@ test('every text has a key, and those that cannot be derived are in written-mess
 test('a derived plural says what its function says', () => {
   const format = messageFormatter('en');
   const written = writtenMessages();
-  const keys = Object.keys(english).filter((key) => english[key]!.includes(', plural,') && !english[key]!.includes(', select,') && !(key in written));
+  const keys = Object.keys(english).filter(
+    (key) => english[key]!.includes(', plural,') && !english[key]!.includes(', select,') && !(key in written),
+  );
   expect(keys.length).toBeGreaterThan(50);
   for (const key of keys) {
     const text = lookUp(key);
@@ -88,7 +90,12 @@ test('the course’s language covers every kind of catalog, and falls back to En
   const texts = { 'learn.step.of': 'Étape {0} sur {1}', 'handbookChapter.cluster.title': 'Le cluster', 'labels.faults': 'Pannes' };
   expect(checkTexts(texts).texts).toEqual(texts);
   const course = { language: 'fr', read: () => Promise.resolve({ 'texts.json': Buffer.from(JSON.stringify(texts)) }) };
-  const shown = () => [learnTexts().step.of(1, 2), activePages()['cluster']?.title, inActiveLanguage<string>(PANEL_TITLES.faults), learnTexts().foot.back];
+  const shown = () => [
+    learnTexts().step.of(1, 2),
+    activePages()['cluster']?.title,
+    inActiveLanguage<string>(PANEL_TITLES.faults),
+    learnTexts().foot.back,
+  ];
   await switchLanguage('fr', course);
   expect(shown()).toEqual(['Étape 1 sur 2', 'Le cluster', 'Pannes', 'Back']);
   await switchLanguage('en', course);

@@ -42,8 +42,11 @@
         <p class="soft">
           {practiceTexts().grade.revisit}
           <!-- A frame has no way back from a lesson to its task. -->
-          {#if views.parameters.embed}<a class="link" href="?lesson={encodeURIComponent(lesson.id)}&lang={activeLanguage()}" target="_blank" rel="noopener"
-              >{lesson.title}</a
+          {#if views.parameters.embed}<a
+              class="link"
+              href="?lesson={encodeURIComponent(lesson.id)}&lang={activeLanguage()}"
+              target="_blank"
+              rel="noopener">{lesson.title}</a
             >
           {:else}<Button variant="link" onclick={() => openLesson(views, lesson.id)}>{lesson.title}</Button>{/if}
           · {homeTexts().path.minutes(lesson.minutes)}

@@ -28,7 +28,8 @@
 
   async function readByHandle(): Promise<void> {
     try {
-      const handle = handles.get(id) ?? (await showOpenFilePicker!({ types: [{ accept: { 'text/markdown': OWN_FILE_TYPES.split(',') } }] }))[0]!;
+      const handle =
+        handles.get(id) ?? (await showOpenFilePicker!({ types: [{ accept: { 'text/markdown': OWN_FILE_TYPES.split(',') } }] }))[0]!;
       const kept = await keep(await handle.getFile());
       handles.set(kept, handle);
       await onRead(kept);
@@ -44,5 +45,9 @@
 {#if id && !id.startsWith(FROM_FILE)}<Button onclick={() => task.run(async () => onRead(id))}>{label}</Button>
 {:else if hasPicker}<Button onclick={() => task.run(readByHandle)}>{label}</Button>
 {:else}
-  <FilePicker label={id ? `${label}…` : label} accept={OWN_FILE_TYPES} onChosen={([file]) => task.run(async () => onRead(await keep(file)))} />
+  <FilePicker
+    label={id ? `${label}…` : label}
+    accept={OWN_FILE_TYPES}
+    onChosen={([file]) => task.run(async () => onRead(await keep(file)))}
+  />
 {/if}
