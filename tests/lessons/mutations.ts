@@ -1,5 +1,5 @@
 /** Makes the slips that learners make in a command: a wrong image, tag, number, port, label, namespace or name, or a missing flag. */
-import { rankOf } from '../../src/lessons/engine/file/variants.ts';
+import { fnv1a } from '#stdlib';
 
 export interface Mutation {
   readonly kind: string;
@@ -45,7 +45,7 @@ export function mutationsOf(lines: readonly string[], seed: string): Mutation[] 
       [...line.matchAll(pattern)]
         .filter(({ index }) => !IN_SEARCH_PATTERN.test(line.slice(0, index)))
         .map(({ 0: right, index }) => {
-          const random = rankOf(`${rankOf(`${seed} ${index} ${kind}`)} ${line}`) >>> 4;
+          const random = fnv1a(`${fnv1a(`${seed} ${index} ${kind}`)} ${line}`) >>> 4;
           const wrong = slip(right, random);
           return { kind, at, line: line.slice(0, index) + wrong + line.slice(index + right.length), right, wrong, random };
         }),

@@ -1,14 +1,14 @@
 /** Notices when a lesson or task has changed so much that a stored attempt no longer fits it. Wording and language don't count. */
+import { fnv1a } from '#stdlib';
 import { isOwnLesson } from '../course/course-options.ts';
 import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
 import { problemText } from '../file/lesson-error.ts';
 import type { Task } from '../file/task.ts';
-import { rankOf } from '../file/variants.ts';
 
 /** It's added to the 32-bit hash of a teacher's file, to tell it from the first format. */
 const SECOND_FORMAT = 2 ** 32;
 
-const hashOf = (parts: unknown): number => rankOf(JSON.stringify(parts));
+const hashOf = (parts: unknown): number => fnv1a(JSON.stringify(parts));
 
 /** A stored attempt keeps its own version, so it stays valid when a built-in lesson or task moves to another one. */
 const shapeOf = ({ kubernetesVersion: _version, keepsRemoved: _keeps, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
@@ -62,4 +62,4 @@ function firstJsonOf(file: Lesson | Task): string {
  */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
   stored === fingerprintOf(file) ||
-  (isOwnLesson(file.id) && stored < SECOND_FORMAT && (file.hasLaterSyntax ?? stored === rankOf(firstJsonOf(file))));
+  (isOwnLesson(file.id) && stored < SECOND_FORMAT && (file.hasLaterSyntax ?? stored === fnv1a(firstJsonOf(file))));

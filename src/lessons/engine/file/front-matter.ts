@@ -1,12 +1,11 @@
 /** Reads a file's front matter, which may be missing or meant for a site generator, and decides how the rest is read. */
-import { editDistance } from '#stdlib';
+import { editDistance, fnv1a } from '#stdlib';
 import { hasLessonBlock } from './fences.ts';
 import { readFields, type Field } from './fields.ts';
 import { splitFile } from './file-text.ts';
 import type { Dialect, Place } from './lesson-error.ts';
 import type { LessonHead } from './lesson.ts';
 import { isPage, recover, report, warn } from './reading.ts';
-import { rankOf } from './variants.ts';
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const LANGUAGE_TAG = /^[a-z]{2,3}(?:-[a-z0-9]{2,8})*$/i;
@@ -62,7 +61,7 @@ const readLanguage = (lang: Field): string =>
 /** The hash keeps paths apart that have the same letters. A file that the user has chosen has no folder, so its title counts instead. */
 function idOf(path: string, title: string): string {
   const words = path.toLowerCase().match(/[a-z0-9]+/g) ?? [];
-  return [...words, rankOf(path.includes('/') ? path : `${path} ${title}`).toString(36)].join('-');
+  return [...words, fnv1a(path.includes('/') ? path : `${path} ${title}`).toString(36)].join('-');
 }
 
 type CommonFields = Partial<Record<'id' | 'title' | 'minutes' | 'part' | 'lang', Field>>;

@@ -1,10 +1,10 @@
 /** Reads what a step asks before the act. Its form follows from its fields: `rows`, `order`, `number`, `choices`, or only a `truth`. */
+import { fnv1a } from '#stdlib';
 import { readLine } from './markdown/inlines.ts';
 import { readTemplate } from './expressions.ts';
 import type { Field } from './fields.ts';
 import type { Choice, Guess, Template } from './lesson.ts';
 import { lineText } from './plain-text.ts';
-import { rankOf } from './variants.ts';
 
 const line = (field: Field) => readLine(field.text(), field.place);
 const truthOf = (field: Field): Template => readTemplate(field.text(), field.place);
@@ -35,7 +35,7 @@ function hasNaturalOrder(choices: readonly Choice[]): boolean {
 /** Returns the choices as the learner sees them. The same seed always gives the same order. */
 export function shownChoices(guess: Extract<Guess, { choices: unknown }>, seed: string): readonly Choice[] {
   if (guess.kind !== 'one' || guess.isOrdered) return guess.choices;
-  const rank = ({ id }: Choice): number => rankOf(`${rankOf(`${id} ${seed}`)} ${id}`);
+  const rank = ({ id }: Choice): number => fnv1a(`${fnv1a(`${id} ${seed}`)} ${id}`);
   return guess.choices.toSorted((a, b) => rank(a) - rank(b));
 }
 

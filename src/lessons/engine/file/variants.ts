@@ -82,9 +82,6 @@ type Read<T> = (text: string, lineOf?: (line: number) => number) => T;
 const readLines = <T>(lines: readonly Line[], read: Read<T>): T =>
   read(lines.map(({ text }) => text).join('\n'), (line) => lines[line - 1]?.line ?? 1);
 
-/** FNV-1a: an order in which neighbours of the file do not follow each other. */
-export const rankOf = (id: string): number => fnv1a(id);
-
 /**
  * Reads a lesson's text as it is for a seed. The variants stand in one shuffled ring, so that from any seed on each comes once before the
  * first comes again. Throws LessonError.
@@ -94,7 +91,7 @@ export function readVariant<T extends object>(text: string, file: string, seed: 
   if (!parts) return read(text);
   const ids = variantsOf(parts.block)
     .map(([id]) => id)
-    .sort((one, other) => rankOf(one) - rankOf(other));
+    .sort((one, other) => fnv1a(one) - fnv1a(other));
   const id = ids.at(seed % ids.length) ?? parts.block.fail('there is no variant in this block');
   const values = valuesOf(parts.block, id);
   const variant = { id, ids, values: Object.fromEntries([...values].map(([name, { data }]) => [name, data])) };

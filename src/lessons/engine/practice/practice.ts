@@ -1,6 +1,6 @@
 /** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
 import type { Tasks } from '#lab';
-import { errorMessage, ignoreFailure } from '#stdlib';
+import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
@@ -8,7 +8,6 @@ import { matchesVersion, neededVersion, withExplicitVersion } from '../course/ex
 import { blocksText } from '../file/plain-text.ts';
 import { coursePaths, hasBuiltIn, ownTask, ownTaskHead, readableHeads } from '../course/own-content.ts';
 import type { Task, TaskHead } from '../file/task.ts';
-import { rankOf } from '../file/variants.ts';
 import type { Grade } from './grade.ts';
 import { TaskSession, type Baseline } from './task-session.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
@@ -394,7 +393,7 @@ export class TaskLeft extends Error {
 
 /** Any text is a seed too, as it is for a cluster. */
 function seedNumber(seed: number | string): number {
-  if (typeof seed === 'string') return /^\d{1,15}$/.test(seed) ? Number(seed) : rankOf(seed);
+  if (typeof seed === 'string') return /^\d{1,15}$/.test(seed) ? Number(seed) : fnv1a(seed);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new RangeError(`a seed is a text or a whole number from 0, not ${String(seed)}`);
   return seed;
 }

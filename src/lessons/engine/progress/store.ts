@@ -2,8 +2,8 @@
  * Holds all of a learner's progress. Each change reads what is stored, merges and writes in one synchronous step, so a reload can't
  * interrupt it. If two tabs write at the same instant, the one that was overwritten hears of it, and merges its records in again.
  */
+import { fnv1a } from '#stdlib';
 import { isExamRecord, type ExamRecord } from '../exam/exam-record.ts';
-import { rankOf } from '../file/variants.ts';
 import { CARDS } from './cards.ts';
 import { LESSONS } from './lessons.ts';
 import { QUIZZES, SITTINGS } from './quizzes.ts';
@@ -52,7 +52,7 @@ interface Stored {
   readonly oldAtReset?: readonly unknown[] | undefined;
 }
 
-const hashOf = (entry: unknown): number => rankOf(JSON.stringify(entry));
+const hashOf = (entry: unknown): number => fnv1a(JSON.stringify(entry));
 
 const isSame = (one: Records, other: Records): boolean => one === other || JSON.stringify([...one]) === JSON.stringify([...other]);
 
