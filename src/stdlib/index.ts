@@ -39,6 +39,7 @@ export { PatternError } from './pattern-error.ts';
 export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './patterns.ts';
 export { int64Of, type Int64 } from './int64.ts';
 export { NESTING_MAX } from './nesting.ts';
+export { decodePercent } from './percent.ts';
 export { quoteGo } from './quote.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';
 export { readToml, type TomlTable, type TomlValue } from './toml.ts';

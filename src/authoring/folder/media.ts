@@ -1,6 +1,6 @@
 /** Finds the pictures, videos and slides that pages link to. */
 import { posix } from 'node:path';
-import { unescape } from 'node:querystring';
+import { decodePercent } from '#stdlib';
 import { isMarkdown, textOf } from './paths.ts';
 
 export const isImage = (path: string): boolean => /\.(png|jpe?g|gif|svg|webp|avif)$/i.test(path);
@@ -17,7 +17,7 @@ export function linksIn(text: string): { readonly target: string; readonly line:
     .split('\n')
     .flatMap((row, at) => Array.from(row.matchAll(LINK), (match) => ({ target: match.slice(1).join(''), line: at + 1 })))
     .filter(({ target }) => !/^([a-z][a-z0-9+.-]*:|\/\/)/i.test(target))
-    .map(({ target, line }) => ({ target: unescape(target.replace(/[?#].*/, '')), line }));
+    .map(({ target, line }) => ({ target: decodePercent(target.replace(/[?#].*/, '')), line }));
 }
 
 const wordsOf = (text: string): string[] => text.split(/[\s/\\"'`=@:;,()<>[\]?#|]+/);

@@ -1,6 +1,6 @@
 /** Answers the preview's requests. A URL is only ever looked up among the scanned files, and never joined to a folder. */
 import { posix } from 'node:path';
-import { unescape } from 'node:querystring';
+import { decodePercent } from '#stdlib';
 import { isImage } from '../folder/media.ts';
 import { isMarkdown, realPath, textOf } from '../folder/paths.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
@@ -68,7 +68,7 @@ function courseReply(state: PreviewState, course: FolderCourse, path: string): R
 /** Returns undefined for the lab's unchanged files. */
 export function respond(state: PreviewState, url: string): Reply | undefined {
   const { pathname, searchParams, search } = new URL(url, 'http://preview.invalid');
-  const path = unescape(pathname);
+  const path = decodePercent(pathname);
   if (path.startsWith(LAB_PATH)) return labReply(state, path.slice(LAB_PATH.length), searchParams);
   if (path === '/' && search) return redirect(LAB_PATH + search);
   return path === '/' || !state.course ? page(overviewOf(state)) : courseReply(state, state.course, path.slice(1));

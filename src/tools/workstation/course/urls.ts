@@ -1,5 +1,6 @@
 /** Recognizes the URLs of a course's repository and site. The lab has one version of the files, so every ref leads to it. */
 import type { workstation } from '#contracts';
+import { decodePercent } from '#stdlib';
 import { hasFolder, type Published, type PublishedFile } from './published.ts';
 
 type Repository = workstation.Course['repository'];
@@ -13,15 +14,6 @@ export function repositoryOf(url: string): string | undefined {
   const [, host, path] =
     /^(?:https?|ssh|git):\/\/(?:[^/@]*@)?([^/:@]+)(?::\d+)?\/(.+)$/.exec(url) ?? /^(?:[^/:@]*@)?([^/:@]+):\/?([^/].*)$/.exec(url) ?? [];
   return path && `${host!.replace(/^www\./, '')}/${path.replace(/(?:\.git)?\/?$/, '')}`;
-}
-
-function decodePath(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    // A percent sign that starts no escape is part of the name.
-    return path;
-  }
 }
 
 /** Returns the rest of a path below a prefix, whose case doesn't matter. */
@@ -47,7 +39,7 @@ export function matchCourseUrl(
   domain: string | undefined,
 ): ((published: Published) => PublishedFile | undefined) | undefined {
   const { hostname, pathname } = new URL(url);
-  const address = hostname.replace(/^www\./, '') + decodePath(pathname);
+  const address = hostname.replace(/^www\./, '') + decodePercent(pathname);
   const own = repository && repositoryOf(repository.url)?.toLowerCase();
   const [, service, owner, name] = /^(github|gitlab)\.com\/([^/]+)\/(.+)$/.exec(own ?? '') ?? [];
   const refAndPath =

@@ -1,15 +1,9 @@
 /** Finds a lesson or an image in the archives of the page's course. */
+import { decodePercent } from '#stdlib';
 import { pageCourse } from '../page-course.ts';
 
 /** Returns the file path that a URL's path stands for, without the leading slash. */
-export function filePathOf({ pathname }: URL): string {
-  try {
-    return decodeURIComponent(pathname.slice(1));
-  } catch {
-    // A percent sign that starts no escape is part of the name.
-    return pathname.slice(1).replaceAll('%20', ' ');
-  }
-}
+export const filePathOf = ({ pathname }: URL): string => decodePercent(pathname.slice(1));
 
 /** `address` is a path from the course's folder, as it is or as a relative URL. */
 export async function courseFile(address: string): Promise<Uint8Array<ArrayBuffer> | undefined> {

@@ -1,4 +1,5 @@
 /** Decides where a link leads, and whether an image may load. Nothing is ever loaded from another site. */
+import { decodePercent } from '#stdlib';
 import type { Place } from '../lesson-error.ts';
 import type { Inline } from '../lesson.ts';
 import { isPage, warn } from '../reading.ts';
@@ -13,18 +14,9 @@ const folderOf = (href: string, { file }: Place): string =>
 
 const normalized = (href: string): string => href.replace(/(?<=[\w.])\\/g, '/').replace(/^\/\//, 'https://');
 
-function decoded(path: string): string {
-  try {
-    return decodeURI(path);
-  } catch {
-    // The percent sign is part of the file's name.
-    return path;
-  }
-}
-
 function pathOf(href: string, place: Place): string {
   const names: string[] = [];
-  for (const name of (folderOf(href, place) + decoded(href.replace(/[?#].*/, ''))).split('/')) {
+  for (const name of (folderOf(href, place) + decodePercent(href.replace(/[?#].*/, ''))).split('/')) {
     if (name === '..' && names.at(-1) && names.at(-1) !== '..') names.pop();
     else if (name !== '.') names.push(name);
   }

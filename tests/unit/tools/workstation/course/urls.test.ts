@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { matchCourseUrl, repositoryOf } from '../../../../../src/tools/workstation/course/urls.ts';
 
-const PATHS = ['README.md', 'labs/a.yaml', 'labs/grüß dich.yaml', 'docs/b.yaml', '100%'];
+const PATHS = ['README.md', 'labs/a.yaml', 'labs/grüß dich.yaml', 'docs/b.yaml', '100% grün'];
 const published = new Map(PATHS.map((path, mode) => [path, { bytes: new Uint8Array(), mode }]));
 const RAW = 'raw.githubusercontent.com/ada/shop';
 
@@ -16,9 +16,10 @@ test.each([
   [`${RAW}/refs/tags/spring/2026/labs/a.yaml`, 'labs/a.yaml'],
   [`${RAW}/2026/spring/labs/a.yaml`, 'labs/a.yaml'],
   [`${RAW}/HEAD/labs/grüß dich.yaml`, 'labs/grüß dich.yaml'],
-  [`${RAW}/main/100%`, '100%'],
+  [`${RAW}/main/100% grün`, '100% grün'],
   [`${RAW}/main/other/README.md`, 'missing'],
   [`${RAW}/dev/labs/README.md`, 'missing'],
+  [`${RAW}/main/%ff`, 'missing'],
   [`${RAW}/main/readme.md`, 'missing'],
   [`${RAW}/README.md`, 'missing'],
   [`${RAW}ping/main/README.md`, 'foreign'],
