@@ -1,4 +1,5 @@
 /** Decides from its text what a course's code block holds. `live.js`, lessons and `tabernetes check` share it, so they agree. */
+export { headOf, kindOfCommand, runsUntilStopped, type CommandKind } from './command-kinds.ts';
 export { fileNameNear } from './file-name.ts';
 export { fillPlaceholders } from './placeholders.ts';
 export { markerIn, readBlock, type Block } from './read-block.ts';

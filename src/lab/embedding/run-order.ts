@@ -3,20 +3,9 @@
  * a port-forward that it needs, or a `kubectl wait` that needs it. So each call holds its session only for a limited time.
  */
 /* eslint-disable no-restricted-globals -- the host page's clock, which runs even while the lab is paused */
+import { runsUntilStopped } from '#code-blocks';
 
 const HOLD_MS = { endless: 1_000, other: 10_000 } as const;
-
-/** Guesses whether a command line keeps running until it's interrupted. A wrong guess only changes how long the next command waits. */
-export function runsUntilStopped(line: string): boolean {
-  const words = new Set(line.split(/[\s;|()]+/));
-  const has = (...names: string[]): boolean => names.some((name) => words.has(name));
-  return (
-    has('port-forward', 'watch', '--watch', '--watch=true', '--watch-only', '--follow') ||
-    /\b(?:kubectl proxy|minikube tunnel|while (?:true|:))/.test(line) ||
-    (has('-w') && has('get', 'events')) ||
-    (has('-f') && has('logs', 'tail', 'journalctl'))
-  );
-}
 
 export class RunOrder {
   readonly #turns = new Map<string, Promise<void>>();

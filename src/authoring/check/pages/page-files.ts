@@ -7,7 +7,7 @@ import type { FileEntry } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { quoteForShell } from '#shell';
 import type { OnFinding } from '../finding.ts';
-import { pathsReadBy } from './command-kinds.ts';
+import { pathsReadBy } from './command-paths.ts';
 import type { Manifest, Page, PageCommand } from './page.ts';
 import type { Terminal } from './terminal.ts';
 

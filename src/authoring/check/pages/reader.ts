@@ -1,10 +1,10 @@
 /** Runs the commands of a page as its reader would. */
+import { kindOfCommand, runsUntilStopped, type CommandKind } from '#code-blocks';
 import type { SimulatedLab } from '#lab/simulated';
 import { errorMessage } from '#stdlib';
 import { Failure } from '../finding.ts';
 import { gapsInCluster, gapsInOutput } from '../gaps.ts';
 import type { FileReport } from '../report.ts';
-import { kindOfCommand, type CommandKind } from './command-kinds.ts';
 import { PageFiles } from './page-files.ts';
 import type { Page, PageCommand } from './page.ts';
 import { pauseUntilSettled } from './pause.ts';
@@ -113,9 +113,7 @@ export class Reader {
     for (const message of gaps) this.report.add({ level: 'lacks', at, message });
     if (state === 'waiting') return end('skipped', 'waits for input');
     if (state === 'ended') return exitCode === 0 || kind === 'exit' ? 'passed' : end('failed', `exit code ${exitCode}`, output);
-    return kind === 'watch' || kind === 'server'
-      ? 'passed'
-      : end('failed', "was stopped, because it doesn't end or prints too much", output);
+    return runsUntilStopped(text) ? 'passed' : end('failed', "was stopped, because it doesn't end or prints too much", output);
   }
 
   async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {
@@ -136,7 +134,7 @@ export class Reader {
     }
     if (!terminal.isNested) await this.#files.prepare(command);
     if (kind === 'server' && !terminal.isNested) return this.#startServer(command.text);
-    let outcome = await terminal.run(command.text, kind === 'watch' || kind === 'server' ? WATCH_MS : COMMAND_LIMIT_MS);
+    let outcome = await terminal.run(command.text, runsUntilStopped(command.text) ? WATCH_MS : COMMAND_LIMIT_MS);
     for (const waitMs of kind === 'query' && !mayFail ? RETRY_AFTER_MS : []) {
       if (!outcome.exitCode) break;
       await cluster.simulation.run(waitMs);

@@ -2,7 +2,8 @@
  * Runs a host page's blocks of commands in the shell that is shown, one command at each prompt. That may be the prompt of a login or of
  * a database client. Several decisions depend on how long a state has lasted, so its owner calls `tick` at a fixed interval.
  */
-import { runsUntilStopped, type TerminalRun } from '#lab/embedding';
+import { runsUntilStopped } from '#code-blocks';
+import type { TerminalRun } from '#lab/embedding';
 import { dockTexts } from '../../i18n/en/dock.ts';
 import type { ShellCommand } from './command-tracker.svelte.ts';
 import { TERMINALS_MAX, type Shell, type Terminals } from './terminals.svelte.ts';

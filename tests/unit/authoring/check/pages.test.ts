@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { kindOfCommand, pathsReadBy } from '../../../../src/authoring/check/pages/command-kinds.ts';
+import { pathsReadBy } from '../../../../src/authoring/check/pages/command-paths.ts';
 import { readPage } from '../../../../src/authoring/check/pages/page.ts';
 
 const commandsOf = (markdown: string): string[] =>
@@ -28,27 +28,6 @@ it.each([
   ['a marked ancestor', '<div data-tabernetes="skip"><div>\n\n`ls -l`\n</div>\n`ls -a`</div>\n\n`ls -t`', ['7 ls -t']],
   ['marked fences', '```{.tabernetes-run}\nFrob\n```\n```sh\n# tabernetes: fails\nls -l\n```', ['2 Frob', '6 ls -l (fails)']],
 ])('finds the commands of a page with %s', (_name, markdown, commands) => expect(commandsOf(markdown)).toEqual(commands));
-
-it.each([
-  ['kubectl get -w pods', 'watch'],
-  ['kubectl get pods -wo wide', 'watch'],
-  ['kubectl get pods -w|grep web', 'watch'],
-  ['kubectl apply -f a && watch kubectl get pods', 'watch'],
-  ['kubectl attach web', 'watch'],
-  ['cd a && kubectl --context b port-forward web 80 >/dev/null 2>&1', 'server'],
-  ['kubectl port-forward web 80 & curl localhost', 'other'],
-  ['kubectl logs web -f', 'watch'],
-  ['kubectl get -f web.yaml', 'query'],
-  ['kubectl get pods | grep -w web', 'query'],
-  ['kubectl get pods -o name | xargs kubectl delete', 'other'],
-  ['curl -sX POST web', 'other'],
-  ['curl -d a=1 web', 'other'],
-  ['kubectl -n a port-forward web 80', 'server'],
-  ['kubectl port-forward web 80 &', 'background'],
-  ['EDITOR=nano kubectl edit pod web', 'editor'],
-  ['kubectl create rolebinding a --clusterrole edit', 'other'],
-  ['cat > a.sh <<E\nwhile true; do date; done\nE', 'other'],
-])('takes %j for: %s', (command, kind) => expect(kindOfCommand(command)).toBe(kind));
 
 it.each([
   ['kubectl apply -f a -f https://example.com/b.yaml --filename=c/d.yml', ['a', 'c/d.yml']],

@@ -4,7 +4,7 @@
 const JUDGED_LENGTH = 500;
 
 /** Leaves out a here-document's text and a comment. */
-const headOf = (command: string): string =>
+export const headOf = (command: string): string =>
   command
     .slice(0, JUDGED_LENGTH)
     .replaceAll('\\\n', ' ')
@@ -19,16 +19,17 @@ const KINDS = [
   ['editor', /(?:^|[;&] )(?:sudo |\w+=\S+ )*(?:vim?|nano|emacs|code|gedit|notepad|edit|k(?:ubectl)? (?:-n \S+ |--\S+ )*edit)(?: |$)/],
   [
     'server',
-    /(?:^|; |&& )(?:sudo )?(?:k(?:ubectl)? +(?:(?:-n|--namespace|--context|--kubeconfig) [^\s-]\S* +|-\S+ +)*(?:port-forward|proxy)|minikube tunnel)(?: (?:[^&]|&(?=[\d>]))*)?$/,
+    /(?:^|[;(\n] *|&& )(?:sudo (?:-E )?|nohup |microk8s |k3s |\w+=\S+ )*(?:(?:k|kubectl|oc) +(?:(?:-n|--namespace|--context|--kubeconfig) [^\s-]\S* +|-\S+ +)*(?:port-forward|proxy)|minikube tunnel)(?: (?:[^&]|&(?=[\d>]))*)?$/,
   ],
   [
     'watch',
-    /(?:^|[;&] )watch |\b(?:get|events) [^|;]*(?<= )(?:-A?wA?o?|--watch(?:-only|=true)?)(?:[ |;]|$)|\b(?:logs|tail|journalctl) [^|;]*(?<= )(?:-[fF]u?|--follow)\b/,
+    /(?:^|[;&(\n] *|sudo |-- )watch |\b(?:get|events) [^|;]*(?<= )(?:-A?wA?o?|--watch(?:-only|=true)?)(?:[\s|;)]|$)|\b(?:logs|tail|journalctl) [^|;]*(?<= )(?:-[fF]u?|--follow)\b/,
   ],
   [
     'watch',
     /\bwhile (?:true|:|sleep)(?![^]*\bbreak\b)|(?:^|-- )(?:ping (?!.*-[cw])|top$|yes$)|\betcdctl .*\bwatch |^k(?:ubectl)? attach(?!.* -(?:t?i|-stdin))/,
   ],
+  ['watch', /^(?!.*\brollout ).* --(?:watch|follow)(?:=true)?(?:[\s|;)]|$)/],
   ['shell', / (?:-it|-ti|-t|--tty)\b.*[ /](?:ba|a|z)?sh$|^(?:ssh \S+|minikube ssh|sudo (?:-[is]|su.*))$/],
   [
     'other',
@@ -46,14 +47,4 @@ export function kindOfCommand(command: string): CommandKind {
   return kind === 'query' && command.length > JUDGED_LENGTH ? 'other' : kind;
 }
 
-/** Returns the relative paths that the first command of a line expects to exist. */
-export function pathsReadBy(command: string): string[] {
-  const words = headOf(command)
-    .split(/[;&|>\n]| -- /)[0]!
-    .replace(/["']/g, '')
-    .split(/[\s=]+/);
-  if (/^(?:curl|wget|touch|mkdir|echo|rm|cp|mv|tee|git|ssh|export)$/.test(words[0]!) || words.includes('logs')) return [];
-  const isPath = (word: string, index: number): boolean =>
-    /^(?:cd|-f|-k|--filename|--from-(?:env-)?file)$/.test(words[index - 1] ?? '') || /^\.\/|\.(?:ya?ml|json|sh)$/.test(word);
-  return words.filter((word, index) => isPath(word, index) && /^[\p{L}\d_.][\p{L}\d_./-]*$/u.test(word));
-}
+export const runsUntilStopped = (command: string): boolean => ['server', 'watch'].includes(kindOfCommand(command));

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { kindOfCommand } from '#code-blocks';
+
+it.each([
+  ['kubectl get -w pods', 'watch'],
+  ['kubectl get pods -wo wide', 'watch'],
+  ['kubectl get pods -w|grep web', 'watch'],
+  ['kubectl apply -f a && watch kubectl get pods', 'watch'],
+  ['kubectl attach web', 'watch'],
+  ['cd a && kubectl --context b port-forward web 80 >/dev/null 2>&1', 'server'],
+  ['kubectl port-forward web 80 & curl localhost', 'other'],
+  ['kubectl logs web -f', 'watch'],
+  ['kubectl get -f web.yaml', 'query'],
+  ['kubectl get pods | grep -w web', 'query'],
+  ['kubectl get pods -o name | xargs kubectl delete', 'other'],
+  ['curl -sX POST web', 'other'],
+  ['curl -d a=1 web', 'other'],
+  ['kubectl -n a port-forward web 80', 'server'],
+  ['kubectl port-forward web 80 &', 'background'],
+  ['EDITOR=nano kubectl edit pod web', 'editor'],
+  ['kubectl create rolebinding a --clusterrole edit', 'other'],
+  ['cat > a.sh <<E\nwhile true; do date; done\nE', 'other'],
+  ['KUBECONFIG=a oc port-forward web 80', 'server'],
+  ['cd a\nkubectl proxy', 'server'],
+  ['(kubectl get pods -w)', 'watch'],
+  ['sudo watch crictl ps', 'watch'],
+  ['dmesg --follow', 'watch'],
+  ['kubectl rollout status deploy/web --watch', 'other'],
+  ['kubectl auth can-i watch pods', 'other'],
+])('takes %j for: %s', (command, kind) => expect(kindOfCommand(command)).toBe(kind));
