@@ -32,7 +32,7 @@ export async function setActiveLanguage(language: string, load: () => Promise<Lo
 /** Returns the current language's tag. */
 export const activeLanguage = (): string => active?.current.language ?? 'en';
 
-export const withCourseTexts: Overlay = (texts, region) => active?.current.overlay?.(texts, region) ?? texts;
+export const withCourseTexts: Overlay = (texts, region, english) => active?.current.overlay?.(texts, region, english) ?? texts;
 
 /** Returns a getter for one region's texts in the current language. Call that where they're shown, never at module level. */
 export const defineTexts =

@@ -48,4 +48,4 @@ export const builtInLanguage = (): Language => known.find((each) => each === act
 
 /** Chooses among texts that are kept together in both languages. A catalog's `region` is its file's name in camel case. */
 export const inActiveLanguage = <Texts>(byLanguage: Readonly<Record<Language, Texts>>, region?: string): Texts =>
-  withCourseTexts(byLanguage[builtInLanguage()], region);
+  withCourseTexts(byLanguage[builtInLanguage()], region, byLanguage.en);

@@ -3,8 +3,8 @@ import { messageFormatter, parseMessage } from './message-format.ts';
 
 export type FlatTexts = Readonly<Record<string, string>>;
 
-/** Returns texts of the same shape, with the translated ones replaced. */
-export type Overlay = <Texts>(texts: Texts, region?: string) => Texts;
+/** Returns texts of the same shape, with the translated ones replaced. Without a region, `english` gives their keys. */
+export type Overlay = <Texts>(texts: Texts, region?: string, english?: Texts) => Texts;
 
 /** The texts of faults and panels aren't in a catalog, so their keys are made of their first English words. */
 export const labelKey = (english: string): string => `labels.${english.toLowerCase().match(/\w+/g)?.slice(0, 8).join('-')}`;
@@ -14,19 +14,21 @@ export function createOverlay(language: string, translations: FlatTexts): Overla
   const texts = new Map(Object.entries(translations));
   const regions = new Map<string, unknown>();
 
-  function translate(value: unknown, key: string | undefined, args: readonly unknown[]): unknown {
+  function translate(value: unknown, key: string | undefined, args: readonly unknown[], english = value): unknown {
     if (typeof value === 'function') return (...given: unknown[]) => translate(Reflect.apply(value, undefined, given), key, given);
     if (typeof value === 'string') {
-      const text = texts.get(key ?? labelKey(value));
+      const text = texts.get(key ?? labelKey(String(english)));
       return text ? format(parseMessage(text), args) : value;
     }
     if (typeof value !== 'object' || value === null) return value;
-    const entries = Object.entries(value).map(([name, each]) => [name, translate(each, key && `${key}.${name}`, args)] as const);
+    const entries = Object.entries(value).map(
+      ([name, each]) => [name, translate(each, key && `${key}.${name}`, args, (english as Record<string, unknown>)[name])] as const,
+    );
     return Array.isArray(value) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
   }
 
-  return <Texts>(original: Texts, region?: string): Texts => {
-    if (!region) return translate(original, undefined, []) as Texts;
+  return <Texts>(original: Texts, region?: string, english?: Texts): Texts => {
+    if (!region) return translate(original, undefined, [], english) as Texts;
     if (!regions.has(region)) regions.set(region, translate(original, region, []));
     return regions.get(region) as Texts;
   };

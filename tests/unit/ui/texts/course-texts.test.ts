@@ -100,4 +100,7 @@ test('the course’s language covers every kind of catalog, and falls back to En
   expect(shown()).toEqual(['Étape 1 sur 2', 'Le cluster', 'Pannes', 'Back']);
   await switchLanguage('en', course);
   expect(shown()).toEqual(['Step 1 of 2', 'The cluster', 'Faults', 'Back']);
+  await switchLanguage('de', { ...course, language: 'de' });
+  expect(shown()).toEqual(['Étape 1 sur 2', 'Le cluster', 'Pannes', 'Zurück']);
+  expect(inActiveLanguage({ en: ['Faults', 'Requests'], de: ['Störungen', 'Anfragen'] })).toEqual(['Pannes', 'Anfragen']);
 });
