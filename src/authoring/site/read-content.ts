@@ -2,12 +2,23 @@
 import { LessonError, readLesson, readTask, translateLesson, translateTask, type Problem } from '#lessons';
 import { originalOf } from '../folder/content.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
+import schema from '../settings/course.schema.json';
+import { violationOf } from '../settings/schema.ts';
 
 export interface ContentReport {
   readonly problems: Problem[];
   readonly warnings: Problem[];
   /** The number of steps of each lesson. */
   readonly steps: Record<string, number>;
+}
+
+/** The lab would skip an unknown add-on, and tell only the learner. */
+function addonProblems(addons: readonly string[], text: string, file: string): Problem[] {
+  const line = text.split('\n').findIndex((each) => each.includes('addons:')) + 1 || 1;
+  return addons.flatMap((name) => {
+    const violation = violationOf(name, schema.properties.cluster.properties.addons.items);
+    return violation ? [{ file, line, message: `the add-on "${name}" ${violation}` }] : [];
+  });
 }
 
 export async function readContent(course: FolderCourse): Promise<ContentReport> {
@@ -27,6 +38,7 @@ export async function readContent(course: FolderCourse): Promise<ContentReport> 
     const lesson = kind === 'lesson' ? parse(path, readLesson) : undefined;
     const task = kind === 'task' ? parse(path, readTask) : undefined;
     report.warnings.push(...((lesson ?? task)?.warnings ?? []));
+    report.problems.push(...addonProblems((lesson ?? task)?.cluster.addons ?? [], new TextDecoder().decode(files[path]), path));
     if (lesson) report.steps[path] = lesson.steps.length;
     for (const translation of Object.keys(files).filter((each) => !originals.has(each) && originalOf(each) === path))
       parse(translation, (text, file) => (lesson ? translateLesson(lesson, text, file) : task && translateTask(task, text, file)));

@@ -91,9 +91,9 @@ test('every format has the course', async () => {
 
 test('a build prints what it publishes, and writes nothing after a mistake', async () => {
   const wrong = LESSON.replace('5', 'many');
-  const folder = folderWith({ 'a.md': wrong, 'b.md': wrong, 'web.yaml': '', '.env': '' });
+  const folder = folderWith({ 'a.md': wrong, 'b.md': LESSON.replace('minutes', 'cluster: { addons: [x] }\n$&'), 'web.yaml': '', '.env': '' });
   const out = join(folder, 'out');
-  expect(await tabernetes('build', folder, '--out', out)).toMatch(/^1: a.md:4: .*\nb.md:4: /);
+  expect(await tabernetes('build', folder, '--out', out)).toMatch(/^1: a.md:4: .*\nb.md:4: the add-on "x"/);
   expect(existsSync(out)).toBe(false);
   writeFiles(folder, { 'a.md': LESSON, 'b.md': LESSON });
   expect(await tabernetes('build', folder, '--out', folder)).toContain('contains the course');

@@ -5,6 +5,7 @@ import { readCourse, type CourseError } from '#authoring';
 import { completeSpec, DEFAULT_SPEC, shapeKey } from '#lab';
 import { CURRENT, MINORS } from '#releases';
 import { planClusters } from '../../../../scripts/prepared/plan.ts';
+import { addonManifests } from '../../../../src/addons/manifests.ts';
 import schema from '../../../../src/authoring/settings/course.schema.json';
 import { readCourseFile } from '../../../../src/authoring/settings/course-file.ts';
 import { folderWith } from '../course-folder.ts';
@@ -50,6 +51,7 @@ test.each([
   ['constructor: 1', 'unknown field "constructor"'],
   ['\nfiles: none', `:2: "none" isn't a folder`],
   ['cluster: { workers: 60 }', 'more than the 60'],
+  ['cluster:\n  addons: [ingres]', ':2: an entry of cluster.addons must be one of'],
 ])('%j is refused', (text, message) => expect(read(text)).rejects.toThrow(message));
 
 test('a version needs no quotes, and the default cluster is prepared', async () => {
@@ -62,6 +64,7 @@ test("the schema has the lab's spec and versions, and the manual's example has e
   const { properties } = schema.properties.cluster;
   expect([...Object.keys(properties), 'runtime'].sort()).toEqual(Object.keys(DEFAULT_SPEC).sort());
   expect(properties.kubernetesVersion.enum).toEqual([...MINORS, ...MINORS.map(Number)]);
+  expect(properties.addons.items.enum).toEqual(Object.keys(addonManifests));
   const [, example = ''] = /```yaml\n([^`]+)/.exec(readFileSync('docs/teach/COURSES.md', 'utf8')) ?? [];
   expect(readCourseFile(folderWith({ 'course.yaml': example })).problems).toEqual([]);
   expect(example.match(/^\w+/gm)).toEqual(Object.keys(schema.properties));
