@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadModule } from './load.mjs';
 import { pack } from './packing.mjs';
+import { plainScript } from './plain-script.mjs';
 import { builtInIds, coreSteps, scormPackages } from './scorm/packages.mjs';
 import { writeZip } from './site-files.mjs';
 
@@ -49,6 +50,7 @@ await pack('build:scorm', options, async ({ lang: language, out, site, ...asked 
   const content = await (isAssignment ? assignmentOf(library, asked, known) : contentOf(library, asked.lesson, language));
   const { name: taught, title, added, ...described } = content;
   const name = language ? `${taught}-${language}` : taught;
-  for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known }))
+  const script = await plainScript('scripts/scorm/launch.mjs');
+  for (const [file, files] of scormPackages({ ...site(), ...added }, name, title, { language, ...described, known }, script))
     writeZip(join(out, file), files);
 });

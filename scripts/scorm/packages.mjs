@@ -37,11 +37,11 @@ export function scormKitOf(site, launchScript) {
 
 /**
  * Returns the file name and the files of each version's package. `described` is a ScormPackage without its version.
- * @type {(site: SiteFiles, name: string, title: string, described: object) => [string, SiteFiles][]}
+ * @type {(site: SiteFiles, name: string, title: string, described: object, launchScript?: string) => [string, SiteFiles][]}
  */
-export function scormPackages(site, name, title, described) {
+export function scormPackages(site, name, title, described, launchScript) {
   return versions.map((version) => {
-    const files = { ...packageFiles(site), 'scorm.html': launchPage(title, { version, ...described }) };
+    const files = { ...packageFiles(site, launchScript), 'scorm.html': launchPage(title, { version, ...described }) };
     return [`${name}-scorm-${version}.zip`, { 'imsmanifest.xml': manifest(version, name, title, Object.keys(files)), ...files }];
   });
 }
