@@ -1,4 +1,5 @@
 /** Builds tabernetes-lab.js and live.js. They are classic scripts under names that never change: any page can load them, without CORS. */
+import { liveScript } from './live-script.mjs';
 import { plainScript } from './plain-script.mjs';
 import { ELEMENT_SCRIPT, LIVE_SCRIPT } from './site-files.mjs';
 
@@ -9,7 +10,7 @@ export function elementScript() {
     apply: 'build',
     async generateBundle() {
       this.emitFile({ type: 'asset', fileName: ELEMENT_SCRIPT, source: await plainScript('scripts/element-entry.mjs') });
-      this.emitFile({ type: 'asset', fileName: LIVE_SCRIPT, source: await plainScript('scripts/live-entry.mjs') });
+      this.emitFile({ type: 'asset', fileName: LIVE_SCRIPT, source: await liveScript() });
     },
   };
 }

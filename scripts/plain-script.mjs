@@ -6,7 +6,7 @@ import { BUNDLER_CHECKS } from './bundler-checks.mjs';
 import { root } from './paths.mjs';
 
 /** The text of the script for `entry`, a path from the repository's root. */
-export async function plainScript(entry) {
+export async function plainScript(entry, outputOptions = {}) {
   const { output } = await build({
     root,
     configFile: false,
@@ -15,7 +15,7 @@ export async function plainScript(entry) {
     build: {
       write: false,
       target: 'es2023',
-      rolldownOptions: { checks: BUNDLER_CHECKS, input: join(root, entry), output: { format: 'iife' } },
+      rolldownOptions: { checks: BUNDLER_CHECKS, input: join(root, entry), output: { format: 'iife', ...outputOptions } },
     },
   });
   return inAscii(output[0].code);

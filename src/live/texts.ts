@@ -1,4 +1,4 @@
-/** The texts of `live.js`. A course translates them under keys such as `live.run`. */
+/** The English texts of `live.js`. `german.json` translates them, and so can a course, under keys such as `live.run`. */
 
 export const LIVE_TEXTS = {
   run: 'Run',
@@ -24,32 +24,11 @@ export const LIVE_TEXTS = {
 
 type TextKey = keyof typeof LIVE_TEXTS;
 
-const GERMAN: Readonly<Record<TextKey, string>> = {
-  run: 'Ausführen',
-  runAgain: 'Wiederholen',
-  stop: 'Stoppen',
-  cancel: 'Abbrechen',
-  queued: 'Wartet',
-  running: 'Läuft',
-  done: 'Fertig',
-  failed: 'Fehlgeschlagen',
-  failedAsExpected: 'Wie erwartet fehlgeschlagen',
-  stopped: 'Gestoppt',
-  fillIn: '{0} ausfüllen',
-  openInEditor: 'Im Editor öffnen',
-  goToLab: 'Zum Lab',
-  lab: 'Kubernetes-Lab',
-  loading: 'Das Lab wird geladen …',
-  notLoaded: 'Das Lab konnte nicht von {0} geladen werden. Prüfe deine Verbindung.',
-  refused: 'Das Lab nimmt von dieser Seite keine Befehle an: {0}',
-  retry: 'Erneut versuchen',
-  close: 'Schließen',
-};
-
-/** What `tabernetes build` writes into the script. */
+/** The last line of the built script. `tabernetes build` replaces it. */
 export interface CourseTexts {
   readonly language?: string;
-  readonly texts?: Readonly<Record<string, string>>;
+  /** The translations by primary language tag. */
+  readonly texts: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 export interface Texts {
@@ -68,9 +47,6 @@ export function createTexts(course: CourseTexts, pageLanguage: () => string): Te
   }
   return {
     language,
-    get(key, value = '') {
-      const translated = language() === (course.language ?? 'en') ? course.texts?.[`live.${key}`] : undefined;
-      return (translated || (primaryTag(language()) === 'de' ? GERMAN : LIVE_TEXTS)[key]).replaceAll('{0}', () => value);
-    },
+    get: (key, value = '') => (course.texts[primaryTag(language())]?.[key] ?? LIVE_TEXTS[key]).replaceAll('{0}', () => value),
   };
 }

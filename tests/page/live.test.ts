@@ -1,7 +1,7 @@
 /** live.js in the markup of site generators, under a strict policy. The frame only records calls; package.test.ts plays the real lab. */
 import type { BrowserContext, Locator, Page } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { plainScript } from '../../scripts/plain-script.mjs';
+import { liveScript } from '../../scripts/live-script.mjs';
 import { seriousViolations } from './axe.ts';
 import { createProfile, type Profile } from './chromium.ts';
 
@@ -22,7 +22,7 @@ let context: BrowserContext;
 let page: Page;
 
 beforeAll(async () => {
-  files.set('/lab/live.js', await plainScript('scripts/live-entry.mjs'));
+  files.set('/lab/live.js', await liveScript());
   profile = await createProfile();
   ({ context, page } = await profile.launch());
   await context.route('**', (route) => {

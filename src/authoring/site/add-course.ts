@@ -49,13 +49,22 @@ async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffe
 export const singleFileWithCourse = (page: string, course: AuthorCourse): Promise<string> =>
   pageWith(page, course, (zip) => `data:application/zip;base64,${zip.toString('base64')}`);
 
+/** The script's last line has its translations. Its size limit leaves room for one, so a third language replaces German. */
+export function liveWithTexts(script: string, language: string | undefined, given: Readonly<Record<string, string>>): string {
+  const start = script.lastIndexOf('\n') + 1;
+  const { texts } = JSON.parse(script.slice(start, -');'.length)) as { texts: Record<string, object> };
+  const tag = (language ?? 'en').toLowerCase().split('-')[0]!;
+  const own = Object.entries(given).map(([key, text]) => [key.replace('live.', ''), text] as const);
+  const kept = tag === 'en' || own.length === 0 ? texts : {};
+  return `${script.slice(0, start)}${scriptJson({ language, texts: { ...kept, [tag]: { ...texts[tag], ...Object.fromEntries(own) } } })});`;
+}
+
 export async function siteWithCourse(site: SiteFiles, course: AuthorCourse): Promise<SiteFiles> {
   const archives: Record<string, Buffer> = {};
   const page = await pageWith(String(site['index.html']), course, (zip, path) => {
     archives[path] = zip;
     return path;
   });
-  const settings = scriptJson({ language: course.language, texts: await textsWithPrefix(course, 'live.') });
-  const live = `(function(){var TABERNETES_COURSE=${settings};\n${String(site['live.js'])}\n})();\n`;
+  const live = liveWithTexts(String(site['live.js']), course.language, await textsWithPrefix(course, 'live.'));
   return { ...site, ...archives, 'index.html': page, 'live.js': live };
 }

@@ -67,7 +67,8 @@ test('a second build is the same, after generators and other builds have copied 
 test('every format has the course', async () => {
   const title = '</script> $& ü';
   const folder = folderWith({
-    'course.yaml': `id: k8s\nlanguage: de\ntitle: "${title}"`,
+    'course.yaml': `id: k8s\nlanguage: de\ntexts: de.yaml\ntitle: "${title}"`,
+    'de.yaml': 'live.run: Start',
     'ü b.yaml': 'a',
     'l.md': LESSON,
     't.md': TASK,
@@ -86,7 +87,7 @@ test('every format has the course', async () => {
   expect(Object.keys(unzip(Buffer.from(inlined, 'base64')))).toEqual(['l.md', 't.md']);
   const window = { report: vi.fn() };
   runInNewContext(String(site['live.js']), window);
-  expect([Object.keys(window), window.report.mock.calls]).toEqual([['report'], [[{ language: 'de', texts: {} }]]]);
+  expect([Object.keys(window), window.report.mock.calls]).toEqual([['report'], [[{ language: 'de', texts: { de: { run: 'Start', stop: 'Halt' } } }]]]);
 });
 
 test('a build prints what it publishes, and writes nothing after a mistake', async () => {

@@ -34,7 +34,7 @@ export const smallSite = (): string =>
   folderWith({
     'index.html': `<head><meta content="connect-src 'self' https://example.org;"><link rel="manifest"><script src="page/a.js"></script></head>`,
     'page/a.js': 'page',
-    'live.js': 'report(TABERNETES_COURSE)',
+    'live.js': 'report(\n{"texts":{"de":{"run":"Los","stop":"Halt"}}});',
     'tabernetes-lab.js': 'element',
     'embed.json': '{}',
     'service-worker.js': 'const BUILD={};\nBUILD',
