@@ -4,7 +4,7 @@ import { siteBackground, siteTheme, type TerminalRun } from '#lab/embedding';
 import type { Dock } from './dock.ts';
 import { create, createButton, createHost, setText, setVariables } from './elements.ts';
 import { addFields, labelOf, type Field } from './fields.ts';
-import type { Look } from './look.ts';
+import type { Appearance } from './appearance.ts';
 import { boxOf, wrappersOf } from './page-code.ts';
 import { placeBeside } from './placement.ts';
 import type { Texts } from './texts.ts';
@@ -58,7 +58,7 @@ export class Control {
   }
 
   /** Reads the layout, and returns a function that applies the result. A page with many blocks is then laid out only once. */
-  measure(look: Look): () => void {
+  measure(appearance: Appearance): () => void {
     const { code } = this.#options;
     const inner = wrappersOf(code)[0]!;
     const theme = siteTheme(inner);
@@ -66,10 +66,10 @@ export class Control {
     const beside = isBlock && placeBeside(code, this.host, this.#bar.offsetWidth);
     const { marginBottom, marginLeft, marginRight } = getComputedStyle(boxOf(code));
     const variables = {
-      font: look.font,
-      background: look.background,
-      text: look.text,
-      accent: theme === look.theme ? look.accent : 'var(--done)',
+      font: appearance.font,
+      background: appearance.background,
+      text: appearance.text,
+      accent: theme === appearance.theme ? appearance.accent : 'var(--done)',
       code: siteBackground(inner) ?? 'none',
       margin: `calc(-1 * ${marginBottom}) ${marginRight} ${marginBottom} ${marginLeft}`,
       inset: beside ? `${beside.top}px ${beside.right}px auto auto` : 'auto',

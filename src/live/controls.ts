@@ -1,7 +1,7 @@
 /** Keeps one control on each piece of the page's code that needs one, while the page changes. */
 import { markerIn, readBlock } from '#code-blocks';
 import { Control, type ControlOptions } from './control.ts';
-import { readLook } from './look.ts';
+import { readAppearance } from './appearance.ts';
 import { codeParts, fileNameOf, findCode, languageOf, markerOf, textOf } from './page-code.ts';
 
 type Shared = Pick<ControlOptions, 'dock' | 'texts' | 'sheet' | 'onResize'>;
@@ -36,7 +36,7 @@ export function trackControls(shared: Shared): () => void {
       known.set(code, { text, control });
       if (control) sizes.observe(code);
     }
-    const look = readLook();
-    for (const apply of [...known.values()].map(({ control }) => control?.measure(look))) apply?.();
+    const appearance = readAppearance();
+    for (const apply of [...known.values()].map(({ control }) => control?.measure(appearance))) apply?.();
   };
 }

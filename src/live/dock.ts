@@ -3,7 +3,7 @@ import { isEnvelope, type DockSize, type TerminalRun } from '#lab/embedding';
 import { keepClear } from './clearance.ts';
 import { create, createButton, createHost, createSheet, setText, setVariables } from './elements.ts';
 import { FrameLink, type Reply } from './frame-link.ts';
-import { readLook } from './look.ts';
+import { readAppearance } from './appearance.ts';
 import type { Texts } from './texts.ts';
 
 const HEIGHTS = { closed: 0, collapsed: 38, narrow: 44, normal: 224 } as const;
@@ -78,19 +78,19 @@ export class Dock {
 
   /** Follows the page's layout, colors and language. */
   update(): void {
-    const { theme, ...look } = readLook();
+    const { theme, ...appearance } = readAppearance();
     const height = this.#height;
     const padding = height ? `scroll-padding-bottom:${height + 8}px!important` : '';
-    const rule = `:root{--tabernetes-dock:${height}px;--tabernetes-accent:${look.accent};${padding}}`;
+    const rule = `:root{--tabernetes-dock:${height}px;--tabernetes-accent:${appearance.accent};${padding}}`;
     if (this.#hasChanged('rule', rule)) this.#pageSheet.replaceSync(rule);
     if (this.#host.classList.contains('full') !== this.#isFullScreen) document.body.inert = this.#host.classList.toggle('full');
-    setVariables(this.#host, look);
+    setVariables(this.#host, appearance);
     keepClear(height);
     if (!this.link.isOpen) return;
     const calls = {
       setTheme: theme,
       setLang: this.#texts.language(),
-      'dock.set': { size: this.#size, isNarrow: this.#narrow.matches, look },
+      'dock.set': { size: this.#size, isNarrow: this.#narrow.matches, appearance },
     };
     for (const [method, value] of Object.entries(calls)) if (this.#hasChanged(method, value)) this.link.call(method, [value]);
   }
@@ -137,7 +137,7 @@ export class Dock {
   }
 
   #load(): void {
-    const src = `${this.#url.href}?dock&${new URLSearchParams({ theme: readLook().theme, lang: this.#texts.language() })}`;
+    const src = `${this.#url.href}?dock&${new URLSearchParams({ theme: readAppearance().theme, lang: this.#texts.language() })}`;
     const frame = (this.#frame = create('iframe', { src, title: this.#texts.get('lab'), allow: 'clipboard-write; fullscreen' }));
     const fail = (): void => this.#showNotice('notLoaded', this.#url.href);
     // On the page's own origin, an error page can be recognized at once.

@@ -116,9 +116,7 @@ export function mountPage(
   const router = new Router(requested, layout, learning);
   const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
-  const trace = new RequestTrace(lab.batched);
-  const messages = createMessages(lab, requested);
-  const terminals = new Terminals();
+  const [trace, messages, terminals] = [new RequestTrace(lab.batched), createMessages(lab, requested), new Terminals()];
   const parameters = {
     ...requested,
     get cluster() {

@@ -28,9 +28,9 @@ const spoken = /^(aria-(label|description|roledescription|valuetext|placeholder)
 const word = /\p{L}[\p{L}-]*\p{L}/gu;
 /** Two words with a space between: in a script, anything less may be a key, a name or a class. */
 const phrase = /\p{L}{2,}[,.:;]? \p{L}{2,}/u;
-/** Phrases that nobody reads as such: command lines, manifests, selectors and media queries. */
+/** Phrases that nobody reads as such: command lines, manifests, XML tags and CSS. */
 const notRead =
-  /^\s*(kubectl|etcdctl|source|endpoint status|snapshot save|lease list|\$\()\b|^\s*\$\(|^\s*- \w+: |:\n|^\[data-|^\((prefers|any)-/;
+  /^\s*(kubectl|etcdctl|source|endpoint status|snapshot save|lease list|\$\()\b|^\s*\$\(|^\s*- \w+: |:\n|^\[data-|^\((prefers|any)-|^color-mix\(|^<\w+ \w+=/;
 
 /** A node of Svelte's tree, as far as it is looked at. */
 interface Node {

@@ -54,7 +54,7 @@ test('runs blocks in order from the start, and leaves the focus on the page', as
 test('refuses bad input, and ends an unfinished command', async () => {
   expect(await call('terminal.run', [1])).toContain('must be a string');
   expect(await run(' ')).toContain('no command');
-  expect(await call('dock.set', { look: { text: 'url(a)' } })).toContain('CSS color');
+  expect(await call('dock.set', { appearance: { text: 'url(a)' } })).toContain('CSS color');
   expect(await run('echo "open')).toEqual({ exitCode: 2 });
 });
 
@@ -101,7 +101,7 @@ test('opens files without replacing them, and saves edits before a command', asy
 
 test('shows its views in readable colors, and adds nothing to the history', async () => {
   const entries = await page.evaluate(() => history.length);
-  await call('dock.set', { look: { background: 'white', text: '#eee', accent: '#0b6b66', font: 'Arial' } });
+  await call('dock.set', { appearance: { background: 'white', text: '#eee', accent: '#0b6b66', font: 'Arial' } });
   for (const name of ['Map', 'Browser', 'Terminal']) await click(name, 'tab');
   await hasHeight(224);
   expect(await frame().evaluate(() => ['--ink', '--accent'].map((name) => document.documentElement.style.getPropertyValue(name)))).toEqual([

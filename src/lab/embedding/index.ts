@@ -2,5 +2,13 @@
 export { fetchAllowedOrigins } from './allowed-origins.ts';
 export type { FramedPage } from './methods.ts';
 export { ParentLink } from './parent-link.ts';
-export { isEnvelope, PROTOCOL, type DockLook, type DockSettings, type DockSize, type Progress, type TerminalRun } from './protocol.ts';
+export {
+  isEnvelope,
+  PROTOCOL,
+  type DockAppearance,
+  type DockSettings,
+  type DockSize,
+  type Progress,
+  type TerminalRun,
+} from './protocol.ts';
 export { siteBackground, siteTheme, watchSiteTheme } from './site-theme.ts';

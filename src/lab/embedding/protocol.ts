@@ -26,7 +26,7 @@ export interface TerminalRun {
 export type DockSize = 'collapsed' | 'normal' | 'tall' | 'closed';
 
 /** The host page's CSS colors and `font-family`. */
-export type DockLook = Readonly<Partial<Record<'background' | 'text' | 'accent' | 'font', string>>>;
+export type DockAppearance = Readonly<Partial<Record<'background' | 'text' | 'accent' | 'font', string>>>;
 
 /** The argument of `dock.set`. A missing field keeps its value. */
 export interface DockSettings {
@@ -35,7 +35,7 @@ export interface DockSettings {
   readonly isNarrow?: boolean;
   /** Moves the keyboard into the dock. */
   readonly focus?: boolean;
-  readonly look?: DockLook;
+  readonly appearance?: DockAppearance;
 }
 
 /** Events by name, with their `detail`. */

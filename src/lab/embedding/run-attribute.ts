@@ -9,7 +9,8 @@ function isEncoded(value: string): boolean {
 /** The indentation of the HTML would keep a here-document from ending. The first line follows the quote, so it has none. */
 function dedent(text: string): string {
   const indents = (text.match(/\n[ \t]*(?=\S)/g) ?? []).map(({ length }) => length - 1);
-  return indents.length > 0 ? text.replace(new RegExp(`\n[ \t]{${Math.min(...indents)}}`, 'g'), '\n') : text;
+  const least = Math.min(...indents);
+  return text.replace(/\n([ \t]*)/g, (_, indent: string) => `\n${indent.slice(least)}`);
 }
 
 export function runParameter(value: string): string {

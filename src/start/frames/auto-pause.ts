@@ -29,6 +29,7 @@ export class AutoPause {
   keepRunning(): () => void {
     const reason = {};
     this.#reasons.add(reason);
+    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
     clearTimeout(this.#timer);
     this.#release?.();
     return () => {

@@ -17,8 +17,8 @@ const OTHER_FIELDS = 'authors questions cover source sources numbered port chart
 export function dialectOf(text: string, file: string): Dialect {
   const { head, body } = splitFile(text, file);
   if (hasLessonBlock(body.text)) return 'lesson';
-  const has = (name: string): boolean => new RegExp(`\\b${name}["']? *:`).test(head.text);
-  return ['id', 'title', 'minutes'].every(has) ? 'walk-through' : 'page';
+  const names = new Set(head.text.match(/\b(id|title|minutes)(?=["']? *:)/g));
+  return names.size === 3 ? 'walk-through' : 'page';
 }
 
 export function readHead(text: string, start: Place): Field {

@@ -20,7 +20,7 @@
   import WorkStrip from '../shell/work-strip.svelte';
   import DockHead from './dock-head.svelte';
   import { dock } from './dock.svelte.ts';
-  import { applyLook } from './look.ts';
+  import { applyAppearance } from './appearance.ts';
   import NodeSummary from './node-summary.svelte';
 
   /** Higher notices would leave the terminal only a few rows. */
@@ -53,8 +53,8 @@
   // A dialog takes the focus when it opens, but no event says that it was unmounted.
   $effect(() => (hasDialog ? every(DIALOG_CHECK_MS, checkDialog) : undefined));
   $effect(() => {
-    applyLook(dock.look);
-    return on(document, APPEARANCE_CHANGED, () => untrack(() => applyLook(dock.look)));
+    applyAppearance(dock.appearance);
+    return on(document, APPEARANCE_CHANGED, () => untrack(() => applyAppearance(dock.appearance)));
   });
   $effect(() => {
     if (lab.lab && !parameters.readonly) lab.undo.start(lab, lab.lab, false);

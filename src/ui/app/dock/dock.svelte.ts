@@ -1,13 +1,13 @@
 /** What the dock and its host page have agreed on. It outlives the page's views, which start over when another tab takes the cluster. */
-import type { DockLook, DockSettings, DockSize, ParentLink } from '#lab/embedding';
-import { checkLook } from './look.ts';
+import type { DockAppearance, DockSettings, DockSize, ParentLink } from '#lab/embedding';
+import { checkAppearance } from './appearance.ts';
 
 const SIZES: readonly DockSize[] = ['collapsed', 'normal', 'tall', 'closed'];
 
 class Dock {
   size = $state<DockSize>('normal');
   isNarrow = $state(false);
-  look = $state.raw<DockLook>({});
+  appearance = $state.raw<DockAppearance>({});
   isFocusWanted = $state(false);
   /** The dock returns to this size when it no longer needs the extra room. */
   #sizeBefore: DockSize | undefined;
@@ -22,14 +22,14 @@ class Dock {
   }
 
   /** Takes the host's settings. It throws and changes nothing if one is invalid. */
-  set({ size = this.size, isNarrow = this.isNarrow, focus = false, look = this.look, ...rest }: DockSettings): void {
-    if (Object.keys(rest).length > 0) throw new Error('the settings are size, isNarrow, focus and look');
+  set({ size = this.size, isNarrow = this.isNarrow, focus = false, appearance = this.appearance, ...rest }: DockSettings): void {
+    if (Object.keys(rest).length > 0) throw new Error('the settings are size, isNarrow, focus and appearance');
     if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
-    if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new TypeError('"isNarrow" and "focus" must be true or false');
-    checkLook(look);
+    if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new Error('"isNarrow" and "focus" must be true or false');
+    checkAppearance(appearance);
     // A host may repeat the dock's own requests, late.
     if (size === 'collapsed' || size === 'closed') this.#sizeBefore = undefined;
-    [this.size, this.isNarrow, this.look] = [size, isNarrow, look];
+    [this.size, this.isNarrow, this.appearance] = [size, isNarrow, appearance];
     this.isFocusWanted ||= focus;
   }
 

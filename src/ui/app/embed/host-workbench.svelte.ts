@@ -18,7 +18,7 @@ const loadFiles = () => import('../../features/workbench/workspace/host-files.ts
 
 function readCommands(given: string | readonly string[]): string[] {
   const texts = typeof given === 'string' ? [given] : [...given];
-  if (texts.some((text) => typeof text !== 'string')) throw new TypeError('each command must be a string');
+  if (texts.some((text) => typeof text !== 'string')) throw new Error('each command must be a string');
   if (texts.join('\n').length > COMMANDS_LENGTH_MAX) throw new Error(`the commands have more than ${COMMANDS_LENGTH_MAX} characters`);
   const commands = (typeof given === 'string' ? splitCommands(given) : texts).filter((text) => /[^\s\p{Cc}]/u.test(text));
   if (commands.length === 0) throw new Error('there is no command to run');

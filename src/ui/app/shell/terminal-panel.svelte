@@ -11,7 +11,7 @@
   import Shell from '../../features/workbench/terminal/shell.svelte';
   import Lazy from '../../components/lazy.svelte';
 
-  const loadBusy = () => import('../embed/busy-shell.svelte');
+  const loadBusy = () => import('./busy-shell.svelte');
 
   const { isDock = false }: { isDock?: boolean } = $props();
   const { lab, router, learning, terminals, parameters } = getViews();

@@ -43,7 +43,7 @@ const wasInterrupted = ({ command, isInterrupted }: Sent): boolean =>
 
 /** kubectl has attached to a shell that printed its prompt before that. */
 const hasMissedPrompt = ({ line, written, output }: ShellCommand): boolean =>
-  written.includes('try pressing enter.') && (/[#$>]$/.test(output) || !line.includes(' -- ') || line.endsWith('sh'));
+  /try pressing enter\./.test(written) && (/[#$>]$/.test(output) || !line.includes(' -- ') || line.endsWith('sh'));
 
 export class CommandQueue {
   #blocks: Block[] = [];

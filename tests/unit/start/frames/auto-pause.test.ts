@@ -7,6 +7,7 @@ import { scriptedLab } from '../../../../src/start/frames/scripted-lab.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
+// eslint-disable-next-line no-restricted-globals -- the timers are fake
 const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 function figure(bootMs = 0) {

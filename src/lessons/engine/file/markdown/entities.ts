@@ -28,7 +28,7 @@ const EMOJI = `
 bulb=128161 warning=9888 exclamation=10071 question=10067 information_source=8505 memo=128221 tada=127881 rocket=128640
 thumbsup=128077 point_right=128073 white_check_mark=9989 heavy_check_mark=10004 x=10060 fire=128293 star=11088 smile=128516`;
 
-const codeIn = (table: string, name: string): number => Number(new RegExp(`\\s${name}=(\\d+)`).exec(table)?.[1]);
+const codeIn = (table: string, name: string): number => parseInt(table.replaceAll('\n', ' ').split(` ${name}=`)[1] ?? '');
 
 function characterOf(code: number, written: string): string {
   if (Number.isNaN(code)) return written;

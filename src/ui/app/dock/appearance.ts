@@ -1,5 +1,5 @@
 /** Gives the dock its host page's colors and font. A color that would make text hard to read is left to the lab's theme. */
-import type { DockLook } from '#lab/embedding';
+import type { DockAppearance } from '#lab/embedding';
 
 type Rgb = readonly number[];
 
@@ -10,13 +10,13 @@ const CONTRAST_MIN = 4.5;
 const TEXT_TOKENS = ['--ink', '--ink-soft', '--accent', '--ok', '--warn', '--bad'];
 const SURFACE_TOKENS = ['--panel', '--bg', '--sunk', '--accent-soft', '--warn-soft', '--bad-soft'];
 
-export function checkLook(look: DockLook): void {
-  if (typeof look !== 'object' || look === null) throw new TypeError('"look" must be an object');
-  for (const [name, value = ''] of Object.entries(look)) {
-    if (!Object.hasOwn(PROPERTIES, name)) throw new Error(`"look" has only ${Object.keys(PROPERTIES).join(', ')}`);
+export function checkAppearance(appearance: DockAppearance): void {
+  if (typeof appearance !== 'object' || appearance === null) throw new Error('"appearance" must be an object');
+  for (const [name, value = ''] of Object.entries(appearance)) {
+    if (!Object.hasOwn(PROPERTIES, name)) throw new Error(`"appearance" has only ${Object.keys(PROPERTIES).join(', ')}`);
     const isPlain = typeof value === 'string' && value.length <= VALUE_LENGTH_MAX && !/(?:var|env|attr|if)\(/i.test(value);
     if (value !== '' && !(isPlain && CSS.supports(PROPERTIES[name]!, value)))
-      throw new Error(`look.${name} must be a CSS ${PROPERTIES[name]}`);
+      throw new Error(`appearance.${name} must be a CSS ${PROPERTIES[name]}`);
   }
 }
 
@@ -30,7 +30,7 @@ function contrast(a: Rgb, b: Rgb): number {
   return Math.max(ratio, 1 / ratio);
 }
 
-export function applyLook({ background, text, accent, font }: DockLook): void {
+export function applyAppearance({ background, text, accent, font }: DockAppearance): void {
   const root = document.documentElement;
   for (const name of ['--panel', '--bg', '--ink', '--accent', '--sans']) root.style.removeProperty(name);
   const token = (name: string): string => getComputedStyle(root).getPropertyValue(name);

@@ -1,7 +1,7 @@
 /** Reads the site's colors and font from what it shows. */
-import { siteBackground, siteTheme, type DockLook } from '#lab/embedding';
+import { siteBackground, siteTheme, type DockAppearance } from '#lab/embedding';
 
-export type Look = Required<DockLook> & { readonly theme: 'light' | 'dark' };
+export type Appearance = Required<DockAppearance> & { readonly theme: 'light' | 'dark' };
 
 const FALLBACKS = { light: { background: '#ffffff', accent: '#2456c4' }, dark: { background: '#121212', accent: '#9dbcff' } } as const;
 const MAX_LINKS = 30;
@@ -15,7 +15,7 @@ function isGray(color: string): boolean {
   return color.startsWith('rgb') && Math.max(...channels) - Math.min(...channels) < 50;
 }
 
-export function readLook(): Look {
+export function readAppearance(): Appearance {
   const content = document.querySelector('article') ?? document.querySelector('main,[role=main]') ?? document.body;
   const { color, fontFamily } = getComputedStyle(content.querySelector('p') ?? content);
   const theme = siteTheme(content);
