@@ -164,6 +164,7 @@ class InteractiveShell {
     let open: ReturnType<typeof unfinishedPart>;
     let [isOnlyPrinted, hasHostText] = [false, false];
     do {
+      const wasTyped: boolean = this.terminal.isTyped;
       const result = await this.#editor.read(open ? (variableText(state, 'PS2') ?? '> ') : prompt);
       if (result.kind === 'interrupt') state.status = INTERRUPTED_EXIT_CODE;
       if (result.kind === 'interrupt' && state.traps.get('INT')) await this.#runHook(state.traps.get('INT')!);
@@ -176,7 +177,7 @@ class InteractiveShell {
       const before = open ? `${text}\n` : '';
       // It runs as it is, without history expansion, and neither continues a command nor waits for more lines.
       if (this.#editor.isHostCommand) {
-        this.#editor.keepDraft(before, hasHostText);
+        this.#editor.keepDraft(before, hasHostText || !wasTyped);
         [text, entry, isOnlyPrinted, hasHostText] = [typed, typed, false, true];
         break;
       }

@@ -112,6 +112,10 @@ test.each<[(string | number)[], boolean[]]>([
     [...new Array<boolean>(7).fill(false), true, true],
   ],
   [[`link:${GET} \\`, '-s'], [false]],
+  // An unfinished command keeps its origin when a host page's command displaces it.
+  [[`link:${GET} \\`, 'link:\x1b[202~true', '-s'], [false]],
+  [[`link:${GET}\x1b[202~true`, ' -s'], [false]],
+  [[`${GET} \\`, 'link:\x1b[202~true', 'link:\x1b[202~true', '-s'], [true]],
   [[`link:sleep 1\r${GET}`, 'true', 1000], [false]],
   [['sleep 1', `link:${GET}`, 'true', 1000], [false]],
   [

@@ -67,6 +67,8 @@ export class LineEditor {
   /** A host page has sent the current line. */
   isHostCommand = false;
   #hasInsertedHostText = false;
+  /** The learner has typed everything before the current key. */
+  #wasTyped = false;
 
   constructor(
     private readonly terminal: Terminal,
@@ -110,7 +112,7 @@ export class LineEditor {
   }
 
   #beginHostCommand(): void {
-    this.keepDraft(this.#line.text, this.hasHostText);
+    this.keepDraft(this.#line.text, this.hasHostText || !this.#wasTyped);
     this.#lines.clear();
     this.#index = this.options.history.length;
     this.isHostCommand = true;
@@ -138,6 +140,7 @@ export class LineEditor {
 
   /** `prompt` replaces the prompt while the editor waits for this key. */
   #readKey(style: 'plain' | 'meta' | 'literal' = 'meta', prompt?: string): Promise<Input | undefined> {
+    this.#wasTyped = this.terminal.isTyped;
     return this.#keys.read(() => {
       const mark = this.options.marks?.edited(this.#line.text !== '' || prompt !== undefined || this.terminal.hasInput) ?? '';
       return this.#write(this.#display.update({ ...this.#content, ...(prompt && { prompt }) }) + mark);
