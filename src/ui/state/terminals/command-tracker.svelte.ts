@@ -57,9 +57,9 @@ export class ShellCommand {
     return plainText(this.written);
   }
 
-  /** A login and its `exit` only pass on the exit code of the command before them. */
+  /** A login, its `exit` and a comment only pass on the exit code of the command before them. */
   get passesOnExitCode(): boolean {
-    return this.hasLoggedIn || /^\s*(?:exit|logout)\s*$/.test(this.line);
+    return this.hasLoggedIn || this.line.split('\n').every((line) => /^(?:exit|logout)?\s*(?:#|$)/.test(line.trim()));
   }
 }
 
@@ -133,8 +133,11 @@ export class CommandTracker {
       this.#isFirstLine = true;
     } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)
       this.status = this.#isFirstLine && value === 'typed=0' ? 'ready' : 'typed';
-    else if (kind === 'C') this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
-    else if (kind === 'D') this.#finish(Number(value));
+    else if (kind === 'C') {
+      // A restored shell resumes its login or its job without a prompt.
+      if (this.#outer) this.#finish();
+      this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
+    } else if (kind === 'D') this.#finish(Number(value));
     else if (kind === 'c' && this.#outer && this.current === this.#outer) this.#start(new ShellCommand(lineOf(value)));
     else if (kind === 'd' && this.#outer && !this.#expected) this.#returnToLogin(Number(value));
   }
