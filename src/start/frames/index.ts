@@ -30,7 +30,7 @@ function runningCluster(lab: Lab, page: MountedPage): RunningCluster {
   const pause = new AutoPause(lab, (until) => {
     if (!page.isLearning()) void ignoreFailure(internalsOf(lab).holdTime(until), 'the lab reports a clock that fails');
   });
-  return { lab, pause, later, viewers: new Set(), setups: new Set(), isNew: page.isClusterNew() };
+  return { lab, pause, later, viewers: new Set(), setups: new Set(), isNew: page.isClusterNew() || lab.storage === 'memory' };
 }
 
 /** Returns the same page, which also passes on to the other frames what becomes known of the cluster. */

@@ -52,17 +52,21 @@ export function viewCluster(
   endWith(left, () => running.viewers.delete(viewer));
   addEventListener('pagehide', () => leaving.abort(), { signal: left });
 
+  const noteWork = (): void => void (running.isNew = false);
+  // The editor, forms and uploads don't go through a terminal.
+  for (const type of ['input', 'paste', 'drop']) addEventListener(type, noteWork, { capture: true, signal: left });
+
   const lab = frameLab(running.lab, {
     left,
     shells,
     keepRunning,
-    onTyped: () => (running.isNew = false),
+    onTyped: noteWork,
     closeLater: (close) => running.later(close, CLOSE_AFTER_MS),
   });
   window.lab = isFigure ? scriptedLab(lab, keepRunning, runWhileInView(keepRunning, left)) : lab;
 
   // The reader works in the dock by clicks, too.
-  if (parameters.dock) running.isNew = false;
+  if (parameters.dock) noteWork();
   const setup = parameters.run.join('\n');
   const joined = isHost ? undefined : { isNew: running.isNew, hasSetup: running.setups.has(setup) };
   running.setups.add(setup);

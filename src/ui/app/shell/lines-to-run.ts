@@ -1,5 +1,5 @@
 /**
- * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, a new attempt's, or one that isn't stored.
+ * The rule for `run`. Its commands run unasked only on a cluster that holds no work: a new one, stored or not, or a new attempt's.
  * On any other cluster a link asks first. An embedded page is opened at every visit to its host, so it only offers them in a notice.
  */
 import { ignoreFailure } from '#stdlib';
@@ -81,7 +81,7 @@ export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): L
   if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
   // If the lesson was closed during its boot, the reader's own cluster is in front.
   if (learning.session) return () => (learning.session && !learning.attempt?.subject.isResumed ? run : []);
-  if (storage.isInMemory) return () => run;
+  if (storage.isInMemory) return () => (joined && !isNew && run.length > 0 ? offerLines(context).then(() => run) : run);
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
   // A page that takes its cluster back from another tab may have used its link already.
   const isLinked = run.length > 0 && new URLSearchParams(location.search).has('run');
