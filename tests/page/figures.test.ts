@@ -77,3 +77,12 @@ test('the others resume the cluster when its frame is removed', async () => {
   await clocks().toBe(1);
   expect(site.errors).toEqual([]);
 });
+
+test('an element keeps its frame in its shadow root until another one names its cluster', async () => {
+  const add = () =>
+    site.page.evaluate(() => {
+      document.body.insertAdjacentHTML('beforeend', '<tabernetes-lab cluster="d" start="click"></tabernetes-lab>');
+      return [...document.querySelectorAll('[cluster=d]')].map(({ shadowRoot }) => shadowRoot!.querySelector('iframe') !== null);
+    });
+  expect([await add(), await add()]).toEqual([[true], [false, false]]);
+});

@@ -177,15 +177,25 @@ export abstract class LabElement extends HTMLElement {
     const frame = (this.#frame = Object.assign(document.createElement('iframe'), { src: address, allow: 'clipboard-write; fullscreen' }));
     frame.style.cssText = 'display:block;width:100%;max-width:none;max-height:none;margin:0;border:0';
     this.#dress();
-    // In a page of another origin, frames can find each other only outside of shadow roots.
-    if (this.hasAttribute('cluster') && new URL(address).origin !== location.origin) {
+    if (this.#needsSlot(frame)) {
       frame.slot = 'lab';
       this.#root.replaceChildren(Object.assign(document.createElement('slot'), { name: frame.slot }));
       this.append(frame);
     } else this.#root.replaceChildren(frame);
     this.#description = this.#describe();
-    for (const other of this.#group())
-      if (#frame in other && other.#frame && other.#findDescriber() === this && other.#description !== this.#description) other.#open();
+    for (const other of this.#group()) {
+      if (!(#frame in other) || !other.#frame) continue;
+      const isOutdated = other.#findDescriber() === this && other.#description !== this.#description;
+      if (isOutdated || (!other.#frame.slot && other.#needsSlot(other.#frame))) other.#open();
+    }
+  }
+
+  /** In a page of another origin, frames find each other only outside of shadow roots. A lone one stays inside, where scripts look for it. */
+  #needsSlot({ src }: HTMLIFrameElement): boolean {
+    const group = this.#group();
+    if (!group.includes(this) || new URL(src).origin === location.origin) return false;
+    const plainFrame = document.querySelector(`iframe[src*="cluster=${CSS.escape(this.#cluster!)}"]:not([slot=lab])`);
+    return this.#cluster === DOCK || group.length > 1 || plainFrame !== null;
   }
 
   #dress(): void {
