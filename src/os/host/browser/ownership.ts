@@ -139,8 +139,7 @@ class Claim implements Ownership {
     const insists = kind === 'take-over';
     if (!insists && this.hasLocks) return this.#lockUnlessRefused();
     const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
-    // An owner that didn't answer may have been closing.
-    if (!isReleased && !insists) return this.hasLocks ? this.takeIfFree() : undefined;
+    if (!isReleased && !insists) return;
     if (!this.hasLocks) this.isOwner = true;
     // A third page may have heard of the release too.
     else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });
