@@ -16,6 +16,8 @@ export function isWholeCommand(command: string): boolean {
   const [name = '', ...args] = command.replace(/^sudo /, '').split(/ +/);
   if (name.startsWith('./')) return args.length > 0 || name.endsWith('.sh');
   if (rate(command) !== 'known' || args.length === 0) return false;
+  // In a sentence, these describe what a container runs.
+  if (/^(exit|sleep|while)$/.test(name) && !/kubectl|curl/.test(command)) return false;
   if (/^(ls|df|ps|free|uname|ss|netstat)$/.test(name) || / (--help|-h|--version)$/.test(command)) return true;
   const operands = args.filter((word, at) => !word.startsWith('-') && !/^-[no]$/.test(args[at - 1] ?? ''));
   if (!isTool(name)) return args.some((word) => !/^(-|(en|de)coded$|(shell|script|command|pod|container)s?$)/.test(word));

@@ -2,7 +2,7 @@
 import { contextsOf, unquotedPart } from './scanner.ts';
 
 const CANDIDATE =
-  /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
+  /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<= |pods?\/)[a-z][a-z\d-]{0,60}-(?:[\db-dfg]{8,10}-|(?=[a-z]*\d))(?!\d{5})[b-df-hj-np-tv-xz24-9]{5}(?![\w./-])|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
 const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
 /** A placeholder is judged by this many characters before it. */
 const LOOK_BEHIND = 200;
@@ -18,6 +18,8 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     // `sed s/<name>/web/` replaces a placeholder in a file.
     if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
     const isOperand = /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
+    // A generated name, such as web-4qk96, is from the author's cluster.
+    if (/^[a-z](?!.*xxx)/.test(found) && !/ (logs|exec|port-forward|attach|cp|pods?|po)[ /]/.test(before)) return false;
     if (/^(<[< ]|[a-z])/.test(found)) return isOperand && contexts[at] === '.' && !before.endsWith('=');
     if (found[0] === '<') {
       const isRedirection = /\.\w+>$| \d>$/.test(found) && /[\w/&]/.test(command[at + found.length] ?? '');

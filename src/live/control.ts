@@ -96,6 +96,8 @@ export class Control {
       this.#render();
       this.#options.onResize();
     };
+    // Some themes take the focus at a click on a block, or at a key.
+    input.onclick = input.onkeypress = input.onkeyup = (event: Event) => event.stopPropagation();
     input.onkeydown = (event) => {
       // Sites have shortcuts such as / and n, and can't see that an input has the focus.
       event.stopPropagation();

@@ -69,7 +69,7 @@ test('keeps an unfinished command of the reader', async () => {
 });
 
 test('types into logins and clients, but not into vim', async () => {
-  await run('kubectl create deploy db --image=redis', 'kubectl rollout status deploy/db', 'kubectl exec -it deploy/db -- sh');
+  await run('kubectl create deploy db --image=redis', 'kubectl exec -it deploy/db -- sh');
   expect(await run('redis-cli', 'set a 1\nincr a', 'exit', '(exit $(redis-cli get a))', 'exit')).toEqual({ exitCode: 2 });
   expect(await run('kubectl run box -it --rm --image=busybox -- sh', '[ $(hostname) = box ]', 'exit')).toEqual(OK);
   expect(await run('ssh worker-1', '[ $(hostname) = worker-1 ]', 'exit', 'exit', '[ $A = 1 ]')).toEqual(OK);
@@ -84,6 +84,14 @@ test('types into logins and clients, but not into vim', async () => {
   await hasHeight(224);
 });
 
+test("keeps a container's commands off the workstation, and offers to leave a login", async () => {
+  expect(await Promise.all([run('kubectl exec -it missing -- sh', 'A=2'), run('A=3')])).toEqual([{ exitCode: 1 }, { exitCode: null }]);
+  await run('kubectl exec -it deploy/db -- sh');
+  expect(await run('kubectl get pods')).toEqual({ exitCode: 127 });
+  await click('Exit that shell');
+  expect(await run('[ $A = 1 ]')).toEqual(OK);
+});
+
 test('opens files without replacing them, and saves edits before a command', async () => {
   await call('files.open', 'a.yaml', { text: 'a: 1\n' });
   await frame().locator('.cm-content:focus').waitFor();
@@ -96,7 +104,7 @@ test('opens files without replacing them, and saves edits before a command', asy
   await expect.poll(() => read('day/a.yaml'), PATIENT).toBe('a: 1\n');
   await call('files.write', 'other/b.yaml', 'b: 1\r\n');
   await call('files.open', 'b.yaml', { text: 'b: 1' });
-  expect(await call('files.stat', 'day/b.yaml')).toBeNull();
+  expect(await read('day/b.yaml')).toBe('b: 1');
 });
 
 test('shows its views in readable colors, and adds nothing to the history', async () => {

@@ -1,6 +1,6 @@
 /** What code blocks hold, in the styles that courses use. */
 import { expect, test } from 'vitest';
-import { fillPlaceholders, readBlock } from '#code-blocks';
+import { fileNameNear, fillPlaceholders, readBlock } from '#code-blocks';
 
 function commandsOf(...args: Parameters<typeof readBlock>): string[] {
   const block = readBlock(...args);
@@ -153,4 +153,26 @@ test('a value stays text wherever it goes', () => {
 
 test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', { timeout: 10_000 }, (piece) => {
   expect(readBlock(`$ ls ${piece.repeat(100_000)}.`).kind).toBe('commands');
+});
+
+test.each([
+  ['kubectl logs hash-4qk96', ['hash-4qk96']],
+  ['kubectl delete pod/web-7c5d9f8b64-mktqz --now', ['web-7c5d9f8b64-mktqz']],
+  ['kubectl logs my-httpd', []],
+  ['kubectl logs web-55555', []],
+  ['kubectl create ns team-4qk96', []],
+])('asks for the generated pod name in %s', (command, placeholders) => {
+  expect(readBlock(command)).toMatchObject({ placeholders });
+});
+
+test.each(['exit 1', 'while true; do date >> /var/log/a; sleep 5; done'])("a sentence's %s describes a container", (command) => {
+  expect(commandsOf(command, { isInline: true })).toEqual([]);
+});
+
+test.each([
+  ['It downloads `config.json`.', 'kubectl apply -f app.yaml', 'app.yaml'],
+  ['Look at `app.yaml`:', 'kubectl apply -f day1/app.yaml', 'day1/app.yaml'],
+  ['Save it as app.yaml.', 'kubectl delete -f old.yaml', 'app.yaml'],
+])('a manifest between "%s" and "%s" is %s', (before, after, name) => {
+  expect(fileNameNear({ before, after })).toBe(name);
 });

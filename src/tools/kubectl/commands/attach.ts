@@ -34,7 +34,7 @@ async function attachTo(session: Session, pod: Pod, { container, stdin, tty, qui
   await runRemote(session, path, query, { stdin, tty });
   const namespace = session.release.has('attachHintNamesNamespace') ? ` -n ${pod.metadata.namespace ?? session.namespace}` : '';
   const again = `'kubectl attach ${pod.metadata.name} -c ${container}${namespace} -i -t'`;
-  if (tty && stdin && !quiet)
+  if (tty && stdin && !quiet && pod.spec?.restartPolicy === 'Always')
     await session.out(
       pod.spec?.ephemeralContainers?.some(({ name }) => name === container)
         ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${again} if it is still running\n`

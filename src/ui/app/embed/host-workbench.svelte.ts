@@ -3,9 +3,11 @@ import { splitCommands } from '#code-blocks';
 import type { FramedPage, TerminalRun } from '#lab/embedding';
 import { succeedsWithin } from '#loader';
 import { ignoreFailure } from '#stdlib';
+import { dockTexts } from '../../i18n/en/dock.ts';
+import { podTone } from '../../model/objects.ts';
 import type { Views } from '../../state/context.ts';
 import type { NamedPanel } from '../../state/parameters.ts';
-import { CommandQueue, TICK_MS } from '../../state/terminals/command-queue.ts';
+import { CommandQueue, POD_START_MS, TICK_MS } from '../../state/terminals/command-queue.ts';
 import { every } from '../../state/updates/every.ts';
 import { dock } from '../dock/dock.svelte.ts';
 
@@ -35,13 +37,29 @@ function showTerminal({ router, layout, terminals, parameters }: Views): void {
   terminals.makeRoom();
 }
 
+const arePodsStarting = ({ lab }: Views): boolean =>
+  lab.pods.all.some((pod) => podTone(pod) === 'waiting' && lab.nowMs - Date.parse(pod.metadata.creationTimestamp ?? '') < POD_START_MS);
+
+function offerExit({ lab, terminals }: Views, login: string): void {
+  const shell = terminals.front;
+  const message = (): string => dockTexts().wrongShell.message(login);
+  function run(): void {
+    lab.notices.dismiss(message());
+    if (shell?.tracker?.status === 'login') shell.run('exit', true);
+  }
+  lab.notices.add(message, 'plain', { label: () => dockTexts().wrongShell.exit, run });
+}
+
 /** Call it within an effect. Calls wait while the cluster is starting or another tab has it. */
 export function hostWorkbench(
   views: Views,
   emit: (run: TerminalRun) => void,
 ): Pick<FramedPage, 'runInTerminal' | 'interruptTerminal' | 'openFile'> {
   const { lab, terminals, startup, workbench, recovered, parameters } = views;
-  const queue = new CommandQueue(terminals, emit);
+  const queue = new CommandQueue(terminals, emit, {
+    arePodsStarting: () => arePodsStarting(views),
+    onWrongShell: (login) => offerExit(views, login),
+  });
   const waitingForShell: (() => void)[] = [];
   let openCalls = $state(0);
   let [lastRun, lastFile]: Promise<unknown>[] = [];

@@ -25,6 +25,10 @@ export const dock: Catalogue['dock'] = {
     secondShell: 'Zweite Shell verwenden',
   },
   exitSkipped: 'exit wurde übersprungen, weil du schon auf der Workstation bist.',
+  wrongShell: {
+    message: (login) => `Der Befehl lief in „${login}“ und nicht auf der Workstation.`,
+    exit: 'Diese Shell beenden',
+  },
   file: {
     differs: (name) =>
       `Deine Datei ${name} weicht von der Version auf der Seite ab. Wenn du sie ersetzt, findest du deine unter „Gerettete Dateien“.`,

@@ -24,6 +24,10 @@ export const english = {
     secondShell: 'Use a second shell',
   },
   exitSkipped: 'Skipped exit, because you’re already on the workstation.',
+  wrongShell: {
+    message: (login: string) => `The command ran inside “${login}”, not on the workstation.`,
+    exit: 'Exit that shell',
+  },
   file: {
     differs: (name: string) => `Your ${name} differs from the version on the page. If you replace it, yours is kept in Recovered files.`,
     usePage: 'Use the page’s version',

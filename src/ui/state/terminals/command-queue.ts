@@ -2,7 +2,7 @@
  * Runs a host page's blocks of commands in the shell that is shown, one command at each prompt. That may be the prompt of a login or of
  * a database client. Several decisions depend on how long a state has lasted, so its owner calls `tick` at a fixed interval.
  */
-import { runsUntilStopped } from '#code-blocks';
+import { kindOfCommand, runsUntilStopped } from '#code-blocks';
 import type { TerminalRun } from '#lab/embedding';
 import { dockTexts } from '../../i18n/en/dock.ts';
 import type { ShellCommand } from './command-tracker.svelte.ts';
@@ -17,6 +17,18 @@ const QUESTION_AFTER_MS = 400;
 const OFFER_AFTER_MS = { endless: 600, other: 6_000 } as const;
 const INTERRUPTED_EXIT_CODE = 130;
 const EXIT = /^\s*(?:exit|logout)\s*(?:#.*)?$/;
+const NEEDS_PODS = /^(?:k(?:ubectl)? (?:-n \S+ )?(?:exec|logs|port-forward|attach|cp)|curl|wget) /;
+const STARTS_PODS = /\b(?:apply|create|run|expose|scale|replace|install|upgrade)\b/;
+const FOR_WORKSTATION = /^(?:k|kubectl|helm|minikube|git) /;
+/** Controllers create pods, and kube-proxy its rules, within this time. */
+const PODS_SETTLED_MS = 800;
+export const POD_START_MS = 15_000;
+
+interface QueueHooks {
+  arePodsStarting?(): boolean;
+  /** A command for the workstation has failed in the shell that `login` opened. */
+  onWrongShell?(login: string): void;
+}
 
 interface Sent {
   readonly command: ShellCommand;
@@ -53,10 +65,12 @@ export class CommandQueue {
   #seen: readonly unknown[] = [];
   /** How long the shell in front has had its status and its command. */
   #unchangedMs = 0;
+  #podsSettledMs = PODS_SETTLED_MS;
 
   constructor(
     private readonly terminals: Readonly<Terminals>,
     private readonly emit: (run: TerminalRun) => void,
+    private readonly hooks: QueueHooks = {},
   ) {}
 
   /** `prepare` runs before the first command. If it rejects, so does the block. */
@@ -116,11 +130,20 @@ export class CommandQueue {
     this.terminals.reportBusy(undefined);
     if (block.phase === 'queued') void this.#prepare(block);
     if (block.phase !== 'running' || shell.hasPendingLine || this.#unchangedMs < PROMPT_SETTLED_MS) return;
+    if (this.#waitsForPods(block.waiting[0]!)) return;
     const line = block.waiting.shift()!;
+    if (STARTS_PODS.test(line)) this.#podsSettledMs = 0;
     // The login that it's meant for has failed or ended. Closing the shell instead would lose its directory and variables.
     const command = shell.run(status !== 'login' && EXIT.test(line) ? `# ${dockTexts().exitSkipped}` : line, true)!;
     if (block.sent.length === 0) this.emit({ id: block.id, state: 'running' });
     block.sent.push((this.#latest = { command, shell }));
+  }
+
+  /** Courses count on the seconds that a reader needs to type the next command. */
+  #waitsForPods(line: string): boolean {
+    if (!NEEDS_PODS.test(line) || this.#unchangedMs >= POD_START_MS) return false;
+    this.#podsSettledMs = this.hooks.arePodsStarting?.() ? 0 : this.#podsSettledMs + TICK_MS;
+    return this.#podsSettledMs < PODS_SETTLED_MS;
   }
 
   async #prepare(block: Block): Promise<void> {
@@ -177,8 +200,17 @@ export class CommandQueue {
     const last = block.sent.at(-1);
     if (!last) return;
     const isShellGone = last.shell.tracker?.status === 'starting';
+    const { exitCode, hasLoggedIn, line } = last.command;
+    // The commands that are waiting are probably meant for that shell, and could do harm in this one.
+    if (exitCode && !hasLoggedIn && kindOfCommand(line) === 'shell') {
+      this.#end(block, 'failed', exitCode);
+      for (const other of this.#blocks) if (other.sent.length === 0) this.#end(other, 'stopped');
+      return;
+    }
     if (!isShellGone && (block.waiting.length > 0 || !block.sent.every(isOver))) return;
     const failure = block.sent.find((sent) => sent.command.exitCode && !sent.command.passesOnExitCode && !wasInterrupted(sent));
+    if (failure?.command.login && last.shell.tracker?.status !== 'ready' && FOR_WORKSTATION.test(failure.command.line))
+      this.hooks.onWrongShell?.(failure.command.login);
     if (failure) this.#end(block, 'failed', failure.command.exitCode);
     else if (isShellGone || wasInterrupted(last)) this.#end(block, 'stopped');
     else this.#end(block, 'done', last.command.exitCode === undefined ? undefined : 0);

@@ -1,5 +1,4 @@
 /** Opens a file of a host page or a lesson in the editor, and saves the reader's edits before that text's commands run. */
-import type { LabFiles } from '#lab';
 import { openFilesOf } from './open-files.svelte.ts';
 import { HOME, type Tab } from './tab.svelte.ts';
 import { dockTexts } from '../../../i18n/en/dock.ts';
@@ -8,28 +7,12 @@ import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { Views } from '../../../state/context.ts';
 import { placeOf } from '../../../state/place.ts';
 
-const SEARCHED_DIRECTORIES_MAX = 2_000;
 const TEXT_LENGTH_MAX = 500_000;
 
-/** A file that was found in another directory stays the block's file after the reader has edited it. */
-const foundPaths = new Map<string, string>();
 let withdrawOffer: (() => void) | undefined;
 
 /** A page shows neither a byte order mark nor line endings. */
 const comparable = (text: string): string => text.replaceAll('\r\n', '\n').trim();
-
-/** Searches the home directory, level by level, for a file with this relative path and text. */
-async function findCopy(files: LabFiles, path: string, text: string): Promise<string | undefined> {
-  const directories = [HOME];
-  for (const directory of directories) {
-    for (const { name, type } of await files.list(directory)) {
-      const found = `${directory}/${name}`;
-      if (type === 'file' && found.endsWith(`/${path}`) && comparable(await files.readText(found)) === comparable(text)) return found;
-      if (type === 'directory' && !name.startsWith('.') && directories.length < SEARCHED_DIRECTORIES_MAX) directories.push(found);
-    }
-  }
-  return undefined;
-}
 
 /** Returns the path to open, and creates the file if it's new. */
 async function provideFile({ lab, terminals }: Views, given: string, text: string | undefined): Promise<string> {
@@ -38,12 +21,6 @@ async function provideFile({ lab, terminals }: Views, given: string, text: strin
   const isRelative = !/^~?\//.test(given);
   const path = isRelative ? `${(await terminals.front?.directory()) ?? HOME}/${given}` : given;
   if (text === undefined || (await files.stat(path))) return path;
-  const key = `${given}\n${text}`;
-  const copy = isRelative && (foundPaths.get(key) ?? (await findCopy(files, given.replace(/^\.\//, ''), text)));
-  if (copy && (await files.stat(copy))) {
-    foundPaths.set(key, copy);
-    return copy;
-  }
   await lab.undo.run(
     () => workspaceTexts().saveStep(given),
     () => files.write(path, text),
