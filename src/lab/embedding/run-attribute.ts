@@ -1,7 +1,7 @@
-/** The element's `run` attribute holds commands as plain text or encoded. The lab's URL takes base64 and base64url. */
+/** The element's `run` attribute holds commands as plain text or in base64url, and the lab's URL takes only base64url. */
 
 function isEncoded(value: string): boolean {
-  if (!/^([\w+/-]{4})*([\w+/-]{2,3})?=*$/.test(value)) return false;
+  if (!/^([\w-]{4})*([\w-]{2,3})?={0,2}$/.test(value)) return false;
   const bytes = atob(value.replace(/=/g, '').replace(/-/g, '+').replace(/_/g, '/'));
   return !new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))).includes('\ufffd');
 }
@@ -15,5 +15,5 @@ function dedent(text: string): string {
 export function runParameter(value: string): string {
   if (isEncoded(value)) return value;
   const bytes = Array.from(new TextEncoder().encode(dedent(value).trim()), (byte) => String.fromCharCode(byte));
-  return btoa(bytes.join(''));
+  return btoa(bytes.join('')).replace(/\+/g, '-').replace(/\//g, '_');
 }

@@ -10,12 +10,10 @@ test.for([
   ['env;', 'env;'],
   ['\n    cat <<EOF\n    a:\n      b: 1\n    EOF\n  ', 'cat <<EOF\na:\n  b: 1\nEOF'],
   ['bHM', 'ls'],
-  [btoa('echo ???>>>'), 'echo ???>>>'],
-  ['/bin/ls', '/bin/ls'],
   ['bHM=', 'ls'],
   [Buffer.from('echo größer ???>>>').toString('base64url'), 'echo größer ???>>>'],
 ])('%j', ([attribute, commands]) => {
   const parameter = runParameter(attribute!);
-  expect(parameter).toMatch(/^[\w+/-]*=*$/);
+  expect(parameter).toMatch(/^[\w-]*=*$/);
   expect(Buffer.from(parameter, 'base64url').toString()).toBe(commands);
 });
