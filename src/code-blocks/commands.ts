@@ -13,7 +13,7 @@ type FindStart = (line: string, index: number, previous: Command | undefined) =>
 
 /** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
 const PROMPT =
-  /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:]\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
+  /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:](?!#)\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** These also start other lines, such as those of `curl -v`. */
 const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
 const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;

@@ -2,7 +2,7 @@
 import { contextsOf, unquotedPart } from './scanner.ts';
 
 const CANDIDATE =
-  /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<= |pods?\/)[a-z][a-z\d-]{0,60}-(?:[\db-dfg]{8,10}-|(?=[a-z]*\d))(?!\d{5})[b-df-hj-np-tv-xz24-9]{5}(?![\w./-])|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
+  /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<= |pods?\/)[a-z][a-z\d-]{0,60}-(?:[\db-dfg]{8,10}-|(?=[a-z]*\d+[a-z]|\w*[4-9]\b)(?!\d{5}))[b-df-hj-np-tv-xz\d]{5}(?![\w./-])|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
 const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
 /** A placeholder is judged by this many characters before it. */
 const LOOK_BEHIND = 200;

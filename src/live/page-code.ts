@@ -66,7 +66,8 @@ export function fileNameOf(code: HTMLElement): string | undefined {
   const block = wrappersOf(code).at(-1)!;
   const contentOf = (element?: Element | null): string => (element ? textOf(codeParts(element.querySelector('pre code') ?? element)) : '');
   const title = [...block.querySelectorAll(TITLE)].find((element) => !code.contains(element)) ?? tabLabel(block);
-  const next = block.nextElementSibling;
+  // A block may be the last thing in a disclosure or a list item.
+  const next = block.nextElementSibling ?? block.parentElement!.nextElementSibling;
   return fileNameNear({
     title: block.getAttribute('title') ?? title?.textContent,
     before: contentOf(block.previousElementSibling),

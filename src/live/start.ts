@@ -24,6 +24,15 @@ function hideWhileCopying(sheet: CSSStyleSheet): void {
   requestAnimationFrame(() => sheet.deleteRule(index));
 }
 
+/** In a course, localhost means the reader's workstation. */
+function browseInLab(event: MouseEvent, dock: Dock): void {
+  const link = (event.target as Element).closest?.('a');
+  if (!event.isTrusted || !link || link.origin === origin || !/^https?:..(localhost|127\.0\.0\.1)[:/]/.test(link.href)) return;
+  event.preventDefault();
+  dock.show(link, false);
+  dock.link.call('focus', [link.href]);
+}
+
 function enhancePage(scriptUrl: string, course: CourseTexts): void {
   const texts = createTexts(course, () => document.documentElement.lang);
   const sheet = createSheet(shadowCss);
@@ -52,6 +61,7 @@ function enhancePage(scriptUrl: string, course: CourseTexts): void {
 
   document.adoptedStyleSheets.push(createSheet(pageCss));
   changes.observe(document.documentElement, { childList: true, characterData: true, subtree: true });
+  addEventListener('click', (event) => browseInLab(event, dock), true);
   addEventListener('resize', schedule);
   addEventListener('copy', () => hideWhileCopying(sheet), true);
   addEventListener('toggle', schedule, true);

@@ -134,11 +134,13 @@ test('offers to stop a watch, or a second shell beside a forward of the previous
   await shows('Forwarding from');
   await call('files.write', 'saved', '');
   await site.paste(HOST);
+  await page.evaluate(`void call('terminal.run', ['kubectl port-forward deploy/db 6379'], { id: 'again' })`);
   const next = run('[ $A$PWD = 1$HOME/day ]');
   await frame().getByText('is still running').waitFor();
   await hasFocus('body');
   await click('Use a second shell');
   expect(await next).toEqual(OK);
+  expect(await page.evaluate(`states.findLast((state) => state.startsWith('again'))`)).toBe('again running');
 });
 
 test('runs a command in a second tab after one click', async () => {

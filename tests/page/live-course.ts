@@ -32,7 +32,7 @@ export async function playExampleCourse(folder: string): Promise<void> {
   await button('Run: kubectl get pods --watch').click();
   await terminal().toMatch(/--watch[^]*canteen\s+1\/1\s+Running\s+0\s/);
   await button('Stop').click();
-  await states().toEqual(['Stopped', 'Fill in pod-name']);
+  await states().toEqual(['Stopped', 'Fill in pod-name', '']);
   // VitePress logs a hydration mismatch as an error.
   expect(errors).toEqual([]);
 
@@ -43,9 +43,14 @@ export async function playExampleCourse(folder: string): Promise<void> {
   await page.reload();
   await page.getByRole('textbox', { name: 'pod-name' }).fill('canteen');
   await button('Run: kubectl exec').click();
-  await states().toEqual(['', 'Done']);
+  await states().toEqual(['', 'Done', '']);
   await terminal().toMatch(/localhost\s+Open.for.lunch/);
+  await button('Run: kubectl port-forward').click();
+  await terminal().toContain('Forwarding');
+  await follow('the front page');
+  await dock.frameLocator('iframe').getByText('Open for lunch').waitFor();
   await follow('Write the menu');
   await button('Run: kubectl describe').click();
+  await dock.getByRole('button', { name: 'Stop it' }).click();
   await terminal().toContain('lentil');
 }

@@ -158,11 +158,17 @@ test.each([' ', 'a', '<a', '"', '\n', 'ls \\\n'])('reads a long run of %j', { ti
 test.each([
   ['kubectl logs hash-4qk96', ['hash-4qk96']],
   ['kubectl delete pod/web-7c5d9f8b64-mktqz --now', ['web-7c5d9f8b64-mktqz']],
+  ['kubectl logs web-431080787-9r0lx', ['web-431080787-9r0lx']],
+  ['kubectl logs my-http2', []],
   ['kubectl logs my-httpd', []],
   ['kubectl logs web-55555', []],
   ['kubectl create ns team-4qk96', []],
 ])('asks for the generated pod name in %s', (command, placeholders) => {
   expect(readBlock(command)).toMatchObject({ placeholders });
+});
+
+test("a YAML key with a comment isn't a prompt", () => {
+  expect(commandsOf('kind: # The type\nspec:# What it should be')).toEqual([]);
 });
 
 test.each(['exit 1', 'while true; do date >> /var/log/a; sleep 5; done'])("a sentence's %s describes a container", (command) => {

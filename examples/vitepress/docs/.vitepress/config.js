@@ -5,6 +5,7 @@ const base = '/lunchbox/';
 export default {
   base,
   title: 'Lunchbox Workshop',
+  ignoreDeadLinks: 'localhostLinks',
   head: [['script', { src: `${base}lab/live.js`, defer: '' }]],
   srcExclude: ['public/**'],
   transformHead: () => [['script', {}, `navigator.serviceWorker?.register('${base}offline.js')`]],

@@ -42,7 +42,7 @@ function blocksIn(lines: readonly string[]): string[] {
 function nameNear({ text, line, info }: Code, lines: readonly string[]): string | undefined {
   const [opening, closing] = [Math.max(0, line - 2), line - 1 + text.split('\n').length];
   const [upward = ''] = blocksIn(lines.slice(Math.max(0, opening - NEARBY_LINES), opening).reverse());
-  const after = blocksIn(lines.slice(closing + 1, closing + NEARBY_LINES)).slice(0, 2);
+  const after = blocksIn(lines.slice(closing + 1, closing + NEARBY_LINES).filter((each) => each.trim() !== '</details>')).slice(0, 2);
   return fileNameNear({ title: info, before: upward.split('\n').reverse().join('\n'), after: after.join('\n') });
 }
 

@@ -61,6 +61,7 @@ export function framedPage(views: Views, onRun: (run: TerminalRun) => void): Fra
       await (
         await lab()
       ).ready;
+      if (/^https?:\/\//.test(target) && views.parameters.panels.includes('browser')) return views.router.browse(target);
       if (!leadsSomewhere(target, views)) throw new Error(`there is no "${target.slice(0, 60)}" to show`);
       goTo(target, views);
     },

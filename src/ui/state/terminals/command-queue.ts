@@ -124,17 +124,26 @@ export class CommandQueue {
     if (shell.state === 'ended') return shell.awaitWorkstation();
     const status = shell.tracker?.status ?? 'starting';
     if (status === 'starting') return;
+    const running = status === 'running' && shell.tracker?.current;
+    // A forward outlasts the page that started it, and a second one would find its port in use.
+    if (running && running.line === block.waiting[0] && kindOfCommand(running.line) === 'server')
+      return this.#record(block, running, shell);
     if (status === 'running') return this.#offerWayOut(shell);
     const latest = this.#latest;
     if (latest && !isOver(latest) && !runsUntilStopped(latest.command.line)) return this.#offerWayOut(latest.shell);
     this.terminals.reportBusy(undefined);
     if (block.phase === 'queued') void this.#prepare(block);
     if (block.phase !== 'running' || shell.hasPendingLine || this.#unchangedMs < PROMPT_SETTLED_MS) return;
-    if (this.#waitsForPods(block.waiting[0]!)) return;
-    const line = block.waiting.shift()!;
+    const line = block.waiting[0]!;
+    if (this.#waitsForPods(line)) return;
     if (STARTS_PODS.test(line)) this.#podsSettledMs = 0;
     // The login that it's meant for has failed or ended. Closing the shell instead would lose its directory and variables.
     const command = shell.run(status !== 'login' && EXIT.test(line) ? `# ${dockTexts().exitSkipped}` : line, true)!;
+    this.#record(block, command, shell);
+  }
+
+  #record(block: Block, command: ShellCommand, shell: Shell): void {
+    block.waiting.shift();
     if (block.sent.length === 0) this.emit({ id: block.id, state: 'running' });
     block.sent.push((this.#latest = { command, shell }));
   }
