@@ -134,7 +134,7 @@ test('offers to stop a watch, or a second shell beside a forward of the previous
   await shows('Forwarding from');
   await call('files.write', 'saved', '');
   await site.paste(HOST);
-  await page.evaluate(`void call('terminal.run', ['kubectl port-forward deploy/db 6379'], { id: 'again' })`);
+  await page.evaluate(`void call('terminal.run', ['kubectl port-forward deploy/db 6379', { id: 'again' }])`);
   const next = run('[ $A$PWD = 1$HOME/day ]');
   await frame().getByText('is still running').waitFor();
   await hasFocus('body');
