@@ -18,7 +18,9 @@ const hasHostPort = ({ spec }: Pod): boolean =>
 
 /** Those of the published Service; without one, or while it is pending and they listen there, the nodes of the controller's pods. */
 function addressesOf(service: Service | undefined, pods: readonly Pod[]): string[] {
-  const ofService = service ? [...shownIn(service), ...(service.spec?.externalIPs ?? [])] : [];
+  // Browser needs an IP address to reach an Ingress by its host name, so the nodes' addresses win over localhost.
+  const isUsable = (address: string): boolean => address !== 'localhost' || !pods.some(hasHostPort);
+  const ofService = service ? [...shownIn(service).filter(isUsable), ...(service.spec?.externalIPs ?? [])] : [];
   if (ofService.length > 0) return ofService;
   if (service?.spec?.clusterIP && service.spec.type !== 'LoadBalancer') return [service.spec.clusterIP];
   const serving = pods.filter(

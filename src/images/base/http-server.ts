@@ -27,8 +27,8 @@ export const escapeHtml = (given: string): string =>
   given.replace(/[&<>"]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[character]!);
 
 /** A JSON answer. */
-export const json = (value: unknown, status = 200): HttpAnswer => {
-  const body = JSON.stringify(value);
+export const json = (value: unknown, status = 200, ending = ''): HttpAnswer => {
+  const body = JSON.stringify(value) + ending;
   return {
     status,
     headers: [

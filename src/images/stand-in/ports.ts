@@ -76,11 +76,17 @@ function serveEither(process: Process, connection: Connection, handler: HttpHand
 }
 
 /** Listens where nobody of the pod does yet, and tells where that is. */
-export async function listenWhereFree(process: Process, ports: readonly number[], hints: Hints, handler: HttpHandler): Promise<number[]> {
+export async function listenWhereFree(
+  process: Process,
+  ports: readonly number[],
+  hints: Hints,
+  handler: HttpHandler,
+  acceptsOtherPorts: boolean,
+): Promise<number[]> {
   const bound: number[] = [];
   for (const port of ports) {
     try {
-      const options = hints.tlsPorts.includes(port) ? { identity: selfSigned(process) } : {};
+      const options = hints.tlsPorts.includes(port) ? { identity: selfSigned(process) } : { acceptsOtherPorts };
       await process.network.listen(port, options, (connection) => serveEither(process, connection, handler));
       bound.push(port);
     } catch (error) {

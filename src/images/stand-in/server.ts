@@ -86,8 +86,8 @@ export async function serve(process: Process, original: Original, hints: Hints):
   if (refusal !== undefined) return refusal;
   const traffic = createTraffic(process, hints.memoryLimitBytes, log);
   const handler = pageHandler(process, image, hints, dependencies, traffic, { services, facts });
-  const listen = async (wanted: readonly number[]): Promise<void> => {
-    const bound = await listenWhereFree(process, wanted, hints, handler);
+  const listen = async (wanted: readonly number[], acceptsOtherPorts = false): Promise<void> => {
+    const bound = await listenWhereFree(process, wanted, hints, handler, acceptsOtherPorts);
     if (bound.length) await print(`it accepts connections and answers HTTP on ${bound.map((port) => `port ${port}`).join(' and ')}`);
   };
   const isFree = (port: number): boolean =>
@@ -97,8 +97,9 @@ export async function serve(process: Process, original: Original, hints: Hints):
     ? knownPortsOf(process, hints, facts)
     : portsOf(process, hints, software && !facts ? [] : [...usual, ...demo.ports]);
   if (software) await listen(ports.filter((port) => isFree(port) && !software.ports.includes(port)));
-  else if (isKnown) await listen(ports);
-  else if (ports.length || hints.isAlone) await listen(ports.length ? ports : DEFAULT_PORTS);
+  else if (isKnown || ports.length) await listen(ports);
+  // The real image could listen on any port. Next to other containers, accepting all would hide their closed ports.
+  else if (hints.isAlone) await listen(DEFAULT_PORTS, true);
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {
     void dependencies.keepInTouch();

@@ -47,6 +47,7 @@ export interface Provisioning {
 export interface PlannedCluster {
   readonly configuration: ClusterConfiguration;
   readonly endpointAddress: string;
+  readonly isInCloud: boolean;
   readonly controlPlanes: readonly NodeConfiguration[];
   /** Hosts of etcd members: the control plane nodes themselves when stacked. */
   readonly etcdHosts: readonly NodeConfiguration[];
@@ -101,6 +102,7 @@ export function plannedCluster(
       },
     },
     endpointAddress,
+    isInCloud: machines.some(({ isInCloud }) => isInCloud),
     controlPlanes,
     etcdHosts,
     createdWallMs,

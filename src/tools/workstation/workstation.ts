@@ -6,6 +6,7 @@ import { createShellSession, keepShell, RESTARTABLE, type Completer, type Progra
 import { errorMessage, sendNumbered } from '#stdlib';
 import type { provideAddonFiles } from './addon-files.ts';
 import { WorkstationCourse } from './course/course.ts';
+import { reportLocalhost } from './course/localhost-status.ts';
 import { serveFiles } from './files/operations.ts';
 import { startAddons } from './ordered-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
@@ -170,7 +171,7 @@ function keepHome({ files, clock, telemetry }: Process): void {
 export async function createWorkstation(
   machine: Machine,
   init: Process,
-  { signersWith }: PlannedCluster,
+  { signersWith, isInCloud }: PlannedCluster,
   { programs: programsWith, completer, homeFiles }: WorkstationSoftware,
   settings?: workstation.Course,
 ): Promise<Workstation> {
@@ -189,6 +190,7 @@ export async function createWorkstation(
   let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
   const ask: workstation.AskLab = (request) => askLab(request);
   const course = settings && new WorkstationCourse(settings, { machine, init, home: HOME, askLab: ask, client: clients.kept });
+  if (settings?.servicesOnLocalhost && !isInCloud) void reportLocalhost(clients.kept, clock);
   const afterCopy = <T>(work: () => Promise<T>): Promise<T> => course?.copying?.then(work) ?? work();
   const programs = (): Programs => programsWith(ask, course?.git);
   let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);

@@ -94,6 +94,7 @@ test('Services answer on localhost, and a port-forward wins', async () => {
     kubectl expose pod web --name=lb --type=LoadBalancer --port=8080 --target-port=80 --overrides='{"spec":{"externalTrafficPolicy":"Local"}}'
     kubectl wait pod --all --for=condition=Ready; sleep 2`);
   expect([await get(30080), await get(8080), await get(81)]).toEqual(['nginx\n', 'nginx\n', 'refused\n']);
+  expect(await run('kubectl get service lb web')).toMatch(/LoadBalancer +\S+ +localhost .*\n.*NodePort +\S+ +<none>/);
   await run('kubectl port-forward other 8080:80 & sleep 2');
   expect(await get(8080)).toBe('It works\n');
   await run('kill $!; kubectl delete service lb');
@@ -104,9 +105,23 @@ test('Services answer on localhost, and a port-forward wins', async () => {
   await run('sleep 10');
 });
 
+test('EXTERNAL-IP follows the type after an outage, and a Service with a class stays pending', async () => {
+  const setType = (type: string): string => `kubectl patch service web -p '{"spec":{"type":"${type}"}}'; sleep 5`;
+  await run(`until kubectl get service web; do sleep 2; done
+    kubectl expose pod web --name=classy --type=LoadBalancer --port=82 --overrides='{"spec":{"loadBalancerClass":"acme.io/lb"}}'`);
+  expect(await run(`${setType('LoadBalancer')}; kubectl get service classy web`)).toMatch(/<pending>.*\n.* localhost /);
+  expect(await run(`${setType('NodePort')}; kubectl get service web -o yaml`)).toContain('loadBalancer: {}');
+});
+
+test("an Ingress keeps its node's IP address, which Browser needs", async () => {
+  await run(`minikube addons enable ingress; kubectl create ingress web --class=nginx --rule=web.test/=web:81
+    kubectl wait ingress web --for=jsonpath={.status.loadBalancer.ingress}`);
+  expect(await run('kubectl get service,ingress -A')).toMatch(/ingress-nginx-controller .* localhost [^]*web\.test +10\./);
+});
+
 test('an update recovers from a failed download, keeps the work and the cluster, and a reset gives the new course', async () => {
   isOffline = true;
-  await visit({ ...FILES, 'a.txt': 'two', 'b.txt': 'two' }, { workers: 0, kubernetesVersion: '1.34' });
+  await visit({ ...FILES, 'a.txt': 'two', 'b.txt': 'two' }, { workers: 0, kubernetesVersion: '1.34', cloudProvider: 'lab' });
   const { lab, settle } = site;
   expect([await run('cat a.txt'), messages.at(-1)]).toEqual(['one', expect.stringContaining('Cause: offline')]);
   const { id } = await settle(lab.snapshots.take());
@@ -121,4 +136,10 @@ test('an update recovers from a failed download, keeps the work and the cluster,
   expect(lab.spec).toMatchObject({ workers: 1, kubernetesVersion: '1.35', keepsRemoved: true });
   await settle(lab.reset());
   expect([lab.spec.workers, lab.spec.kubernetesVersion, await run('cat b.txt')]).toEqual([0, '1.34', 'two']);
+});
+
+test('in a cloud, EXTERNAL-IP is never localhost', async () => {
+  const seen = await run('kubectl get service -w & sleep 2; kubectl create service loadbalancer lb --tcp=80; sleep 20; kill $!');
+  expect(seen).toContain('10.0.100.');
+  expect(seen).not.toContain('localhost');
 });

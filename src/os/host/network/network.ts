@@ -99,6 +99,8 @@ export interface ListenOptions {
   readonly clientAuth?: 'require' | 'request';
   /** Accepts a client's certificate whatever its dates are, as sshd does with an authorized key. */
   readonly ignoresDates?: boolean;
+  /** In a pod's own namespace, it also gets the connections to every port without a listener. It never gets those of the host. */
+  readonly acceptsOtherPorts?: boolean;
   /** Address to bind to; default all of the namespace. */
   readonly address?: Address;
   /**

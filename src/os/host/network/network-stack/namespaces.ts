@@ -97,7 +97,8 @@ export function createNamespaces(machineAddress: Address, random: Random): Names
       throw new NetworkError('EADDRINUSE', 'bind: address already in use');
     },
     listenerAt(destination, loopback) {
-      const listeners = byAddress.get(destination.address)?.listeners.get(destination.port);
+      const space = byAddress.get(destination.address);
+      const listeners = space && (space.listeners.get(destination.port) ?? fallbackListeners(space));
       const reached = loopback ? LOOPBACK : destination.address;
       return listeners?.find(({ options: { address = '0.0.0.0' } }) => address === '0.0.0.0' || address === reached);
     },
@@ -113,4 +114,8 @@ export function createNamespaces(machineAddress: Address, random: Random): Names
     },
     isBeyond: (address) => !byAddress.has(address) && !isNeighbour(address) && !routeTable.some(({ cidr }) => cidrContains(cidr, address)),
   };
+}
+
+function fallbackListeners({ name, listeners }: Namespace): BoundListener[] {
+  return name === 'host' ? [] : [...listeners.values()].flat().filter(({ options }) => options.acceptsOtherPorts);
 }
