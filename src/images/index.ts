@@ -20,4 +20,4 @@ export { imageFactsOf } from './facts/index.ts';
 export { checkedServer } from './facts/startup.ts';
 export { ownImage } from './own-image/image.ts';
 export { standInImage } from './stand-in/image.ts';
-export { standInHooks } from './stand-in/kubelet-hooks.ts';
+export { courseStandInHooks, standInHooks } from './stand-in/kubelet-hooks.ts';

@@ -46,21 +46,10 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
   it('run what they know of a command, and have nothing that the manifest does not name', async () => {
     expect(await student.sh('kubectl logs front-0')).toMatch(/^prepared$[^]*port 80 and port 8080/m);
     expect(await student.sh('kubectl logs tool-0')).toBe('mine\n');
+    await shows(curl('$(kubectl get pod front-0 -o jsonpath={.status.podIP}):9876'), /exit code 7/);
     await shows('kubectl exec front-0 -- nope', /executable file not found/);
     await shows('kubectl exec front-0 -- sh -c nope', /nope: not found[^]*127/);
     await shows('kubectl exec cart-0 -c cart -- grpc_health_probe -addr=:7071', /failed to connect[^]*code 2/);
-  });
-
-  it("answer on any port if the pod names none, but leave other containers' and the node's ports closed", async () => {
-    await student.sh(`kubectl expose pod front-0 --name=later --port=5000
-      kubectl run host-0 --image=acme/front --overrides='{"spec":{"hostNetwork":true}}'`);
-    await shows(curl('later:5000'), /"hostname":"front-0".*\}\n$/);
-    expect(await student.sh('kubectl port-forward front-0 9876 & sleep 2; curl -s localhost:9876; kill $!')).toContain('"front-0"');
-    await shows('kubectl logs host-0', /port 8080/);
-    const direct = (name: string): string => curl(`$(kubectl get pod ${name}-0 -o jsonpath={.status.podIP}):9876`);
-    expect(await student.sh(direct('front'))).toContain('"front-0"');
-    for (const name of ['cart', 'stock', 'host']) expect(await student.sh(`${direct(name)}; echo $?`)).toBe('7\n');
-    await student.sh('kubectl delete service/later pod/host-0');
   });
 
   it('are marked in the status and in describe, until a real image replaces them', async () => {

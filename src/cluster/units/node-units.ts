@@ -4,7 +4,7 @@ import { containerd, inspectSandboxes, resumeShims } from '#containerd';
 import type { Catalog } from '#containerd/oci';
 import type { management } from '#contracts';
 import type { Program } from '#host';
-import { standInHooks } from '#images';
+import { courseStandInHooks, standInHooks } from '#images';
 import { kubelet } from '#kubelet';
 import { afterJoin, NODE_NETWORK_KUBECONFIG, type PlannedCluster } from '#provisioning';
 import type { Unit } from '#systemd';
@@ -14,7 +14,8 @@ import { keepingStartFiles } from '../machines/start-files.ts';
 
 const CONTAINERD_RESTART_MS = 5_000;
 
-const kubeletProgram: Program = keepingStartFiles((process) => kubelet(process, standInHooks));
+const kubeletProgram = ({ provisioning }: management.BootMessage): Program =>
+  keepingStartFiles((process) => kubelet(process, provisioning.course ? courseStandInHooks : standInHooks));
 
 /** containerd and the kubelet; `withApi` where the kubelet has an API server to register with, whose pod network it joins. */
 export function nodeUnits(boot: management.BootMessage, catalog: Catalog, withApi: boolean): Unit[] {
@@ -28,7 +29,7 @@ export function nodeUnits(boot: management.BootMessage, catalog: Catalog, withAp
       argv: [],
       restartMs: CONTAINERD_RESTART_MS,
     },
-    kubeletUnit(boot, boot.role === 'worker' ? afterJoin(kubeletProgram) : kubeletProgram, withApi),
+    kubeletUnit(boot, boot.role === 'worker' ? afterJoin(kubeletProgram(boot)) : kubeletProgram(boot), withApi),
     ...(withApi
       ? [
           {

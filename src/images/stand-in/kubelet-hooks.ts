@@ -25,3 +25,10 @@ export const standInHooks = Object.freeze({
   imageData: (image: cri.Image, pod: Pod, container: Container): PodHints | undefined =>
     isStandIn(image) ? podHints(pod, container) : undefined,
 });
+
+/** A course's commands were tried on the real images, so its stand-ins also trust the ports that they use. */
+export const courseStandInHooks = Object.freeze({
+  ...standInHooks,
+  imageData: (image: cri.Image, pod: Pod, container: Container): PodHints | undefined =>
+    isStandIn(image) ? { ...podHints(pod, container), isInCourse: true } : undefined,
+});

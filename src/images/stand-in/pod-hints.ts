@@ -11,6 +11,7 @@ export interface PodHints {
   /** The ports that only other containers of the pod declare. */
   readonly neighbourPorts: readonly number[];
   readonly isAlone: boolean;
+  readonly isInCourse?: boolean;
   /** The container is meant to exit, as an init container or a Job's container is. */
   readonly isOneShot: boolean;
   /** The command and its arguments as one string. */

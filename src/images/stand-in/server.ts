@@ -99,7 +99,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
   if (software) await listen(ports.filter((port) => isFree(port) && !software.ports.includes(port)));
   else if (isKnown || ports.length) await listen(ports);
   // The real image could listen on any port. Next to other containers, accepting all would hide their closed ports.
-  else if (hints.isAlone) await listen(DEFAULT_PORTS, true);
+  else if (hints.isAlone) await listen(DEFAULT_PORTS, hints.isInCourse);
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {
     void dependencies.keepInTouch();

@@ -87,6 +87,17 @@ test('an unchanged course is read only for one of its URLs', async () => {
   expect(await run('curl -s https://shop.example.org/a.txt')).toBe('one');
 });
 
+test("a stand-in answers on any port if its pod names none, but not on its node's", async () => {
+  await run(`kubectl run open --image=acme/app; kubectl run declared --image=acme/app --port=7070
+    kubectl run host --image=acme/app --overrides='{"spec":{"hostNetwork":true}}'
+    kubectl wait pod open declared host --for=condition=Ready; sleep 5`);
+  const get = (name: string): Promise<string> =>
+    run(`ssh worker-1 curl -s $(kubectl get pod ${name} -o jsonpath={.status.podIP}):9876 || echo $?`);
+  expect(await get('open')).toMatch(/"hostname":"open".*\}\n$/);
+  expect([await get('declared'), await get('host')]).toEqual(['7\n', '7\n']);
+  await run('kubectl delete pod open declared host');
+});
+
 test('Services answer on localhost, and a port-forward wins', async () => {
   const get = (port: number): Promise<string> => run(`curl -s -m 5 localhost:${port} | grep -om1 'nginx\\|It works' || echo refused`);
   await run(`kubectl run web --image=nginx -l app=web; kubectl run other --image=httpd
