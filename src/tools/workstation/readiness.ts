@@ -196,18 +196,22 @@ const ANSWER_RETRY_MS = 100;
 /** Resolves to whether an API server has completed a read from etcd within the time. A user may have broken the kubeconfig too. */
 export async function awaitAnswer({ clock }: Process, client: () => RestClient, withinMs: number): Promise<boolean> {
   const endMs = clock.monotonicMs() + withinMs;
-  const ask = async (): Promise<number> => {
+  const ask = async (path: string): Promise<number> => {
     // With the page's user agent, no lesson takes this request for the learner's.
     const headers = [['user-agent', 'tabernetes-page']] as const;
     const timeoutMs = endMs - clock.monotonicMs();
-    const response = await client().request({ method: 'GET', path: '/api/v1/namespaces/default', headers, timeoutMs });
+    const response = await client().request({ method: 'GET', path, headers, timeoutMs });
     await response.text();
     return response.status;
   };
+  const answers = async (): Promise<boolean> => {
+    const status = await ask('/api/v1/namespaces/default');
+    // A refusal is an answer too, unless the server hasn't read the roles yet.
+    return status === 403 ? (await ask('/readyz/informer-sync')) === 200 : status < 429;
+  };
   while (clock.monotonicMs() < endMs) {
-    const [answer] = await Promise.allSettled([ask()]);
-    // A refusal is an answer too.
-    if (answer.status === 'fulfilled' && answer.value < 429) return true;
+    const [answer] = await Promise.allSettled([answers()]);
+    if (answer.status === 'fulfilled' && answer.value) return true;
     await clock.sleep(ANSWER_RETRY_MS);
   }
   return false;

@@ -49,6 +49,13 @@ async function withPod(seed: string, shape?: Partial<ClusterSpec>): Promise<Visi
 const restarts = (visit: Visit) => visit.sh('kubectl get pod box -o jsonpath={..restartCount}');
 
 describe('a stored cluster', () => {
+  it("isn't ready while its API server waits for etcd and refuses everyone", async () => {
+    const visit = await storedCluster('etcd-down', { workers: 0 });
+    await visit.sh(`ssh control-plane 'for i in 1 2; do sudo pkill -9 -x etcd; sleep 3; done'`);
+    await visit.reload();
+    expect(await visit.sh('kubectl get namespace default -o name')).toBe('namespace/default\n');
+  });
+
   it('keeps its pods, leaders, files and shell over a reload, a week and a year', async () => {
     const visit = await withPod('away', { controlPlanes: 3, workers: 3 });
     await visit.sh(`kubectl run web --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod/web
