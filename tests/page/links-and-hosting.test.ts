@@ -201,6 +201,7 @@ describe('links and hosting', () => {
     await setQuota();
     await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
     expect(await sh('kubectl get configmap kept -o name')).toBe('configmap/kept\n');
-    await notices().toBe('');
+    // A machine that tried to save its memory while the storage was full has to boot, and says so.
+    await notices().toMatch(/^$|^[^.]* had to boot [^.]*\. The running state couldn't be saved[^.]*\.$/);
   });
 });

@@ -87,12 +87,20 @@ test('every format has the course', async () => {
   expect(Object.keys(unzip(Buffer.from(inlined, 'base64')))).toEqual(['l.md', 't.md']);
   const window = { report: vi.fn() };
   runInNewContext(String(site['live.js']), window);
-  expect([Object.keys(window), window.report.mock.calls]).toEqual([['report'], [[{ language: 'de', texts: { de: { run: 'Start', stop: 'Halt' } } }]]]);
+  expect([Object.keys(window), window.report.mock.calls]).toEqual([
+    ['report'],
+    [[{ language: 'de', texts: { de: { run: 'Start', stop: 'Halt' } } }]],
+  ]);
 });
 
 test('a build prints what it publishes, and writes nothing after a mistake', async () => {
   const wrong = LESSON.replace('5', 'many');
-  const folder = folderWith({ 'a.md': wrong, 'b.md': LESSON.replace('minutes', 'cluster: { addons: [x] }\n$&'), 'web.yaml': '', '.env': '' });
+  const folder = folderWith({
+    'a.md': wrong,
+    'b.md': LESSON.replace('minutes', 'cluster: { addons: [x] }\n$&'),
+    'web.yaml': '',
+    '.env': '',
+  });
   const out = join(folder, 'out');
   expect(await tabernetes('build', folder, '--out', out)).toMatch(/^1: a.md:4: .*\nb.md:4: the add-on "x"/);
   expect(existsSync(out)).toBe(false);
