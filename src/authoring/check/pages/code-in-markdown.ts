@@ -2,7 +2,7 @@
  * Finds the code of a Markdown page, with its lines. A CommonMark parser would take the content of MkDocs's admonitions and tabs for
  * indented code, and a fence right after `<summary>` for HTML, so this reads line by line.
  */
-import { markerIn } from '#code-blocks';
+import { indentOf, markerIn } from '#code-blocks';
 
 type Marker = ReturnType<typeof markerIn>;
 
@@ -28,7 +28,6 @@ const INLINE =
   /\\.|<!--(?<comment>[^]*?)(?:-->|$)|(?<!`)(?<ticks>`{1,3})(?!`)(?<span>[^]{1,2000}?)(?<!`)\k<ticks>(?!`)(?<attributes>\{[^{}]*\})?|<code\b(?<tag>[^<>]*)>(?<html>[^<]*)<\/code>|<(?<container>\/?(?:div|details|summary|section|span)\b[^<>]*)>/g;
 const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#39;': "'", '&amp;': '&' };
 
-const indentOf = (line: string): number => line.length - line.trimStart().length;
 const expandTabs = (line: string): string => line.replace(/^[ \t]+/, (blanks) => blanks.replaceAll('\t', '    '));
 const markerOf = (attributes = ''): Marker => ATTRIBUTE.exec(attributes)?.[1] as Marker;
 const decoded = (html: string): string => html.replace(/&#?\w+;/g, (entity) => ENTITIES[entity] ?? entity);
