@@ -1,5 +1,5 @@
 /** Declares a test for each way in which `tabernetes check` plays a lesson, and adds the terminal's screen and a learner's mistakes. */
-import { allSteps, commandsIn, lessonOf, type Command, type Lesson } from '#lessons';
+import { allSteps, commandsIn, lessonOf, marksOf, type Command, type Lesson } from '#lessons';
 import { afterAll, describe, expect, it } from 'vitest';
 import { LessonTrials, playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
 import { followText, type Ran } from '../../src/authoring/check/lessons/run-buttons.ts';
@@ -10,7 +10,7 @@ import { testMistakes } from './mistakes.ts';
 
 /** Returns the commands whose output has a proof line. */
 export const markedCommands = ({ steps }: Lesson): Command[] =>
-  steps.flatMap(({ text }) => commandsIn(text)).filter(({ output }) => output?.mark);
+  steps.flatMap(({ text }) => commandsIn(text)).filter(({ output }) => marksOf(output).length > 0);
 
 export async function followLesson(lesson: Lesson): Promise<Ran[]> {
   const learner = await beginLesson(lesson);

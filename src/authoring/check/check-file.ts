@@ -81,7 +81,7 @@ export async function checkLesson(lesson: Lesson, file: CheckedFile, start: Star
     for (const { name, run } of trials.tricksAndOtherSolutions) await play(name, () => run(report.add));
   }
   const commands = commandsIn([...lesson.introduction, ...lesson.steps.flatMap((step) => step.text)]);
-  const setsPace = commands.some(({ output }) => output?.mark ?? output?.ready ?? output?.runsUntilStopped);
+  const setsPace = commands.some(({ output }) => output?.marks ?? output?.mark ?? output?.ready ?? output?.runsUntilStopped);
   await play('the Run buttons work', async () => {
     const learner = await trials.restart();
     const reader = setsPace ? undefined : new Reader(workspaceOn(learner.cluster), readPage(text), folder, report);

@@ -1,6 +1,7 @@
 /** Expressions and templates with the values of the moment. */
 import { CelError, celText, type CelProgram } from '#apimachinery';
 import type { Command, Template } from './file/lesson.ts';
+import { marksOf } from './file/marks.ts';
 
 /** The value of a name in an expression. */
 export type Values = (name: string) => unknown;
@@ -51,7 +52,9 @@ export function shownIn(piece: unknown): CelProgram[] {
   if (typeof piece !== 'object' || piece === null || 'evaluate' in piece) return [];
   if ('kind' in piece && 'text' in piece && Array.isArray(piece.text)) {
     const { text, output } = piece as Pick<Command, 'text' | 'output'>;
-    return [...text, ...(output?.mark?.text ?? [])].filter((part) => typeof part !== 'string');
+    return [...text, ...marksOf(output).flatMap((mark) => [...mark.text, ...shownIn(mark.says)])].filter(
+      (part) => typeof part !== 'string',
+    );
   }
   return Object.values(piece).flatMap(shownIn);
 }

@@ -1,5 +1,5 @@
 /** Plays a lesson as a learner who follows its text: clicks each Run button in order, and the step's button where it stands. */
-import { commandsIn, markedLines, stepAt, type Command, type Step } from '#lessons';
+import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type MarkedWords, type Step } from '#lessons';
 import { errorMessage } from '#stdlib';
 import { waitFor } from '../cluster.ts';
 import { Failure, type OnFinding } from '../finding.ts';
@@ -21,7 +21,8 @@ export interface Ran {
   readonly command: Command;
   readonly line: string;
   readonly output: string;
-  readonly marked: readonly number[];
+  /** What each of the command's marks has found. */
+  readonly marked: readonly (readonly MarkedWords[])[];
 }
 
 interface Options {
@@ -62,11 +63,13 @@ async function start(
       );
     });
     session.noteCommand({ line, exitCode, output });
-    await cluster.simulation.run(expected?.mark?.text.some((part) => typeof part !== 'string') ? MARK_VALUES_MS : 0);
-    const marked = markedLines(expected, output, textOf);
+    const marks = marksOf(expected);
+    await cluster.simulation.run(marks.some(({ text }) => text.some((part) => typeof part !== 'string')) ? MARK_VALUES_MS : 0);
+    const marked = marks.map((mark) => findMark(mark, output.split(/\r?\n/), textOf));
+    const missing = marks.find((_, index) => marked[index]!.length === 0);
     const fail = (reason: string): void => onFinding({ level: 'error', at: command.line, message: `${reason}: ${line}\n${output}` });
     if (!expected?.runsUntilStopped && (exitCode !== 0) !== fails) fail(fails ? 'marked "fails", but succeeds' : `exit code ${exitCode}`);
-    else if (expected?.mark && marked.length === 0) fail('no line of the output has the mark');
+    else if (missing) fail(`no line of the output has the mark${marks.length > 1 ? ` "${lineText(missing.says)}"` : ''}`);
     onRan?.({ command, line, output, marked });
   };
 }

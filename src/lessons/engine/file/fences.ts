@@ -5,15 +5,15 @@ import { isPage, report } from './reading.ts';
 const FENCED = ['guess', 'act', 'checks', 'solution', 'trick'] as const;
 /** A file may also use one of these names for a sample, so they count only if the block starts with one of their fields. */
 const FIRST_FIELDS = {
-  scene: /^\s*(?:show|node|pod|service|workload|file|replay):/,
-  output: /^\s*(?:mark|pattern|says|fails|runs-until-stopped|ready|waiting):/,
+  scene: /^\s*(?:show|large|node|pod|service|workload|file|replay):/,
+  output: /^\s*(?:marks?|pattern|says|fails|runs-until-stopped|ready|waiting):/,
   review: /^\s*ask:/,
   task: /^\s*setup:/,
 } as const;
 
 /** Ordinary pages use some of the names too, but not with these fields. */
 const LESSON_BLOCK =
-  /^[ >]{0,20}(?:`{3,9}|~{3,9}) ?(?:(?:checks?|guess(?:es)?|acts?):? *\n(?:(?!```|~~~)[^]){0,2000}?\b(?:says|when|ask|choices|truth|do)["']?:|variants *\n|scene *\nshow:|output *\n(?:mark:.*\nsays:|fails: true|runs-until-stopped:))/im;
+  /^[ >]{0,20}(?:`{3,9}|~{3,9}) ?(?:(?:checks?|guess(?:es)?|acts?):? *\n(?:(?!```|~~~)[^]){0,2000}?\b(?:says|when|ask|choices|truth|do)["']?:|variants *\n|scene *\n(?:show|large):|output *\n(?:marks: *\n *- (?:mark|pattern):|mark:.*\nsays:|fails: true|runs-until-stopped:))/im;
 
 export const hasLessonBlock = (text: string): boolean => LESSON_BLOCK.test(text);
 

@@ -42,11 +42,12 @@ export function readFrame(fields: Fields): Omit<Frame, 'introduction'> {
 
 /** A step's scene that doesn't say what to show adds to the lesson's. */
 export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }): Scene {
-  const { show, replay, ...names } = field.fields('show', 'node', 'pod', 'service', 'workload', 'file', 'replay');
+  const { show, large, replay, ...names } = field.fields('show', 'large', 'node', 'pod', 'service', 'workload', 'file', 'replay');
   const shown = show?.oneOf(SCENES) ?? lessonScene.show;
   return {
     ...(shown === lessonScene.show ? lessonScene : { show: shown }),
     ...Object.fromEntries(Object.entries(names).map(([name, value]) => [name, readTemplate(value.text(), value.place)])),
+    ...(large && { large: large.oneOf(['terminal', 'scene']) }),
     ...(replay ? { replay: replay.oneOf(REPLAYS) } : {}),
   };
 }

@@ -41,10 +41,14 @@ export function shownChoices(guess: Extract<Guess, { choices: unknown }>, seed: 
 
 /** The block `guess` of a step. */
 export function readGuess(field: Field): Guess {
-  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth', 'ordered');
+  const fields = field.fields('id', 'ask', 'choices', 'rows', 'order', 'number', 'truth', 'ordered', 'hides-rest');
   if (fields.ordered && (!fields.choices || fields.rows || fields.order))
     fields.ordered.fail('only a single choice is shuffled, so only it can be "ordered"');
-  const common = { id: fields.id?.text() ?? 'guess', ask: fields.ask ? line(fields.ask) : [] };
+  const common = {
+    id: fields.id?.text() ?? 'guess',
+    ask: fields.ask ? line(fields.ask) : [],
+    ...(fields['hides-rest']?.flag() && { hidesRest: true as const }),
+  };
   const need = (name: keyof typeof fields): Field => field.need(fields, name);
   if (fields.rows) {
     const choices = readChoices(need('choices'));

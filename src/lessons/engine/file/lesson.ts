@@ -21,9 +21,21 @@ export type Inline =
   /** `address` is a `data:` URL or is on the lab's own site, and `parts` is the alternative text. */
   | { readonly kind: 'image'; readonly address: string; readonly parts: readonly Inline[] };
 
+/** Words that the terminal highlights in a command's output, and the sentence that explains them. */
+export interface Mark {
+  /** Whether `text` is literal or an RE2 pattern. */
+  readonly by: 'text' | 'pattern';
+  readonly text: Template;
+  /** The search starts after the first line that contains this text. */
+  readonly below?: string;
+  readonly isOnEveryLine: boolean;
+  readonly says: readonly Inline[];
+}
+
 /** What a lesson says about the output of one command. */
 export interface Output {
-  /** The lines that contain this text, or match this RE2 pattern, prove the point. */
+  readonly marks?: readonly Mark[];
+  /** The short form for a single mark. `marksOf` returns both forms alike. */
   readonly mark?: { readonly by: 'text' | 'pattern'; readonly text: Template; readonly says: string };
   /** The command is meant to fail. */
   readonly fails: boolean;
@@ -117,6 +129,8 @@ export interface Choice {
 export type Guess = {
   readonly id: string;
   readonly ask: readonly Inline[];
+  /** The rest of the step would give the answer away, so it appears after the prediction. */
+  readonly hidesRest?: true;
 } & (
   | { readonly kind: 'one'; readonly choices: readonly Choice[]; readonly isOrdered?: true; readonly truth: Template }
   | { readonly kind: 'rows'; readonly choices: readonly Choice[]; readonly rows: readonly (Choice & { readonly truth: Template })[] }
@@ -165,6 +179,8 @@ export const REPLAYS = ['election', 'request'] as const;
 /** What the page shows beside a step. */
 export interface Scene {
   readonly show: (typeof SCENES)[number];
+  /** Which of the two gets most of the height. */
+  readonly large?: 'terminal' | 'scene';
   readonly node?: Template;
   /** A pod's name, or the start of one. */
   readonly pod?: Template;

@@ -11,6 +11,7 @@ import {
   type Inline,
   type Lesson,
   type LessonHead,
+  type Mark,
   type Output,
   type Step,
 } from './lesson.ts';
@@ -51,6 +52,12 @@ function guessIn(guess: Guess, field: Field): Guess {
   }
 }
 
+function marksIn(marks: readonly Mark[], field: Field): Mark[] {
+  const sentences = field.list();
+  if (sentences.length !== marks.length) field.fail(`the command has ${marks.length} marks, its translation ${sentences.length}`);
+  return marks.map((mark, at) => ({ ...mark, says: says(sentences[at]!) }));
+}
+
 /** The fields of a translation's `output` blocks. Each is known by the placeholder that stands for it until the original is at hand. */
 type OutputFields = Map<Output, Field>;
 
@@ -61,16 +68,18 @@ function withOutputs(told: readonly Block[], original: readonly Block[], outputs
     if (block.kind === 'sample' && block.shownAs) return { ...block, shownAs: block.shownAs.map(withOutput) };
     if (block.kind !== 'commands') return block;
     const command = commands.shift();
-    const { mark, ready } = command?.output ?? {};
+    const { marks, mark, ready } = command?.output ?? {};
     const field = block.output && outputs.get(block.output);
-    const fields = field?.fields(...(mark ? ['says' as const] : []), ...(ready ? ['waiting' as const] : []));
-    const label = (name: 'says' | 'waiting'): string =>
-      field?.need(fields!, name).text() ?? head.fail(`a command lacks its "output" block with "${name}": ${String(block.text[0])}`);
+    const names = ([marks && 'marks', mark && 'says', ready && 'waiting'] as const).filter((name) => name !== undefined);
+    const fields = field?.fields(...names);
+    const label = (name: (typeof names)[number]): Field =>
+      field?.need(fields!, name) ?? head.fail(`a command lacks its "output" block with "${name}": ${String(block.text[0])}`);
     const { output: _placeholder, ...plain } = block;
     if (!command?.output) return plain;
     const labels = {
-      ...(mark ? { mark: { ...mark, says: label('says') } } : {}),
-      ...(ready ? { ready: { ...ready, says: label('waiting') } } : {}),
+      ...(marks && { marks: marksIn(marks, label('marks')) }),
+      ...(mark ? { mark: { ...mark, says: label('says').text() } } : {}),
+      ...(ready ? { ready: { ...ready, says: label('waiting').text() } } : {}),
     };
     return { ...block, output: { ...command.output, ...labels } };
   });

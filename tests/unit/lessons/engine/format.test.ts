@@ -1,5 +1,5 @@
 /** What authors can write besides steps: frames, scenes, outputs, a task, and the rest of everyday Markdown. */
-import { commandsIn, markedLines, problemText, readLesson, type Template } from '#lessons';
+import { commandsIn, findMark, marksOf, problemText, readLesson, type Template } from '#lessons';
 import { describe, expect, it } from 'vitest';
 import { translateLesson } from '../../../../src/lessons/engine/file/translate.ts';
 import { VIEWS } from '../../../../src/lessons/engine/file/warnings.ts';
@@ -98,7 +98,7 @@ describe('commands', () => {
   ])('mark their proof by %s', (mark, lines) => {
     const [command] = commandsIn(blocksOf(fence('sh', 'ls') + fence('output', `${mark}\nsays: this`)));
     const textOf = ([part]: Template) => (typeof part === 'string' ? part : part!.text === 'etcd.leader' ? 'a.b' : undefined);
-    expect(markedLines(command!.output, 'a.b (1)\naxb (1)\r\na.b [2]', textOf)).toEqual(lines);
+    expect(findMark(marksOf(command!.output)[0]!, ['a.b (1)', 'axb (1)', 'a.b [2]'], textOf).map(({ line }) => line)).toEqual(lines);
   });
 
   it.each([

@@ -1,6 +1,6 @@
 <!-- Shows a command's output as it arrives. Messages wrap and tables scroll. The lines that prove the point are marked, and never cut off. -->
 <script lang="ts">
-  import { markedLines, type Command } from '#lessons';
+  import { findMark, marksOf, type Command } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
   import { columnsIn, foldLines, isTable, tighten } from './fit-text.ts';
@@ -29,7 +29,11 @@
   const output = $derived(run?.output ?? '');
   const lines = $derived(output === '' ? [] : output.split('\n').slice(-LINES_MAX));
   const marked = $derived(
-    new Set(output === '' ? [] : markedLines(block.output, lines.join('\n'), (template) => view.wholeText(template, view.at))),
+    new Set(
+      marksOf(block.output).flatMap((mark) =>
+        findMark(mark, lines, (template) => view.wholeText(template, view.at)).map(({ line }) => line),
+      ),
+    ),
   );
   const proof = $derived(lines.find((_, at) => marked.has(at)));
   const label = $derived(block.output?.mark?.says ?? '');
