@@ -1,5 +1,6 @@
 /** Notices when a lesson or task has changed so much that a stored attempt no longer fits it. Wording and language don't count. */
 import { fnv1a } from '#stdlib';
+import { EARLIER_FINGERPRINTS } from '../../content/earlier-fingerprints.ts';
 import { isOwnLesson } from '../course/course-options.ts';
 import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
 import { problemText } from '../file/lesson-error.ts';
@@ -61,5 +62,5 @@ function firstJsonOf(file: Lesson | Task): string {
  * can't be checked, and the learner keeps their work. The next save replaces it.
  */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
-  stored === fingerprintOf(file) ||
+  [fingerprintOf(file), ...(EARLIER_FINGERPRINTS[file.id] ?? [])].includes(stored) ||
   (isOwnLesson(file.id) && stored < SECOND_FORMAT && (file.hasLaterSyntax ?? stored === fnv1a(firstJsonOf(file))));
