@@ -112,7 +112,7 @@ export function mountPage(
   valuesIn?: (database: string) => ValueStore,
 ): MountedPage {
   const lab = new LabView();
-  const [layout, learning] = [new Layout(requested.embed, target.clientWidth), new Learning()];
+  const [layout, learning] = [new Layout(requested.embed, target.clientWidth, target.clientHeight), new Learning()];
   const router = new Router(requested, layout, learning);
   const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];

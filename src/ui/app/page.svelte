@@ -47,13 +47,19 @@
 <svelte:document onkeydown={(event) => followSearchKey(event, views)} />
 <svelte:window onkeydown={followPaneKeys} onkeydowncapture={({ key = '' }) => views.lab.pace.noteKey(key)} />
 
-{#if startup.isWaitingForStart}
-  <Lazy load={loadStill} />
-{:else if parameters.embed}
-  <Lazy load={parameters.dock ? loadDock : loadEmbedded} />
-{:else}
-  <div class="flex-column" style:height="100%"><WorkStrip /><ErrorBoundary><WholePage /></ErrorBoundary></div>
-{/if}
+<div
+  class:flex-column={!parameters.embed}
+  style:height="100%"
+  bind:contentRect={null, (size) => size && views.layout.resize(size.width, size.height)}
+>
+  {#if startup.isWaitingForStart}
+    <Lazy load={loadStill} />
+  {:else if parameters.embed}
+    <Lazy load={parameters.dock ? loadDock : loadEmbedded} />
+  {:else}
+    <WorkStrip /><ErrorBoundary><WholePage /></ErrorBoundary>
+  {/if}
+</div>
 <DropListener />
 {#if views.workbench.isRecoveredShown}<Lazy load={loadRecovered} />{/if}
 {#if startup.isAskingToRun}<Lazy load={loadRunQuestion} />{/if}

@@ -4,7 +4,6 @@ import ArrowLeft from '@lucide/svelte/icons/arrow-left';
 import ArrowRight from '@lucide/svelte/icons/arrow-right';
 import ArrowUp from '@lucide/svelte/icons/arrow-up';
 import Ban from '@lucide/svelte/icons/ban';
-import BookOpen from '@lucide/svelte/icons/book-open';
 import Check from '@lucide/svelte/icons/check';
 import ChevronDown from '@lucide/svelte/icons/chevron-down';
 import ChevronLeft from '@lucide/svelte/icons/chevron-left';
@@ -13,14 +12,12 @@ import ChevronUp from '@lucide/svelte/icons/chevron-up';
 import Circle from '@lucide/svelte/icons/circle';
 import CircleDashed from '@lucide/svelte/icons/circle-dashed';
 import CircleDot from '@lucide/svelte/icons/circle-dot';
-import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
 import CloudAlert from '@lucide/svelte/icons/cloud-alert';
 import CloudCheck from '@lucide/svelte/icons/cloud-check';
 import CloudDownload from '@lucide/svelte/icons/cloud-download';
 import CloudOff from '@lucide/svelte/icons/cloud-off';
 import Contrast from '@lucide/svelte/icons/contrast';
 import Crown from '@lucide/svelte/icons/crown';
-import Database from '@lucide/svelte/icons/database';
 import Ellipsis from '@lucide/svelte/icons/ellipsis';
 import EqualApproximately from '@lucide/svelte/icons/equal-approximately';
 import EqualNot from '@lucide/svelte/icons/equal-not';
@@ -30,19 +27,17 @@ import Flag from '@lucide/svelte/icons/flag';
 import Folder from '@lucide/svelte/icons/folder';
 import FolderOpen from '@lucide/svelte/icons/folder-open';
 import Hand from '@lucide/svelte/icons/hand';
-import LayoutDashboard from '@lucide/svelte/icons/layout-dashboard';
 import Lightbulb from '@lucide/svelte/icons/lightbulb';
 import List from '@lucide/svelte/icons/list';
-import Map from '@lucide/svelte/icons/map';
+import Menu from '@lucide/svelte/icons/menu';
 import Minus from '@lucide/svelte/icons/minus';
 import Pause from '@lucide/svelte/icons/pause';
 import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
 import Redo from '@lucide/svelte/icons/redo-2';
 import RotateCw from '@lucide/svelte/icons/rotate-cw';
+import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
 import Square from '@lucide/svelte/icons/square';
-import SquareTerminal from '@lucide/svelte/icons/square-terminal';
-import Target from '@lucide/svelte/icons/target';
 import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
 import Undo from '@lucide/svelte/icons/undo-2';
 import X from '@lucide/svelte/icons/x';
@@ -53,7 +48,6 @@ export const ICONS = {
   ArrowRight,
   ArrowUp,
   Ban,
-  BookOpen,
   Check,
   ChevronDown,
   ChevronLeft,
@@ -62,14 +56,12 @@ export const ICONS = {
   Circle,
   CircleDashed,
   CircleDot,
-  CircleQuestionMark,
   CloudAlert,
   CloudCheck,
   CloudDownload,
   CloudOff,
   Contrast,
   Crown,
-  Database,
   Ellipsis,
   EqualApproximately,
   EqualNot,
@@ -79,19 +71,17 @@ export const ICONS = {
   Folder,
   FolderOpen,
   Hand,
-  LayoutDashboard,
   Lightbulb,
   List,
-  Map,
+  Menu,
   Minus,
   Pause,
   Play,
   Plus,
   Redo,
   RotateCw,
+  SlidersHorizontal,
   Square,
-  SquareTerminal,
-  Target,
   TriangleAlert,
   Undo,
   X,

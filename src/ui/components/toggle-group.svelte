@@ -6,17 +6,18 @@
     label: string;
     items: readonly Item[];
     labelOf: (item: Item) => string;
+    descriptionOf?: (item: Item) => string;
     chosen: Item | undefined;
     onChoose: (item: Item) => void;
   }
 
-  const { label, items, labelOf, chosen, onChoose }: Props = $props();
+  const { label, items, labelOf, descriptionOf, chosen, onChoose }: Props = $props();
 </script>
 
 <ToggleGroup.Root type="single" bind:value={() => chosen ?? '', (item) => item && onChoose(item as Item)}>
   {#snippet child({ props })}
     <div {...props} class="toggle-group" role="radiogroup" aria-label={label}>
-      {#each items as item (item)}<ToggleGroup.Item value={item}>{labelOf(item)}</ToggleGroup.Item>{/each}
+      {#each items as item (item)}<ToggleGroup.Item value={item} title={descriptionOf?.(item)}>{labelOf(item)}</ToggleGroup.Item>{/each}
     </div>
   {/snippet}
 </ToggleGroup.Root>

@@ -1,40 +1,61 @@
 /** Knows how much room the page has, and which of its regions cover the view. */
-import { MediaQuery } from 'svelte/reactivity';
 
-const PHONE_PX = 600;
 const SIDE_PANEL_PX = 1100;
-/** From this width on, a lesson is beside the view. An embedded lab has no rail, so it needs less. */
-const TWO_COLUMNS_PX = { whole: 900, embedded: 720 };
+const SHORT_PX = 600;
+/** A smaller page is compact. A frame's height may follow its content, so only its width counts. */
+const FULL_LAYOUT_PX = { whole: { width: 900, height: 480 }, embedded: { width: 720, height: 0 } };
 
 type Region = 'terminal' | 'lesson' | 'editor' | 'search';
+export type PageTab = 'lesson' | 'view' | 'terminal';
+export type LargeRegion = 'terminal' | 'scene';
 
 export class Layout {
   #widthPx = $state(0);
-  readonly #short = new MediaQuery('max-height: 599.98px');
+  #heightPx = $state(0);
+  #stepLarge = $state<LargeRegion>();
+  #chosenLarge = $state<LargeRegion>();
   readonly #shown: Record<Region, boolean> = $state({ terminal: false, lesson: false, editor: false, search: false });
 
-  readonly isPhone = $derived(this.#widthPx < PHONE_PX);
+  /** The page shows one tab at a time: the lesson, the view or the terminal. */
+  readonly isCompact: boolean;
   /** In a low frame, whatever isn't essential starts collapsed. */
-  readonly isShort = $derived(this.#short.current);
+  readonly isShort = $derived(this.#heightPx < SHORT_PX);
   readonly hasRoomForPanel = $derived(this.#widthPx >= SIDE_PANEL_PX);
-  /** A lesson has no room beside the view, and shows a small scene in its own column. */
-  readonly isOneColumn: boolean;
-  /** On a phone, the terminal takes the view's place. */
+  /** On a compact page, the terminal takes the place of the view and the lesson. */
   readonly isTerminalShown = $derived(this.#shown.terminal);
-  /** In one column, the lesson or task takes the view's place. */
+  /** On a compact page, the lesson or task takes the view's place. */
   readonly isLessonShown = $derived(this.#shown.lesson);
+  readonly isReadingStep = $derived(this.#stepLarge === 'terminal');
+  /** The region that gets most of the height beside a lesson. It's undefined outside lessons. */
+  readonly large = $derived(this.#stepLarge && (this.#shown.editor ? 'scene' : (this.#chosenLarge ?? this.#stepLarge)));
   /** After `edit` in the terminal, the editor takes the view's place until its last tab closes or the user chooses a view. */
   readonly isEditorInFront = $derived(this.#shown.editor);
   readonly isSearching = $derived(this.#shown.search);
 
-  constructor(isEmbedded: boolean, widthPx: number) {
-    this.#widthPx = widthPx;
-    this.isOneColumn = $derived(this.#widthPx < TWO_COLUMNS_PX[isEmbedded ? 'embedded' : 'whole']);
+  constructor(isEmbedded: boolean, widthPx: number, heightPx: number) {
+    const least = FULL_LAYOUT_PX[isEmbedded ? 'embedded' : 'whole'];
+    this.resize(widthPx, heightPx);
+    this.isCompact = $derived(this.#widthPx < least.width || this.#heightPx < least.height);
   }
 
-  /** Takes the width that the page's container queries see. */
-  resize(widthPx: number): void {
-    this.#widthPx = widthPx;
+  /** Takes the size that the page's container queries see. */
+  resize(widthPx: number, heightPx: number): void {
+    [this.#widthPx, this.#heightPx] = [widthPx, heightPx];
+  }
+
+  /** Returns which of the page's tabs is in front. */
+  tabAmong(tabs: readonly PageTab[]): PageTab | undefined {
+    return (['terminal', 'lesson', 'view'] as const).find((tab) => tabs.includes(tab) && (tab === 'view' || this.#shown[tab])) ?? tabs[0];
+  }
+
+  /** Each step of a lesson starts with its own large region. */
+  startStep(large: LargeRegion | undefined): void {
+    [this.#stepLarge, this.#chosenLarge] = [large, undefined];
+  }
+
+  /** Overrides the step's large region, or returns to it with `undefined`. */
+  enlarge(large: LargeRegion | undefined): void {
+    this.#chosenLarge = large;
   }
 
   show(regions: Partial<Record<Region, boolean>>): void {

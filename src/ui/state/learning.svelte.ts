@@ -1,13 +1,10 @@
 /** Holds the course, and the lesson or task that is open. */
 import type { Course, OpenLesson, OpenTask } from '#lessons';
-import type { Snippet } from 'svelte';
 
 /** The rest of the page adapts to the lesson's step on screen. */
 interface ShownStep {
   readonly isPassed: boolean;
   readonly hasTimeBar: boolean;
-  /** It draws the Output scene, once one of the step's commands has run. */
-  readonly output: Snippet | undefined;
 }
 
 export class Learning {
@@ -29,7 +26,6 @@ export class Learning {
   /** The learner is reading a step that has passed, so the next step's question isn't on screen yet. */
   readonly isOnPassedStep = $derived(this.#step?.isPassed === true);
   readonly hidesTimeBar = $derived(this.lesson !== undefined && this.#step?.hasTimeBar === false);
-  readonly output = $derived(this.lesson && this.#step?.output);
   /** The author's tools stay open when the lesson's file is read again. */
   readonly isAuthoring = $derived(this.#isAuthoring);
 

@@ -88,7 +88,6 @@
   class:one-shell={terminals.tabs.length === 1}
   data-tab={tab}
   bind:this={element}
-  bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
   <ErrorBoundary><DockHead {tab} /></ErrorBoundary>
   <div class="dock-notices" bind:offsetHeight={noticesPx}><ErrorBoundary><WorkStrip /><Notices /></ErrorBoundary></div>

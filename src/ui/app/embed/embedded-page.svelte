@@ -4,14 +4,14 @@
   import ErrorBoundary from '../../components/error-boundary.svelte';
   import { getViews } from '../../state/context.ts';
   import ElsewherePane from '../shell/elsewhere.svelte';
-  import { LAZY_VIEWS, loadLesson, loadWorkspace } from '../shell/views.ts';
+  import { LAZY_VIEWS, loadLesson, loadStrip, loadWorkspace } from '../shell/views.ts';
   import Lazy from '../../components/lazy.svelte';
   import { BESIDE, isView } from '../../state/named-panels.ts';
   import Notices from '../shell/notices.svelte';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
   import Panel from '../shell/panel.svelte';
-  import { BAR_PX, SIX_ROWS_PX } from '../../state/terminals/terminals.svelte.ts';
+  import { BAR_PX } from '../../state/terminals/terminals.svelte.ts';
   import TerminalPanel from '../shell/terminal-panel.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
@@ -20,12 +20,14 @@
   import { mapHeightPx, reportHeight, WANTED_PX } from './heights.ts';
   import TaskBar from './task-bar.svelte';
   import WorkStrip from '../shell/work-strip.svelte';
-  import { untrack } from 'svelte';
+  import PageTabs from '../shell/page-tabs.svelte';
+  import { showsStrip } from '../shell/terminal-height.ts';
   import { hasBuiltInContent } from '../../state/offered.ts';
 
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, router, layout, learning, comparing, terminals, parameters, startup } = getViews();
+  const views = getViews();
+  const { lab, router, layout, learning, comparing, terminals, parameters, startup } = views;
   const { panels } = parameters;
   const hasView = $derived(panels.some(isView) || layout.isEditorInFront);
   const hasTerminal = panels.includes('terminal');
@@ -40,15 +42,17 @@
   const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
   const isTerminalAlone = $derived(hasTerminal && !hasWork && !hasLesson);
   const px = $state({ workWidth: 0, top: 0, foot: 0 });
-  const isSideBySide = $derived(hasLesson && hasWork && !layout.isOneColumn);
-  /** In one column, the lesson has a small scene of its own, and a view takes the lesson's place. */
-  const isLessonInFront = $derived(hasLesson && !isSideBySide && (layout.isLessonShown || !session || !hasView));
-  const showsView = $derived(hasView && !isLessonInFront);
+  const tabs = $derived((['lesson', hasWork && 'view', hasTerminal && 'terminal'] as const).filter((tab) => tab !== false));
+  const isTabbed = $derived(hasLesson && layout.isCompact);
+  const isSideBySide = $derived(hasLesson && !isTabbed && tabs.length > 1);
+  /** A frame's panels are beside or below its view, so an open one needs the view's height. */
+  const hasStrip = $derived(hasView && !router.panel && showsStrip(views));
+  const usualTerminalPx = $derived(hasLesson && !learning.task ? WANTED_PX.sixRows : WANTED_PX.terminalBelow);
+  const terminalPx = $derived(terminals.heightPx ?? usualTerminalPx);
   /** A panel never covers the view. If they don't fit side by side, it goes below. */
   const isPanelBelow = $derived(px.workWidth < (hasLesson ? 900 : 700));
   const workPx = $derived.by(() => {
     if (!hasWork) return 0;
-    if (isLessonInFront) return router.panel ? WANTED_PX.panelBelow : 0;
     const mapPx =
       hasView && !layout.isEditorInFront && router.stage === 'map'
         ? mapHeightPx(lab.spec ?? parameters.spec, px.workWidth)
@@ -61,18 +65,17 @@
   if (panels[0] === 'terminal') terminals.show();
 
   $effect(() => {
-    if (isSideBySide && untrack(() => terminals.isHidden)) terminals.resize(SIX_ROWS_PX, Infinity);
+    if ((isTabbed || isSideBySide) && hasTerminal) terminals.resetHeight();
   });
   // With no view behind it, a panel cannot be closed.
   $effect(() => {
     if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
   });
   $effect(() => {
-    const lessonPx = hasLesson ? WANTED_PX.lesson : 0;
-    const middlePx = isLessonInFront ? workPx + lessonPx : Math.max(workPx, lessonPx);
-    const terminalPx = isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? (terminals.heightPx ?? 0) : 0;
-    const belowPx = px.foot + terminalPx;
-    const mainPx = isSideBySide ? Math.max(lessonPx, workPx + belowPx) : middlePx + belowPx;
+    // Beside a lesson, the terminal takes its height from the scene, so the frame stays as it is.
+    const sharedPx = hasLesson ? usualTerminalPx : terminalPx;
+    const belowPx = px.foot + (isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? sharedPx : 0);
+    const mainPx = isTabbed ? WANTED_PX.lesson : Math.max(hasLesson ? WANTED_PX.lesson : 0, workPx + belowPx);
     if (px.top > 0) reportHeight(px.top + (startup.elsewhere ? WANTED_PX.elsewhere : mainPx));
   });
 </script>
@@ -80,20 +83,22 @@
 <div
   class="embedded flex-column"
   class:side-by-side={isSideBySide}
-  class:lesson-behind={hasLesson && !isSideBySide && !isLessonInFront}
-  class:lesson-in-front={isLessonInFront}
+  class:with-lesson={hasLesson}
+  class:tabbed={isTabbed}
+  data-tab={isTabbed ? layout.tabAmong(tabs) : undefined}
+  class:large-terminal={hasStrip || !hasWork}
   class:panel-below={isPanelBelow}
   class:setting-up={learning.task?.phase === 'preparing'}
   class:no-view={!hasView}
   class:comparing={comparing.pair}
   class:terminal-alone={isTerminalAlone}
   class:terminal-shut={terminals.isHidden && !isTerminalAlone}
-  style:--terminal="{terminals.heightPx}px"
+  style:--terminal="{terminalPx}px"
   style:--work="{workPx}px"
-  bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
 >
   <div bind:offsetHeight={px.top}>
     <ErrorBoundary><EmbeddedHead hasPause={!hasTime || learning.hidesTimeBar} /><WorkStrip /><Notices /></ErrorBoundary>
+    {#if isTabbed && !startup.elsewhere}<PageTabs {tabs} />{/if}
   </div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />
@@ -102,13 +107,13 @@
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       <div class="embedded-middle flex-column">
         {#if hasLesson}
-          <div class="embedded-lesson">
-            {#if learning.task}<Lazy load={loadTask} />{:else if session}{#key session}<Lazy load={loadLesson} />{/key}{/if}
-          </div>
+          {#if learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if session}{#key session}<Lazy load={loadLesson} failedClass="lesson-pane" />{/key}{/if}
         {/if}
         {#if hasWork}
           <div class="embedded-work" bind:clientWidth={px.workWidth}>
-            {#if showsView}
+            {#if hasStrip}
+              <div class="strip-box"><Lazy load={loadStrip} /></div>
+            {:else if hasView}
               <div class="stage">
                 {#if layout.isEditorInFront}
                   <Lazy load={loadWorkspace} />
@@ -124,13 +129,13 @@
           </div>
         {/if}
       </div>
-      <div bind:offsetHeight={px.foot}>
+      <div class="embedded-foot" bind:offsetHeight={px.foot}>
         <ErrorBoundary
           >{#if comparing.pair}{@render comparing.pair.foot()}{:else if hasTime}<TimeBar />{/if}</ErrorBoundary
         >
         {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
       </div>
-      {#if hasTerminal}<ErrorBoundary><TerminalPanel /></ErrorBoundary>{/if}
+      {#if hasTerminal}<ErrorBoundary><TerminalPanel isFullHeight={isTabbed || !hasWork} /></ErrorBoundary>{/if}
     </main>
   {/if}
 </div>

@@ -33,7 +33,7 @@ function requirePanel({ parameters }: Views, panel: NamedPanel): void {
 
 function showTerminal({ router, layout, terminals, parameters }: Views): void {
   if (router.isOnList || router.stage === 'handbook') router.adjust({ stage: router.home, topic: '' });
-  if (parameters.dock || layout.isPhone) layout.show({ terminal: true });
+  if (parameters.dock || layout.isCompact) layout.show({ terminal: true });
   terminals.makeRoom();
 }
 

@@ -15,20 +15,16 @@
 
   interface Props {
     isDock: boolean;
+    isFullHeight: boolean;
     showsPanel: boolean;
     isShut: boolean;
     onResize: (steps: number) => void;
     onToggle: () => void;
   }
-  const { isDock, showsPanel, isShut, onResize, onToggle }: Props = $props();
+  const { isDock, isFullHeight, showsPanel, isShut, onResize, onToggle }: Props = $props();
   const { router, layout, workbench, terminals, parameters } = getViews();
   const texts = $derived(terminalTexts());
 
-  const isFullHeight = $derived(
-    parameters.embed
-      ? parameters.panels.every((name) => name === 'terminal' || name === 'timeline') && !layout.isEditorInFront
-      : layout.isPhone || (router.stage === 'task' && !workbench.hasTabs && !layout.isOneColumn),
-  );
   const panels = $derived(PANELS.filter(({ name }) => isDock && router.reaches(name)));
   /** Browser opens from the menu, and Settings from the page's header. */
   const tabs = $derived([
@@ -71,7 +67,7 @@
       <Button variant="quiet" onclick={() => router.showEditor()}>{texts.editor}</Button>
     {/if}
     {#if !isFullHeight}
-      <Button variant="quiet" onclick={() => (isShut ? onToggle() : onResize(3))}
+      <Button variant="quiet" aria-disabled={layout.large === 'terminal'} onclick={() => (isShut ? onToggle() : onResize(3))}
         ><Icon name="ChevronUp" /> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.taller}</Button
       >
       <Button variant="quiet" aria-disabled={isShut} onclick={() => isShut || onResize(-3)}

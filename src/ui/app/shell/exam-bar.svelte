@@ -44,18 +44,14 @@
     min-height: 28px;
     font-size: var(--text-small);
   }
-  @container page (max-width: 899.98px) {
+  @container page (max-width: 1099.98px) {
     .name {
       display: none;
     }
   }
-  @container page (max-width: 599.98px) {
+  @container page (max-width: 719.98px) {
     .looks {
       display: none;
-    }
-    /* A lesson hides the head on a phone, but an exam needs its clock and its way to the terminal. */
-    :global(#page#page .page.in-exam :is(header[data-pane], nav.tabs)) {
-      display: flex;
     }
   }
 </style>

@@ -4,16 +4,17 @@
   import { terminalTexts } from '../../i18n/en/terminal.ts';
   import { BAR_PX, mostPx } from '../../state/terminals/terminals.svelte.ts';
   import { zoomOf } from '../../components/styles/zoom-of.ts';
+  import { resizeTerminal, stepTerminal } from './terminal-height.ts';
 
   const { panel, heightPx }: { panel: HTMLElement | undefined; heightPx: number } = $props();
-  const { terminals } = getViews();
+  const views = getViews();
   const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }): void {
     const grip = event.currentTarget;
     grip.setPointerCapture(event.pointerId);
     const move = ({ clientY }: PointerEvent): void => {
-      if (panel) terminals.resize((panel.getBoundingClientRect().bottom - clientY) / zoomOf(panel), pagePx());
+      if (panel) resizeTerminal(views, (panel.getBoundingClientRect().bottom - clientY) / zoomOf(panel), pagePx());
     };
     grip.addEventListener('pointermove', move);
     grip.addEventListener('lostpointercapture', () => grip.removeEventListener('pointermove', move), { once: true });
@@ -23,7 +24,7 @@
     const by = { ArrowUp: 1, ArrowDown: -1, Home: -Infinity, End: Infinity }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    terminals.step(by, heightPx, pagePx());
+    stepTerminal(views, by, heightPx, pagePx());
   }
 </script>
 
@@ -66,10 +67,5 @@
   .grip:focus-visible {
     outline-color: var(--term-accent);
     outline-offset: -2px;
-  }
-  @container page (max-width: 599.98px) {
-    .grip {
-      display: none;
-    }
   }
 </style>

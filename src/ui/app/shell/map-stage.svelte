@@ -37,7 +37,7 @@
   </div>
 {/if}
 {#if lab.failover.story}<Lazy load={loadInvitation} props={{ isBrief: true }} />{/if}
-<SceneStage hasHead={!hasWelcome} action={offersFirstLesson(views) ? start : undefined} />
+<SceneStage action={offersFirstLesson(views) && !hasWelcome ? start : undefined} />
 
 <style>
   .welcome {

@@ -43,7 +43,7 @@
   .failed {
     color: var(--bad);
   }
-  @container page (max-width: 1199.98px) {
+  @container page (max-width: 1399.98px) {
     .label {
       display: none;
     }

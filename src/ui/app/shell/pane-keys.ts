@@ -10,6 +10,9 @@ const TARGETS = [
   '[tabindex="0"]:not([role=separator]),button,a[href],select,input',
 ];
 
+/** A compact page's other tabs keep their size while they're hidden. */
+export const isVisible = (element: HTMLElement): boolean => element.offsetHeight > 0 && getComputedStyle(element).visibility === 'visible';
+
 /** Hidden and disabled elements refuse the focus, so this tries one after the other. */
 export function enterPane(pane: HTMLElement): void {
   for (const target of TARGETS.flatMap((selector) => [...pane.querySelectorAll<HTMLElement>(selector)])) {
@@ -23,9 +26,7 @@ export function enterPane(pane: HTMLElement): void {
 /** The skip link calls this. */
 export function enterMain(event: Event): void {
   event.preventDefault();
-  const pane = [...document.querySelectorAll<HTMLElement>('main[data-pane], main [data-pane]')].find(
-    ({ offsetHeight }) => offsetHeight > 0,
-  );
+  const pane = [...document.querySelectorAll<HTMLElement>('main[data-pane], main [data-pane]')].find(isVisible);
   if (pane) enterPane(pane);
 }
 
@@ -38,7 +39,7 @@ export async function focusPanelTab(name: string | undefined): Promise<void> {
 /** Moves the focus to the next visible element with `data-pane`. It handles the window's `keydown`. */
 export function followPaneKeys(event: KeyboardEvent): void {
   if (event.key !== 'F6' || event.ctrlKey || event.altKey || event.metaKey) return;
-  const panes = [...document.querySelectorAll<HTMLElement>('[data-pane]:not([data-pane] *)')].filter((pane) => pane.offsetHeight > 0);
+  const panes = [...document.querySelectorAll<HTMLElement>('[data-pane]:not([data-pane] *)')].filter(isVisible);
   const present = panes.findIndex((pane) => pane.contains(document.activeElement));
   const next = panes.at(event.shiftKey ? Math.max(present, 0) - 1 : (present + 1) % panes.length);
   if (!next) return;

@@ -10,11 +10,14 @@
   import Grip from './grip.svelte';
   import Shell from '../../features/workbench/terminal/shell.svelte';
   import Lazy from '../../components/lazy.svelte';
+  import { resizeTerminal, stepTerminal } from './terminal-height.ts';
 
   const loadBusy = () => import('./busy-shell.svelte');
 
-  const { isDock = false }: { isDock?: boolean } = $props();
-  const { lab, router, learning, terminals, parameters } = getViews();
+  /** With `isFullHeight`, the terminal shares its height with nothing, so it can't be resized. */
+  const { isDock = false, isFullHeight = false }: { isDock?: boolean; isFullHeight?: boolean } = $props();
+  const views = getViews();
+  const { lab, router, layout, terminals, parameters } = views;
   const isPaused = $derived(lab.clock.status.rate === 0);
   let panel = $state<HTMLElement>();
   let heightPx = $state(0);
@@ -29,15 +32,19 @@
   });
 
   function unfold(): void {
-    if (isShut) terminals.unfold(router.stage === 'map' && !parameters.embed && !learning.session);
+    if (isShut) terminals.unfold();
   }
-  const onResize = (steps: number): void => terminals.step(steps, heightPx, pagePx());
-  const onToggle = (): void => (isShut ? unfold() : terminals.resize(BAR_PX, pagePx()));
+
+  function onResize(steps: number): void {
+    if (steps > 0 && layout.isReadingStep && !layout.isEditorInFront) layout.enlarge('terminal');
+    else stepTerminal(views, steps, heightPx, pagePx());
+  }
+  const onToggle = (): void => (isShut ? unfold() : resizeTerminal(views, BAR_PX, pagePx()));
 </script>
 
 <section class="terminal flex-column" aria-label={texts.title} data-pane bind:this={panel} bind:clientHeight={heightPx}>
-  <Grip {panel} {heightPx} />
-  <DockBar {isDock} {showsPanel} {isShut} {onResize} {onToggle} />
+  {#if !isFullHeight}<Grip {panel} {heightPx} />{/if}
+  <DockBar {isDock} {isFullHeight} {showsPanel} {isShut} {onResize} {onToggle} />
   {#if showsPanel}
     <ThenOrNow><Panel isDocked /></ThenOrNow>
   {:else if isPaused}

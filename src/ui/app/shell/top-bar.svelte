@@ -1,4 +1,4 @@
-<!-- The page's header: the skip link, the cluster's status, Settings, and the appearance menu. -->
+<!-- The page's header: the skip link, the views, the cluster's status, Settings, and the appearance menu. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { defaultCluster } from '../../state/page-course.ts';
@@ -11,33 +11,38 @@
   import { enterMain } from './pane-keys.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
+  import ViewLinks from './view-links.svelte';
   import { pageCourse } from '../../state/page-course.ts';
 
   const loadExamBar = () => import('./exam-bar.svelte');
 
-  const { lab, router, learning, parameters, startup } = getViews();
+  const { hasViews }: { hasViews: boolean } = $props();
+  const { lab, router, layout, learning, parameters, startup } = getViews();
   const title = pageCourse()?.title;
   const texts = $derived(frameTexts().head);
   const simulated = $derived(simulatedText(lab.versions));
 </script>
 
-<header class="flex-row" data-pane>
+<header class="flex-row" class:compact={layout.isCompact} data-pane>
   <a class="control skip" href="#main" onclick={enterMain}>{texts.skip}</a>
   {#if title}<div class="brand course truncated" {title}>{title}</div>{:else}<div class="brand">Taber<span>netes</span></div>{/if}
+  {#if hasViews}<ViewLinks />{/if}
   {#if learning.isExam}<Lazy load={loadExamBar} />{:else}
-    <StatusLine />
-    {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster fine-print truncated">{parameters.cluster}</span
-      >{/if}
+    <div class="cluster-state flex-row">
+      <StatusLine />
+      <div class="about flex-row fine-print">
+        {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster truncated">{parameters.cluster}</span>{/if}
+        {#if layout.isCompact && !startup.elsewhere}<span class="simulated truncated">{simulated}</span>
+        {:else if !startup.elsewhere}<Button variant="link" class="simulated truncated" onclick={() => router.go('help')}>{simulated}</Button>{/if}
+      </div>
+    </div>
     <OfflineStatus />
-    {#if !startup.elsewhere}
-      <Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulated}</Button>
-    {/if}
-
-    <Button variant="quiet" class="help" aria-label={frameTexts().views.help} title={simulated} onclick={() => router.go('help')}
-      ><Icon name="CircleQuestionMark" /></Button
-    >
-    <Button variant="quiet" class="settings" disabled={startup.elsewhere !== undefined} onclick={() => router.open('cluster')}
-      >{texts.settings}</Button
+    <Button
+      variant="quiet"
+      class="settings"
+      aria-label={texts.settings}
+      disabled={startup.elsewhere !== undefined}
+      onclick={() => router.open('cluster')}>{#if layout.isCompact}<Icon name="SlidersHorizontal" />{:else}{texts.settings}{/if}</Button
     >
     <AppearanceMenu />
   {/if}
@@ -45,7 +50,8 @@
 
 <style>
   header {
-    gap: var(--s3);
+    gap: var(--s2);
+    min-width: 0;
     height: var(--head);
     padding: 0 var(--s4);
     border-bottom: 1px solid var(--line);
@@ -62,6 +68,7 @@
     top: -100px;
   }
   .brand {
+    margin-right: var(--s2);
     font-size: var(--text-field);
     font-weight: 700;
     letter-spacing: -0.01em;
@@ -71,38 +78,49 @@
   }
   .course {
     flex: none;
-    max-width: 22vw;
+    max-width: 14cqw;
   }
   .cluster {
-    max-width: 220px;
+    max-width: 12cqw;
   }
-  header > :global(.simulated) {
-    font-size: var(--text-small);
-    color: var(--ink-soft);
+  .cluster-state {
+    flex: 1;
+    gap: 0 var(--s3);
+    justify-content: end;
+    min-width: 0;
+    text-align: right;
   }
-  header > :global(.help) {
-    display: none;
+  .about {
+    gap: var(--s3);
+    justify-content: inherit;
   }
-  /* Where there is no rail. */
-  @container page (max-width: 599.98px) or ((max-width: 899.98px) and (min-height: 800px)) {
-    header > :global(.help) {
-      display: block;
-    }
+  .about > :global(.link) {
+    color: inherit;
   }
-  @container page (max-width: 899.98px) {
-    .cluster {
-      display: none;
-    }
-  }
-  @container page (max-width: 599.98px) {
+  @container page (max-width: 1199.98px) {
     header {
-      gap: 0;
-      padding: 0 var(--s2) 0 var(--s3h);
+      gap: var(--s0h);
+      padding-right: var(--s2);
     }
-    .brand,
-    header > :global(.simulated),
-    header:has(:global(.restart)) > :global(:is(.settings, .help, [data-offline])) {
+    .cluster-state:not(:has(:global(.restart))) {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      line-height: 1.35;
+    }
+    header:has(:global(.restart)) .about {
       display: none;
     }
+  }
+  header.compact {
+    gap: 0;
+    padding: 0 var(--s1);
+  }
+  .compact .cluster-state {
+    justify-content: start;
+    text-align: left;
+  }
+  .compact :is(.brand, .cluster),
+  .compact:has(:global(.restart)) > :global(:is(.settings, [data-offline])) {
+    display: none;
   }
 </style>

@@ -6,6 +6,9 @@ export const loadWorkspace = () => import('../../features/workbench/workspace/wo
 /** The open lesson's column. */
 export const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
 
+/** The strip takes the view's place while a lesson's terminal is large. */
+export const loadStrip = () => import('../../features/cluster/scenes/strip/scene-strip.svelte');
+
 /** By the name of their stage. */
 export const LAZY_VIEWS = {
   learn: () => import('../../features/course/learn/path.svelte'),

@@ -1,4 +1,4 @@
-<!-- The whole page: head, rail of views, the stage with its time bar and terminal, the panel beside it. On a phone there is one view at a time. -->
+<!-- The whole page: the header, the lesson, the stage with its time bar and terminal, and the panel. A compact page has them in tabs. -->
 <script lang="ts">
   import '../../components/styles/regions.css';
   import ErrorBoundary from '../../components/error-boundary.svelte';
@@ -6,10 +6,11 @@
   import { frameTexts } from '../../i18n/en/frame.ts';
   import Lazy from '../../components/lazy.svelte';
   import Notices from './notices.svelte';
-  import { LAZY_VIEWS, loadLesson, loadWorkspace } from './views.ts';
+  import { LAZY_VIEWS, loadLesson, loadStrip, loadWorkspace } from './views.ts';
   import { isView } from '../../state/named-panels.ts';
   import Panel from './panel.svelte';
-  import Rail from './rail.svelte';
+  import PageTabs from './page-tabs.svelte';
+  import { showsStrip } from './terminal-height.ts';
   import TerminalPanel from './terminal-panel.svelte';
   import PastSentence from '../../features/cluster/time/past-sentence.svelte';
   import ThenOrNow from '../../features/cluster/time/then-or-now.svelte';
@@ -20,7 +21,8 @@
   const loadElsewhere = () => import('./elsewhere.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
-  const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup } = getViews();
+  const views = getViews();
+  const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup, workbench } = views;
   const hasLab = $derived(parameters.panels.some(isView) || layout.isEditorInFront || router.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
   /** Each has a cluster of its own, so views begin anew with it. */
@@ -30,12 +32,18 @@
   const isLearning = $derived(hasLesson && !router.isOnList);
   /** Learn, Practice and the handbook have no terminal. */
   const isOnPath = $derived(!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson)));
-  /** The panels are in the dock when their column is closed, or would squeeze the scene. A phone has no dock. */
+  /** The panels are in the dock when their column is closed, or would squeeze the scene. A compact page has no dock. */
   const isDocked = $derived.by(() => {
-    if (layout.isPhone || learning.isExam || comparing.pair) return false;
+    if (layout.isCompact || learning.isExam || comparing.pair) return false;
     return isLearning || (hasStage && !isOnPath && (router.panel ? !layout.hasRoomForPanel : router.stage === 'map'));
   });
-  const isLessonInFront = $derived(isLearning && layout.isOneColumn && (layout.isLessonShown || !hasLab));
+  const hasView = $derived(hasLab || (hasStage && router.stage !== 'map'));
+  const tabs = $derived(
+    ([isLearning && 'lesson', (hasView || !!router.panel) && 'view', hasTerminal && 'terminal'] as const).filter((tab) => tab !== false),
+  );
+  const hasStrip = $derived(hasView && showsStrip(views));
+  const isTerminalFull = $derived(layout.isCompact || !hasView || (router.stage === 'task' && !workbench.hasTabs));
+  const isElsewhere = $derived(startup.elsewhere !== undefined && router.stage !== 'handbook');
 
   $effect(() => {
     const hasUsedMap = router.selection || router.replay || router.scene.show !== 'cluster' || lab.failover.story || lab.faults.length > 0;
@@ -48,26 +56,28 @@
   class="page"
   class:whole={router.stage !== 'map' || layout.isEditorInFront}
   class:on-path={isOnPath}
-  class:editing={layout.isEditorInFront}
+  class:tabbed={layout.isCompact}
+  data-tab={layout.isCompact ? layout.tabAmong(tabs) : undefined}
+  class:large-terminal={hasStrip || (!hasView && hasTerminal)}
+  class:in-lesson={isLearning && learning.lesson}
+  class:reads-below-editor={layout.isEditorInFront && layout.isReadingStep}
+  class:unfolded={terminals.isUnfolded}
   class:in-exam={learning.isExam}
   class:learning={isLearning}
   class:setting-up={learning.task?.phase === 'preparing'}
   class:docked={isDocked}
-  class:lesson-shown={layout.isLessonShown}
-  class:lesson-alone={!hasLab && router.stage === 'map'}
-  class:no-stage={!hasStage}
+  class:no-view={!hasView}
   class:no-terminal={!hasTerminal}
   class:panel-open={router.panel && !learning.isExam}
   class:explains={router.panel === 'selected'}
   class:terminal-shown={layout.isTerminalShown || !hasStage}
-  bind:clientWidth={null, (widthPx) => layout.resize(widthPx ?? 0)}
   style:--terminal={terminals.heightPx === undefined ? undefined : `${terminals.heightPx}px`}
 >
-  <ErrorBoundary class="failed-head"><ThenOrNow><TopBar /></ThenOrNow></ErrorBoundary>
-  {#if startup.elsewhere && router.stage !== 'handbook'}
+  <ErrorBoundary class="failed-head"><ThenOrNow><TopBar hasViews={hasStage && !isElsewhere} /></ThenOrNow></ErrorBoundary>
+  {#if startup.elsewhere && isElsewhere}
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
-    <Rail form="rail" />
+    {#if layout.isCompact}<PageTabs {tabs} />{/if}
     <main id="main">
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       {#if hasLesson && learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy
@@ -76,11 +86,13 @@
           />{/key}{/if}
       <div class="stage">
         <ErrorBoundary><Notices /></ErrorBoundary>
-        {#if layout.isEditorInFront}
+        {#if hasStrip}
+          <div class="strip-box"><Lazy load={loadStrip} /></div>
+        {:else if layout.isEditorInFront}
           <Lazy load={loadWorkspace} />
         {:else if router.stage !== 'map'}
           {#key session}{#key router.stage}<Lazy load={LAZY_VIEWS[router.stage]} />{/key}{/key}
-        {:else if hasLab && !isLessonInFront}
+        {:else if hasLab}
           <PastSentence />
           <ErrorBoundary><ThenOrNow><MapStage /></ThenOrNow></ErrorBoundary>
         {/if}
@@ -88,9 +100,8 @@
       <ErrorBoundary class="time"
         >{#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<TimeBar />{/if}</ErrorBoundary
       >
-      {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} /></ErrorBoundary>{/if}
+      {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} isFullHeight={isTerminalFull} /></ErrorBoundary>{/if}
       {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
-    <Rail form="tabs" />
   {/if}
 </div>

@@ -17,6 +17,8 @@ export const frame: Catalogue['frame'] = {
     handbook: 'Handbuch',
     terminal: 'Terminal',
     editor: 'Editor',
+    lesson: 'Lektion',
+    tabs: 'Tabs der Seite',
     label: 'Ansichten',
   },
   replays: { election: 'Aufzeichnung der Wahl', request: 'Aufzeichnung der Anfrage' },

@@ -29,7 +29,6 @@ export const learn: Catalogue['learn'] = {
     leave: 'Lektion verlassen',
     own: 'Dein eigener Cluster ist angehalten, bis du die Lektion verlässt.',
     back: 'Zurück zur Lektion',
-    open: { map: 'Ganze Karte öffnen', dashboard: 'Dashboard öffnen', etcd: 'etcd-Ansicht öffnen' },
   },
   undo: {
     step: (step) => `Schritt ${step} der Lektion`,

@@ -7,7 +7,14 @@ export const map: Catalogue['map'] = {
   scenes: {
     label: 'Ansicht',
     more: 'Mehr',
-    output: 'Ausgabe',
+    about: {
+      cluster: 'Die Nodes mit ihren Komponenten und Pods',
+      access: 'Warum eine Anfrage erlaubt oder abgelehnt wurde',
+      scheduling: 'Wie der Scheduler einen Node für einen Pod auswählt',
+      workloads: 'Deployments und andere Owner mit ihren Pods',
+      node: 'Das Kubelet und die Container auf einem Node',
+      service: 'Wie Traffic die Pods hinter einem Service erreicht',
+    },
     access: 'Zugriff',
     scheduling: 'Scheduling',
     workloads: 'Workloads',

@@ -17,6 +17,8 @@ export const english = {
     handbook: 'Handbook',
     terminal: 'Terminal',
     editor: 'Editor',
+    lesson: 'Lesson',
+    tabs: 'Page tabs',
     label: 'Views',
   },
   replays: { election: 'Election replay', request: 'Request replay' },

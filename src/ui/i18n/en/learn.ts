@@ -29,7 +29,6 @@ export const english = {
     leave: 'Leave the lesson',
     own: 'Your own cluster is paused until you leave the lesson.',
     back: 'Back to the lesson',
-    open: { map: 'Open the full map', dashboard: 'Open the dashboard', etcd: 'Open the etcd view' },
   },
   undo: {
     step: (step: number) => `Lesson step ${step}`,

@@ -7,7 +7,14 @@ export const english = {
   scenes: {
     label: 'Scene',
     more: 'More',
-    output: 'Output',
+    about: {
+      cluster: 'The nodes, their components and their pods',
+      access: 'Why a request was allowed or refused',
+      scheduling: 'How the scheduler picks a node for a pod',
+      workloads: 'Deployments and other owners, with their pods',
+      node: 'The kubelet and the containers on one node',
+      service: 'How traffic reaches the pods behind a Service',
+    },
     access: 'Access',
     scheduling: 'Scheduling',
     workloads: 'Workloads',

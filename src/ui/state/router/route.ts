@@ -20,7 +20,7 @@ export interface DashboardRoute {
 export const STAGES = ['learn', 'practice', 'task', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
 export type Stage = (typeof STAGES)[number];
 
-export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service', 'output'] as const;
+export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service'] as const;
 
 /** What the map's stage draws. A scene chooses for itself whatever isn't named here. */
 export interface Scene {
@@ -65,7 +65,7 @@ export interface Route {
   readonly browsing: string;
 }
 
-/** The editor can cover the view. On a narrow page, the terminal can too, and a view can cover the lesson. */
+/** The editor can cover the view. On a compact page, the terminal can too, and a view can cover the lesson. */
 export type Front = 'editor' | 'terminal' | 'view' | undefined;
 
 export const FIRST_ROUTE: Route = {

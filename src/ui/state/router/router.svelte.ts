@@ -1,5 +1,5 @@
 /** Owns the route. `adjust` and `restore` change the current entry of the browser's history, and the other methods add one. */
-import type { Layout } from '../layout.svelte.ts';
+import type { Layout, PageTab } from '../layout.svelte.ts';
 import type { Learning } from '../learning.svelte.ts';
 import { BESIDE, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
@@ -57,10 +57,12 @@ export class Router {
   }
 
   get front(): Front {
-    const { isPhone, isTerminalShown, isOneColumn, isLessonShown } = this.#layout;
-    if (isPhone && isTerminalShown) return 'terminal';
-    if (this.#layout.isEditorInFront) return 'editor';
-    return this.#learning.session && isOneColumn && !isLessonShown && !isReading(this.stage) ? 'view' : undefined;
+    const { isCompact, isTerminalShown, isLessonShown, isEditorInFront } = this.#layout;
+    const hasLessonTab = isCompact && this.#learning.session !== undefined;
+    if (isCompact && isTerminalShown) return 'terminal';
+    if (hasLessonTab && isLessonShown) return undefined;
+    if (isEditorInFront) return 'editor';
+    return hasLessonTab && !isReading(this.stage) ? 'view' : undefined;
   }
 
   get hash(): string {
@@ -103,13 +105,14 @@ export class Router {
       route === this.start.route ? !this.#learning.isExam : this.reaches(route.stage) && this.reaches(route.panel ?? 'selected');
     this.adjust(isAllowed ? route : { ...this.start.route, ...(this.#learning.isExam && { stage: this.#taskHome, panel: undefined }) });
     const { stage } = this.#latest;
-    const isAtLesson = this.#layout.isOneColumn ? !isReading(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
+    const isAtLesson = this.#layout.isCompact ? !isReading(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
     this.#layout.show({
       terminal: front === 'terminal',
       lesson: isAtLesson && front !== 'view' && front !== 'editor',
       editor: front === 'editor',
       search: false,
     });
+    this.#layout.enlarge(stage === this.home ? undefined : 'scene');
     this.#hasNavigated = false;
   }
 
@@ -117,6 +120,7 @@ export class Router {
     if (!this.reaches(stage)) return;
     this.navigate({ stage, topic, panel: undefined, ...(stage !== this.#latest.stage && { selection: undefined, replay: undefined }) });
     this.#layout.show({ terminal: false, lesson: false, editor: false });
+    this.#layout.enlarge('scene');
   }
 
   /** In the navigation, Learn leads to the open lesson first and Practice to the open task, and from there to their lists. */
@@ -131,6 +135,7 @@ export class Router {
     const { stage } = this.#latest;
     this.go(this.#learning.task ? this.#taskHome : isReading(stage) || stage === 'task' ? this.home : stage);
     this.#layout.show({ lesson: true });
+    this.#layout.enlarge(undefined);
   }
 
   /** The Files view and a task's desk have the editor in them. */
@@ -143,12 +148,20 @@ export class Router {
     this.#layout.show({ terminal: true });
   }
 
+  /** Switches a compact page's tab. The view stays as it is, except for a replay, which would keep the cluster paused. */
+  showTab(tab: PageTab): void {
+    if (tab === 'terminal') return this.showTerminal();
+    if (tab === 'lesson' && isReading(this.#latest.stage)) return this.showLesson();
+    this.navigate(tab === 'lesson' ? { replay: undefined } : {});
+    this.#layout.show({ terminal: false, lesson: tab === 'lesson' });
+  }
+
   /** Opens a panel, or closes it with `undefined`. The selection stays. */
   open(panel: string | undefined): void {
     if (panel && !this.reaches(panel)) return;
     // A replay would hide the panel.
     this.navigate({ panel, ...(panel && { replay: undefined }) });
-    if (panel) this.#layout.show({ terminal: false });
+    if (panel) this.#layout.show({ terminal: false, ...(this.#layout.isCompact && { lesson: false }) });
   }
 
   select(selection: Selection): void {
@@ -173,24 +186,26 @@ export class Router {
     this.open('browser');
   }
 
-  /** In one column, a lesson stays in front, because it has a small copy of the scene. */
+  /** Brings a scene to the front and makes it large. */
   showScene(scene: Scene): void {
-    const lesson = this.#layout.isLessonShown;
+    const lesson = this.#layout.isLessonShown && !this.#layout.isCompact;
     if (this.#latest.stage !== 'map') this.go('map');
-    this.#layout.show({ lesson });
+    this.#layout.show({ lesson, terminal: false, editor: false });
+    this.#layout.enlarge('scene');
     this.navigate({ scene, replay: undefined });
   }
 
   openReplay(replay: ReplayChoice): void {
     this.showScene(this.#latest.scene);
     this.adjust({ replay });
-    this.#layout.show({ terminal: false, editor: false });
   }
 
   /** Back doesn't return to a lesson's replay, which would pause the cluster again. */
   closeReplay(): void {
-    if (this.#learning.lesson) this.adjust({ replay: undefined });
-    else this.navigate({ replay: undefined });
+    if (!this.#learning.lesson) return this.navigate({ replay: undefined });
+    this.adjust({ replay: undefined });
+    this.#layout.show({ lesson: true });
+    this.#layout.enlarge(undefined);
   }
 
   showKind(plural: string, namespace = this.#latest.dashboard.namespace): void {

@@ -39,16 +39,8 @@ interface TerminalTab {
 export const TERMINALS_MAX = 6;
 /** The bar with the tabs alone. */
 export const BAR_PX = 30;
-/** Of the page's height: what the terminal grows to by itself, and what it may take at most. */
-const GROWN = 0.4;
+/** The terminal takes at most this share of the page's height. */
 const MOST = 0.8;
-const STEP_PX = 48;
-/** Some lines, where it is opened for one. */
-const SHOWN_PX = 200;
-export const SIX_ROWS_PX = 154;
-const BELOW_EDITOR_PX = 140;
-/** A lesson points at parts of the map, which need their room. */
-const GROWN_IN_LESSON = 0.28;
 /** A full-screen program gets this share of the page, and at least about twelve rows. */
 const FOR_PROGRAM = 0.6;
 const PROGRAM_MIN_PX = 270;
@@ -62,8 +54,10 @@ const titleOf = (number: number): string => `workstation ${number}`;
 export class Terminals {
   tabs = $state.raw<readonly TerminalTab[]>([{ id: 1, title: 'workstation' }]);
   shown = $state(1);
-  /** Undefined: a few lines, as it begins. */
+  /** While it's undefined, the page's layout decides. Output never changes it. */
   heightPx = $state<number>();
+  /** Below most views, the terminal is only its bar until it's first needed. */
+  isUnfolded = $state(false);
   /** Lines to type into the first terminal once there is one; taken by it. */
   waitingLines = $state.raw<readonly string[]>([]);
   /** The tab that was added for them, because the first one was busy. */
@@ -91,8 +85,6 @@ export class Terminals {
   /** A cluster's first tab and its resumed ones count downwards, so that the numbers in titles have no gaps. */
   #lowestId = 0;
   #ids = 1;
-  /** It grows by itself once; after that only the reader changes it. */
-  #mayGrow = true;
   #isHeightChosen = false;
 
   constructor({ isTranscript = false, isScreenReaderMode = false } = {}) {
@@ -179,14 +171,8 @@ export class Terminals {
 
   /** Makes the terminal high enough to work in, unless the reader has chosen a height. */
   makeRoom(): void {
-    if (this.heightPx === undefined || this.isHidden) this.heightPx = SHOWN_PX;
+    this.unfold();
     this.showings++;
-  }
-
-  /** Leaves most of the height to the editor, unless the reader has chosen one. */
-  fitBelowEditor(): void {
-    this.makeRoom();
-    if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [BELOW_EDITOR_PX, true];
   }
 
   /** Makes room for a full-screen program. The returned function gives the room back, unless the height has been changed since. */
@@ -199,9 +185,9 @@ export class Terminals {
     };
   }
 
-  /** Returns to its first height, unless the reader has chosen one. */
-  shrink(): void {
-    if (!this.#isHeightChosen) [this.heightPx, this.#mayGrow] = [undefined, true];
+  /** Leaves the height to the page's layout again. */
+  resetHeight(): void {
+    this.heightPx = undefined;
   }
 
   choose(id: number): void {
@@ -250,31 +236,19 @@ export class Terminals {
 
   /** The reader wants it so high, in a page of `pagePx`. */
   resize(heightPx: number, pagePx: number): void {
-    [this.#mayGrow, this.#isHeightChosen] = [false, true];
+    this.#isHeightChosen = true;
     this.heightPx = Math.round(Math.min(mostPx(pagePx), Math.max(BAR_PX, heightPx)));
   }
 
-  /** By a key on its edge: higher if positive. */
-  step(by: number, presentPx: number, pagePx: number): void {
-    this.resize(presentPx + by * STEP_PX, pagePx);
-  }
-
-  /** From its bar to a few lines: those it begins with, where the view gives it some. */
-  unfold(beginsOpen: boolean): void {
-    this.heightPx = beginsOpen && this.isHidden ? undefined : SHOWN_PX;
+  unfold(): void {
+    if (this.isHidden) this.resetHeight();
+    this.isUnfolded = true;
   }
 
   /** Something is typed into it from elsewhere: it has to be seen. */
   show(): void {
     this.shown = this.tabs[0]?.id ?? this.shown;
     this.makeRoom();
-  }
-
-  /** Output did not fit for the first time. */
-  grow(pagePx: number): void {
-    if (!this.#mayGrow) return;
-    this.#mayGrow = false;
-    this.heightPx = Math.round(pagePx * (this.#session ? GROWN_IN_LESSON : GROWN));
   }
 
   /** The ID of the tab that takes the waiting lines. */

@@ -28,7 +28,7 @@
   const views = getViews();
   const { lab, router, learning, layout: pageLayout, parameters, panels } = views;
   /** Without the dock's tabs, this line leads to the panels. */
-  const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isPhone && parameters.panels.includes('terminal'));
+  const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isCompact && parameters.panels.includes('terminal'));
   /** More names than this don't fit the line, but the browser would still lay them out. */
   const NAMES_MAX = 50;
   const names = $derived(pending.map(({ metadata }) => metadata.name));

@@ -18,13 +18,12 @@
   h2 {
     grid-area: headline;
     /* The headline never changes the scene's height. */
-    height: 32px;
+    height: 38px;
     display: flex;
     align-items: center;
-    margin: 3px 12px -3px 18px;
-    overflow: hidden;
+    margin: 0 12px -6px 18px;
     font-size: var(--text-read);
-    line-height: 16px;
+    line-height: 1.27;
   }
   span {
     display: -webkit-box;
@@ -33,8 +32,9 @@
     line-clamp: 2;
     overflow: hidden;
   }
-  :global(.scene-stage.headless) > h2 {
-    display: none;
+  :global(.tabbed) h2 {
+    height: 44px;
+    margin-bottom: 0;
   }
   @container page (max-width: 599.98px) {
     h2 {

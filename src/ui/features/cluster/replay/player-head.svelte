@@ -11,17 +11,14 @@
   const KINDS = ['election', 'request'] as const;
 
   const { recording }: { recording: Recording } = $props();
-  const { lab, router, layout, learning } = getViews();
+  const { lab, router, learning } = getViews();
   const texts = $derived(replayTexts().player);
 </script>
 
 <header class="flex-row">
-  <!-- In one column, the page has its own way back to the lesson. -->
-  {#if !learning.lesson || !layout.isOneColumn}
-    <Button variant="link" onclick={() => router.closeReplay()}
-      ><Icon name="ChevronLeft" /> {learning.lesson ? texts.backToLesson : texts.back}</Button
-    >
-  {/if}
+  <Button variant="link" onclick={() => router.closeReplay()}
+    ><Icon name="ChevronLeft" /> {learning.lesson ? texts.backToLesson : texts.back}</Button
+  >
   <div class="titles">
     <h2 class="truncated" title={recording.title}>{recording.title}</h2>
     <p class="truncated fine-print">{texts.recordedAt(clockText(recording.wallMs), lab.clock.status.rate === 0)}</p>

@@ -64,7 +64,7 @@
     --side: 0px !important;
   }
   /* The lesson stays, and so does an embedded lab's time bar, to keep its height. Next is still the only blue button. */
-  :global(#page:has(.replay .control.primary) :is(.lesson-column, .lesson-back) .control.primary),
+  :global(#page:has(.replay .control.primary) .lesson-column .control.primary),
   :global(#page .embedded:has(.replay) .time .control.primary) {
     border-color: var(--line-control);
     background: none;

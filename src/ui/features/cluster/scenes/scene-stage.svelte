@@ -1,4 +1,4 @@
-<!-- The current scene, below its headline and the switcher. With `isSmall`, it's only the drawing, for the phone's lesson column. -->
+<!-- The current scene, below its headline and the switcher. In free play, the switcher has every scene. -->
 <script lang="ts">
   import ErrorBoundary from '../../../components/error-boundary.svelte';
   import { getViews } from '../../../state/context.ts';
@@ -8,20 +8,18 @@
   import { SCENE_NAMES, type Scene } from '../../../state/router/route.ts';
   import { LAZY_SCENES } from './lazy-scenes.ts';
   import { mustHideFault } from '../../../state/neutral.ts';
-  import { untrack, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import ToggleGroup from '../../../components/toggle-group.svelte';
   import Menu from '../../../components/menu.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
 
-  const { isSmall = false, hasHead = !isSmall, action }: { isSmall?: boolean; hasHead?: boolean; action?: Snippet | undefined } = $props();
-  const { lab, router, learning } = getViews();
+  const { action }: { action?: Snippet | undefined } = $props();
+  const { lab, router, learning, parameters } = getViews();
   const loadReplay = () => import('../replay/replay.svelte');
-  const exists = (show: Scene['show']): boolean => show !== 'output' || learning.output !== undefined;
-  const shown = $derived(exists(router.scene.show) ? router.scene.show : 'cluster');
-  $effect(() => {
-    if (shown !== router.scene.show) untrack(() => router.adjust({ scene: { show: shown } }));
-  });
+  const texts = $derived(mapTexts().scenes);
+  const shown = $derived(router.scene.show);
+  const listsAll = $derived(!learning.session && !parameters.embed);
   /** The last scene stays in the switch, so that one click returns to it from the cluster. */
   let recent = $state.raw<Scene['show'][]>([]);
   $effect.pre(() => {
@@ -29,46 +27,41 @@
   });
   const choose = (show: Scene['show']): void => router.showScene({ ...router.scene, show });
   const items = $derived(
-    SCENE_NAMES.slice(1)
-      .filter(exists)
-      .map((show) => ({ title: mapTexts().scenes[show], onChoose: () => choose(show) })),
+    SCENE_NAMES.slice(1).map((show) => ({ title: texts[show], description: texts.about[show], onChoose: () => choose(show) })),
   );
   const load = $derived(LAZY_SCENES[router.scene.show]);
   const isHidden = $derived(mustHideFault(learning));
 </script>
 
-{#if router.replay && !isSmall && !lab.isPast}<Lazy load={loadReplay} />{/if}
-<div class="scene-stage fill" class:small={isSmall} class:headless={!hasHead} class:has-action={action}>
-  {#if hasHead && !isHidden}
+{#if router.replay && !lab.isPast}<Lazy load={loadReplay} />{/if}
+<div class="scene-stage fill" class:lists-all={listsAll}>
+  {#if action}<div class="action">{@render action()}</div>{/if}
+  {#if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else}
     <div class="switcher flex-row">
-      {@render action?.()}
-      <div class="flex-row">
-        <ToggleGroup
-          label={mapTexts().scenes.label}
-          items={[...recent.filter(exists), 'cluster' as const]}
-          labelOf={(show) => mapTexts().scenes[show]}
-          chosen={shown}
-          onChoose={choose}
-        />
-        <Menu label={mapTexts().scenes.label} {items}>
-          {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" {...props}
-              >{mapTexts().scenes.more} <Icon name="ChevronDown" /></Button
+      <ToggleGroup
+        label={texts.label}
+        items={listsAll ? SCENE_NAMES : [...recent, 'cluster' as const]}
+        labelOf={(show) => texts[show]}
+        descriptionOf={(show) => texts.about[show]}
+        chosen={shown}
+        onChoose={choose}
+      />
+      {#if !listsAll}
+        <Menu label={texts.label} {items}>
+          {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" {...props}>{texts.more} <Icon name="ChevronDown" /></Button
             >{/snippet}
         </Menu>
-      </div>
+      {/if}
     </div>
+    {#if load}<Lazy {load} />{:else}<ErrorBoundary><Map /></ErrorBoundary>{/if}
   {/if}
-  {#if shown === 'output'}{@render learning.output?.()}{:else if isHidden}<p class="soft">{mapTexts().hidden}</p>{:else if load}<Lazy
-      {load}
-      props={{ isSmall }}
-    />{:else}<ErrorBoundary><Map {isSmall} /></ErrorBoundary>{/if}
 </div>
 
 <style>
   .scene-stage {
     min-width: 0;
     display: grid;
-    grid-template: 'headline switcher' auto 'scene scene' minmax(0, 1fr) / minmax(0, 1fr) auto;
+    grid-template: 'headline action switcher' auto 'scene scene scene' minmax(0, 1fr) / minmax(0, 1fr) auto auto;
     background: var(--bg);
   }
   .scene-stage > :global(:is(section, p)) {
@@ -77,33 +70,35 @@
   p {
     margin: auto;
   }
-  .small {
-    border-radius: var(--radius-small);
-  }
+  .action,
   .switcher {
-    grid-area: switcher;
     align-self: start;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: var(--s1) var(--s3);
     margin: var(--s1) var(--s3) 0 0;
     min-height: 28px;
   }
-  .switcher > div {
+  .action {
+    grid-area: action;
+  }
+  .switcher {
+    grid-area: switcher;
     gap: var(--s0h);
   }
-  .switcher > div > :global(.control) {
-    min-height: 28px;
+  .switcher > :global(.control) {
     padding: 0 var(--s1);
   }
-  @container page (max-width: 599.98px) {
-    .has-action {
-      grid-template: 'switcher' auto 'headline' auto 'scene' minmax(0, 1fr) / minmax(0, 1fr);
-    }
+  @container page (max-width: 899.98px) {
     .switcher {
-      --tab-padding: 5px;
+      --tab-padding: 4px;
       margin-inline: var(--s1h);
       font-size: var(--text-small);
+    }
+  }
+  @container page (max-width: 599.98px) {
+    .lists-all {
+      grid-template: 'switcher switcher' auto 'headline action' auto 'scene scene' minmax(0, 1fr) / minmax(0, 1fr) auto;
+    }
+    .lists-all .switcher > :global(div) {
+      flex: 1;
     }
   }
 </style>

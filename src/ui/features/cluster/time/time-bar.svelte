@@ -36,7 +36,8 @@
 
   // Only the map can show the past: whoever goes elsewhere is back in the present.
   $effect(() => {
-    if (router.stage !== 'map' || layout.isTerminalShown) recording.show(undefined);
+    const isCovered = layout.isCompact ? learning.session && layout.isLessonShown : layout.large === 'terminal';
+    if (router.stage !== 'map' || layout.isTerminalShown || isCovered) recording.show(undefined);
   });
 
   $effect(() => {
@@ -80,7 +81,7 @@
     {#if !mustHideFault(learning) && !isWelcoming(views)}<TimeMarks />{/if}
   </div>
   {#if lab.lab}<div><time datetime={new Date(shownMs).toISOString()} title={dateText(shownMs)}>{clockText(shownMs)}</time></div>{/if}
-  {#if router.stage === 'map' && router.scene.show === 'cluster' && !layout.isOneColumn && !learning.session && !parameters.embed}
+  {#if router.stage === 'map' && router.scene.show === 'cluster' && !layout.isCompact && !learning.session && !parameters.embed}
     <Popover label={texts.legend}>
       {#snippet trigger(props)}<Button variant="quiet" {...props}>{texts.legend}</Button>{/snippet}
       <Lazy load={() => import('../map/legend-keys.svelte')} props={{ hasLog: true }} />

@@ -32,6 +32,7 @@
 
   function show(moment: Moment): void {
     if (router.stage !== 'map' || layout.isTerminalShown) router.go('map');
+    layout.enlarge('scene');
     recording.show(moment);
   }
 
@@ -57,7 +58,7 @@
       aria-checked={moment === recording.shown}
       aria-label={name}
       title={name}
-      data-label={hasLabel ? sign + label : sign}
+      data-label={hasLabel ? sign + label : ''}
       tabindex={moment === (recording.shown ?? recording.moments.at(-1)) ? 0 : -1}
       disabled={!parameters.panels.includes('map')}
       style:left="{leftPx}px"

@@ -25,7 +25,7 @@
 </script>
 
 <nav aria-label={handbookTexts().contents}>
-  {#if learning.lesson && !layout.isOneColumn}
+  {#if learning.lesson && !layout.isCompact}
     <Button variant="link" class="back" onclick={() => router.showLesson()}><Icon name="ChevronLeft" /> {learnTexts().lesson.back}</Button>
   {/if}
   <p class="title">{texts.title}</p>

@@ -1,10 +1,11 @@
 /** Keeps the page and the engine in line with the step on screen: its scene, its replay, the coach and "Your turn". */
-import { untrack, type Snippet } from 'svelte';
+import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import type { Views } from '../../../state/context.ts';
 import type { LessonView } from '../steps/lesson-view.svelte.ts';
 import { isOwnLesson } from '#lessons';
 import { isView } from '../../../state/named-panels.ts';
+import { stepScene } from './step-scene.ts';
 
 /** A wait with a condition usually ends long before its limit. */
 const LONG_WAIT_MS = 60_000;
@@ -12,7 +13,8 @@ const LONG_WAIT_MS = 60_000;
 /** Shows the step's scene. Returns false if one of its values isn't known yet. */
 function showScene({ router, layout, parameters }: Views, view: LessonView, keepsView: boolean): boolean {
   const scene = view.step?.scene;
-  const show = scene?.show ?? 'cluster';
+  const wanted = stepScene(view.lesson, view.at).show;
+  const show = wanted ?? 'cluster';
   const stage = show === 'dashboard' || show === 'etcd' ? show : 'map';
   const named = (['node', 'pod', 'service', 'workload'] as const).flatMap((field) =>
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
@@ -24,7 +26,7 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
       router.adjust({ scene: { show, ...Object.fromEntries(named.filter(([, value]) => value)) } });
     if (keepsView) return;
     router.adjust({ replay: undefined });
-    if (!scene || stage === router.stage || router.isOnList || !parameters.panels.includes(stage)) return;
+    if (!wanted || stage === router.stage || router.isOnList || !parameters.panels.includes(stage)) return;
     router.adjust({ stage, topic: '', panel: undefined, selection: undefined });
     layout.show({ terminal: false, editor: false });
   });
@@ -50,8 +52,8 @@ function followReplay({ router, layout }: Views, view: LessonView): void {
     if (!view.isPassed) awaitedAt = view.at;
     else if (of && awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key))) {
       awaitedAt = -1;
-      // In one column, the replay would take the place of the step's result.
-      if (!isLearnerHere || !router.reaches('map') || layout.isOneColumn) return;
+      // The replay must not take the place of the step's result, or of output that the learner is about to read.
+      if (!isLearnerHere || !router.reaches('map') || layout.isCompact || layout.isReadingStep) return;
       untrack(() => router.openReplay({ of }));
       // The learner didn't ask for it, so it gets no entry in the history.
       router.takeNavigation();
@@ -81,9 +83,26 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     (parameters.embed ? parameters.panels.includes('timeline') : !layout.isShort && takesTime());
 }
 
+/** Shares the height between the scene and the terminal when a step starts. A view that the learner has opened stays large. */
+function followHeights({ router, layout, terminals }: Views, view: LessonView): void {
+  const large = $derived(view.mayRun ? stepScene(view.lesson, view.at).large : 'scene');
+  if (view.mayRun) terminals.resetHeight();
+  $effect(() => {
+    void view.at;
+    layout.startStep(large);
+    untrack(() => {
+      if (router.stage !== router.home && router.stage !== stepScene(view.lesson, view.at).show) layout.enlarge('scene');
+    });
+    return () => layout.startStep(undefined);
+  });
+  $effect(() => {
+    if (layout.large === 'terminal' && terminals.isHidden) terminals.resetHeight();
+  });
+}
+
 /** Its effects last as long as the component that calls it. */
-export function followStep(views: Views, view: LessonView, output: Snippet): void {
-  const { router, layout, learning, parameters, terminals } = views;
+export function followStep(views: Views, view: LessonView): void {
+  const { router, layout, learning, parameters } = views;
   const isPrepared = $derived(view.isPrepared);
   const isOpen = $derived(view.isOpen);
   const isTaskClosed = $derived(view.isPrepared && view.isAtEnd && view.now.yourTurn === 'closed' && !view.failure);
@@ -96,6 +115,7 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   let shownAt = view.at;
   $effect(() => {
     if (view.at !== shownAt) untrack(() => router.adjust({ panel: undefined, selection: undefined }));
+    if (view.at !== shownAt && layout.isCompact) layout.show({ editor: false });
     shownAt = view.at;
   });
   $effect(() => {
@@ -106,25 +126,11 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   $effect(() => {
     if (isTaskClosed && !parameters.readonly) untrack(() => void view.attempt(() => view.session.beginYourTurn()));
   });
-  $effect(() => {
-    if (isOpen && view.at === view.session.lesson.steps.length)
-      untrack(() => {
-        if (!layout.isShort || layout.isOneColumn) terminals.makeRoom();
-      });
-  });
-  if (!parameters.embed) terminals.shrink();
+  followHeights(views, view);
   const hasTimeBar = followTime(views, view);
-  const hasOutput = $derived(view.commands.some(({ key }) => view.runs.runOf(key)));
-  $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar(), output: hasOutput ? output : undefined }));
-  // Until a command has run, the cluster is shown in place of the Output scene.
-  $effect(() => {
-    if (!learning.output) return;
-    untrack(() => {
-      if (view.step?.scene?.show === 'output' && router.scene.show === 'cluster') router.adjust({ scene: { show: 'output' } });
-    });
-  });
+  $effect(() => learning.showStep({ isPassed: view.isPassed, hasTimeBar: hasTimeBar() }));
   const fileAt = $derived(
-    view.file && (view.isOpen || view.isPassed) && !layout.isOneColumn && !router.isOnList && parameters.panels.some(isView) ? view.at : -1,
+    view.file && (view.isOpen || view.isPassed) && !layout.isCompact && !router.isOnList && parameters.panels.some(isView) ? view.at : -1,
   );
   $effect(() => {
     if (fileAt < 0) return;

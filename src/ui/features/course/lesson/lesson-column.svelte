@@ -1,4 +1,4 @@
-<!-- The open lesson, one step at a time, between a fixed header and footer. The whole page and the embedded one both show it. -->
+<!-- The open lesson, one step at a time, between a header and a footer. On a compact page, they scroll with the text. -->
 <script lang="ts">
   import '../styles/learn.css';
   import { tick } from 'svelte';
@@ -20,12 +20,10 @@
   import { openLesson } from '../../../state/course/open-lesson.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import PredictionList from './prediction-list.svelte';
-  import SmallScene from './small-scene.svelte';
   import { reveal } from '../steps/step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
   import StorageWarning from '../learn/storage-warning.svelte';
-  import OutputScene from './output-scene.svelte';
   import NextLesson from './next-lesson.svelte';
   import { textLanguage } from '../steps/text-language.ts';
 
@@ -37,7 +35,7 @@
   const texts = $derived(learnTexts());
   let isMenuOpen = $state(learning.isAuthoring);
   let body = $state<HTMLElement>();
-  followStep(views, view, output);
+  followStep(views, view);
 
   const point = ({ target }: Event): void => void (view.pointed = mapTargetAt(target));
 
@@ -55,6 +53,13 @@
     body?.querySelector<HTMLElement>('[data-menu] button')?.focus({ preventScroll: true });
   }
 
+  /** The second half of a double click on Continue must not skip the task. */
+  function skip({ detail }: MouseEvent): void {
+    if (detail > 1) return;
+    body?.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });
+    view.hasSkippedYourTurn = true;
+  }
+
   $effect(() => {
     void at;
     body?.scrollTo({ top: 0 });
@@ -64,24 +69,24 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if view.file && !layout.isEditorInFront}<Button class="lesson-button" data-does="file" onclick={() => view.showFile()}
+  {#if view.file && (layout.isCompact || !layout.isEditorInFront)}<Button class="lesson-button" data-does="file" onclick={() => view.showFile()}
       >{texts.lesson.openFile(view.file)}</Button
     >
-  {:else if layout.isOneColumn}<SmallScene />{/if}
+  {/if}
 {/snippet}
-{#snippet output()}<OutputScene {view} />{/snippet}
+{#snippet head()}<LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />{/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape only adds to the panel's button) -->
 <section
   class="lesson-column"
-  class:touch={layout.isOneColumn}
   aria-label={texts.lesson.label}
   data-pane
   data-phase={now.phase}
   onkeydown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && router.panel && router.deselect()}
 >
-  <LessonHead {path} {isMenuOpen} onMenu={setMenuOpen} />
+  {#if !layout.isCompact}{@render head()}{/if}
   <div class="lesson-body" bind:this={body}>
+    {#if layout.isCompact}{@render head()}{/if}
     {#if path.problem && storage.refusal === undefined}<Notice role="status">{texts.notKept(path.problem)}</Notice>{/if}
     {#if parameters.readonly}<Notice tone="info">{frameTexts().panel.readOnly}</Notice>{/if}
     {#if now.phase === 'failed'}
@@ -101,6 +106,9 @@
         {:else if at === 0}<LessonIntro {lesson} />{/if}
         <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
+        {#if view.isAtEnd && !view.hasSummary}
+          <Button class="lesson-skip" data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.foot.skip}</Button>
+        {/if}
         {#if view.hasSummary}<StorageWarning />{/if}
         {#if view.hasSummary}
           <PredictionList />
@@ -110,6 +118,7 @@
         {/if}
       </div>
     {/key}
+    {#if layout.isCompact}<LessonFoot {path} />{/if}
     {#if isMenuOpen}<LessonMenu />{:else if parameters.embed && now.phase === 'finished'}<TeachLinks isForStudents />{/if}
   </div>
   {#if view.failure}<Notice tone="error">{texts.step.notDone(reasonOf(view.failure.error))}</Notice>{/if}
@@ -118,5 +127,5 @@
       {at > 0 && now.step < at ? texts.lesson.replaying(now.step + 1, at) : texts.lesson.preparing}
     </Notice>
   {/if}
-  <LessonFoot {path} />
+  {#if !layout.isCompact}<LessonFoot {path} />{/if}
 </section>

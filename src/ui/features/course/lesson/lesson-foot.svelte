@@ -1,4 +1,4 @@
-<!-- The lesson's fixed footer: Back, Reset this step, what's left, and the button that leads on. -->
+<!-- The lesson's footer: Back, Reset this step, what's left, and the button that leads on. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -35,12 +35,6 @@
     else view.show(from + 1);
   }
 
-  function skip({ detail, currentTarget }: MouseEvent & { currentTarget: HTMLElement }): void {
-    if (detail > 1) return;
-    currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-title')?.focus();
-    view.hasSkippedYourTurn = true;
-  }
-
   function showSummary({ currentTarget }: { currentTarget: HTMLElement }): void {
     const summary = currentTarget.closest('.lesson-column')?.querySelector<HTMLElement>('.lesson-summary');
     summary?.focus({ preventScroll: true });
@@ -60,9 +54,7 @@
   <span class="left fine-print" data-left>{left}</span>
   {#if view.hasSummary}
     <NextLesson {path} isBrief />
-  {:else if view.isAtEnd}
-    <Button data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.skip}</Button>
-  {:else}
+  {:else if !view.isAtEnd}
     <Button
       variant={isUnlocked && tasksLeft.length === 0 && view.mayLead && 'primary'}
       data-does="continue"
@@ -74,43 +66,29 @@
 
 <style>
   .foot {
-    position: relative;
     gap: var(--s1);
-    container: foot / inline-size;
   }
   .foot :global(.control) {
-    padding-inline: var(--s3h);
-  }
-  .foot :global(.quiet) {
+    padding-inline: var(--s3);
     line-height: 1.1;
     white-space: normal;
+  }
+  .foot :global(.quiet) {
+    padding-inline: var(--s1);
+    font-size: var(--text-small);
   }
   .foot :global(.summary) {
     color: var(--accent);
     text-decoration: underline;
   }
   .left {
-    flex: 1;
+    flex: auto;
     padding-right: var(--s1);
     line-height: 1.2;
     text-align: right;
   }
-  @container foot (max-width: 379.98px) {
-    .left {
-      position: absolute;
-      inset: -9px var(--lesson-side) auto auto;
-      padding: 0 var(--s1);
-      background: var(--panel);
-    }
-    .left:empty {
-      display: none;
-    }
-    .foot > :global(:last-child) {
-      margin-left: auto;
-    }
-    .foot > :global([data-does='continue']) {
-      flex: 99 0 auto;
-      max-width: 160px;
-    }
+  :global(.tabbed) .foot {
+    margin-top: var(--s4);
+    padding: var(--s3) 0 0;
   }
 </style>

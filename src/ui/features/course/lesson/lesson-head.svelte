@@ -1,4 +1,4 @@
-<!-- The lesson's header: the way back, its title and place on the path, its menu, and the stepper. On a phone it replaces the page's. -->
+<!-- The lesson's header: the way back, its title and place on the path, its menu, and the stepper. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
@@ -8,36 +8,26 @@
   import Stepper from './stepper.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
-  import { simulatedText } from '../../../model/versions.ts';
   import { textLanguage } from '../steps/text-language.ts';
 
   const { path, isMenuOpen, onMenu }: { path: PathView; isMenuOpen: boolean; onMenu: (isOpen: boolean) => void } = $props();
-  const { lab, router, layout, parameters } = getViews();
+  const { router, layout, parameters } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().lesson);
   const { id, title } = $derived(view.lesson);
-  const isPhone = $derived(layout.isPhone && !parameters.embed);
   const core = $derived(path.placeOf(id));
   const place = $derived(core ? texts.place(core.place, core.count) : path.deeper.some((head) => head.id === id) ? texts.deeper : '');
 </script>
 
-<div class="head" class:phone={isPhone} class:short={layout.isShort && !layout.isPhone}>
+<div class="head" class:compact={layout.isCompact} class:short={layout.isShort}>
   <div class="row flex-row">
     {#if !parameters.embed}
-      <Button
-        variant="link"
-        data-does="all"
-        aria-label={isPhone || layout.isShort ? frameTexts().views.learn : undefined}
-        onclick={() => router.go('learn')}><Icon name="ChevronLeft" /> {isPhone || layout.isShort ? '' : frameTexts().views.learn}</Button
-      >
+      <Button variant="link" data-does="all" onclick={() => router.go('learn')}><Icon name="ChevronLeft" /> {frameTexts().views.learn}</Button>
     {/if}
-    <div class="title">
+    <div class="title flex-wrap">
       <h2 class="truncated" lang={textLanguage(view.lesson)} {title}>{title}</h2>
-      {#if isPhone}<Button variant="link" class="simulated" onclick={() => router.go('help')}>{simulatedText(lab.versions)}</Button>{/if}
+      {#if !parameters.embed}<span class="fine-print">{place}</span>{/if}
     </div>
-    {#if isPhone && parameters.panels.includes('terminal')}
-      <Button variant="link" data-does="terminal" onclick={() => view.showTerminal()}>{frameTexts().views.terminal}</Button>
-    {:else if !parameters.embed && !layout.isShort}<span class="soft">{place}</span>{/if}
     <Button
       variant="link"
       class="menu"
@@ -61,20 +51,22 @@
     margin-bottom: var(--s0h);
     white-space: nowrap;
   }
+  /* The lesson's place wraps out of sight when the title needs the room. */
   .title {
     flex: 1;
+    justify-content: space-between;
+    gap: var(--s2);
+    height: 20px;
+    overflow: clip;
+    line-height: 20px;
     min-width: 0;
   }
   h2 {
     font-size: var(--text);
     font-weight: 700;
+    line-height: inherit;
   }
-  .soft,
-  .title > :global(.simulated) {
-    font-size: var(--text-small);
-    color: var(--ink-soft);
-  }
-  :is(.row, .title) > :global(.link) {
+  .row > :global(.link) {
     min-width: 24px;
     min-height: 24px;
   }
@@ -86,37 +78,33 @@
   .row > :global(.menu[aria-expanded='true']) {
     background: var(--accent-soft);
   }
-  .phone {
-    padding-top: var(--s1);
-  }
-  .phone .row > :global(.link) {
-    min-width: 32px;
-    min-height: 44px;
-    text-decoration: none;
-  }
-  .phone .row > :global(.link:first-child) {
-    margin-inline: -8px -4px;
-    font-size: var(--text-title);
-  }
-  .title > :global(.simulated) {
-    display: block;
-    max-width: 100%;
-    margin-block: -2px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .short {
     display: flex;
-    gap: var(--s2);
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
     padding-block: var(--s1);
   }
   .short .row {
-    flex: 1;
-    gap: 0;
-    min-width: 100px;
+    flex: 9 1 100px;
+    min-width: 0;
     margin: 0;
   }
-  .short :global(li:not(:last-child)::after) {
-    margin: 0 1px;
+  .short .row:has(:global([data-does='all'])) {
+    flex-basis: 220px;
+  }
+  .short > :global(ol) {
+    flex: auto;
+  }
+  :is(.short, .compact) :global(li:not(:last-child)::after) {
+    margin: 0;
+  }
+  .compact {
+    margin: calc(-1 * var(--s3h)) 0 var(--s3);
+    padding: 0;
+  }
+  .compact .row > :global(.link) {
+    justify-content: center;
+    min-width: 44px;
+    min-height: 44px;
   }
 </style>

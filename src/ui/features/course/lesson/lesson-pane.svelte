@@ -11,5 +11,5 @@
   const path = new PathView(views);
 </script>
 
-<div class={views.parameters.embed ? 'compact-lesson' : 'lesson-pane'}><LessonColumn {path} /></div>
+<div class="lesson-pane"><LessonColumn {path} /></div>
 <LessonAnnouncements />

@@ -71,6 +71,11 @@
     line-height: 1;
     white-space: nowrap;
   }
+  :global(.tabbed) button {
+    min-width: 44px;
+    height: 44px;
+    border-radius: 22px;
+  }
   li:last-child button {
     padding: 0 9px;
   }

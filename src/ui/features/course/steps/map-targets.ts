@@ -56,15 +56,13 @@ function selectionOf(target: string, { lab }: Views): Selection | undefined {
 
 /** Goes to the view, or selects the thing on the map. */
 export function goTo(target: string, views: Views): void {
-  const { router, layout } = views;
+  const { router } = views;
   const stage = STAGES.find((name) => target === `view/${name}`);
   if (stage) return router.go(stage);
-  // In one column, the lesson has the scene in it, and the panel opens below.
-  if (!layout.isOneColumn || router.stage !== router.home) router.go(router.home);
+  router.go(router.home);
   const panel = views.panels.find(({ name }) => target === `view/${name}`);
   if (panel) return router.open(panel.name);
   const selection = selectionOf(target, views);
-  if (selection && router.scene.show === 'output') router.adjust({ scene: { show: 'cluster' } });
   if (selection) router.select(selection);
 }
 

@@ -40,6 +40,8 @@
   /* A real button would let a line break between the words and their punctuation. */
   span {
     border-radius: 3px;
+    color: inherit;
+    text-decoration: underline dotted 2px var(--accent);
     cursor: pointer;
   }
   /* A name such as worker-1 doesn't break at its hyphen. */

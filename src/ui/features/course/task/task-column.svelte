@@ -1,9 +1,7 @@
 <!-- The open task: its goal, hints and grade, between a fixed header and footer. Each attempt has a new one. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { isOwnLesson, type OpenTask } from '#lessons';
   import { getViews } from '../../../state/context.ts';
-  import { isView } from '../../../state/named-panels.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import TeachLinks from '../teach/teach-links.svelte';
@@ -19,30 +17,19 @@
   import { textLanguage } from '../steps/text-language.ts';
 
   const { open }: { open: OpenTask } = $props();
-  const { router, layout, terminals, parameters, recovered } = getViews();
+  const { router, parameters, recovered } = getViews();
   const texts = $derived(practiceTexts().task);
   const grade = $derived(open.grade);
-  const view = parameters.panels.find(isView);
-  const isPhone = $derived(layout.isPhone && !parameters.embed);
 
   /** The title takes the focus from the button that opened the task, but not from a page that embeds the lab. */
   function focusTitle(column: HTMLElement): void {
     if (document.hasFocus() && document.activeElement === document.body)
       column.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });
   }
-
-  function showTerminal(): void {
-    router.showTerminal();
-    terminals.focus();
-  }
-
-  // A task is solved in the terminal, which would start closed in a frame or in a lesson's height.
-  $effect(() => untrack(() => (parameters.embed || (layout.isOneColumn && !isPhone) ? terminals.makeRoom() : terminals.shrink())));
 </script>
 
 <section
   class="lesson-column task-column"
-  class:touch={layout.isOneColumn}
   aria-label={texts.label}
   data-pane
   data-phase={open.phase}
@@ -53,15 +40,7 @@
       <Button variant="link" data-does="all" onclick={() => router.go('practice')}
         ><Icon name="ChevronLeft" /> {frameTexts().views.practice}</Button
       >
-      {#if layout.isOneColumn}
-        <Button variant="link" data-does="editor" onclick={() => router.go('task')}>{texts.editor}</Button>
-      {/if}
-      {#if isPhone && parameters.panels.includes('terminal')}
-        <Button variant="link" data-does="terminal" onclick={showTerminal}>{frameTexts().views.terminal}</Button>
-      {/if}
     </div>
-  {:else if layout.isOneColumn && view}
-    <div class="head"><Button variant="link" onclick={() => router.go(view)}>{frameTexts().views[view]}</Button></div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard scrolls it) -->
   <div class="lesson-body" tabindex="0">
@@ -83,18 +62,14 @@
 <style>
   .head {
     display: flex;
-    gap: var(--s4);
     padding: 0 var(--lesson-side);
     border-bottom: 1px solid var(--line-soft);
   }
   .head > :global(.link) {
     min-height: 35px;
   }
-  .touch :global(.link) {
+  :global(.tabbed) .task-column :global(.link) {
     min-height: 44px;
-  }
-  .head > :global(.link:first-child) {
-    margin-right: auto;
   }
   .rule {
     margin-top: var(--s3);

@@ -9,7 +9,7 @@
 <div class="task-desk fill" class:unused={!workbench.hasTabs}><Workspace /></div>
 
 <style>
-  @container page (min-width: 900px) {
+  @container page (min-width: 900px) and (min-height: 480px) {
     :global(#page .page.learning:not(.no-terminal, .panel-open):has(.task-desk)) {
       --dock: var(--terminal, 36cqh);
     }
@@ -19,7 +19,7 @@
       --dock: calc(100cqh - var(--head) - var(--time) - 36px);
     }
     :global(
-      #page:not(:has(.work-notices .notice)) .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) :is(.task-desk .empty, .grip)
+      #page:not(:has(.work-notices .notice)) .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) .task-desk .empty
     ) {
       display: none;
     }

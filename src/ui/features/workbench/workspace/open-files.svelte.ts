@@ -181,7 +181,7 @@ export class OpenFiles {
     const { router, workbench, terminals } = this.#views;
     if (router.stage === 'files') workbench.showEditor(true);
     router.showEditor();
-    terminals.fitBelowEditor();
+    terminals.makeRoom();
   }
 
   /** Closes a tab, or asks first if it has unsaved changes. */
@@ -211,10 +211,10 @@ export class OpenFiles {
     if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
     if (tab.machine === undefined && !layout.isEditorInFront) return this.element?.focus();
     // The user came from the terminal, and continues there.
-    const wasInView = Boolean(this.element?.offsetHeight);
+    const wasInView = Boolean(this.element?.checkVisibility({ checkVisibilityCSS: true }));
     if (!this.#chosen) layout.show({ editor: false });
     if (!wasInView) return;
-    layout.show({ terminal: layout.isPhone });
+    layout.show({ terminal: layout.isCompact });
     terminals.focus();
   }
 

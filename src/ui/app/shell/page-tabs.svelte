@@ -1,0 +1,60 @@
+<!-- A compact page's tabs: the lesson or task, the view, and the terminal. -->
+<script lang="ts">
+  import { frameTexts } from '../../i18n/en/frame.ts';
+  import { mapTexts } from '../../i18n/en/map.ts';
+  import { getViews } from '../../state/context.ts';
+  import type { PageTab } from '../../state/layout.svelte.ts';
+
+  const { tabs }: { tabs: readonly PageTab[] } = $props();
+  const { router, layout, learning } = getViews();
+  const texts = $derived(frameTexts().views);
+  const current = $derived(layout.tabAmong(tabs));
+
+  function titleOf(tab: PageTab): string {
+    if (tab === 'terminal') return texts.terminal;
+    if (tab === 'lesson') return learning.task ? texts.task : texts.lesson;
+    if (layout.isEditorInFront || router.stage === 'task') return texts.editor;
+    return router.stage === 'map' && tabs.includes('lesson') ? mapTexts().scenes.label : texts[router.stage];
+  }
+
+  /** A button that opens another tab, such as Run, is hidden afterward and would lose the focus. */
+  function rescueFocus(button: HTMLElement): void {
+    const { activeElement } = document;
+    if (document.hasFocus() && activeElement && getComputedStyle(activeElement).visibility === 'hidden') button.focus({ preventScroll: true });
+  }
+</script>
+
+{#if tabs.length > 1}
+  <nav class="tabs" aria-label={texts.tabs} data-pane>
+    {#each tabs as tab (tab)}
+      <button
+        type="button"
+        data-page-tab={tab}
+        aria-current={tab === current ? 'page' : undefined}
+        onclick={() => router.showTab(tab)}
+        {@attach tab === current && rescueFocus}>{titleOf(tab)}</button
+      >
+    {/each}
+  </nav>
+{/if}
+
+<style>
+  nav {
+    grid-area: tabs;
+    display: flex;
+    background: var(--panel);
+    box-shadow: inset 0 -1px var(--line);
+  }
+  button {
+    flex: 1;
+    height: 44px;
+    padding: 0 var(--s3);
+    color: var(--ink-soft);
+    outline-offset: -2px;
+  }
+  [aria-current] {
+    box-shadow: inset 0 -2px var(--accent);
+    background: var(--accent-soft);
+    color: var(--accent);
+  }
+</style>

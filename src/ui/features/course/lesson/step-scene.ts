@@ -1,0 +1,14 @@
+/** Works out what a step shows beside its text, including what its file leaves open. */
+import { commandsIn, stepAt, type Lesson, type Step } from '#lessons';
+import type { LargeRegion } from '../../../state/layout.svelte.ts';
+
+type Shown = Exclude<NonNullable<Step['scene']>['show'], 'output'>;
+
+/** `show` is undefined if the lesson names no scene. `at` counts from 0, and "Your turn" comes after the last step. */
+export function stepScene(lesson: Lesson, at: number): { readonly show: Shown | undefined; readonly large: LargeRegion } {
+  const step = stepAt(lesson, at);
+  const isAtEnd = at >= lesson.steps.length;
+  const show = (step?.scene ?? (isAtEnd ? lesson.steps.at(-1)?.scene : undefined))?.show;
+  const isReading = step && (isAtEnd || show === 'output' || (!show && !step.act && commandsIn(step.text).length > 0));
+  return { show: show === 'output' ? 'cluster' : show, large: step?.scene?.large ?? (isReading ? 'terminal' : 'scene') };
+}
