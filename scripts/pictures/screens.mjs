@@ -4,6 +4,7 @@ export const SIZES = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
   { width: 800, height: 560 },
+  { width: 640, height: 360 },
   { width: 360, height: 740 },
 ];
 

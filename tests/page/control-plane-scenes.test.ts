@@ -1,5 +1,6 @@
 /** The control plane's scenes open from their components, and follow a real cluster. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { openScene } from './dock.ts';
 import { seriousViolations } from './axe.ts';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 
@@ -52,8 +53,7 @@ test('Scheduling shows the failed filter, and then a preemption', async () => {
 
 test('the Service scene breaks the path at a wrong port and at a NetworkPolicy', async () => {
   await tab.sh('kubectl expose deployment web --port=81');
-  await tab.page.locator('[data-does=more-scenes]').click();
-  await tab.page.getByRole('menuitem', { name: 'Service' }).click();
+  await openScene(tab.page, 'Service');
   await says('.scene-headline').toBe('Nothing listens on port 81: the pod listens on 80');
   expect(await tab.page.locator('.rows .arrow.broken').count()).toBe(1);
   await tab.sh(

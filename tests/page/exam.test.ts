@@ -39,7 +39,7 @@ describe('mock exams', () => {
   test('the short exam keeps its clusters, flags, place and clock through a reload, and is graded at the end', async () => {
     await start('short');
     await working();
-    expect(await part('nav.rail button').allInnerTexts()).toEqual(['Practice', 'Files', 'Help']);
+    expect(await part('nav.views button').allInnerTexts()).toEqual(['Practice', 'Files', 'Help']);
     expect(await part(':is(.status, .time, aside, [data-checks])').count()).toBe(0);
     await open.sh('echo first > notes.txt');
     await button('Flag for later').click();

@@ -43,10 +43,10 @@ describe('a first visit', () => {
     expect(box.y + box.height <= scene.y || box.x >= scene.x + scene.width).toBe(true);
   });
 
-  test('sees row captions and at most 25 controls outside the map, and can skip to Start', async () => {
+  test('sees row captions and at most 25 controls outside the map and its switcher, and can skip to Start', async () => {
     const { page } = visit;
     await read(onMap('Stores every object'));
-    const controls = page.locator(':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .skip):visible');
+    const controls = page.locator(':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .switcher *, .skip):visible');
     expect(await controls.count()).toBeLessThanOrEqual(25);
     await page.keyboard.press('Tab');
     expect(await read(page.locator(':focus'))).toBe('Skip to main content');
@@ -111,6 +111,6 @@ describe('a first visit', () => {
 
   test('can begin in German', async () => {
     await visit.open('?lang=de');
-    expect(await visit.page.locator('nav.rail').textContent()).toContain('Hilfe');
+    expect(await visit.page.locator('nav.views').textContent()).toContain('Hilfe');
   });
 });

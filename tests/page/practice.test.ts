@@ -7,7 +7,7 @@ import { seriousViolations } from './axe.ts';
 import { openCourseSite, type CourseSite } from './course-site.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { openTab } from './dock.ts';
+import { openTab, showTab } from './dock.ts';
 
 const OWN_TASK = readFileSync(new URL('broken-web.task.md', import.meta.url), 'utf8');
 const BUILT_IN = 'deployment-with-probe';
@@ -170,12 +170,12 @@ describe('Practice', () => {
     expect(await seriousViolations(open.page)).toEqual([]);
   });
 
-  test('on a phone, the terminal is one button away and leads back', async () => {
+  test('on a phone, the task and the terminal are tabs', async () => {
     await open.page.setViewportSize({ width: 360, height: 740 });
-    await column.button('terminal').click();
+    await showTab(open.page, 'terminal');
     await column.type('kubectl create configmap note; kubectl create configmap precious');
     await says('.xterm-rows').toContain('precious created');
-    await button('Back to the task').click();
+    await showTab(open.page, 'lesson');
     await column.button('grade').click();
     await says('[data-result] h2').toContain('6 of 6 points');
     expect(await seriousViolations(open.page)).toEqual([]);

@@ -3,7 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, type LabPage } from './lab-page.ts';
-import { openTab } from './dock.ts';
+import { openScene, openTab } from './dock.ts';
 
 describe('in free play', () => {
   let open: LabPage;
@@ -76,8 +76,7 @@ describe('in free play', () => {
     const realRules = async (): Promise<string[]> =>
       (await open.sh("ssh worker-2 iptables-save | grep -o 'default/example -> [0-9.:]*' | cut -d' ' -f3")).trim().split('\n');
     await open.sh('kubectl expose deployment example --port=80');
-    await open.page.locator('[data-does=more-scenes]').click();
-    await open.page.getByRole('menuitem', { name: 'Service' }).click();
+    await openScene(open.page, 'Service');
     await scene.getByLabel('Node').selectOption('worker-2');
     await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
     await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));

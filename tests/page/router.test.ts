@@ -1,5 +1,6 @@
 /** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed lessons and tasks leave behind. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openScene, openView } from './dock.ts';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { learnerIn } from './learner.ts';
@@ -37,9 +38,8 @@ test('Back leaves a lesson, Forward reopens it, and a reload stays on the view o
 
 test('a scene and the terminal of a phone have URLs', async () => {
   await tab.page.setViewportSize({ width: 360, height: 740 });
-  await click('Map');
-  await tab.page.locator('[data-does=more-scenes]').click();
-  await tab.page.getByRole('menuitem', { name: 'Service' }).click();
+  await openView(tab.page, 'Map');
+  await openScene(tab.page, 'Service');
   await click('Terminal');
   await isAt('#map?scene=service&front=terminal', 'Terminal');
   await tab.page.goBack();

@@ -1,6 +1,7 @@
 /** The Cluster and Node scenes over a real cluster, at the sizes that a learner meets. */
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { showTab } from './dock.ts';
 import { seriousViolations } from './axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 
@@ -29,7 +30,7 @@ describe('the scenes', () => {
 
   test.each([
     ['a phone', 360, 740],
-    ['a window that leaves as little room as a grown terminal', 1280, 550],
+    ['a window that leaves as little room as a taller terminal', 1280, 550],
     ['a window that leaves as little room as a lesson', 1150, 670],
     ['free play', 1280, 720],
   ])("keeps every node's agents and the learner's pods in %s", async (_, width, height) => {
@@ -89,13 +90,12 @@ describe('the scenes', () => {
     expect(await seriousViolations(page)).toEqual([]);
   });
 
-  test("stays neutral about a lesson's prediction, and draws the step's scene once in a phone's column", async () => {
+  test("stays neutral about a lesson's prediction, and draws the step's scene in a phone's tab", async () => {
     await page.evaluate(() => lab.lessons.open('down-to-the-container', 3).then(() => undefined));
+    await page.setViewportSize({ width: 360, height: 740 });
+    await showTab(page, 'view');
     await page.locator('[data-container="web"].running').waitFor();
     await headline().toBe('Inside worker-1');
-    await page.setViewportSize({ width: 360, height: 740 });
-    await page.locator('.scene-stage.small [data-container="web"]').waitFor();
-    expect(await page.locator('.scene-stage.small').count()).toBe(1);
     expect(await seriousViolations(page)).toEqual([]);
   });
 });

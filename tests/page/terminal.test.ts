@@ -47,8 +47,7 @@ describe('the terminal', () => {
   afterAll(() => open?.close());
 
   test('grows for a full-screen program, even from a height that the reader chose, and shrinks after it', async () => {
-    await button('Shorter').click();
-    await button('Show').click();
+    await open.page.getByRole('separator', { name: 'Terminal height' }).press('ArrowDown');
     await part('.xterm').click();
     await vim('tall');
     await expect.poll(async () => (await rows()).length).toBeGreaterThanOrEqual(12);

@@ -85,7 +85,7 @@ describe('the time bar', () => {
 
   test('leaves the past for a view that cannot show it', async () => {
     await mark('worker-1 cordoned').click();
-    await page.locator('nav.rail').getByText('Dashboard').click();
+    await page.locator('nav.views').getByText('Dashboard').click();
     await button('Pause').waitFor();
     expect(await status()).not.toMatch(/At \d/);
     await mark('worker-1 cordoned').click();

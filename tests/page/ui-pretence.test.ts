@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
-import { terminalMenu, openTab } from './dock.ts';
+import { openTab, openView, terminalMenu } from './dock.ts';
 
 describe('the page', () => {
   let served: Awaited<ReturnType<typeof servePretence>>;
@@ -326,13 +326,14 @@ describe('the page', () => {
     await page.getByRole('heading', { name: 'Faults' }).waitFor();
   });
 
-  test('grows the terminal once when there is more than fits, and leaves it to the reader then', async () => {
+  test('keeps the terminal’s height when there is more than fits, and lets the reader change it', async () => {
     await open();
     const height = () => page.locator('section.terminal').evaluate((terminal) => terminal.clientHeight);
     const before = await height();
     await page.locator('.xterm-helper-textarea').focus();
-    for (let line = 0; line < 9; line++) await page.keyboard.type(`line ${line}\n`);
-    await expect.poll(height).toBe(360);
+    for (let line = 0; line < 20; line++) await page.keyboard.type(`line ${line}\n`);
+    await page.locator('.xterm-rows').getByText('line 19').first().waitFor();
+    expect(await height()).toBe(before);
     await terminalMenu(page, 'Hide');
     await expect.poll(height).toBe(30);
     await page.getByRole('button', { name: 'Show' }).click();
@@ -386,7 +387,7 @@ describe('the page', () => {
 
   test('has its dashboard on a phone, too', async () => {
     await open('', 360, 740);
-    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Dashboard' }).click();
+    await openView(page, 'Dashboard');
     await page.getByRole('region', { name: 'Pods' }).getByText('crash-7f9c6d5b8-q2xkd').waitFor();
     expect(await seriousViolations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);

@@ -153,7 +153,6 @@ test('a teacher’s task opens on Retry', async () => {
 
 test('the offline copy continues after an outage, and the header shows it on a phone too', async () => {
   await page.setViewportSize({ width: 360, height: 740 });
-  // On a phone, a task covers the header.
   await go('help');
   const retry = page.getByRole('button', { name: 'Offline copy incomplete' });
   await retry.waitFor();
