@@ -1,23 +1,49 @@
-/** Measures whether a command's marked lines and their label are wholly on screen. */
-import type { Locator } from 'playwright';
+/** Measures whether a command's marks are on screen, in the terminal or in the text. */
+import type { Locator, Page } from 'playwright';
+import { until } from './lab-page.ts';
 
-/** Returns the texts that are cut off or covered at one of their lines' corners. */
-export const clippedEvidence = (command: Locator): Promise<string[]> =>
-  command.locator('mark, [data-marked]').evaluateAll((marks) =>
-    marks
-      .filter((mark) => {
-        const text = document.createRange();
-        text.selectNodeContents(mark.firstElementChild ?? mark);
-        const edge = mark.getBoundingClientRect().right;
-        const shows = (x: number, y: number) => mark.contains(document.elementFromPoint(x, y));
-        // The spaces at which a line wraps may hang over the edge. Letters there would make it scroll.
-        return (
-          mark.scrollWidth > mark.clientWidth ||
-          [...text.getClientRects()].some(
-            ({ left, top, right, bottom }) =>
-              !shows(Math.min(left + 1, edge - 1), top + 1) || !shows(Math.min(right, edge) - 1, bottom - 1),
-          )
-        );
-      })
-      .map((mark) => mark.textContent),
+const SCROLLED_WITHIN_MS = 5_000;
+
+/** Returns whether the mark's words are drawn under its highlight, with nothing over them. Of long words, the start counts. */
+export const isMarkInView = (page: Page, number: number): Promise<boolean> =>
+  page.locator(`[data-mark~="${number}"]`).evaluateAll((highlights) =>
+    highlights.some((highlight) => {
+      const [box] = highlight.getClientRects();
+      if (!box) return false;
+      const y = box.top + box.height / 2;
+      const ends = [box.left + 1, Math.min(box.right, box.left + innerWidth / 2) - 1].map((x) => document.elementFromPoint(x, y));
+      if (highlight.matches('mark')) return ends.every((end) => end === highlight);
+      if (!ends.every((end) => end?.closest('.xterm-screen'))) return false;
+      const rows = ends[0]!.closest('.xterm')!.querySelectorAll('.xterm-rows > div');
+      const row = [...rows].find((each) => each.getBoundingClientRect().bottom > y)!;
+      const texts = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
+      const letter = document.createRange();
+      let drawn = '';
+      for (let text = texts.nextNode(); text; text = texts.nextNode())
+        for (let at = 0; at < text.textContent!.length; at++) {
+          letter.setStart(text, at);
+          letter.setEnd(text, at + 1);
+          const { left, width } = letter.getBoundingClientRect();
+          if (left + width / 2 > box.left && left + width / 2 < box.right) drawn += letter.toString().trim();
+        }
+      return drawn !== '' && highlight.getAttribute('data-mark-words')!.replace(/\s/g, '').startsWith(drawn.slice(0, 40));
+    }),
   );
+
+/** Returns what's wrong with the marks of the command that has just run. The first must be in view, and the others a click away. */
+export async function markProblems(command: Locator, count: number): Promise<string[]> {
+  const page = command.page();
+  const buttons = command.locator('[data-show-mark]');
+  const problems: string[] = [];
+  const check = (problem: string, isFine: () => Promise<boolean>): Promise<unknown> =>
+    until(problem, isFine, SCROLLED_WITHIN_MS).catch(() => problems.push(problem));
+  await check('a mark has no sentence', async () => (await buttons.count()) === count);
+  const numbers = await buttons.evaluateAll((all) => all.map((button) => Number(button.getAttribute('data-show-mark'))));
+  for (const [at, number] of numbers.entries()) {
+    if (await isMarkInView(page, number)) continue;
+    // On a phone, the terminal covers the lesson.
+    if (at > 0) await ((await buttons.nth(at).isVisible()) ? buttons.nth(at) : page.locator(`[data-mark-pointer="${number}"]`)).click();
+    await check(at === 0 ? "the first mark isn't in view" : `mark ${at + 1} can't be reached`, () => isMarkInView(page, number));
+  }
+  return problems;
+}

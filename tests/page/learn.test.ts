@@ -61,7 +61,8 @@ describe('Learn', () => {
     await says('.control.primary').toBe('Run');
     await lesson.run(lesson.commands.first());
     await lesson.passed();
-    await says('[data-output] mark').toMatch(/^control-plane Ready/);
+    await says('.xterm-rows').toContain('control-plane Ready');
+    await part('[data-mark-words]').first().waitFor();
     await says('[data-verdict=wrong]').toContain('Not quite.');
     await says('[data-announcements]').toContain(`Step complete: ${first.steps[0]!.title}`);
     await part('[data-thing=component][data-machine=worker-1][data-component=kubelet]').waitFor();
@@ -83,7 +84,7 @@ describe('Learn', () => {
     await button('Map').click();
   });
 
-  test('on a phone the scene and the output are in the lesson’s column, and the terminal is one button away', async () => {
+  test('on a phone the scene is in the lesson’s column, and the terminal is one button away', async () => {
     await open.page.setViewportSize(PHONE);
     await says('nav.tabs').toBe('Learn Practice Map Dashboard Files etcd Terminal');
     await button('Help').click();
@@ -91,7 +92,6 @@ describe('Learn', () => {
     await lesson.part('.scene-stage [data-machine=worker-1]').first().waitFor();
     await lesson.predict('worker');
     await lesson.run(lesson.commands.first());
-    await says('[data-output]').toContain('created');
     for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
     await lesson.button('terminal').click();
     await says('.xterm-rows').toContain('created');
@@ -114,13 +114,14 @@ describe('Learn', () => {
     await lesson.button('back').click();
     await lesson.run(lesson.commands.last());
     await rate().toBe(1);
-    await says('[data-output] mark').toContain('hello-');
+    await says('[data-mark-announcement]').toContain('hello-');
   });
 
-  test('another language changes the words and keeps the step and its output', async () => {
+  test('another language changes the words and keeps the step and its marks', async () => {
     await button(/Appearance and language/).click();
     await open.page.getByLabel('Deutsch').click();
-    await says('[data-step="2"]').toMatch(/hello-.*Richtig!/);
+    await says('[data-step="2"]').toMatch(/Richtig!/);
+    await part('[data-mark-words]').first().waitFor();
     await open.page.getByLabel('English').click();
     await open.page.keyboard.press('Escape');
     await atStep(2);

@@ -19,9 +19,9 @@ export class LessonPage {
     return this.part(`[data-does=${does}]`).first();
   }
 
-  /** The step's commands, without those in closed hints. */
+  /** The step's commands, without those in closed hints. The terminal may be covering them. */
   get commands(): Locator {
-    return this.part('[data-command]');
+    return this.#page.locator('.lesson-column [data-command]:not(details:not([open]) *)');
   }
 
   /** Waits until the lesson is prepared and shows this step, from 1. */
@@ -32,7 +32,7 @@ export class LessonPage {
   }
 
   passed(limitMs = PATIENCE_MS): Promise<void> {
-    return this.part('[data-passed=true]').waitFor({ timeout: limitMs });
+    return this.#page.locator('.lesson-column [data-passed=true]').waitFor({ state: 'attached', timeout: limitMs });
   }
 
   /** Answers the step's question with the given choices, or with the first ones. */
@@ -50,18 +50,30 @@ export class LessonPage {
     for (const [at, group] of clicks.entries()) await group.locator(choice(at)).first().click();
   }
 
-  /** Clicks Run and waits for the command to end. */
-  async run(command: Locator): Promise<void> {
+  /** Returns to the lesson if the terminal has taken its place, as it does after Run on a phone. */
+  async uncover(): Promise<void> {
+    if (!(await this.#page.locator('.lesson-column').isVisible())) await this.#page.locator('.lesson-back button').first().click();
+  }
+
+  /** Clicks Run and waits for the command to end. `read` gets to see the output before the lesson is back in front. */
+  async run(command: Locator, read?: () => Promise<void>): Promise<void> {
     await command.locator('[data-does=run]').click();
     await until('the command ends', async () => (await command.getAttribute('data-state')) === 'done');
+    await read?.();
+    await this.uncover();
   }
 
   /** Types a line into the terminal and presses Enter. */
   async type(line: string): Promise<void> {
     const screen = this.#page.locator('.xterm:visible');
-    await until('the prompt', async () => /[$#]\s*$/.test(await screen.locator('.xterm-rows').innerText()));
-    await screen.click();
     const { keyboard } = 'keyboard' in this.#page ? this.#page : this.#page.page();
+    await screen.locator('..').click();
+    await until('the prompt', async () => {
+      if (/[$#]\s*$/.test(await screen.locator('.xterm-rows').innerText())) return true;
+      // The terminal may have scrolled up to a mark.
+      await keyboard.press('Shift+PageDown');
+      return false;
+    });
     await keyboard.type(`${line}\n`);
   }
 

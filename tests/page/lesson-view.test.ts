@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { clippedEvidence } from './evidence.ts';
+import { markProblems } from './evidence.ts';
 
 describe('the lesson view', () => {
   let open: LabPage;
@@ -50,12 +50,10 @@ describe('the lesson view', () => {
     await run(0).click();
     await waits('guess').waitFor();
     await lesson.predict('works');
-    const mark = command(0).locator('mark');
-    await textOf(mark).toMatch(/^0{150} hello in \/tmp$/);
-    await textOf(command(0).getByRole('status')).toMatch(/^the proof: 0+ hello in \/tmp$/);
+    await textOf(part('[data-mark-announcement]')).toMatch(/^Mark 1: in \/tmp\. the proof The line reads: 0{150} hello in \/tmp$/);
     await textOf(part('.xterm-rows')).toContain('hello in /tmp');
     await textOf(command(0).locator('[data-marked]')).toBe('the proof');
-    await expect.poll(() => clippedEvidence(command(0))).toEqual([]);
+    expect(await markProblems(command(0), 1)).toEqual([]);
     expect(await lesson.part('fieldset').count()).toBe(0);
   });
 
@@ -81,7 +79,7 @@ describe('the lesson view', () => {
     await run(0).click();
     await waits(why).waitFor();
     await free();
-    await textOf(command(0).locator('mark')).toContain(`${why} in /tmp`);
+    await textOf(part('[data-mark-announcement]')).toContain(`${why} in /tmp`);
   });
 
   test('has kept the text that it cleared, and moves the focus to the next Run button', async () => {
@@ -101,7 +99,7 @@ describe('the lesson view', () => {
     await waits('busy').waitFor();
     await open.sh('touch /tmp/go');
     await waits('typed').getByRole('button').click({ timeout: 15_000 });
-    await textOf(command(0).locator('mark')).toContain('ahead in /tmp');
+    await textOf(part('[data-mark-announcement]')).toContain('ahead in /tmp');
   });
 
   test('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
@@ -119,7 +117,7 @@ describe('the lesson view', () => {
     await lesson.type('kubectl create configmapp first');
     await lesson.part('[data-coach]').waitFor();
     await lesson.type('kubectl  create configmap   first');
-    await textOf(command(1).locator('[data-output]')).toBe('configmap/first created');
+    await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
     await textOf(lesson.part('[data-result]')).toMatch(/Correct!.*The first explanation/);
     await textOf(part('.control.primary')).toBe('Continue');
     expect(await seriousViolations(open.page)).toEqual([]);
@@ -133,7 +131,7 @@ describe('the lesson view', () => {
     await hasFocus(lesson.part('.lesson-title'));
     await textOf(part('.scene-stage .switcher [aria-checked=true]')).toBe('Node');
     await lesson.button('back').click();
-    await textOf(command(1).locator('[data-output]')).toBe('configmap/first created');
+    await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
     await lesson.button('continue').click();
   });
 
@@ -169,16 +167,16 @@ describe('the lesson view', () => {
 
   test('Ctrl+C interrupts a command after a click on Run, unless text is selected', async () => {
     await run(1).click();
-    await textOf(command(1).locator('[data-output]')).toContain('configmap/first');
+    await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
     await lesson.part('.lesson-title').click({ clickCount: 3 });
     await press('Control+c');
     await open.sh('kubectl create configmap passing; kubectl delete configmap passing');
-    await textOf(command(1).locator('[data-output]')).toContain('configmap/passing');
-    await command(1).locator('[data-output]').click();
+    await textOf(part('.xterm-rows')).toContain('configmap/passing');
+    await command(1).locator('code').click();
     await press('Control+c');
     await textOf(run(1)).toBe('Run');
     await run(1).click();
-    await textOf(command(1).locator('[data-output]')).toBe('configmap/first configmap/kube-root-ca.crt');
+    await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
     await press('Control+c');
     await textOf(run(1)).toBe('Run');
   });
@@ -189,15 +187,15 @@ describe('the lesson view', () => {
     await run(1).click();
     await waits('queued').waitFor();
     await open.sh('kubectl create configmap gate');
-    await textOf(lesson.part('[data-output]')).toMatch(/^configmap\/gate configmap\/first configmap\/gate/);
+    await textOf(part('.xterm-rows')).toMatch(/configmap\/gate .* configmap\/first configmap\/gate/);
     await open.sh('sleep 1; kubectl create configmap second');
-    await textOf(command(1).locator('mark')).toBe('configmap/second');
+    expect(await markProblems(command(1), 1)).toEqual([]);
     await textOf(run(1)).toBe('Stop');
     await run(1).click();
     await hasFocus(lesson.button('continue'));
     await lesson.button('reset').click();
     await lesson.part('[data-open=true]').waitFor();
-    await textOf(lesson.part('[data-output]')).toBe('');
+    await textOf(part(':is([data-marked], [data-mark-badge])')).toBe('');
     expect(await open.sh('kubectl get configmaps -o name')).toBe('configmap/first\nconfigmap/kube-root-ca.crt\n');
   });
 

@@ -3,16 +3,16 @@
  *
  *   node scripts/run.mjs tests/page/play-lesson.ts ID [ID …] [--size 360x740] [--dark] [--embed] [--lang de] [--out FOLDER]
  *
- * It prints what a learner would trip over: a command that fails, a missing or clipped proof line, or a step that its buttons don't pass.
+ * It prints what a learner would trip over: a command that fails, a missing or hidden mark, or a step that its buttons don't pass.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Locator } from 'playwright';
-import { commandsIn, lessonOf, type Step } from '#lessons';
+import { commandsIn, lessonOf, marksOf, type Step } from '#lessons';
 import { openLab, PATIENCE_MS, until } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { clippedEvidence } from './evidence.ts';
+import { markProblems } from './evidence.ts';
 
 const PASSES_WITHIN_MS = 45_000;
 const WATCH_MS = 30_000;
@@ -64,6 +64,7 @@ async function watch(command: Locator, meanwhile: () => Promise<unknown>): Promi
   await command.locator('[data-does=run]').click();
   await until('the watch runs', isIn('running'));
   await page.waitForTimeout(WATCH_STARTS_MS);
+  await lesson.uncover();
   await meanwhile();
   await hasPassed(WATCH_MS);
   await page.waitForTimeout(WATCH_STARTS_MS);
@@ -78,15 +79,20 @@ async function follow(step: Step, place: string): Promise<void> {
   const runAll = async (from: number, to?: number): Promise<void> => {
     for (const block of commandsIn(step.text.slice(from, to))) {
       const command = lesson.commands.nth(commands.indexOf(block));
-      if (block.output?.runsUntilStopped) await watch(command, async () => block === beforeButton && press());
-      else await lesson.run(command);
-      const text = await command.innerText();
-      if (block.output?.mark)
-        await until('the evidence is in view', async () => (await clippedEvidence(command)).length === 0, 6 * SCROLL_MS).catch(() =>
-          report(place, `the evidence is clipped:\n${text}`),
-        );
-      if ((await command.locator('.failed').count()) > 0) report(place, `a command failed:\n${text}`);
-      if (block.output?.mark && (await command.locator('mark').count()) === 0) report(place, `no line is marked:\n${text}`);
+      const { length } = marksOf(block.output);
+      const read = async (): Promise<void> => {
+        const problems = await markProblems(command, length);
+        if ((await command.locator('.failed').count()) > 0) problems.push('a command failed');
+        for (const problem of problems) report(place, `${problem}: ${await command.locator('code').first().textContent()}`);
+      };
+      if (block.output?.runsUntilStopped) {
+        await watch(command, async () => block === beforeButton && press());
+        // On a phone, Stop is in the lesson, which covers the terminal.
+        const isCovered = (await page.locator(':is(.xterm, [data-output]):visible').count()) === 0;
+        if (isCovered && length > 0) await command.locator('[data-show-mark]').first().click();
+        await read();
+        await lesson.uncover();
+      } else await lesson.run(command, read);
     }
   };
   await runAll(0, step.before.guess);

@@ -11,11 +11,17 @@ export interface Searchable {
   readonly text: string;
 }
 
+/** A translation lists the sentences of its marks without `says`. */
+const sentencesOf = (output: string): string =>
+  output.replace(/^[ -]*(?:mark|pattern|below|every|fails|ready|runs-until-stopped):.*$|\b(?:marks|says|waiting):/gm, '');
+
 /** With `hasFault`, even a match in a hint or an explanation would say too much. */
 function proseOf(file: string, hasFault: boolean): string {
   const body = file
     .replace(/^---$[^]*?^---$/m, '')
-    .replace(/^(`{3,})(\w*)$([^]*?)^\1$/gm, (_, _fence, name: string, code: string) => (['sh', 'yaml'].includes(name) ? code : ''));
+    .replace(/^(`{3,})(\w*)$([^]*?)^\1$/gm, (_, _fence, name: string, code: string) =>
+      name === 'output' ? sentencesOf(code) : ['sh', 'yaml'].includes(name) ? code : '',
+    );
   return (hasFault ? body.split(/^### /m)[0]! : body).replace(/\{\{.*?\}\}|\[\[.*?\]\]|\]\(.*?\)/g, ' ');
 }
 

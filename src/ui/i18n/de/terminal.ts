@@ -32,6 +32,17 @@ export const terminal: Catalogue['terminal'] = {
     stuck: 'Die Workstation reagiert nicht. Ein Neustart öffnet eine neue Shell, deine gespeicherten Dateien bleiben erhalten.',
     gone: 'Die Workstation läuft nicht mehr, deshalb ist diese Shell geschlossen.',
   },
+  marks: {
+    title: 'Markierungen',
+    name: (number, words) => `Markierung ${number}: ${words}`,
+    earlier: (count) => `${count} frühere Zeilen von`,
+    scroll: {
+      up: (words) => `Nach oben zu ${words}`,
+      down: (words) => `Nach unten zu ${words}`,
+      left: (words) => `Nach links zu ${words}`,
+      right: (words) => `Nach rechts zu ${words}`,
+    },
+  },
   transcript: {
     title: 'Mitschrift',
     of: (shell) => `Mitschrift von ${shell}`,

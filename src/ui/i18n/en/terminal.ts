@@ -32,6 +32,17 @@ export const english = {
     stuck: "The workstation isn't responding. A restart opens a new shell and keeps your saved files.",
     gone: 'The workstation has stopped, so this shell is closed.',
   },
+  marks: {
+    title: 'Marks',
+    name: (number: number, words: string) => `Mark ${number}: ${words}`,
+    earlier: (count: number) => `${count} earlier lines of`,
+    scroll: {
+      up: (words: string) => `Scroll up to ${words}`,
+      down: (words: string) => `Scroll down to ${words}`,
+      left: (words: string) => `Scroll left to ${words}`,
+      right: (words: string) => `Scroll right to ${words}`,
+    },
+  },
   transcript: {
     title: 'Transcript',
     of: (shell: string) => `Transcript of ${shell}`,

@@ -11,6 +11,7 @@ const OUTPUT_MAX = 100_000;
 /** How long an escape sequence may be while it waits for its end in the next chunk. */
 const SEQUENCE_MAX = 100_000;
 const SIGNALS = /(\x1b\]133;[^\x07]*\x07|\x1b\[\?(?:2004|1034|1049)[hl])/;
+const BOUNDARIES = /\x1b\]133;[CcDd][^\x07\x1b]*\x07|\x1b\[\?(?:2004|1034|1049)[hl]/g;
 const UNFINISHED = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 const OTHER_SEQUENCES = /\x1b(?:\[[0-9;?]*[ -/]*[@-~]|\][^\x07]*\x07|[=>78])/g;
 const CLEAR_SCREEN = '\x1b[2J';
@@ -22,22 +23,30 @@ const WATCH = /(?:^|[;&|]|\s)watch\s/;
 /** A background job keeps running after the prompt is back. */
 export const STARTS_JOB = /(?<![&>|])&(?![&>])/;
 
-/** Returns the text that a terminal of unlimited width would show since it was last cleared. */
-export function plainText(written: string): string {
+/** Cuts output after each sequence that starts or ends a command or a prompt, so that the cursor can be read at those moments. */
+export function splitAtBoundaries(chunk: string): string[] {
+  const ends = [...chunk.matchAll(BOUNDARIES)].map((match) => match.index + match[0].length).filter((end) => end < chunk.length);
+  return [0, ...ends].map((start, at) => chunk.slice(start, ends[at]));
+}
+
+export const clearsScreen = (written: string): boolean => written.includes(CLEAR_SCREEN) || written.includes('\x1b[1;1H');
+
+/** Returns the lines that a terminal of unlimited width would show since it was last cleared. */
+export function plainLines(written: string): string[] {
   const text = written.replace(ROW_START, (_, row: string) => (row === '1' ? CLEAR_SCREEN : '\n'));
   const shown = text.slice(Math.max(0, text.lastIndexOf(CLEAR_SCREEN))).replace(OTHER_SEQUENCES, '');
   const overwrite = (line: string): string => line.split('\r').reduce((below, above) => above + below.slice(above.length));
-  return shown
-    .split('\n')
-    .map((line) => overwrite(line).replace(/[^\P{Cc}\t]/gu, ''))
-    .join('\n')
-    .trimEnd();
+  return shown.split('\n').map((line) => overwrite(line).replace(/[^\P{Cc}\t]/gu, ''));
 }
+
+export const plainText = (written: string): string => plainLines(written).join('\n').trimEnd();
 
 /** One command line, from when it's sent until the next prompt. */
 export class ShellCommand {
   /** What it has written, with escape sequences. */
   written = $state('');
+  /** It also counts the characters that `written` has dropped. */
+  writtenLength = $state(0);
   isRunning = $state(true);
   /** It's missing if the command ran behind kubectl exec, never started, or was ended with its shell. */
   exitCode = $state<number>();
@@ -190,7 +199,10 @@ export class CommandTracker {
 
   #publish(): void {
     this.#batch.cancel();
-    if (this.current && this.#unpublished !== '') this.current.written = (this.current.written + this.#unpublished).slice(-OUTPUT_MAX);
+    if (this.current && this.#unpublished !== '') {
+      this.current.written = (this.current.written + this.#unpublished).slice(-OUTPUT_MAX);
+      this.current.writtenLength += this.#unpublished.length;
+    }
     this.#unpublished = '';
   }
 

@@ -1,6 +1,7 @@
 /** The open terminals of the workstation: their order, which one is shown, how high they are, and lines that wait to be typed into the first. */
 import type { TerminalTab as SavedTab } from '#lab';
 import type { CommandListener, CommandTracker, ShellCommand } from './command-tracker.svelte.ts';
+import type { TerminalMark } from './terminal-mark.ts';
 
 /** Other views can use the shell in a tab through this interface. */
 export interface Shell {
@@ -10,6 +11,8 @@ export interface Shell {
   /** A line is on its way to the shell, so the tracker's status is about to change. */
   readonly hasPendingLine: boolean;
   run(line: string, isFromHost?: boolean): ShellCommand | undefined;
+  /** Scrolls to a mark, and returns whether its line is still there. `isChosen` means that the learner has asked for it. */
+  revealMark(mark: TerminalMark, isChosen: boolean): boolean;
   send(keys: string): void;
   interrupt(): void;
   directory(): Promise<string | undefined>;
@@ -75,6 +78,8 @@ export class Terminals {
   /** The shell of the tab that is shown. A lesson runs its commands there. */
   front = $state.raw<Shell>();
   busy = $state.raw<BusyShell>();
+  /** The marks of the lesson's step on screen. Each terminal draws those of its own commands. */
+  marks = $state.raw<readonly TerminalMark[]>([]);
   /** It hears of the commands in every shell of the cluster in front. */
   listener: CommandListener | undefined;
   /** Counts the requests to see the terminal, at which the dock closes its panel. */
@@ -105,6 +110,16 @@ export class Terminals {
 
   reportBusy(busy: BusyShell | undefined): void {
     this.busy = busy;
+  }
+
+  showMarks(marks: readonly TerminalMark[]): void {
+    this.marks = marks;
+  }
+
+  /** Brings the shell out from behind a panel or its closed bar, and otherwise keeps its height. */
+  uncover(): void {
+    if (this.isHidden) this.makeRoom();
+    else this.showings++;
   }
 
   takeKeyboard(): void {

@@ -5,6 +5,7 @@
   import Command from './command.svelte';
   import Line from './line.svelte';
   import ManifestButton from './manifest-button.svelte';
+  import MarkNotes from './mark-notes.svelte';
   import { getPaper } from './on-paper.ts';
 
   const { blocks, at }: { blocks: readonly Block[]; at: number } = $props();
@@ -56,6 +57,7 @@
       </div>
     {:else if block.kind === 'commands' && paper}
       <pre class="lesson-code">{paper.text(block.text, at)}</pre>
+      {#if paper.isKey()}<MarkNotes {block} {at} />{/if}
     {:else if block.kind === 'commands'}
       <Command {block} {at} />
     {:else if block.kind === 'sample' && block.shownAs}

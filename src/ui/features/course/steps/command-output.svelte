@@ -1,145 +1,126 @@
-<!-- Shows a command's output as it arrives. Messages wrap and tables scroll. The lines that prove the point are marked, and never cut off. -->
+<!-- In a frame whose terminal is closed, this shows a command's whole output with its marks. Tables scroll sideways, and messages wrap. -->
 <script lang="ts">
-  import { findMark, marksOf, type Command } from '#lessons';
+  import { tick } from 'svelte';
+  import MarkNumber from '../../../components/mark-number.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
-  import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-  import { columnsIn, foldLines, isTable, tighten } from './fit-text.ts';
-  import type { LessonView } from './lesson-view.svelte.ts';
-  import Button from '../../../components/button.svelte';
+  import { TableWidth } from '../../workbench/terminal/table-width.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import { reveal } from './step-focus.ts';
+  import type { StepMark } from './step-marks.svelte.ts';
 
-  const LINES_MAX = 1_000;
-  const PADDING_PX = 20;
-  const LARGE_SCALE = 14 / 12;
-  const INTERRUPTED = 130;
+  /** It keeps as many lines as a terminal does. */
+  const LINES_MAX = 5_000;
+  const MARGIN_PX = 36;
 
-  interface Props {
-    view: LessonView;
-    block: Command;
-    run: ShellCommand | undefined;
-    hasFailed?: boolean;
-    /** The Output scene shows every line, and leaves the announcement to the lesson's column. */
-    isLarge?: boolean;
+  interface Stretch {
+    readonly number: number;
+    readonly start: number;
+    readonly end: number;
   }
 
-  const { view, block, run, hasFailed = false, isLarge = false }: Props = $props();
-  const texts = $derived(learnTexts().command);
-  let box = $state<HTMLElement>();
-  let widthPx = $state(0);
-  let unfoldedRun = $state.raw<ShellCommand>();
-  const output = $derived(run?.output ?? '');
-  const lines = $derived(output === '' ? [] : output.split('\n').slice(-LINES_MAX));
-  const marked = $derived(
-    new Set(
-      marksOf(block.output).flatMap((mark) =>
-        findMark(mark, lines, (template) => view.wholeText(template, view.at)).map(({ line }) => line),
-      ),
-    ),
-  );
-  const proof = $derived(lines.find((_, at) => marked.has(at)));
-  const label = $derived(block.output?.mark?.says ?? '');
-  const hasColumns = $derived(isTable(lines));
-  const columns = $derived(columnsIn((widthPx - PADDING_PX) / (isLarge ? LARGE_SCALE : 1)));
-  const shown = $derived(hasColumns ? tighten(lines, columns) : lines);
-  const note = $derived.by(() => {
-    if (!run) return '';
-    if (run.isRunning)
-      return run.hasLoggedIn ? texts.loggedIn : run.isFullScreen ? texts.inTerminal : lines.length > 0 ? '' : texts.running;
-    if (hasFailed) return run.exitCode === INTERRUPTED ? texts.stopped : texts.failed(run.exitCode ?? 0);
-    return lines.length > 0 ? '' : texts.noOutput;
+  const { output, marks }: { output: string; marks: readonly StepMark[] } = $props();
+  const view = getLesson();
+  const lines = $derived(output.split('\n').slice(-LINES_MAX));
+  const columns = $derived.by(() => {
+    const tables = new TableWidth();
+    tables.read(`${output}\n`);
+    return tables.columns;
   });
-  const announced = $derived(proof === undefined ? (run && !run.isRunning ? note || texts.finished : '') : `${label}: ${proof}`);
+  const byLine = $derived.by(() => {
+    const all: Record<number, Stretch[]> = {};
+    const lastWith = new Map(lines.map((text, at) => [text.trimEnd(), at]));
+    for (const { number, found } of marks)
+      for (const { line, text, start, end } of found)
+        (all[lines[line] === text ? line : (lastWith.get(text.trimEnd()) ?? -1)] ??= []).push({ number, start, end });
+    return all;
+  });
 
-  function unfold(): void {
-    unfoldedRun = run;
-    box?.focus({ preventScroll: true });
+  /** Cuts a line wherever a mark starts or ends, because marks may overlap. */
+  function piecesOf(text: string, stretches: readonly Stretch[]): { text: string; numbers: string }[] {
+    const cuts = [...new Set([0, ...stretches.flatMap(({ start, end }) => [start, end])])].sort((a, b) => a - b);
+    return cuts.map((cut, at) => ({
+      text: text.slice(cut, cuts[at + 1]),
+      numbers: stretches.flatMap(({ number, start, end }) => (start <= cut && cut < end ? number : [])).join(' '),
+    }));
+  }
+
+  function followSelection(box: HTMLElement): void {
+    const { mark, isChosen } = view.marks.selection ?? {};
+    void tick().then(() => {
+      const words = box.querySelector<HTMLElement>(`[data-mark~="${mark?.number}"]`);
+      if (!words) return;
+      const { offsetLeft, offsetTop, offsetWidth } = words;
+      box.scrollTo(Math.min(offsetLeft - MARGIN_PX, offsetLeft + offsetWidth + MARGIN_PX - box.clientWidth), offsetTop - box.clientHeight / 2);
+      if (isChosen) reveal(words);
+    });
   }
 </script>
 
-{#if lines.length > 0}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-  <div
-    class="output"
-    class:large={isLarge}
-    role="group"
-    aria-label={texts.output}
-    tabindex="0"
-    data-output
-    bind:this={box}
-    bind:clientWidth={widthPx}
-  >
-    <div class:table={hasColumns && [...marked].every((at) => shown[at]!.length <= columns)}>
-      {#each foldLines(lines.length, marked, block.output?.runsUntilStopped === true) as part (part.lines[0])}
-        {#if part.isFolded && !isLarge && unfoldedRun !== run}
-          <Button variant="link" data-does="unfold" onclick={unfold}>{texts.folded(part.lines.length)}</Button>
-        {:else}
-          {#each part.lines as at (at)}
-            {#if marked.has(at)}<mark><samp>{shown[at]}</samp></mark>{:else}<samp>{shown[at]}</samp>{/if}
-          {/each}
-        {/if}
-      {/each}
-    </div>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+<div class="output" role="group" aria-label={learnTexts().command.output} tabindex="0" data-output {@attach followSelection}>
+  <div class="lines" style:--columns={columns}>
+    {#each lines as line, at (at)}
+      {@const stretches = byLine[at]}
+      {#if stretches}
+        <div class="marked">
+          <span class="gutter"><MarkNumber>{stretches.map(({ number }) => number).join()}</MarkNumber></span>
+          <samp
+            >{#each piecesOf(line, stretches) as { text, numbers }, index (index)}{#if numbers}<mark
+                  data-mark={numbers}
+                  data-mark-words={text}>{text}</mark
+                >{:else}{text}{/if}{/each}</samp
+          >
+        </div>
+      {:else}<samp>{line}</samp>{/if}
+    {/each}
   </div>
-{/if}
-{#if proof !== undefined}<p class="fine-print label" data-marked>{label}</p>{/if}
-{#if note}<p class="fine-print" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
-{#if !isLarge}<div class="visually-hidden" role="status">{announced}</div>{/if}
+</div>
 
 <style>
   .output {
-    container-type: inline-size;
+    position: relative;
+    max-height: min(320px, 40vh);
     padding: 5px 0;
-    border-top: 1px solid var(--line);
-    overflow-x: auto;
+    overflow: auto;
     outline-offset: -2px;
+    background: var(--term);
+    color: var(--term-ink);
+    color-scheme: dark;
     font: var(--text-small) / 20px var(--mono);
   }
-  .large {
-    font-size: var(--text);
-  }
-  .table {
-    width: max-content;
+  .lines {
+    min-width: calc((var(--columns) + 1) * 1ch + 30px);
   }
   samp {
     display: block;
     min-height: 20px;
-    padding: 0 var(--s2h);
+    padding-left: 30px;
     font: inherit;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
+  .marked {
+    display: flex;
+    background: var(--mark-row);
+  }
+  .marked samp {
+    padding: 0;
+  }
+  .gutter {
+    --mark-size: 19px;
+    position: sticky;
+    left: 0;
+    display: flex;
+    flex: none;
+    justify-content: center;
+    width: 30px;
+    user-select: none;
+  }
   mark {
-    display: block;
-    width: 100cqw;
-  }
-  .label::before {
-    content: '';
-    display: inline-block;
-    width: 18px;
-    height: 10px;
-    margin-right: var(--s1h);
-  }
-  mark,
-  .label::before {
-    background: color-mix(in srgb, var(--accent) 17%, var(--panel));
-    box-shadow: inset 3px 0 var(--accent);
+    padding-block: 2px;
+    border-radius: 3px;
+    background: var(--mark-words);
+    box-shadow: inset 0 -2px var(--mark);
     color: inherit;
-    font-weight: 700;
-  }
-  .output :global(button) {
-    min-height: 24px;
-    margin-left: var(--s2h);
-    font-family: var(--sans);
-  }
-  p {
-    padding: 5px var(--s2h);
-    border-top: 1px solid var(--line-soft);
-  }
-  .label {
-    padding-top: 0;
-    border: 0;
-    font-weight: 600;
-  }
-  .failed {
-    color: var(--bad);
   }
 </style>

@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import type { Command, LessonSession } from '#lessons';
+import { isSameCommand, type Command, type LessonSession } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
@@ -31,14 +31,6 @@ interface Run {
   readonly atMs: number;
 }
 
-/** Spacing and line continuations don't make a different command. */
-const normalized = (line: string): string =>
-  line
-    .replace(/^\s*#.*$|\\\n/gm, ' ')
-    .replace(/\s*([|;&<>])\s*/g, '$1')
-    .replace(/\s+/g, ' ')
-    .trim();
-
 /** Ctrl+C still copies selected text. Text fields, the editor and the terminal handle it themselves. */
 function isInterruptKey(event: KeyboardEvent): boolean {
   const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
@@ -51,6 +43,7 @@ export class CommandRuns {
   readonly #views: Views;
   readonly #session: LessonSession;
   readonly #commands: () => readonly StepCommand[];
+  readonly #showOutput: () => void;
   readonly #runs = new SvelteMap<string, Run>();
   /** The keys of the commands whose Run was clicked, in that order. */
   #queue = $state.raw<readonly string[]>([]);
@@ -60,7 +53,8 @@ export class CommandRuns {
   latest = $state<string>();
 
   /** `commands` returns those of the step on screen. It lives as long as the component that creates it. */
-  constructor(views: Views, session: LessonSession, commands: () => readonly StepCommand[]) {
+  constructor(views: Views, session: LessonSession, commands: () => readonly StepCommand[], showOutput: () => void) {
+    this.#showOutput = showOutput;
     this.#views = views;
     this.#session = session;
     this.#commands = commands;
@@ -78,6 +72,10 @@ export class CommandRuns {
     return this.#runs.get(key ?? '')?.command;
   }
 
+  shellOf(key: string): Shell | undefined {
+    return this.#runs.get(key)?.shell;
+  }
+
   /** Whether it's waiting or running. A login counts as finished once its prompt is there. */
   isBusy(key: string): boolean {
     const run = this.runOf(key);
@@ -86,7 +84,7 @@ export class CommandRuns {
 
   /** Finds a line among the step's commands. A step may give the same one twice, such as before and after its button. */
   keyOf(typed: string): string | undefined {
-    const same = this.#commands().filter(({ line }) => line !== undefined && normalized(line) === normalized(typed));
+    const same = this.#commands().filter(({ line }) => line !== undefined && isSameCommand(typed, line));
     return (same.find(({ key }) => !this.#runs.has(key)) ?? same.at(-1))?.key;
   }
 
@@ -144,7 +142,9 @@ export class CommandRuns {
   /** Sends a waiting command to the shell, whatever is at its prompt. */
   runNow(key: string): void {
     const line = this.#commands().find((each) => each.key === key)?.line;
-    const command = line === undefined ? undefined : this.#views.terminals.front?.run(line);
+    if (line === undefined) return;
+    this.#showOutput();
+    const command = this.#views.terminals.front?.run(line);
     if (command) this.#keep(key, command);
   }
 

@@ -1,4 +1,4 @@
-<!-- One command with its Run button, and below it either its output or the reason why it waits. -->
+<!-- One command with its Run button, and below it the sentences of its marks or the reason why it waits. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Command } from '#lessons';
@@ -10,13 +10,13 @@
   import { focusNext } from './step-focus.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
-  import { breakCommand, columnsIn } from './fit-text.ts';
+  import CommandText from './command-text.svelte';
+  import MarkNotes from './mark-notes.svelte';
+  import MarkSentences from './mark-sentences.svelte';
 
   /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
-
-  /** A command with a long word or many lines needs the whole width, so its button goes below it. */
-  const NEEDS_WIDTH = /\S{36}|\s'[^']{34}|\s"[^"]{34}|\n.*\n/;
+  const INTERRUPTED = 130;
 
   const { block, at }: { block: Command; at: number } = $props();
   const view = getLesson();
@@ -29,9 +29,18 @@
   const obstacle = $derived(key === undefined ? undefined : view.runs.obstacleOf(key));
   const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
   const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
+  const marks = $derived(view.marks.of(key));
+  const output = $derived(view.isOutputInText ? (run?.output ?? '') : '');
+  const note = $derived.by(() => {
+    if (!run) return '';
+    if (run.isRunning && run.hasLoggedIn) return texts.loggedIn;
+    if (run.isFullScreen) return texts.inTerminal;
+    if (hasFailed) return run.exitCode === INTERRUPTED ? texts.stopped : texts.failed(run.exitCode ?? 0);
+    if (!view.isOutputInText || output !== '') return '';
+    return run.isRunning ? texts.running : texts.noOutput;
+  });
   let button = $state<HTMLElement>();
   let fields = $state<{ reportValidity(): boolean }>();
-  let widthPx = $state(0);
   let clickedMs = -Infinity;
   let wasBusy = false;
 
@@ -52,71 +61,64 @@
 </script>
 
 <div class="command" data-command={key} data-state={obstacle ? 'waiting' : isBusy ? 'running' : run ? 'done' : 'idle'}>
-  <div class="line flex-row" class:wide={NEEDS_WIDTH.test(text)}>
-    <code class="breakable" {id} bind:clientWidth={widthPx}
-      >{#each breakCommand(text, columnsIn(widthPx)) as part, index (index)}<span class:whole={part.endsWith(' ')}>{part}</span
-        >{/each}</code
-    >
+  <div class="box">
+    <div class="line flex-row">
+      <CommandText {id} {text} />
+      {#if key !== undefined}
+        <Button
+          variant={isNext && view.mayLead && (!isBusy || (view.isPassed && !obstacle && block.output?.runsUntilStopped)) && 'primary'}
+          data-does="run"
+          data-next={isNext ? '' : undefined}
+          aria-describedby={id}
+          bind:element={button}
+          {onclick}
+          ><Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
+          {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</Button
+        >
+      {/if}
+    </div>
     {#if key !== undefined}
-      <Button
-        variant={isNext && view.mayLead && (!isBusy || (view.isPassed && !obstacle && block.output?.runsUntilStopped)) && 'primary'}
-        data-does="run"
-        data-next={isNext ? '' : undefined}
-        aria-describedby={id}
-        bind:element={button}
-        {onclick}
-        ><Icon name={obstacle ? 'X' : isBusy ? 'Square' : run ? 'RotateCw' : 'Play'} />
-        {obstacle ? texts.cancel : isBusy ? texts.stop : texts.run}</Button
-      >
+      {#if block.placeholders}<PlaceholderFields
+          bind:this={fields}
+          placeholders={block.placeholders}
+          onEnter={(event) => isBusy || onclick(event)}
+        />{/if}
+      <div role="status">
+        {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
+      </div>
+      {#if output !== ''}<CommandOutput {output} {marks} />{/if}
+      {#if note}<p class="fine-print" class:failed={hasFailed && run?.exitCode !== INTERRUPTED}>{note}</p>{/if}
+      <div class="visually-hidden" role="status">{run && !run.isRunning ? note || texts.finished : ''}</div>
     {/if}
   </div>
-  {#if key !== undefined}
-    {#if block.placeholders}<PlaceholderFields
-        bind:this={fields}
-        placeholders={block.placeholders}
-        onEnter={(event) => isBusy || onclick(event)}
-      />{/if}
-    <div role="status">
-      {#if obstacle}<CommandWait {key} {block} {obstacle} />{/if}
-    </div>
-    <CommandOutput {view} {block} {run} {hasFailed} />
-  {/if}
+  {#if marks.length > 0}<MarkSentences {marks} />{:else if !view.mayRun && !view.needsGuess}<MarkNotes {block} {at} />{/if}
 </div>
 
 <style>
   .command {
     margin: var(--s2h) 0;
+  }
+  .box {
     border: 1px solid var(--line);
     border-radius: var(--radius-small);
     overflow: clip;
   }
   .line {
-    gap: var(--s2);
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
     min-height: 36px;
     padding: var(--s1) var(--s1) var(--s1) var(--s2h);
     background: var(--sunk);
   }
-  .wide {
-    flex-flow: column;
-    align-items: stretch;
+  p {
+    padding: 5px var(--s2h);
+    border-top: 1px solid var(--line-soft);
   }
-  .wide :global(button) {
-    align-self: end;
-  }
-  code {
-    flex: 1;
-    min-width: 0;
-    font: var(--text-small) / 18px var(--mono);
-    white-space: pre-wrap;
-  }
-  /* The backslash is only drawn, so a copy has the command as the author wrote it. */
-  span + span::before {
-    content: '\\\a';
-  }
-  .whole + span::before {
-    content: '\\\a' '  ';
+  .failed {
+    color: var(--bad);
   }
   .line > :global(button) {
+    margin-left: auto;
     min-width: 64px;
     padding-inline: var(--s2);
     font-size: var(--text-compact);

@@ -15,8 +15,8 @@
   import StepResult from './step-result.svelte';
   import YourTurn from './your-turn.svelte';
 
-  /** An output that is longer than this is folded. */
-  const GROWING_LINES = 14;
+  /** An output in the text stops growing at about this many lines, and scrolls. */
+  const GROWING_LINES = 17;
 
   /** `scene` is the small scene. It comes before the first command or the step's button. */
   const { step, scene }: { step: Step; scene: Snippet } = $props();
@@ -55,12 +55,13 @@
   }
 
   const progress = $derived.by(() => {
-    const lines = Math.min(GROWING_LINES, view.runs.runOf(view.runs.latest)?.written.split('\n', GROWING_LINES).length ?? 0);
+    const lines = view.isOutputInText && view.runs.runOf(view.runs.latest)?.written.split('\n', GROWING_LINES).length;
     const waiting = view.commands.map(({ key }) => view.runs.obstacleOf(key));
     return [
       view.runs.latest,
       view.runs.runOf(view.runs.latest)?.isRunning,
       lines,
+      view.marks.found.length,
       waiting,
       view.tasksLeft[0],
       view.hasResult,
@@ -82,13 +83,15 @@
 <div bind:this={root}>
   {@render blocks(0, before.guess, sceneAt < before.guess)}
   {#if step.guess}<Prediction {step} guess={step.guess} {isJudged} />{/if}
-  {@render blocks(before.guess, before.act, sceneAt >= before.guess)}
-  {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
-  <Blocks blocks={text.slice(before.act)} {at} />
+  {#if !view.hidesRest}
+    {@render blocks(before.guess, before.act, sceneAt >= before.guess)}
+    {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
+    <Blocks blocks={text.slice(before.act)} {at} />
+  {:else if sceneAt >= before.guess}{@render scene()}{/if}
   {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks}<Checks {step} />{/if}
   {#if view.isOpen}<CoachCard />{/if}
   {#if view.hasResult || view.hasSummary}<StepResult {step} />{/if}
-  {#each view.isAtEnd && view.isPassed ? [] : step.hints as hint, index (index)}
+  {#each view.hidesRest || (view.isAtEnd && view.isPassed) ? [] : step.hints as hint, index (index)}
     <details
       class="lesson-more"
       {@attach (details) => void untrack(() => (details.open = view.session.hintsOpened.has(`${at}/${index}`)))}

@@ -23,6 +23,7 @@ import {
 import type { Views } from '../../../state/context.ts';
 import { learnTexts } from '../../../i18n/en/learn.ts';
 import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
+import { StepMarks } from './step-marks.svelte.ts';
 import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { mayDiscard } from '../../../state/course/leave-task.ts';
@@ -37,6 +38,7 @@ export class LessonView {
   readonly #views: Views;
   readonly session: LessonSession;
   readonly runs: CommandRuns;
+  readonly marks: StepMarks;
   /** The lesson in the page's language. */
   readonly lesson: Lesson;
   readonly now: SessionState;
@@ -68,7 +70,8 @@ export class LessonView {
     this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
     this.step = $derived(stepAt(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
-    this.runs = new CommandRuns(views, open.session, () => this.commands);
+    this.runs = new CommandRuns(views, open.session, () => this.commands, () => this.showOutput());
+    this.marks = new StepMarks(views, this);
     this.tasksLeft = $derived(this.#listTasksLeft());
     this.#chosen = open.session.firstStep;
     const { attempt } = learning;
@@ -195,6 +198,16 @@ export class LessonView {
     return this.step?.guess !== undefined && !this.isPassed && (!this.isOpen || this.now.answer === undefined);
   }
 
+  /** What follows the open question would give its answer away. A read-only lesson can't be answered, so it shows everything. */
+  get hidesRest(): boolean {
+    return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
+  }
+
+  /** A frame whose terminal is closed shows each output below its command. */
+  get isOutputInText(): boolean {
+    return this.#views.parameters.embed && this.#views.terminals.isHidden;
+  }
+
   /** Whether the page has a shell that the learner may use. */
   get mayRun(): boolean {
     const { readonly, panels } = this.#views.parameters;
@@ -306,7 +319,6 @@ export class LessonView {
 
   async run(key: string): Promise<void> {
     if (!(await this.#prepareRun())) return;
-    if (this.step?.scene?.show === 'output') this.#views.router.adjust({ scene: { show: 'output' } });
     this.runs.enqueue(key);
   }
 
@@ -351,6 +363,14 @@ export class LessonView {
       else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
         layout.show({ editor: true });
     });
+  }
+
+  /** Brings the terminal into view for reading, so a phone's keyboard stays closed. */
+  showOutput(): void {
+    const { layout, router, terminals } = this.#views;
+    if (this.isOutputInText) return;
+    if (layout.isCompact && !layout.isTerminalShown) router.showTerminal();
+    terminals.uncover();
   }
 
   /** Brings the terminal into view, with the keyboard. */

@@ -12,20 +12,19 @@ export function focusNext(from: Element | undefined): void {
 }
 
 /**
- * Scrolls to show as much of `wanted` as it can. If not everything fits, the proof line of `command` matters most, then the first line of
+ * Scrolls to show as much of `wanted` as it can. If not everything fits, the marks of `command` matter most, then the first line of
  * `wanted`, and then the rest of `command`.
  */
 export function reveal(wanted: Element | null | undefined, command?: Element | null): void {
-  const scroller = wanted?.closest<HTMLElement>('.lesson-body, .output-scene');
+  const scroller = wanted?.closest<HTMLElement>('.lesson-body');
   if (!wanted || !scroller) return;
   const frame = scroller.getBoundingClientRect();
   const toTop = (element: Element): number => element.getBoundingClientRect().top - MARGIN_PX - frame.top;
   const toBottom = (element: Element): number => element.getBoundingClientRect().bottom + MARGIN_PX - frame.bottom;
   const toFirstLine = wanted.getBoundingClientRect().top + FIRST_LINE_PX - frame.bottom;
   let px = Math.min(Math.max(0, toBottom(wanted)), Math.max(toFirstLine, Math.min(toTop(wanted), toTop(command ?? wanted))));
-  const proof = command?.querySelector('mark');
-  const label = command?.querySelector('[data-marked]');
-  if (proof && label) px = Math.min(Math.max(px, toBottom(label)), toTop(proof));
+  const marks = [...(command?.querySelectorAll('[data-output]:has(mark), [data-marked]') ?? [])];
+  if (marks[0]) px = Math.min(Math.max(px, toBottom(marks.at(-1)!)), toTop(marks[0]));
   const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth';
   scroller.scrollBy({ top: px / zoomOf(scroller), behavior });
 }

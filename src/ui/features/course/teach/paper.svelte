@@ -21,7 +21,7 @@
   let dialog: Dialog;
   let hasVariants = $state(false);
   const reading = $derived(read(Math.abs(Math.trunc(chosenSeed))));
-  putOnPaper();
+  putOnPaper(undefined, () => isKey);
 
   async function read(ofSeed: number) {
     const lesson = await course.lesson(id, ofSeed);

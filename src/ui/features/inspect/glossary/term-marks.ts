@@ -47,6 +47,7 @@ function split(text: string, forms: ReadonlyMap<string, TermId>, accepts: (term:
 
 function linesOf(block: Block): readonly (readonly Inline[])[] {
   if (block.kind === 'paragraph') return [block.parts];
+  if (block.kind === 'commands') return block.output?.marks?.map(({ says }) => says) ?? [];
   if (block.kind === 'quote') return block.blocks.flatMap(linesOf);
   if (block.kind === 'list') return block.items.flatMap((item, at) => [item, ...(block.nested?.[at] ?? []).flatMap(linesOf)]);
   return [];

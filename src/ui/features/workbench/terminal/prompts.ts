@@ -12,13 +12,13 @@ export interface PromptListener {
   onLine(line: string, isContinuation: boolean): void;
 }
 
-/** Returns the rows from `from` up to `to` as plain text, with wrapped ones joined. */
-export function linesOf({ buffer: { active } }: Terminal, from: number, to: number): string[] {
+/** Returns the rows from `from` up to `to` as plain text, with wrapped ones joined. `notes` has texts to add to rows. */
+export function linesOf({ buffer: { active } }: Terminal, from: number, to: number, notes?: ReadonlyMap<number, string>): string[] {
   const lines: string[] = [];
   for (let row = Math.max(0, from); row < to; row++) {
     const line = active.getLine(row);
     if (!line) continue;
-    const text = line.translateToString(true);
+    const text = line.translateToString(true) + (notes?.get(row) ?? '');
     if (line.isWrapped && lines.length > 0) lines[lines.length - 1] += text;
     else lines.push(text);
   }

@@ -1,5 +1,4 @@
 /** One xterm.js screen, loaded after first paint: its theme from the page's palette, its size from its panel, its text for the transcript. */
-import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import './screen.css';
@@ -13,9 +12,14 @@ import { observeVisibility } from './visibility.ts';
 import { adoptRefusedStyles } from './refused-styles.ts';
 import type { EditorDrafts } from './editor-drafts.ts';
 import { useShellWidths } from './cell-widths.ts';
+import { ScreenMarks } from './screen-marks.ts';
+import { ScreenSize } from './screen-size.ts';
+import { splitAtBoundaries } from '../../../state/terminals/command-tracker.svelte.ts';
 
 const SCROLLBACK_LINES = 5_000;
-const FONT_PX = 13;
+/** Below this width, 120 columns only fit beside a lesson in the small type. Rows are equally high in both. */
+const LARGE_TYPE_FROM_PX = 1360;
+const TYPE = { small: { px: 12, lineHeight: 1.3 }, large: { px: 13, lineHeight: 1.25 } } as const;
 /** Lines that the transcript shows. */
 const TRANSCRIPT_LINES = 500;
 /** Leaves the alternate screen, and does a soft reset. Leaving restores the cursor even on the normal screen, so it's saved first. */
@@ -24,8 +28,11 @@ const RESET_MODES = '\x1b7\x1b[?1049l\x1b[!p';
 /** A screen in the page. */
 export interface Screen {
   readonly size: { readonly columns: number; readonly rows: number };
-  /** Resolves when the text is on screen. */
-  write(data: string): Promise<void>;
+  readonly marks: ScreenMarks;
+  /** Resolves when the text is on screen. `onWritten` gets it in pieces, each while the cursor is at its end. */
+  write(data: string, onWritten?: (piece: string) => void): Promise<void>;
+  /** Call it before keys go to the shell. */
+  noteKeys(keys: string): void;
   /** Replaces everything on the screen with the keys that are waiting for its first shell. */
   preview(keys: string): Promise<void>;
   /** Takes the size of its element and shows its last line; calls back when it has. */
@@ -81,11 +88,40 @@ function themeFrom(element: HTMLElement): ITheme {
 }
 
 /** The terminal reckons in pixels of the screen, so it is not drawn larger with the page, but has larger letters. */
-const fontSizeFor = (element: HTMLElement): number => FONT_PX * (Number(getComputedStyle(element).getPropertyValue('--zoom')) || 1);
+function typeFor(element: HTMLElement): { fontSize: number; lineHeight: number } {
+  const { px, lineHeight } = TYPE[innerWidth < LARGE_TYPE_FROM_PX ? 'small' : 'large'];
+  return { fontSize: px * (Number(getComputedStyle(element).getPropertyValue('--zoom')) || 1), lineHeight };
+}
 
-function textOf(terminal: Terminal): string[] {
+/** Between two pieces, xterm's parser is at rest, so the terminal may change its width there. */
+function writePieces(terminal: Terminal, size: ScreenSize, data: string, onWritten?: (piece: string) => void): Promise<void> {
+  return new Promise((resolve, reject) => {
+    // An exception in a callback would stop all of xterm's output.
+    const write = (piece: string, then: () => void): void =>
+      terminal.write(piece, () => {
+        try {
+          then();
+        } catch (error) {
+          reject(error as Error);
+        }
+      });
+    splitAtBoundaries(data).forEach((piece, at, pieces) => {
+      // xterm shows only the first write after a key at once, and an echo has no table in it.
+      const hasLines = piece.includes('\n');
+      if (hasLines) write('', () => size.measure(piece));
+      write(piece, () => {
+        if (!hasLines) size.measure(piece);
+        size.afterWrite(piece);
+        onWritten?.(piece);
+        if (at === pieces.length - 1) resolve();
+      });
+    });
+  });
+}
+
+function textOf(terminal: Terminal, notes: ReadonlyMap<number, string>): string[] {
   const { length } = terminal.buffer.active;
-  const lines = linesOf(terminal, length - TRANSCRIPT_LINES, length);
+  const lines = linesOf(terminal, length - TRANSCRIPT_LINES, length, notes);
   while (lines.length > 0 && lines[lines.length - 1] === '') lines.pop();
   return lines;
 }
@@ -125,12 +161,10 @@ function guardTab(element: HTMLElement, program: ProgramState): () => void {
   return () => listeners.abort();
 }
 
-/** Opens a terminal in an element. */
-export function openScreen(element: HTMLElement, listener: ScreenListener): Screen {
+function createTerminal(element: HTMLElement): Terminal {
   const terminal = new Terminal({
     fontFamily: getComputedStyle(element).getPropertyValue('--mono'),
-    fontSize: fontSizeFor(element),
-    lineHeight: 1.25,
+    ...typeFor(element),
     cursorBlink: false,
     scrollback: SCROLLBACK_LINES,
     theme: themeFrom(element),
@@ -140,9 +174,15 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     allowProposedApi: true,
   });
   useShellWidths(terminal.unicode);
-  const fit = new FitAddon();
-  terminal.loadAddon(fit);
   terminal.open(element);
+  return terminal;
+}
+
+/** Opens a terminal in an element. */
+export function openScreen(element: HTMLElement, listener: ScreenListener): Screen {
+  const terminal = createTerminal(element);
+  const size = new ScreenSize(terminal, element);
+  const marks = new ScreenMarks(terminal, element, size);
   const dropStyles = adoptRefusedStyles(element);
   const program = new ProgramState(terminal.parser, listener.onFullScreen, listener.drafts);
   attachKeys(terminal, program, listener);
@@ -150,7 +190,9 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
   terminal.onData((data) => listener.onInput(data));
   terminal.onResize(({ cols, rows }) => listener.onResize(cols, rows));
   const fitNow = (): void => {
-    if (element.clientWidth > 0 && element.clientHeight > 0) fit.fit();
+    terminal.options = typeFor(element);
+    size.fit();
+    marks.redraw();
   };
   const visibility = observeVisibility(element);
   const resize = createFrameBatch(() => visibility.whenKnown(fitNow));
@@ -158,15 +200,21 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
   observer.observe(element);
   const follow = (): void => {
     terminal.options.theme = themeFrom(element);
-    terminal.options.fontSize = fontSizeFor(element);
     resize.request();
   };
   document.addEventListener(APPEARANCE_CHANGED, follow);
   const removeGuard = guardTab(element, program);
   fitNow();
   return {
+    marks,
+    noteKeys(keys) {
+      marks.release(keys);
+      size.noteKeys(keys);
+    },
     showEnd(then) {
       visibility.whenKnown(() => {
+        marks.release();
+        size.widen(0);
         fitNow();
         terminal.scrollToBottom();
         then();
@@ -175,25 +223,23 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     get size() {
       return { columns: terminal.cols, rows: terminal.rows };
     },
-    write: (data) =>
-      new Promise((resolve) =>
-        terminal.write(data, () => {
-          if (terminal.buffer.active.baseY > 0) listener.onFull();
-          resolve();
-        }),
-      ),
+    async write(data, onWritten) {
+      await writePieces(terminal, size, data, onWritten);
+      if (terminal.buffer.active.baseY > 0) listener.onFull();
+    },
     preview: (keys) => new Promise((resolve) => terminal.write(previewOf(keys), resolve)),
     interrupt(note) {
       const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;
+      marks.release();
       terminal.write(RESET_MODES + line, () => program.reset());
     },
     focus: () => terminal.focus(),
     setScreenReaderMode: (isOn) => void (terminal.options.screenReaderMode = isOn),
     setReadonly: (isReadonly) => void (terminal.options.disableStdin = isReadonly),
-    transcript: () => textOf(terminal),
+    transcript: () => textOf(terminal, marks.notes()),
     close() {
       observer.disconnect();
-      visibility.close();
+      for (const part of [visibility, size, marks]) part.close();
       resize.cancel();
       document.removeEventListener(APPEARANCE_CHANGED, follow);
       removeGuard();

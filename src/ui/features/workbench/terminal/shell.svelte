@@ -13,6 +13,9 @@
   import FailureText from '../../../components/failure-text.svelte';
   import { isWelcoming } from '../../../state/welcome.ts';
   import { editorDrafts } from './editor-drafts.ts';
+  import Lazy from '../../../components/lazy.svelte';
+
+  const loadMarks = () => import('./marks-layer.svelte');
 
   interface Props {
     /** It's missing outside the terminal panel. */
@@ -54,12 +57,14 @@
     void session.load(element, parameters.readonly, {
       drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
-      // A lesson shows a command's output below the command, so its terminal grows only for a learner who types in it.
+      // A lesson's step decides how high its terminal is.
       onFull: () =>
         router.stage !== 'files' &&
         !views.layout.isEditorInFront &&
+        !views.learning.lesson &&
         (!views.learning.session || shell?.matches(':focus-within')) &&
         terminals.grow(pagePx()),
+      onMarkChosen: () => tabId !== undefined && terminals.choose(tabId),
       onStart(command) {
         if (!parameters.embed) views.preferences.dismissWelcome();
         if (isAside) return;
@@ -138,19 +143,39 @@
     </p>
   {/if}
   {#if hasHint}<p class="hint">{texts.hint}</p>{/if}
-  <div class="screen fill" class:hidden={terminals.isTranscript} {@attach screen}></div>
+  <div class="marked-screen fill" class:hidden={terminals.isTranscript} class:gutter={views.learning.lesson}>
+    {#if terminals.marks.length > 0 && !isAside && tabId !== undefined}<Lazy load={loadMarks} props={{ session }} />{/if}
+    <div class="screen" {@attach screen}></div>
+  </div>
   {#if terminals.isTranscript && !isAside}<Transcript {session} {title} />{/if}
   {#if !parameters.readonly}<HelperRow {session} />{/if}
 </div>
 
 <style>
   .shell {
-    padding: var(--s1h) var(--s1) 0 var(--s3h);
+    padding: var(--s1) var(--s1) 0 var(--s3h);
+  }
+  .marked-screen {
+    --gutter: calc(var(--s3h) * var(--zoom));
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    isolation: isolate;
+    margin-inline: calc(-1 * var(--s3h)) calc(-1 * var(--s1));
+    background: var(--term);
+  }
+  .gutter {
+    --gutter: 30px;
   }
   .screen {
+    grid-area: 2 / 1;
+    z-index: -1;
+    margin-left: var(--gutter);
     /* Its letters grow, see screen.ts. */
     zoom: calc(1 / var(--zoom));
     overflow: hidden;
+  }
+  .screen:global([data-wide]) {
+    overflow-x: auto;
   }
   .hidden {
     display: none;

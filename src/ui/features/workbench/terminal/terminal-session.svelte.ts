@@ -10,6 +10,8 @@ import type { TypedCommands } from '../../../state/undo/typed-commands.svelte.ts
 import type { CommandListener, CommandTracker, ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import { commandKeys, HOST_COMMAND, isTerminalReport, withControl } from './keys.ts';
 import type { Screen } from './screen.ts';
+import type { ScreenMarks } from './screen-marks.ts';
+import type { TerminalMark } from '../../../state/terminals/terminal-mark.ts';
 import type { EditorDrafts } from './editor-drafts.ts';
 
 /** Once this many characters are waiting for a shell to open, further keys are dropped. */
@@ -38,6 +40,8 @@ export class ShellSession implements Shell {
   hasPrompted = $state(false);
   /** It's loaded with the screen. */
   tracker = $state.raw<CommandTracker>();
+  marks = $state.raw<ScreenMarks>();
+  #onChosen: (() => void) | undefined;
   #screen: Screen | undefined;
   #terminal: LabTerminal | undefined;
   /** Every key passes through it, so that a snapshot can come before each command. */
@@ -67,7 +71,7 @@ export class ShellSession implements Shell {
   async load(
     element: HTMLElement,
     isReadonly: boolean,
-    listener: CommandListener & { onCopyFailed(): void; onFull(): void; readonly drafts: EditorDrafts },
+    listener: CommandListener & { onCopyFailed(): void; onFull(): void; onMarkChosen(): void; readonly drafts: EditorDrafts },
   ): Promise<void> {
     try {
       const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([
@@ -75,7 +79,11 @@ export class ShellSession implements Shell {
         import('../../../state/undo/typed-commands.svelte.ts'),
         import('../../../state/terminals/command-tracker.svelte.ts'),
       ]);
-      this.tracker = new CommandTracker(listener, createFrameBatch);
+      const notify = (event: keyof CommandListener) => (command: ShellCommand) => {
+        if (!this.#isClosed) this.marks?.[event](command);
+        listener[event](command);
+      };
+      this.tracker = new CommandTracker({ onStart: notify('onStart'), onEnd: notify('onEnd') }, createFrameBatch);
       const commands = (this.#commands = new TypedCommands(this.#undo, (keys, isTyped) => this.#terminal?.write(keys, { isTyped })));
       const screen = openScreen(element, {
         onPrompt: () => {
@@ -93,6 +101,8 @@ export class ShellSession implements Shell {
       if (this.#isClosed) return screen.close();
       screen.setReadonly(isReadonly);
       this.#screen = screen;
+      this.marks = screen.marks;
+      this.#onChosen = listener.onMarkChosen;
       this.#preview();
       this.state = 'waiting';
     } catch (error) {
@@ -114,8 +124,7 @@ export class ShellSession implements Shell {
       if (this.#isClosed || opening !== this.#opening) return;
       if (this.isBlank) void screen.preview('');
       this.isBlank = false;
-      await screen.write(data);
-      this.tracker?.read(data);
+      await screen.write(data, (piece) => this.tracker?.read(piece));
       if (data.includes('\n') || this.tracker?.status === 'running') this.#isEnterPending = false;
       if (data.includes(PROMPT_START) && !this.tracker?.current) this.#typeNextLine();
       this.#batch.request();
@@ -190,6 +199,7 @@ export class ShellSession implements Shell {
 
   /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
   send(keys: string, isTyped = false): void {
+    if (!isTerminalReport(keys)) this.#screen?.noteKeys(keys);
     if (this.#terminal && keys.endsWith('\r')) this.#isEnterPending = true;
     const isOpening = this.isBlank || this.state === 'open';
     if (this.#terminal) this.#commands?.type(keys, isTyped);
@@ -224,6 +234,18 @@ export class ShellSession implements Shell {
     // The screen may have just come into view, and the shell wraps by the width that it knows.
     this.#screen?.showEnd(() => isFromHost || this.send(cut + commandKeys(line)));
     return command;
+  }
+
+  showMarks(...args: Parameters<ScreenMarks['show']>): void {
+    if (this.#isClosed) return;
+    this.marks?.show(...args);
+    if (this.#isRead) this.#batch.request();
+  }
+
+  revealMark(mark: TerminalMark, isChosen: boolean): boolean {
+    const isThere = !this.#isClosed && this.marks?.reveal(mark, isChosen) === true;
+    if (isThere && isChosen) this.#onChosen?.();
+    return isThere;
   }
 
   /** Presses Ctrl+C. */

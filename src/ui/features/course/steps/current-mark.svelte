@@ -1,0 +1,43 @@
+<!-- While the terminal has taken the lesson's place, this shows a mark's sentence above it, and leads to the next mark. -->
+<script lang="ts">
+  import Button from '../../../components/button.svelte';
+  import MarkNumber from '../../../components/mark-number.svelte';
+  import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { getLesson } from './lesson-view.svelte.ts';
+  import Line from './line.svelte';
+  import type { StepMark } from './step-marks.svelte.ts';
+
+  const { mark }: { mark: StepMark } = $props();
+  const view = getLesson();
+  const texts = $derived(learnTexts().marks);
+  const { found } = $derived(view.marks);
+  const next = $derived(found.find(({ number }) => number > mark.number));
+</script>
+
+<div class="flex-row" data-current-mark>
+  <MarkNumber>{mark.number}</MarkNumber>
+  <p><Line parts={mark.says} at={view.at} isPlain /> {view.marks.selection?.isGone ? texts.gone : ''}</p>
+</div>
+{#if found.length > 1}
+  <Button data-does="next-mark" onclick={() => (next ?? found[0])?.select()}>{next ? texts.next : texts.first}</Button>
+{/if}
+
+<style>
+  div {
+    flex: 1;
+    gap: var(--s2);
+    min-width: 0;
+    font-size: var(--text-compact);
+    overflow-wrap: anywhere;
+  }
+  div + :global(button) {
+    margin-left: auto;
+  }
+  @container page (max-width: 599.98px) {
+    div {
+      flex: 100%;
+      order: 1;
+      min-height: 44px;
+    }
+  }
+</style>

@@ -1,0 +1,45 @@
+/** Searches a command's growing output for one mark. It reads each finished line once. */
+import { findMark, type Mark, type Template } from '#lessons';
+import { clearsScreen, plainLines, type ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import type { PrintedWords } from '../../../state/terminals/terminal-mark.ts';
+
+/** A mark on every line of a watch keeps this many of the newest. */
+const FOUND_MAX = 500;
+
+export class MarkSearch {
+  readonly #mark: Mark;
+  #values: string | undefined;
+  /** How many characters had been written at the last search, and up to the end of the last finished line. */
+  #seen = 0;
+  #read = 0;
+  #lines = 0;
+  #isBelow = false;
+  #found: readonly PrintedWords[] = [];
+
+  constructor(mark: Mark) {
+    this.#mark = mark;
+  }
+
+  /** It starts over when one of the mark's values has changed. */
+  update(
+    { written, writtenLength }: Pick<ShellCommand, 'written' | 'writtenLength'>,
+    fill: (template: Template) => string | undefined,
+  ): readonly PrintedWords[] {
+    const values = fill(this.#mark.text);
+    if (values === this.#values && writtenLength === this.#seen) return this.#found;
+    const text = values === this.#values ? written.slice(Math.max(0, written.length - (writtenLength - this.#read))) : written;
+    if (values !== this.#values || clearsScreen(text)) [this.#lines, this.#isBelow] = [0, false];
+    const { below, ...anywhere } = this.#mark;
+    const offset = this.#lines;
+    const lines = plainLines(text);
+    const kept = this.#found.filter(({ line }) => line < offset);
+    const added = kept.length > 0 && !anywhere.isOnEveryLine ? [] : findMark(this.#isBelow ? anywhere : this.#mark, lines, fill);
+    this.#found = [...kept, ...added.map((words) => ({ ...words, line: offset + words.line, text: lines[words.line]! }))].slice(-FOUND_MAX);
+    const unfinished = text.slice(text.lastIndexOf('\n') + 1);
+    const finished = lines.slice(0, -plainLines(unfinished).length);
+    this.#isBelow ||= below !== undefined && finished.some((line) => line.includes(below));
+    this.#lines += finished.length;
+    [this.#values, this.#seen, this.#read] = [values, writtenLength, writtenLength - unfinished.length];
+    return this.#found;
+  }
+}

@@ -1,0 +1,109 @@
+/** Numbers the marks of the step on screen, finds them in its commands' output, and hands them to the terminals. */
+import { tick, untrack } from 'svelte';
+import { commandsIn, lineText, marksOf, type Inline, type Mark, type Template } from '#lessons';
+import { learnTexts } from '../../../i18n/en/learn.ts';
+import { terminalTexts } from '../../../i18n/en/terminal.ts';
+import type { Views } from '../../../state/context.ts';
+import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import { wordsOf, type PrintedWords, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
+import type { LessonView } from './lesson-view.svelte.ts';
+import { MarkSearch } from './mark-search.ts';
+
+/** A screen reader gets this many characters on each side of the marked words. */
+const CONTEXT_MAX = 200;
+
+export interface StepMark extends TerminalMark {
+  /** The key of its command. */
+  readonly key: string;
+  readonly says: readonly Inline[];
+}
+
+export class StepMarks {
+  readonly #view: LessonView;
+  /** The searches of each run, by their mark's number. */
+  readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
+  /** The marks whose words have been printed. */
+  readonly found: readonly StepMark[];
+  /** The mark that was scrolled to last. `isGone` means that the terminal no longer has its line. */
+  selection = $state.raw<{ readonly mark: StepMark; readonly isChosen: boolean; readonly isGone: boolean }>();
+  announcement = $state('');
+
+  /** It lives as long as the component that creates it. */
+  constructor({ terminals }: Views, view: LessonView) {
+    this.#view = view;
+    const all = $derived(this.#list());
+    this.found = $derived(all.filter(({ found }) => found.length > 0));
+    $effect(() => terminals.showMarks(all));
+    $effect(() => () => terminals.showMarks([]));
+    const latest = $derived(this.of(view.runs.latest));
+    const run = $derived(view.runs.runOf(view.runs.latest));
+    const firstNumber = $derived(latest[0]?.number);
+    const count = $derived(latest.length);
+    $effect(() => {
+      void [run?.isRunning, firstNumber];
+      untrack(() => (latest[0] ? this.#reveal(latest[0], false) : (this.selection = undefined)));
+    });
+    $effect(() => {
+      void [run, count];
+      untrack(() => this.#announce(latest.map(({ description }) => description).join(' ')));
+    });
+  }
+
+  /** Returns the marks that have been found for one command. */
+  of(key: string | undefined): StepMark[] {
+    return this.found.filter((mark) => mark.key === key);
+  }
+
+  get current(): StepMark | undefined {
+    const { number, command } = this.selection?.mark ?? {};
+    return this.found.find((mark) => mark.number === number && mark.command === command);
+  }
+
+  #list(): StepMark[] {
+    const { commands, step, lesson, runs, hidesRest } = this.#view;
+    const inReadingOrder = commandsIn([...lesson.introduction, ...(step?.text ?? []), ...(step?.why ?? [])]);
+    const place = (block: (typeof inReadingOrder)[number]): number => inReadingOrder.indexOf(block) + 1 || inReadingOrder.length + 1;
+    return commands
+      .toSorted((a, b) => place(a.block) - place(b.block))
+      .flatMap((command) => marksOf(command.block.output).map((mark) => ({ ...command, mark })))
+      .map(({ key, awaits, mark }, at) => this.#search(mark, at + 1, key, hidesRest && awaits === 'guess' ? undefined : runs.runOf(key)));
+  }
+
+  #search(mark: Mark, number: number, key: string, command: ShellCommand | undefined): StepMark {
+    const fill = (template: Template): string | undefined => this.#view.wholeText(template, this.#view.at);
+    if (command && !this.#searches.has(command)) this.#searches.set(command, []);
+    const found = command ? (this.#searches.get(command)![number] ??= new MarkSearch(mark)).update(command, fill) : [];
+    const result: StepMark = {
+      number,
+      key,
+      command,
+      found,
+      says: mark.says,
+      heading: mark.below?.trim().replace(/:$/, ''),
+      description: found[0] ? this.#describe(number, mark, found[0]) : '',
+      select: () => this.#reveal(result, true),
+    };
+    return result;
+  }
+
+  #describe(number: number, { says }: Mark, words: PrintedWords): string {
+    const sentence = lineText(says, (template) => this.#view.text(template, this.#view.at)).replaceAll('`', '');
+    const line = words.text.slice(Math.max(0, words.start - CONTEXT_MAX), words.start + CONTEXT_MAX).trim();
+    return `${terminalTexts().marks.name(number, wordsOf(words))}. ${sentence} ${learnTexts().marks.line(line)}`;
+  }
+
+  #reveal(mark: StepMark, isChosen: boolean): void {
+    const view = this.#view;
+    const isThere = view.isOutputInText || view.runs.shellOf(mark.key)?.revealMark(mark, isChosen) === true;
+    this.selection = { mark, isChosen, isGone: isChosen && !isThere };
+    if (!isChosen) return;
+    if (isThere) view.showOutput();
+    this.#announce(isThere ? mark.description : `${mark.description} ${learnTexts().marks.gone}`);
+  }
+
+  /** A live region repeats a text only if it was empty in between. */
+  #announce(text: string): void {
+    this.announcement = '';
+    void tick().then(() => (this.announcement = text));
+  }
+}

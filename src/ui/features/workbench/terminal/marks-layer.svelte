@@ -1,0 +1,181 @@
+<!-- Draws a lesson's marks over a terminal, with a bar that points to those out of view. It shares a grid with the screen. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import MarkNumber from '../../../components/mark-number.svelte';
+  import { terminalTexts } from '../../../i18n/en/terminal.ts';
+  import { getViews } from '../../../state/context.ts';
+  import { wordsOf } from '../../../state/terminals/terminal-mark.ts';
+  import type { MarksInView } from './screen-marks.ts';
+  import type { ShellSession } from './terminal-session.svelte.ts';
+
+  const ARROWS = { up: '↑', down: '↓', left: '←', right: '→' } as const;
+
+  const { session }: { session: ShellSession } = $props();
+  const { terminals, layout } = getViews();
+  const texts = $derived(terminalTexts().marks);
+  let view = $state.raw<MarksInView>();
+  /** A low terminal has no row to spare, so its pointers float in a corner. */
+  const hasBar = $derived(layout.large === 'terminal' && !layout.isCompact && !layout.isShort);
+  const pointers = $derived(view?.marks.filter(({ direction }) => direction) ?? []);
+  const rows = $derived([...new Set(view?.words.map(({ row }) => row))]);
+
+  function badgeOf(row: number): string {
+    const numbers = view!.words.filter((each) => each.row === row && each.isFirstRow).map(({ number }) => number);
+    return numbers.length > 2 && numbers.at(-1)! - numbers[0]! < numbers.length ? `${numbers[0]}–${numbers.at(-1)}` : numbers.join();
+  }
+
+  /** The button is about to disappear, and the focus would go with it. */
+  function keepFocus({ currentTarget }: { currentTarget: HTMLElement }): void {
+    currentTarget.parentElement?.focus({ preventScroll: true });
+  }
+
+  $effect(() => {
+    void [texts, terminals.isScreenReaderMode];
+    session.showMarks(terminals.marks, (drawn) => (view = drawn));
+  });
+  onDestroy(() => session.showMarks([]));
+</script>
+
+<div
+  class="bar flex-row small-text"
+  class:floating={!hasBar}
+  class:ruled={hasBar && (pointers.length > 0 || view?.earlier)}
+  role="group"
+  aria-label={texts.title}
+  tabindex="-1"
+>
+  {#each pointers as { mark, direction } (mark.number)}
+    <button
+      type="button"
+      class="flex-row"
+      data-mark-pointer={mark.number}
+      onclick={(event) => {
+        keepFocus(event);
+        mark.select();
+      }}
+    >
+      <MarkNumber>{mark.number}</MarkNumber><span aria-hidden="true">{ARROWS[direction!]}</span>
+      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? wordsOf(mark.found[0]!))}</span>
+    </button>
+  {/each}
+  {#if hasBar && view?.earlier}
+    {@const { command, rows: count } = view.earlier}
+    <button
+      type="button"
+      class="flex-row earlier"
+      onclick={(event) => {
+        keepFocus(event);
+        session.marks?.revealStart(command);
+      }}><span aria-hidden="true">↑</span><span class="label">{texts.earlier(count)} <code>{command.line}</code></span></button
+    >
+  {/if}
+  {#each view?.marks ?? [] as { mark } (mark.number)}<p class="visually-hidden">{mark.description}</p>{/each}
+</div>
+{#if view}
+  <div class="layer" aria-hidden="true" style:--column="{view.cellPx.width}px" style:--row="{view.cellPx.height}px">
+    {#each rows as row (row)}
+      {@const badge = badgeOf(row)}
+      <div class="tint" style:--y={row}></div>
+      {#if badge}<div class="badge" style:--y={row} data-mark-badge><MarkNumber>{badge}</MarkNumber></div>{/if}
+    {/each}
+    <div class="columns">
+      {#each view.words as { row, start, end, number, text }, index (index)}
+        <div
+          class="words"
+          style:--y={row}
+          style:--x={start - view.firstColumn}
+          style:--length={end - start}
+          data-mark={number}
+          data-mark-words={text}
+        ></div>
+      {/each}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .bar {
+    grid-area: 1 / 1;
+    gap: var(--s3h);
+    height: 30px;
+    margin-bottom: var(--s1);
+    padding: 0 var(--s3h) var(--s1) var(--s1);
+    outline: none;
+  }
+  .ruled {
+    box-shadow: 0 1px var(--term-accent-soft);
+  }
+  button {
+    gap: var(--s1h);
+    min-width: 40px;
+    min-height: 24px;
+    outline-color: var(--term-accent);
+  }
+  .label {
+    max-width: 52ch;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  code {
+    font: 1em var(--mono);
+  }
+  .earlier {
+    flex-shrink: 8;
+    margin-left: auto;
+  }
+  .floating {
+    grid-area: 2 / 1;
+    z-index: 1;
+    justify-self: end;
+    gap: 0;
+    height: 24px;
+    margin: -6px var(--s3h) 0 0;
+    padding: 0;
+    background: var(--term);
+  }
+  .floating button {
+    gap: var(--s0h);
+    padding-inline: var(--s1);
+  }
+  .layer {
+    grid-area: 2 / 1;
+    position: relative;
+    zoom: calc(1 / var(--zoom));
+    overflow: clip;
+    pointer-events: none;
+    forced-color-adjust: none;
+  }
+  .columns {
+    position: absolute;
+    inset: 0 0 0 var(--gutter);
+    overflow: clip;
+  }
+  .tint,
+  .badge,
+  .words {
+    position: absolute;
+    top: calc(var(--y) * var(--row));
+    height: var(--row);
+  }
+  /* Lightening colors the dark background, and leaves the letters as they are. */
+  .tint {
+    inset-inline: calc(var(--gutter) / 2) 14px;
+    background: var(--mark-row);
+    mix-blend-mode: lighten;
+  }
+  .words {
+    left: calc(var(--x) * var(--column));
+    width: calc(var(--length) * var(--column));
+    border-radius: 3px;
+    background: var(--mark-words);
+    box-shadow: inset 0 -2px var(--mark);
+    mix-blend-mode: lighten;
+  }
+  .badge {
+    --mark-size: calc(var(--row) - 1px);
+    display: flex;
+    justify-content: center;
+    width: var(--gutter);
+  }
+</style>

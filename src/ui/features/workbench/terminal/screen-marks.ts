@@ -1,0 +1,186 @@
+/** Places a lesson's marks on one screen, and scrolls to them. They're drawn over the terminal, so its text never changes. */
+import type { Terminal } from '@xterm/xterm';
+import { terminalTexts } from '../../../i18n/en/terminal.ts';
+import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
+import { wordsOf, type PrintedWords, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
+import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
+import { cellsOf, OutputRows, type Cells, type LineRows } from './output-rows.ts';
+import type { ScreenSize } from './screen-size.ts';
+import type { TableWidth } from './table-width.ts';
+
+/** Only the outputs of this many commands can have marks. */
+const OUTPUTS_MAX = 50;
+
+type Direction = 'up' | 'down' | 'left' | 'right';
+type MarkedLine = LineRows & { readonly words: PrintedWords };
+
+/** What to draw. Its rows count from the top of the view. */
+export interface MarksInView {
+  readonly cellPx: ScreenSize['cellPx'];
+  readonly firstColumn: number;
+  readonly words: readonly (Cells & { readonly number: number; readonly text: string; readonly isFirstRow: boolean })[];
+  /** Each mark in this terminal, with the way to it if it's out of view. */
+  readonly marks: readonly { readonly mark: TerminalMark; readonly direction: Direction | undefined }[];
+  /** A marked output starts above the view. */
+  readonly earlier: { readonly command: ShellCommand; readonly rows: number } | undefined;
+}
+
+export class ScreenMarks {
+  readonly #terminal: Terminal;
+  readonly #size: ScreenSize;
+  readonly #outputs = new Map<ShellCommand | undefined, { readonly rows: OutputRows; readonly tables: TableWidth }>();
+  readonly #batch = createFrameBatch(() => this.#draw());
+  #marks: readonly TerminalMark[] = [];
+  #onDraw: ((view: MarksInView) => void) | undefined;
+  /** This mark stays in view through changes of size, until the learner scrolls or types. */
+  #held: TerminalMark | undefined;
+  /** The latest command, until the learner types something else. */
+  #followed: ShellCommand | undefined;
+
+  constructor(terminal: Terminal, element: HTMLElement, size: ScreenSize) {
+    this.#terminal = terminal;
+    this.#size = size;
+    terminal.onRender(() => this.#draw());
+    element.addEventListener('scroll', () => this.#draw());
+    for (const type of ['wheel', 'pointerdown', 'keydown', 'focusin'])
+      element.addEventListener(type, () => (this.#held = undefined), { capture: true, passive: true });
+  }
+
+  onStart(command: ShellCommand): void {
+    if (this.#held) this.#terminal.scrollToBottom();
+    [this.#held, this.#followed] = [undefined, command];
+    this.#outputs.set(command, { rows: new OutputRows(this.#terminal), tables: this.#size.tables });
+    if (this.#outputs.size <= OUTPUTS_MAX) return;
+    const [oldest] = this.#outputs.keys();
+    this.#outputs.get(oldest)?.rows.dispose();
+    this.#outputs.delete(oldest);
+  }
+
+  onEnd(command: ShellCommand): void {
+    this.#outputs.get(command)?.rows.finish();
+  }
+
+  /** Gives the view back to the prompt. Ctrl+C ends a watch, whose marks are still wanted. */
+  release(keys = ''): void {
+    if (this.#held) this.#terminal.scrollToBottom();
+    this.#held = undefined;
+    if (keys !== '\x03') this.#followed = undefined;
+  }
+
+  /** Replaces the marks. Those of other terminals are left out. */
+  show(marks: readonly TerminalMark[], onDraw?: (view: MarksInView) => void): void {
+    this.#marks = marks;
+    this.#onDraw = onDraw;
+    this.#held = marks.find(({ number, command }) => number === this.#held?.number && command === this.#held.command);
+    if (onDraw) this.redraw();
+    else this.#describeRows([]);
+  }
+
+  redraw(): void {
+    if (this.#onDraw) this.#batch.request();
+  }
+
+  /** Scrolls to a mark, and returns whether it's still there. One that the learner hasn't chosen never takes them away from their typing. */
+  reveal(mark: TerminalMark, isChosen: boolean): boolean {
+    if (this.#linesOf(mark).length === 0) return false;
+    if (!isChosen && mark.command !== this.#followed) return true;
+    if (isChosen) this.#size.widen(this.#outputs.get(mark.command)!.tables.columns);
+    this.#held = mark;
+    this.#batch.request();
+    return true;
+  }
+
+  /** Scrolls to the line in which a command was entered. */
+  revealStart(command: ShellCommand): void {
+    this.#held = undefined;
+    this.#terminal.scrollToLine(Math.max(0, (this.#outputs.get(command)?.rows.firstRow ?? 0) - 1));
+  }
+
+  /** Returns what the transcript adds to marked lines, by their last row. */
+  notes(): ReadonlyMap<number, string> {
+    const notes = new Map<number, string>();
+    for (const mark of this.#marks)
+      for (const { to, words } of this.#linesOf(mark))
+        notes.set(to - 1, `${notes.get(to - 1) ?? ''}  [${terminalTexts().marks.name(mark.number, wordsOf(words))}]`);
+    return notes;
+  }
+
+  close(): void {
+    this.#batch.cancel();
+    this.#onDraw = undefined;
+  }
+
+  #linesOf({ command, found }: TerminalMark): MarkedLine[] {
+    const rows = found.length > 0 ? this.#outputs.get(command)?.rows : undefined;
+    rows?.update();
+    return found.flatMap((words) => {
+      const line = rows?.find(words);
+      return line ? { ...line, words } : [];
+    });
+  }
+
+  #scrollTo(mark: TerminalMark): void {
+    const terminal = this.#terminal;
+    const [line] = this.#linesOf(mark);
+    const [cells] = line ? cellsOf(terminal, line, line.words) : [];
+    if (!cells) return;
+    const { baseY, viewportY } = terminal.buffer.active;
+    const commandRow = this.#outputs.get(mark.command)!.rows.firstRow - 1;
+    // The prompt matters most, and then the command with its table's headings.
+    const fitsWithCommand = line!.to - commandRow <= Math.ceil((terminal.rows * 2) / 3);
+    const top = cells.row > baseY ? baseY : Math.max(0, fitsWithCommand ? commandRow : cells.row - Math.floor(terminal.rows / 3));
+    this.#size.showColumns(cells.start, cells.end);
+    if (top !== viewportY) terminal.scrollToLine(top);
+    // A watch keeps showing its newest lines.
+    else if (mark.command?.isRunning && top === baseY) this.#held = undefined;
+  }
+
+  #draw(): void {
+    if (this.#held) this.#scrollTo(this.#held);
+    if (!this.#onDraw) return;
+    const terminal = this.#terminal;
+    const top = terminal.buffer.active.viewportY;
+    const { shownColumns, cellPx } = this.#size;
+    const words: MarksInView['words'][number][] = [];
+    let earlier: MarksInView['earlier'];
+    const marks = this.#marks.flatMap((mark) => {
+      const lines = this.#linesOf(mark);
+      if (lines.length === 0) return [];
+      const near = lines
+        .filter(({ from, to }) => to > top && from < top + terminal.rows)
+        .flatMap((line) =>
+          cellsOf(terminal, line, line.words).map((cells, at) => ({
+            ...cells,
+            row: cells.row - top,
+            number: mark.number,
+            text: wordsOf(line.words),
+            isFirstRow: at === 0,
+          })),
+        );
+      const shown = near.filter(({ row }) => row >= 0 && row < terminal.rows);
+      words.push(...shown);
+      const { firstRow, lastRow } = this.#outputs.get(mark.command)!.rows;
+      if (top - firstRow > 1 && lastRow > top) earlier = { command: mark.command!, rows: top - firstRow };
+      const upOrDown = (near[0]?.row ?? lines[0]!.from - top) < 0 ? 'up' : 'down';
+      return { mark, direction: shown[0] ? sideOf(shown[0], shownColumns) : upOrDown } as const;
+    });
+    this.#describeRows(words);
+    this.#onDraw({ cellPx, firstColumn: shownColumns.start, words, marks, earlier });
+  }
+
+  /** In screen reader mode, xterm keeps a list with one item for each row in view. */
+  #describeRows(words: MarksInView['words']): void {
+    if (!this.#terminal.options.screenReaderMode) return;
+    this.#terminal.element?.querySelectorAll('[role=listitem]').forEach((item, at) => {
+      const names = words.filter(({ row }) => row === at).map(({ number, text }) => terminalTexts().marks.name(number, text));
+      if (names.length > 0) item.setAttribute('aria-description', names.join(', '));
+      else item.removeAttribute('aria-description');
+    });
+  }
+}
+
+/** Words that are wider than the view count as shown once they start at its left edge. */
+function sideOf({ start, end }: Cells, shown: ScreenSize['shownColumns']): Direction | undefined {
+  if (start < Math.floor(shown.start)) return 'left';
+  return end > shown.end && start > Math.ceil(shown.start) ? 'right' : undefined;
+}

@@ -1,0 +1,140 @@
+/**
+ * Fits a terminal to its element. A table that needs more columns widens it until the next command, and the element then scrolls
+ * sideways. The shell always learns the real width, so line editing and full-screen programs need no special case.
+ */
+import { FitAddon } from '@xterm/addon-fit';
+import type { Terminal } from '@xterm/xterm';
+import { TableWidth } from './table-width.ts';
+
+const SCROLLBAR_PX = 14;
+const MARGIN_COLUMNS = 2;
+/** The echo of keys that were typed ahead is laid out for the old width, so a new one waits for this much silence. */
+const SETTLED_MS = 250;
+/** Shells and database clients turn one of these modes on at their prompt, and off when they have taken a line. */
+const PROMPT_MODES = ['\x1b[?2004', '\x1b[?1034'];
+
+export class ScreenSize {
+  /** The tables of the latest command. */
+  tables = new TableWidth();
+  readonly #terminal: Terminal;
+  readonly #element: HTMLElement;
+  readonly #addon = new FitAddon();
+  #fittedColumns: number;
+  #wantedColumns = 0;
+  #isAtPrompt = false;
+  /** How many characters have been sent since the last Enter. */
+  #typed = 0;
+  #followsCursor = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(terminal: Terminal, element: HTMLElement) {
+    this.#terminal = terminal;
+    this.#element = element;
+    this.#fittedColumns = terminal.cols;
+    terminal.loadAddon(this.#addon);
+    element.addEventListener('scroll', () => this.#placeScrollbar());
+    // xterm would take a sideways swipe that drifts up or down for itself.
+    const isSideways = ({ deltaX, deltaY, shiftKey }: WheelEvent): boolean => shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
+    element.addEventListener('wheel', (event) => this.#isWide && isSideways(event) && event.stopPropagation(), {
+      capture: true,
+      passive: true,
+    });
+  }
+
+  get cellPx(): { readonly width: number; readonly height: number } {
+    const { style } = this.#element.querySelector<HTMLElement>('.xterm-screen')!;
+    return { width: parseFloat(style.width) / this.#terminal.cols, height: parseFloat(style.height) / this.#terminal.rows };
+  }
+
+  /** The columns that are in view. The first one may be a fraction. */
+  get shownColumns(): { readonly start: number; readonly end: number } {
+    const start = this.#isWide ? this.#element.scrollLeft / this.cellPx.width : 0;
+    return { start, end: Math.ceil(start) + this.#fittedColumns };
+  }
+
+  get #isWide(): boolean {
+    return this.#terminal.cols > this.#fittedColumns;
+  }
+
+  get #columns(): number {
+    return Math.max(this.#fittedColumns, this.#terminal.buffer.active.type === 'normal' ? this.#wantedColumns : 0);
+  }
+
+  fit(): void {
+    const fitted = this.#element.clientWidth > 0 && this.#element.clientHeight > 0 ? this.#addon.proposeDimensions() : undefined;
+    if (!fitted || Number.isNaN(fitted.cols + fitted.rows)) return;
+    this.#fittedColumns = fitted.cols;
+    this.#resize(fitted.rows);
+  }
+
+  /** Makes room for a table of this width. With 0, the terminal fits its element again. */
+  widen(columns: number): void {
+    this.#wantedColumns = columns;
+    this.#followsCursor = false;
+    this.#settle();
+  }
+
+  /** Makes room for the tables in a piece of output, before its lines are written. */
+  measure(piece: string): void {
+    if (this.#isAtPrompt || this.#terminal.buffer.active.type === 'alternate') return;
+    const before = this.tables.columns;
+    this.tables.read(piece);
+    if (this.tables.columns > before) this.widen(this.tables.columns);
+  }
+
+  /** A piece ends where a prompt starts or ends. */
+  afterWrite(piece: string): void {
+    if (PROMPT_MODES.includes(piece.slice(-PROMPT_MODES[0]!.length - 1, -1))) {
+      this.#isAtPrompt = piece.endsWith('h');
+      if (!this.#isAtPrompt) [this.tables, this.#wantedColumns] = [new TableWidth(), 0];
+    }
+    this.#settle();
+    const { cursorX } = this.#terminal.buffer.active;
+    if (this.#followsCursor && this.#isAtPrompt) this.showColumns(cursorX, cursorX + 1);
+  }
+
+  /** Takes keys before the shell does. */
+  noteKeys(keys: string): void {
+    const typed = this.#typed;
+    const lineEnd = Math.max(keys.lastIndexOf('\r'), keys.lastIndexOf('\x03'));
+    this.#typed = lineEnd < 0 ? typed + keys.length : keys.length - lineEnd - 1;
+    this.#followsCursor = lineEnd < 0;
+    // Programs such as ls read the width as they start. A short line looks the same at both widths, so it can change before Enter.
+    if (keys === '\r' && this.#isAtPrompt && this.#terminal.buffer.active.cursorX + typed < this.#fittedColumns) this.widen(0);
+  }
+
+  /** Scrolls sideways as little from the left edge as these columns need, unless they're in view. */
+  showColumns(start: number, end: number): void {
+    const shown = this.shownColumns;
+    if (!this.#isWide || (start >= shown.start && end < shown.end)) return;
+    this.#element.scrollLeft = Math.floor(Math.min(start, end + MARGIN_COLUMNS - this.#fittedColumns) * this.cellPx.width);
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+  }
+
+  #settle(): void {
+    clearTimeout(this.#timer);
+    if (this.#columns === this.#terminal.cols) return;
+    const { active } = this.#terminal.buffer;
+    // xterm doesn't rewrap the line that has the cursor.
+    if (this.#typed === 0 && !active.getLine(active.baseY + active.cursorY)?.isWrapped) this.#resize();
+    // eslint-disable-next-line no-restricted-globals -- the echo takes real time, whatever the lab's clock does
+    else this.#timer = setTimeout(() => this.#resize(), SETTLED_MS);
+  }
+
+  #resize(rows = this.#terminal.rows): void {
+    const terminal = this.#terminal;
+    if (terminal.cols !== this.#columns || terminal.rows !== rows) terminal.resize(this.#columns, rows);
+    this.#element.toggleAttribute('data-wide', this.#isWide);
+    if (!this.#isWide) this.#element.scrollLeft = 0;
+    this.#placeScrollbar();
+  }
+
+  /** xterm's own scrollbar stays at the right edge of what is in view. */
+  #placeScrollbar(): void {
+    const { scrollLeft, clientWidth, style } = this.#element;
+    if (this.#isWide) style.setProperty('--scrollbar-left', `${scrollLeft + clientWidth - SCROLLBAR_PX}px`);
+  }
+}

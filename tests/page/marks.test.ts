@@ -1,0 +1,151 @@
+/** Marks and wide tables in the real terminal. The tests follow each other. */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { seriousViolations } from './axe.ts';
+import { isMarkInView, markProblems } from './evidence.ts';
+import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
+import { LessonPage } from './lesson-page.ts';
+
+let open: LabPage;
+let lesson: LessonPage;
+const part = (selector: string) => open.page.locator(`${selector}:visible`);
+const textOf = (selector: string) => expect.poll(async () => (await part(selector).allInnerTexts()).join(' ').replace(/\s+/g, ' ').trim());
+const shows = (number: number) => expect.poll(() => isMarkInView(open.page, number), { message: `mark ${number}` }).toBe(true);
+const select = (number: number) => part(`[data-show-mark="${number}"]`).click();
+const clickRun = (at: number) => lesson.commands.nth(at).locator('[data-does=run]').click();
+
+async function chooseOption(name: string): Promise<void> {
+  await open.page.getByRole('button', { name: 'More terminal options' }).click();
+  await open.page.getByRole('menu').getByText(name).click();
+}
+
+beforeAll(async () => {
+  open = await openLab(null, { viewport: { width: 1280, height: 720 } });
+  open.page.setDefaultTimeout(PATIENCE_MS);
+  await open.page.route(`${open.url}marks.md`, (route) => route.fulfill({ body: readFileSync('tests/page/marks-lesson.md') }));
+  await open.open('?lesson=marks.md&ephemeral=1');
+  lesson = new LessonPage(open.page);
+  await lesson.atStep(1);
+});
+afterAll(() => open?.close());
+
+test('hides the rest until the prediction, and the sentences until their words are printed', async () => {
+  expect(await lesson.commands.count()).toBe(0);
+  await lesson.predict('runs');
+  await textOf('[data-command]').toMatch(/^kubectl describe pod report Run kubectl get [^\\]+ default Type it as one line\. Run$/);
+});
+
+test('marks a command that is typed in other words, and points to a hidden mark', async () => {
+  const before = await part('.xterm').boundingBox();
+  await lesson.type('kubectl describe po/report');
+  await shows(1);
+  await shows(2);
+  await textOf('[data-mark-badge]').toBe('1,2');
+  await textOf('[data-mark-pointer]').toBe('3 ↑ Scroll up to Containers');
+  expect(await part('[data-output]').count()).toBe(0);
+  expect(await seriousViolations(open.page)).toEqual([]);
+  await part('[data-mark-pointer]').click();
+  await shows(3);
+  await textOf('[data-mark-announcement]').toBe('Mark 3: nginx:1.27. This is its image. The line reads: Image: nginx:1.27');
+  expect((await part('.xterm').boundingBox())!.height).toBe(before!.height);
+});
+
+test('names the marks in screen reader mode and in the transcript', async () => {
+  await chooseOption('Screen reader');
+  await textOf('[role=listitem][aria-description="Mark 3: nginx:1.27"]').toBe('Image: nginx:1.27');
+  await chooseOption('Screen reader');
+  await chooseOption('Transcript');
+  await textOf('.terminal [role=log]').toContain('Image: nginx:1.27 [Mark 3: nginx:1.27]');
+  await chooseOption('Transcript');
+});
+
+test('widens for a table until the next command, and again for its mark', async () => {
+  await lesson.type('stty size');
+  await textOf('.xterm-rows').toMatch(/stty size \d+ 120 /);
+  await open.page.setViewportSize({ width: 1000, height: 720 });
+  await clickRun(1);
+  await shows(4);
+  await textOf('.xterm-rows > div:has-text("RESTARTS")').toMatch(/^NAME .* LABELS$/);
+  expect(await part('[data-wide]').evaluate(({ scrollLeft }) => scrollLeft)).toBeGreaterThan(0);
+  await lesson.type('stty size');
+  await textOf('.xterm-rows').toMatch(/stty size \d+ 8\d /);
+  expect(await part('[data-wide]').count()).toBe(0);
+  await select(4);
+  await part('[data-wide]').waitFor();
+  await shows(4);
+});
+
+test('gives vim the visible width after a wide table', async () => {
+  await lesson.type('kubectl get nodes -o wide; vim notes');
+  await textOf('.xterm-rows').toContain('"notes"');
+  await expect.poll(() => part(':is([data-wide], [data-mark])').count()).toBe(0);
+  await open.page.keyboard.type(':q\n');
+  await textOf('.xterm-rows').toMatch(/CONTAINER-RUNTIME.*\$$/);
+});
+
+test('keeps a mark in view through a resize, and returns to its shell', async () => {
+  await select(3);
+  await open.page.setViewportSize({ width: 1400, height: 640 });
+  await shows(3);
+  await open.page.setViewportSize({ width: 1280, height: 720 });
+  await chooseOption('New shell');
+  await lesson.type('kubectl get pods -n default -o wide --show-labels');
+  await shows(4);
+  await select(1);
+  await shows(1);
+});
+
+test('keeps the sentences after clear, and says that the line is gone', async () => {
+  await lesson.type('clear');
+  await expect.poll(() => part(':is([data-mark], [data-mark-pointer])').count()).toBe(0);
+  await select(1);
+  await part('[data-mark-gone]').waitFor();
+});
+
+test('on a phone, Run opens the terminal below the first sentence', async () => {
+  await open.page.setViewportSize({ width: 360, height: 740 });
+  await clickRun(0);
+  for (const [at, sentence] of ['1 The scheduler chose a node.', '2 It chose the worker node.', '3 This is its image.'].entries()) {
+    await textOf('[data-current-mark]').toBe(sentence);
+    await shows(at + 1);
+    await part('[data-does=next-mark]').click();
+  }
+  await shows(4);
+  await lesson.uncover();
+  await open.page.setViewportSize({ width: 1280, height: 720 });
+});
+
+test('marks the screen of watch and a command behind ssh, and brings marks back with their step', async () => {
+  await lesson.button('continue').click();
+  await lesson.passed();
+  await lesson.button('continue').click();
+  await lesson.atStep(2);
+  await expect.poll(() => part('[data-mark]').count()).toBe(0);
+  await clickRun(0);
+  await shows(1);
+  await open.page.keyboard.press('Control+c');
+  await lesson.type('ssh worker-1');
+  await textOf('.xterm-rows').toMatch(/worker-1:\S*[$#]$/);
+  await lesson.type('hostname; seq 20');
+  await shows(2);
+  await lesson.button('back').click();
+  await select(3);
+  await shows(3);
+});
+
+test('a frame has the output in its text, until its terminal is opened', async () => {
+  await open.page.setViewportSize({ width: 560, height: 560 });
+  await open.open('?lesson=marks.md&ephemeral=1&embed&step=1');
+  await lesson.atStep(1);
+  await lesson.predict('runs');
+  for (const [at, count] of [3, 1].entries()) {
+    await lesson.run(lesson.commands.nth(at));
+    expect(await markProblems(lesson.commands.nth(at), count)).toEqual([]);
+  }
+  await textOf('[data-output]').toMatch(/^Name: report .* Volumes: .* Events: /);
+  await open.page.getByRole('button', { name: 'Open the terminal' }).click();
+  await textOf('[data-output]').toBe('');
+  await select(3);
+  await shows(3);
+  expect(open.errors).toEqual([]);
+});
