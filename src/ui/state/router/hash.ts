@@ -3,7 +3,7 @@ import { FIRST_ROUTE, STAGES, type Front, type Route, type Selection, SCENE_NAME
 
 /** Any other question mark belongs to a search or to the Browser panel's address. */
 const OPTIONS = /\?(?=(?:scene|replay|panel|front)=)/;
-const SUBJECTS = ['node', 'pod', 'service', 'workload'] as const;
+const SUBJECTS = ['node', 'pod', 'service', 'workload', 'binding'] as const;
 
 const join = (...parts: readonly string[]): string => parts.map(encodeURIComponent).join('/');
 /** Objects that have no namespace, and all namespaces, have a word that no namespace can have. */
@@ -60,6 +60,7 @@ export function hashOf(route: Route, front?: Front): string {
         pod: scene.pod,
         service: scene.service,
         workload: scene.workload,
+        binding: scene.binding,
       }),
     ...(stage === 'map' && { replay: replay?.of, trace: replay?.traceId }),
     panel: hasPage ? panel.join('/') : undefined,

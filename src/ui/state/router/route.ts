@@ -31,6 +31,8 @@ export interface Scene {
   readonly service?: string;
   /** It's `namespace/Kind/name`, or the end of that. */
   readonly workload?: string;
+  /** A RoleBinding as `namespace/name`, or a ClusterRoleBinding as `/name`. */
+  readonly binding?: string;
 }
 
 /** The recording that a replay shows: the latest election or request, or the command with this trace ID. */
