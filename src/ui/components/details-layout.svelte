@@ -13,9 +13,11 @@
     place?: Snippet;
     sentence: string;
     why?: string;
+    /** A problem comes before the description, so that it's in view in a low dock. */
+    problem?: Snippet;
     children: Snippet;
   }
-  const { name, place, sentence, why = '', children }: Props = $props();
+  const { name, place, sentence, why = '', problem, children }: Props = $props();
 
   function goToVerbs({ currentTarget }: { currentTarget: HTMLElement }): void {
     const verbs = currentTarget.closest('aside')?.querySelector<HTMLElement>('[data-breaks]');
@@ -29,6 +31,7 @@
 
 <div class="details">
   <h2 class="breakable">{name} <span>{@render place?.()}</span></h2>
+  {@render problem?.()}
   {#if sentence}<p class="lead">{sentence}</p>{/if}
   <Button class="to-faults" onclick={goToVerbs}>{panelTexts().breakIt} <Icon name="ArrowDown" /></Button>
   {#if why}<p class="why compact-text breakable"><b>{reasonTexts().why}</b> <Marked text={why} /></p>{/if}

@@ -10,6 +10,8 @@ export interface KubeObject {
     readonly resourceVersion?: string;
     readonly creationTimestamp?: string;
     readonly deletionTimestamp?: string;
+    readonly generation?: number;
+    readonly finalizers?: readonly string[];
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly ownerReferences?: readonly { readonly kind: string; readonly name: string; readonly uid?: string }[];
@@ -51,9 +53,30 @@ export interface ContainerSpec {
   readonly name: string;
   readonly image?: string;
   readonly restartPolicy?: string;
-  readonly resources?: { readonly limits?: Readonly<Record<string, string>> };
-  readonly readinessProbe?: object;
-  readonly startupProbe?: object;
+  readonly resources?: { readonly limits?: Readonly<Record<string, string>>; readonly requests?: Readonly<Record<string, string>> };
+  readonly ports?: readonly { readonly name?: string; readonly containerPort: number; readonly protocol?: string }[];
+  readonly readinessProbe?: Probe;
+  readonly livenessProbe?: Probe;
+  readonly startupProbe?: Probe;
+}
+
+interface Probe {
+  readonly httpGet?: { readonly path?: string; readonly port: number | string };
+  readonly tcpSocket?: { readonly port: number | string };
+  readonly grpc?: { readonly port: number };
+  readonly exec?: { readonly command?: readonly string[] };
+}
+
+export interface NodeRequirement {
+  readonly key: string;
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist' | 'Gt' | 'Lt';
+  readonly values?: readonly string[];
+}
+
+interface NodeAffinity {
+  readonly requiredDuringSchedulingIgnoredDuringExecution?: {
+    readonly nodeSelectorTerms: readonly Partial<Record<'matchExpressions' | 'matchFields', readonly NodeRequirement[]>>[];
+  };
 }
 
 export interface Taint {
@@ -67,10 +90,14 @@ export interface PodObject extends KubeObject {
   readonly spec: {
     readonly nodeName?: string;
     readonly schedulerName?: string;
+    readonly schedulingGates?: readonly object[];
+    readonly nodeSelector?: Readonly<Record<string, string>>;
+    readonly affinity?: { readonly nodeAffinity?: NodeAffinity };
+    readonly overhead?: Readonly<Record<string, string>>;
     readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
     readonly restartPolicy?: string;
     readonly resources?: ContainerSpec['resources'];
-    readonly volumes?: readonly { readonly name: string; readonly image?: object }[];
+    readonly volumes?: readonly { readonly name: string; readonly image?: object; readonly persistentVolumeClaim?: { readonly claimName: string } }[];
     readonly containers: readonly ContainerSpec[];
     readonly initContainers?: readonly ContainerSpec[];
   };
@@ -87,7 +114,11 @@ export interface PodObject extends KubeObject {
 /** A node as far as it is shown. */
 export interface NodeObject extends KubeObject {
   readonly spec?: { readonly unschedulable?: boolean; readonly taints?: readonly Taint[] };
-  readonly status?: { readonly conditions?: readonly Condition[]; readonly nodeInfo?: { readonly kubeletVersion?: string } };
+  readonly status?: {
+    readonly conditions?: readonly Condition[];
+    readonly allocatable?: Readonly<Record<string, string>>;
+    readonly nodeInfo?: { readonly kubeletVersion?: string };
+  };
 }
 
 /** An event of an object. */

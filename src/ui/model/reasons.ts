@@ -1,9 +1,7 @@
-/** Why a component or a machine is as it is, in a sentence. Pure. */
+/** Why a component is as it is, in a sentence. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
 import { panelTexts } from '../i18n/en/panel.ts';
 import { reasonTexts } from '../i18n/en/reasons.ts';
-import { statusTexts } from '../i18n/en/status.ts';
-import type { NodeObject } from './objects.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach } from './etcd-reach.ts';
 import type { LeaseView } from './leases.ts';
@@ -42,16 +40,6 @@ export function whyComponent(name: string, machine: string, seen: Seen): string 
   if (component.leader === undefined || !seen.lease) return '';
   if (component.leader) return words.lease.holds(`${leaseSentence(seen.lease)}.`);
   return words.lease.waits(seen.lease.machine);
-}
-
-/** Why a machine is not as it should be; empty where it is. */
-export function whyMachine({ state }: MachineInfo, node: NodeObject | undefined): string {
-  const { machine: words } = reasonTexts();
-  if (state === 'stuck') return statusTexts().stuck.why;
-  if (state === 'off' || state === 'down' || state === 'frozen') return words[state];
-  const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready && ready.status !== 'True') return words.notReady(ready.message ?? ready.reason ?? ready.status);
-  return node?.spec?.unschedulable ? words.cordoned : '';
 }
 
 /** `renewed 4 s ago, runs out in 36 s unless renewed`. */

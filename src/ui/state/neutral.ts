@@ -23,3 +23,28 @@ export function awaitsPrediction(learning: Pick<Learning, 'lesson' | 'watch' | '
   const { step, answer } = open.session.state;
   return open.lesson.steps[step]?.guess !== undefined && answer === undefined;
 }
+
+/** Whether the open task is about finding a fault and hasn't been graded yet, or is part of an exam. */
+export const awaitsGrade = ({ task: open }: Pick<Learning, 'task'>): boolean =>
+  open !== undefined && (open.isExam || (open.task.domain === 'troubleshooting' && !open.grade));
+
+/** This one rule decides for every "Why?" on the page. */
+export function withholdsDiagnoses(learning: Pick<Learning, 'lesson' | 'task' | 'watch' | 'isOnPassedStep'>): boolean {
+  const open = learning.watch(learning.lesson);
+  if (!open) return awaitsGrade(learning);
+  return open.lesson.id === DIAGNOSIS_LESSON || open.session.state.phase === 'preparing' || awaitsPrediction(learning);
+}
+
+/** Whether a headline may only name its scene. */
+export function hasNeutralHeadline(learning: Pick<Learning, 'lesson' | 'task' | 'watch' | 'isOnPassedStep'>): boolean {
+  const open = learning.watch(learning.lesson);
+  if (!open) return awaitsGrade(learning);
+  const { phase, step } = open.session.state;
+  return mustStayNeutral(open.lesson, { phase, step: learning.isOnPassedStep ? -1 : step });
+}
+
+/** In "Your turn", finding the cause is often the exercise, so the strip and the map name it only on request. */
+export function isInYourTurn(learning: Pick<Learning, 'lesson' | 'watch' | 'isOnPassedStep'>): boolean {
+  const open = learning.watch(learning.lesson);
+  return open !== undefined && !learning.isOnPassedStep && open.session.state.step >= open.lesson.steps.length;
+}

@@ -2,6 +2,7 @@
 import { lessonHeads, lessonOf, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { allSteps } from '../../../src/lessons/engine/file/lesson.ts';
+import { asStrings } from '../../../src/lessons/engine/findings/explanation.ts';
 import { explainCheck } from '../../../src/lessons/engine/practice/explain-check.ts';
 
 const pod = (name: string, namespace = 'default') => ({
@@ -29,7 +30,8 @@ function explain(check: object, domain = 'storage', language = 'en', values = VA
     `${head}\n~~~checks\nown: ${JSON.stringify({ says: 'Do it', ...check })}\n~~~\n\n~~~solution\n- ls\n~~~\n`,
     'own.md',
   );
-  return explainCheck(task.checks[0]!, task, (name) => values[name], language);
+  const { explanation } = explainCheck(task.checks[0]!, task, (name) => values[name], language);
+  return explanation && asStrings(explanation);
 }
 const ofWeb = (test: string): string => `pods.exists(p, p.metadata.name == "web" && ${test})`;
 

@@ -1,7 +1,7 @@
 /** Explains a task's failed check without giving away an answer that the learner has to find. */
 import { blocksText, lineText } from '../file/plain-text.ts';
 import type { Task, TaskCheck } from '../file/task.ts';
-import { asStrings, explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
+import { explanationOf, isAuthored, type Explanation } from '../findings/explanation.ts';
 import { findingOf, objectOf, type Finding } from '../findings/finding.ts';
 import type { Values } from '../values.ts';
 
@@ -13,7 +13,20 @@ function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
   );
 }
 
-export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): Explanation | undefined {
+export interface CheckDetails {
+  readonly explanation?: Explanation | undefined;
+  /** A field that the learner can set has a wrong value, so the check hasn't failed because of something else. */
+  readonly isWrongSetting: boolean;
+}
+
+function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
+  const object = objectOf(item);
+  // Controllers write owned objects, Endpoints, every status, and a pod's node.
+  if (!object || object.metadata.ownerReferences || source === 'endpoints') return false;
+  return field !== '' && !/^(status|spec\.(nodeName|volumeName))/.test(field);
+}
+
+export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): CheckDetails {
   const first = findingOf(check, values, task.checks);
   // What a probe expects is often the answer that the task asks for in a file, and the objects beside it may hold that answer too.
   const finding =
@@ -21,6 +34,7 @@ export function explainCheck(check: TaskCheck, task: Task, values: Values, langu
       ? { miss: { ...first.probeMiss, expected: undefined }, isMistake: false }
       : first;
   const hasFault = task.domain === 'troubleshooting';
-  if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return undefined;
-  return asStrings(explanationOf({ ...finding, stuck: hasFault ? undefined : finding.stuck }, check, values, language));
+  if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return { isWrongSetting: false };
+  const explanation = explanationOf({ ...finding, stuck: hasFault ? undefined : finding.stuck }, check, values, language);
+  return { explanation, isWrongSetting: isWrongSetting(finding) };
 }

@@ -3,10 +3,13 @@ import type { TaskGrade } from '#lab';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import { COLLATERAL, type Task } from '../file/task.ts';
 import type { Damage } from './damage.ts';
-import type { Explanation } from '../findings/explanation.ts';
+import { asStrings } from '../findings/explanation.ts';
+import type { CheckDetails } from './explain-check.ts';
 
 export interface Grade extends TaskGrade {
   readonly damage: readonly Damage[];
+  /** The keys are the IDs of failed checks. Grades that earlier releases stored have no details. */
+  readonly details?: Readonly<Record<string, CheckDetails>>;
 }
 
 /** Collateral damage costs this share of a task's points, rounded up. */
@@ -14,13 +17,13 @@ const DAMAGE_SHARE = 1 / 3;
 
 export const pointsOf = ({ checks }: Pick<Task, 'checks'>): number => checks.reduce((sum, { points }) => sum + points, 0);
 
-/** `passed` has the IDs of the checks that are true, and `explanations` says why the others aren't. */
+/** `passed` has the IDs of the checks that are true, and `details` says why the others aren't. */
 export function gradeOf(
   task: Task,
   passed: ReadonlySet<string>,
   damage: readonly Damage[],
   fill?: Fill,
-  explanations?: ReadonlyMap<string, Explanation | undefined>,
+  details: Grade['details'] = {},
 ): Grade {
   const of = pointsOf(task);
   const graded = (id: string, text: string, isTrue: boolean, points: number, penalty: number): Grade['checks'][number] => ({
@@ -29,12 +32,12 @@ export function gradeOf(
     passed: isTrue,
     points: isTrue ? points : 0 - penalty,
     of: points,
-    ...explanations?.get(id),
+    ...(details[id]?.explanation && asStrings(details[id].explanation)),
   });
   const checks = [
     ...task.checks.map(({ id, says, points, penalty }) => graded(id, lineText(says, fill), passed.has(id), points, penalty)),
     graded(COLLATERAL, 'Nothing else was deleted or stopped', damage.length === 0, 0, Math.ceil(of * DAMAGE_SHARE)),
   ];
   const sum = checks.reduce((total, { points }) => total + points, 0);
-  return { points: Math.max(0, sum), of, checks, damage };
+  return { points: Math.max(0, sum), of, checks, damage, details };
 }

@@ -14,8 +14,7 @@ import { discoverKinds, listKinds, readState, watchKinds, type ClusterState } fr
 import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './damage.ts';
 import { gradeOf, type Grade } from './grade.ts';
 import { NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
-import { explainCheck } from './explain-check.ts';
-import type { Explanation } from '../findings/explanation.ts';
+import { explainCheck, type CheckDetails } from './explain-check.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
 export interface Baseline {
@@ -176,18 +175,17 @@ export class TaskSession {
     const [state, listed] = await this.#read([...new Set(['pods', ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
     const values = this.#valuesIn(state);
     const passed = new Set<string>();
-    const explanations = new Map<string, Explanation | undefined>();
+    const details: Record<string, CheckDetails> = {};
     // Probes take turns, because one may use a file or a port that another uses too.
     for (const check of task.checks) {
       const printed = await this.#probe(check, values);
       const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
       if (isTrue(check.when, known)) passed.add(check.id);
       // While the API server is down, every object would seem to be missing.
-      else if (state.objects['pods'] || this.#pluralsIn(check).length === 0)
-        explanations.set(check.id, explainCheck(check, task, known, language));
+      else if (state.objects['pods'] || this.#pluralsIn(check).length === 0) details[check.id] = explainCheck(check, task, known, language);
     }
     this.#demandOpen();
-    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf, explanations);
+    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf, details);
   }
 
   #valuesIn(state: ClusterState): Values {

@@ -55,4 +55,16 @@ export const clusterScene: Catalogue['clusterScene'] = {
     isWhole: 'Die Maschinen werden kompakt angezeigt',
   },
   closedPanels: 'Geschlossene Bereiche',
+  strip: {
+    label: 'Cluster-Übersicht',
+    noNode: 'Noch kein Node',
+    notJoined: 'nicht beigetreten',
+    notReady: 'nicht bereit',
+    readyCount: 'Bereite Pods von allen Pods',
+    morePods: 'Weitere Pods',
+    lastKnown: 'Letzter bekannter Stand der Pods und Nodes',
+    cpuLeft: (amount) => `${amount} CPU frei`,
+    etcdRole: (role) => `etcd-${role}`,
+    taint: (taints) => `Taint: ${taints}`,
+  },
 };

@@ -133,8 +133,6 @@ export const dashboardObjects: Catalogue['dashboardObjects'] = {
     static: (node) => `Das ist ein statischer Pod. Das Kubelet auf ${node} startet ihn aus einer Manifestdatei, ohne den Scheduler.`,
     bound: (node) => `Seine Spec setzt nodeName auf ${node} und umgeht damit den Scheduler.`,
     probed: (container) => `Der Container ${container} besteht seine Readiness-Probe.`,
-    notReady: (pod, status) => `${pod} ist nicht bereit: ${status}`,
-    held: (finalizers) => `Es wird gelöscht und wartet auf seine Finalizer: ${finalizers}`,
     nothing: 'Es hat keinen Owner, und es sind keine Änderungen vermerkt.',
     verdict: 'So hat der Scheduler die Nodes bewertet',
     owner: (owner) => `Es gehört zu ${owner}.`,

@@ -39,13 +39,15 @@ export const failures: Catalogue['failures'] = {
   },
   probe: {
     killed: (name, probe) => `Das Kubelet hat den Container \`${name}\` gestoppt, weil seine \`${probe}\` fehlschlug.`,
-    unready: (name) =>
-      `Der Container \`${name}\` besteht seine Readiness-Probe nicht, deshalb leiten Services keinen Traffic an diesen Pod.`,
-    starting: (name) => `Der Container \`${name}\` hat seine Startup-Probe noch nicht bestanden.`,
-    refused: 'Auf dem Port der Probe lauscht nichts. Prüfe den Port oder gib der Anwendung mehr Zeit zum Starten.',
-    status: (code) => `Die Probe bekommt den HTTP-Status ${code}. Prüfe ihren Pfad und die Logs der Anwendung.`,
-    timeout: 'Die Probe läuft in einen Timeout. Prüfe, ob die Anwendung hängt, oder erhöhe `timeoutSeconds`.',
-    other: 'Prüfe die Einstellungen der Probe und die Logs der Anwendung.',
+    failing: (name, probe, because) => `Die \`${probe}\` des Containers \`${name}\` schlägt fehl, weil ${because}`,
+    pending: (name, probe) => `Der Container \`${name}\` hat seine \`${probe}\` noch nicht bestanden.`,
+    because: {
+      refused: (port) => `auf Port ${port} nichts lauscht. Prüfe den Port oder gib der Anwendung mehr Zeit zum Starten.`,
+      status: (path, code) => `\`${path}\` den HTTP-Status ${code} liefert. Prüfe den Pfad und die Logs der Anwendung.`,
+      timeout: (port) => `Port ${port} nicht rechtzeitig antwortet. Prüfe, ob die Anwendung hängt, oder erhöhe \`timeoutSeconds\`.`,
+      command: (command) => `\`${command}\` nicht erfolgreich ist. Probiere den Befehl mit \`kubectl exec\` aus.`,
+      other: (port) => `die Anfrage an Port ${port} mit einem Fehler endet. Die Details stehen in den Events.`,
+    },
   },
   config: {
     missing: (kind, name) =>
@@ -64,34 +66,21 @@ export const failures: Catalogue['failures'] = {
     sandbox: 'Die Runtime kann die Sandbox des Pods nicht erstellen. Prüfe containerd und das Netzwerk-Plugin auf dem Node.',
     initializing: (name, logs) =>
       `Die App-Container starten erst, wenn der Init-Container \`${name}\` fertig ist. Dauert das zu lange, führe \`${logs}\` aus.`,
-    nodeLost: (node) => `Der Node \`${node}\` ist NotReady, deshalb kann dieser Status veraltet sein. Prüfe den Node und sein Kubelet.`,
     evicted:
       'Das Kubelet hat diesen Pod geräumt, weil dem Node Ressourcen ausgingen oder der Pod ein Storage-Limit überschritt. Prüfe seine Requests und Limits.',
     deadline: 'Die Laufzeit hat `activeDeadlineSeconds` überschritten. Erhöhe den Wert, wenn mehr Zeit nötig ist.',
     rejected: (reason) =>
       `Das Kubelet hat diesen Pod abgelehnt, weil er nicht auf den Node passt (${reason}). Entferne \`nodeName\`, damit der Scheduler einen Node wählt.`,
     labLimit: 'Vielleicht liegt es an einer Grenze dieses Labs. Die Details stehen im Event `LabLimitation`.',
+    noSuchNode: (pod, node) =>
+      `\`${pod}\` ist dem Node \`${node}\` zugewiesen, den es nicht gibt. Vergleiche \`nodeName\` mit \`kubectl get nodes\`.`,
   },
   scheduling: {
-    unschedulable: 'Der Scheduler findet keinen Node für diesen Pod.',
     unhandled: (scheduler) =>
       `Der Scheduler \`${scheduler}\` hat diesen Pod noch nicht bearbeitet. Bleibt der Pod Pending, prüfe, ob dieser Scheduler läuft.`,
     gated: 'Der Scheduler ignoriert diesen Pod, bis du seine `schedulingGates` entfernst.',
     noNodes: 'Der Cluster hat keine Nodes. Füge einen Worker-Node hinzu.',
-    resource: (count, resource) =>
-      `Der Pod fordert mehr \`${resource}\` an, als auf ${nodes(count)} frei ist. Senke seine Requests, schaffe Platz oder füge einen Node hinzu.`,
-    tooManyPods: (count) => `Auf ${nodes(count)} ist die Höchstzahl an Pods erreicht. Lösche Pods oder füge einen Node hinzu.`,
-    selector: (count) =>
-      `Der \`nodeSelector\` oder die Node-Affinity des Pods schließt ${nodes(count)} aus. Vergleiche mit \`kubectl get nodes --show-labels\`.`,
-    taint: (count, key) =>
-      `Der Pod toleriert den Taint \`${key}\` auf ${nodes(count)} nicht. Ergänze eine Toleration oder entferne den Taint.`,
-    someTaint: (count) =>
-      `Der Pod toleriert einen Taint auf ${nodes(count)} nicht. Bei Control-Plane-Nodes ist das normal. \`kubectl describe nodes\` zeigt die Taints.`,
     devices: 'Der Pod fordert ein Gerät an, aber dieses Lab teilt keine Geräte zu.',
-    controlPlane:
-      'Ein Taint hält gewöhnliche Pods von Control-Plane-Nodes fern. Füge einen Worker-Node hinzu oder ergänze eine Toleration.',
-    unhealthy: (count) => `Der Pod kann ${nodes(count)} wegen eines Problems nicht nutzen. Prüfe \`kubectl describe nodes\`.`,
-    cordoned: (count) => `${nodes(count)} ${count === 1 ? 'ist' : 'sind'} gesperrt. \`kubectl uncordon\` hebt die Sperre auf.`,
     hostPort: (count) =>
       `Der \`hostPort\` des Pods ist auf ${nodes(count)} schon belegt. Wähle einen anderen Port oder verwende einen Service.`,
     affinity: (count) => `Die Pod-Affinity schließt ${nodes(count)} aus. Prüfe, ob die gesuchten Pods existieren und eingeplant sind.`,
@@ -103,9 +92,37 @@ export const failures: Catalogue['failures'] = {
       `Das Volume des Pods ist von ${nodes(count)} aus nicht erreichbar. Prüfe die Node-Affinity des PersistentVolume.`,
     unbound: 'Einer seiner Claims ist an kein Volume gebunden. `kubectl describe pvc` zeigt den Grund.',
     claimGone: (name) => `Der Claim \`${name}\` wird gelöscht oder hat sein Volume verloren. Erstelle ihn neu.`,
+    schedulerDown: (pod) => `\`${pod}\` hat keinen Node, weil der kube-scheduler nicht läuft. Prüfe seinen statischen Pod und sein Log.`,
+    noScheduler: (pod, scheduler) =>
+      `\`${pod}\` nennt den Scheduler \`${scheduler}\`, aber kein Scheduler dieses Namens hat den Pod bearbeitet. Starte diesen Scheduler oder entferne \`schedulerName\`.`,
+    noLabel: (pod, labels) =>
+      `\`${pod}\` braucht einen Node mit \`${labels}\`, aber kein Node passt dazu. Vergleiche mit \`kubectl get nodes --show-labels\`.`,
+    untolerated: (pod, taint, names) =>
+      `\`${pod}\` toleriert den Taint \`${taint}\` auf ${names} nicht. Ergänze eine Toleration oder stelle einen Node ohne diesen Taint bereit.`,
+    amounts: {
+      cpu: (amount) => `${amount} CPU`,
+      memory: (amount) => `${amount} Arbeitsspeicher`,
+      other: (amount, resource) => `${amount} \`${resource}\``,
+    },
+    shortOnNode: (pod, request, node, left) => `\`${pod}\` fordert ${request} an, aber auf ${node} sind nur ${left} frei.`,
+    shortOnEach: (pod, request, left) => `\`${pod}\` fordert ${request} an, aber auf jedem Worker sind nur ${left} frei.`,
+    shortOnWorkers: (pod, request, left) => `\`${pod}\` fordert ${request} an, aber auf keinem Worker sind mehr als ${left} frei.`,
+    shortOnSuitable: (pod, request, left) =>
+      `\`${pod}\` fordert ${request} an, aber auf keinem geeigneten Node sind mehr als ${left} frei.`,
+    makeRoom: 'Senke die Requests, schaffe Platz oder füge einen Node hinzu.',
+    noFit: (pod, clauses) => `\`${pod}\` kann nicht eingeplant werden, denn ${clauses}.`,
+    clauses: {
+      and: ', und ',
+      cordoned: (names, count) => `${names} ${count === 1 ? 'ist' : 'sind'} gesperrt`,
+      notReady: (names, count) => `${names} ${count === 1 ? 'ist' : 'sind'} NotReady`,
+      taint: (taint, names) => `der Pod toleriert \`${taint}\` auf ${names} nicht`,
+      short: (request, left, names) => `der Pod fordert ${request} an, bei höchstens ${left} freier Kapazität auf ${names}`,
+      full: (names) => `auf ${names} ist die Höchstzahl an Pods erreicht`,
+      rule: (fields, names) => `der Pod darf wegen ${fields} nicht auf ${names}`,
+    },
+    uncordon: '`kubectl uncordon` hebt die Sperre auf.',
   },
   admission: {
-    quota: (name) => `Neue Pods würden die ResourceQuota \`${name}\` überschreiten. Erhöhe die Quota oder senke Replikas oder Requests.`,
     quotaNeeds: (name) => `Die ResourceQuota \`${name}\` verlangt für jeden Container Requests oder Limits. Ergänze sie im Pod-Template.`,
     limitRange: 'Requests oder Limits des Pods verletzen die LimitRange des Namespace. Vergleiche sie mit `kubectl describe limitrange`.',
     podSecurity: (level) =>
@@ -113,18 +130,93 @@ export const failures: Catalogue['failures'] = {
     policy: (name) => `Die Admission-Policy oder der Webhook \`${name}\` lehnt die Pods ab. Die Fehlermeldung sagt, was zu ändern ist.`,
     webhookDown: (name) => `Der API-Server erreicht den Admission-Webhook \`${name}\` nicht. Prüfe dessen Service und Pods.`,
     other: 'Der API-Server lehnt die Pods ab. Die Details stehen in seiner Fehlermeldung.',
+    overQuota: (name, requested, used, limit) =>
+      `Ein neuer Pod braucht \`${requested}\`, aber die ResourceQuota \`${name}\` erlaubt \`${limit}\`, und \`${used}\` ist belegt. Erhöhe die Quota oder senke Replikas oder Requests.`,
   },
   object: {
     noClass: (name) => `Die StorageClass \`${name}\` existiert nicht. Vergleiche den Namen mit \`kubectl get storageclass\`.`,
     noVolume: 'Kein PersistentVolume passt zu diesem Claim, und er hat keine StorageClass. Erstelle ein Volume oder verwende eine Klasse.',
     noConsumer: 'Seine StorageClass stellt erst ein Volume bereit, wenn ein Pod den Claim nutzt. Erstelle diesen Pod.',
-    noPods: 'Der Selector passt zu keinem Pod. Vergleiche ihn mit `kubectl get pods --show-labels`.',
     backoffLimit: 'Die Pods des Jobs sind öfter fehlgeschlagen, als `backoffLimit` erlaubt. Behebe die Ursache und erstelle den Job neu.',
     stalled: 'Der Rollout ist innerhalb seiner Frist nicht vorangekommen. Repariere die neuen Pods oder führe `kubectl rollout undo` aus.',
     noHeartbeat:
       'Das Kubelet meldet sich nicht mehr. Prüfe, ob die Maschine an und erreichbar ist, und führe dort `systemctl status kubelet` aus.',
     noMetrics: 'Der Autoscaler bekommt keine Metriken. Prüfe, ob metrics-server läuft und ob die Pods Requests setzen.',
     condition: (type, status) => `Die Condition \`${type}\` ist ${status}. Die Details stehen in den Conditions.`,
-    warning: (reason) => `Die letzte Warnung ist \`${reason}\`. Die Details stehen in den Events.`,
+    finalizers: (name, finalizers) => `\`${name}\` wird gelöscht und wartet auf diese Finalizer: ${finalizers}.`,
   },
+  node: {
+    off: (name) => `\`${name}\` ist ausgeschaltet.`,
+    down: (name) => `Der Browser-Thread von \`${name}\` ist abgestürzt. Schalte die Maschine wieder ein.`,
+    frozen: (name) => `Alle Prozesse auf \`${name}\` sind eingefroren (SIGSTOP).`,
+    agentFrozen: (agent, name) => `\`${agent}\` auf \`${name}\` ist eingefroren (SIGSTOP).`,
+    agentDown: (agent, name) => `\`${agent}\` läuft auf \`${name}\` nicht. \`journalctl -u ${agent}\` zeigt dort den Grund.`,
+    notReady: (name, message) => `\`${name}\` ist NotReady, denn sein Kubelet meldet \`${message}\`.`,
+    pressure: (name, condition) => `\`${name}\` meldet \`${condition}\`. \`kubectl describe node ${name}\` zeigt die Details.`,
+    cordoned: (name) => `\`${name}\` ist gesperrt, deshalb werden dort keine neuen Pods eingeplant. Seine Pods laufen weiter.`,
+  },
+  claim: {
+    mismatch: (name, wanted, volume, found) =>
+      `Der Claim \`${name}\` fordert \`${wanted}\` an, aber das Volume \`${volume}\` hat \`${found}\`.`,
+    released: (name, volume) =>
+      `Der Claim \`${name}\` bekommt das Volume \`${volume}\` nicht, weil es noch auf einen gelöschten Claim verweist. Entferne dessen \`claimRef\`, um die Daten wieder zu nutzen.`,
+    noSuchVolume: (name, volume) => `Der Claim \`${name}\` nennt das Volume \`${volume}\`, das es nicht gibt.`,
+    refused: (name, message) => `Der Provisioner kann für den Claim \`${name}\` kein Volume erstellen: \`${message}\`.`,
+    provisioner: (name, provisioner) =>
+      `Der Claim \`${name}\` wartet auf den Provisioner \`${provisioner}\`. Bleibt er Pending, prüfe, ob dieser Provisioner läuft.`,
+  },
+  workload: {
+    noController: (name) =>
+      `\`${name}\` wird nicht abgeglichen, weil der kube-controller-manager nicht läuft. Prüfe seinen statischen Pod und sein Log.`,
+    paused: (name) => `Der Rollout von \`${name}\` ist angehalten. \`kubectl rollout resume\` setzt ihn fort.`,
+    noTarget: (name, kind, target) => `Der Autoscaler \`${name}\` findet ${kind} \`${target}\` nicht. Prüfe seine \`scaleTargetRef\`.`,
+    noRequest: (name, resource, container) =>
+      `Der Autoscaler \`${name}\` kann die Auslastung nicht berechnen, weil der Container \`${container}\` keinen Request für \`${resource}\` hat. Ergänze ihn im Pod-Template.`,
+    noMetricsApi: (name) =>
+      `Der Autoscaler \`${name}\` bekommt keine Metriken, weil die Metrics-API nicht verfügbar ist. Prüfe, ob metrics-server installiert und bereit ist.`,
+    noEviction: (name, desired, healthy) =>
+      `Das PodDisruptionBudget \`${name}\` erlaubt keine Eviction, weil es ${desired} ${desired === 1 ? 'bereiten Pod' : 'bereite Pods'} braucht und ${healthy} hat. Für eine Eviction müssen mehr Pods bereit sein, als das Budget vorschreibt.`,
+  },
+  service: {
+    noMatch: (name, selector, namespace) =>
+      `Der Service \`${name}\` wählt \`${selector}\` aus, aber kein laufender Pod in \`${namespace}\` passt dazu. Vergleiche mit \`kubectl get pods --show-labels\`.`,
+    otherLabel: (name, label, found) =>
+      `Der Service \`${name}\` wählt \`${label}\` aus, aber die Pods in seinem Namespace haben ${found}. Vergleiche mit \`kubectl get pods --show-labels\`.`,
+    otherNamespace: (name, selector, namespace, other) =>
+      `Der Service \`${name}\` wählt \`${selector}\` in \`${namespace}\` aus, aber die passenden Pods sind in \`${other}\`. Ein Service wählt nur Pods im eigenen Namespace aus.`,
+    scaledToZero: (name, kind, workload) =>
+      `Der Service \`${name}\` hat keine Endpoints, weil das ${kind} \`${workload}\` auf null skaliert ist.`,
+    noPortName: (name, port, pod) =>
+      `Der Service \`${name}\` leitet an einen Port namens \`${port}\`, aber \`${pod}\` hat keinen Port dieses Namens. Vergleiche \`targetPort\` mit den \`ports\` des Containers.`,
+    protocol: (name, protocol, port, other) =>
+      `Der Service \`${name}\` verwendet ${protocol}, aber Port ${port} des Pods verwendet ${other}. Ändere \`protocol\` im Service.`,
+    otherPort: (name, port, pod, listening) =>
+      `Der Service \`${name}\` leitet an Port ${port}, aber \`${pod}\` lauscht auf ${listening}. Prüfe \`targetPort\` im Service.`,
+    closed: (name, port, pod) =>
+      `Der Service \`${name}\` leitet an Port ${port}, aber \`${pod}\` lauscht dort nicht. Prüfe, ob die Anwendung gestartet ist und auf der IP-Adresse des Pods lauscht.`,
+    blocked: (name, port, policies) =>
+      `Eine NetworkPolicy (${policies}) isoliert die Pods hinter \`${name}\`, und keine Regel erlaubt Port ${port}.`,
+  },
+  ingress: {
+    noService: (name, service, namespace) =>
+      `Der Ingress \`${name}\` leitet an den Service \`${service}\`, den es in \`${namespace}\` nicht gibt. Erstelle ihn oder korrigiere den Namen.`,
+    noPort: (name, port, service) =>
+      `Der Ingress \`${name}\` leitet an Port \`${port}\`, den der Service \`${service}\` nicht hat. Verwende einen Port des Service.`,
+    noClass: (name, wanted) =>
+      `Der Ingress \`${name}\` nennt die IngressClass \`${wanted}\`, die es nicht gibt. Installiere ihren Controller oder korrigiere den Namen.`,
+    unclaimed: (name) =>
+      `Der Ingress \`${name}\` hat keinen \`ingressClassName\`, und kein Controller hat ihm eine IP-Adresse gegeben. \`kubectl get ingressclass\` zeigt die Klassen.`,
+  },
+  binding: {
+    noRole: (name, kind, role) =>
+      `Das Binding \`${name}\` verweist auf die ${kind} \`${role}\`, die es nicht gibt. Erstelle sie oder erstelle das Binding mit dem richtigen Namen neu.`,
+    otherKind: (name, kind, role, other) =>
+      `Das Binding \`${name}\` verweist auf eine ${kind} namens \`${role}\`, aber \`${role}\` ist eine ${other}. Erstelle das Binding neu, denn \`roleRef\` lässt sich nicht ändern.`,
+    otherNamespace: (name, namespace, role, other) =>
+      `Das Binding \`${name}\` ist in \`${namespace}\`, aber die Role \`${role}\` ist in \`${other}\`. Erstelle beide in dem Namespace, in dem die Berechtigungen gelten sollen.`,
+    noAccount: (name, account, namespace) =>
+      `Das Binding \`${name}\` nennt den ServiceAccount \`${account}\`, den es in \`${namespace}\` nicht gibt.`,
+  },
+  open: (name) => `${name} öffnen`,
+  withheld: 'Ursachen sind ausgeblendet, solange du sie vorhersagen oder finden sollst.',
 };

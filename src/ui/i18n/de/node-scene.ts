@@ -26,7 +26,6 @@ export const nodeScene: Catalogue['nodeScene'] = {
     },
     containersKeepRunning: 'Die Container laufen weiter.',
     terminating: (pod) => `${pod} wird beendet`,
-    cannotPull: (image) => `Das Image ${image} lässt sich nicht laden`,
     failing: (container, reason) =>
       reason ? `Der Container ${container} schlägt fehl: ${reason}` : `Der Container ${container} wurde beendet`,
     frozenContainer: (container) => `Der Container ${container} ist eingefroren`,

@@ -35,7 +35,7 @@ export const practice: Catalogue['practice'] = {
     hint: (place, count) => `Hinweis ${place} von ${count} anzeigen`,
     grade: 'Bewerten',
     gradeAgain: 'Neu bewerten',
-    again: 'Noch einmal',
+    again: 'Weiterer Versuch',
     againMeans: 'Auf einem frischen Cluster neu anfangen, mit der nächsten Variante dieser Aufgabe',
     startOver: 'Neu anfangen',
     notOpened: (reason) => `Die Aufgabe ließ sich nicht öffnen: ${reason}`,

@@ -28,18 +28,10 @@ export const reasons: Catalogue['reasons'] = {
     removed: 'Dieses Member wurde aus dem etcd-Cluster entfernt.',
   },
   noQuorum: 'etcd hat kein Quorum, deshalb kann der API-Server keine Daten lesen oder schreiben.',
-  machine: {
-    off: 'Diese Maschine ist ausgeschaltet.',
-    down: 'Der Thread dieser Maschine in deinem Browser ist abgestürzt. Schalte sie wieder ein.',
-    frozen: 'Alle ihre Prozesse sind eingefroren (SIGSTOP).',
-    cordoned: 'Dieser Node ist gesperrt (cordon). Seine Pods laufen weiter, aber neue werden hier nicht eingeplant.',
-    notReady: (message) => `Dieser Node ist NotReady: ${message}`,
-  },
   pod: {
     placed: (node) => `Der Scheduler hat ihn auf ${node} eingeplant`,
     scored: (node, score) => `${node}: ${score} Punkte`,
     onlyChoice: 'der einzige passende Node',
     refused: (node, plugin, reason) => `${node}: von ${plugin} ausgefiltert, ${reason}`,
-    nowhere: 'Der Scheduler findet keinen Node für ihn',
   },
 };

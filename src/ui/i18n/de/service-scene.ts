@@ -20,8 +20,6 @@ export const serviceScene: Catalogue['serviceScene'] = {
     stale: (rules, node) => (rules === 1 ? `Eine Regel auf ${node} ist veraltet` : `${rules} Regeln auf ${node} sind veraltet`),
     missing: (endpoints, node) => `${node} hat für ${counted(endpoints, 'Endpoint', 'Endpoints')} keine Regel`,
     routes: (node, name, endpoints) => `${node} leitet Traffic für ${name} an ${counted(endpoints, 'Endpoint', 'Endpoints')}`,
-    closed: (port, others) => `Auf Port ${port} lauscht nichts${others && `: Der Pod lauscht auf ${others}`}`,
-    blocked: (policies, port) => `Eine NetworkPolicy blockiert Port ${port} (${policies})`,
     restricted: (policies, port) => `Eine NetworkPolicy lässt nur manche Clients an Port ${port} (${policies})`,
     noLocal: (name, node) => `${name} nutzt nur lokale Pods, und ${node} hat keinen`,
     noEndpoints: (name) => `${name} hat keine bereiten Endpoints`,

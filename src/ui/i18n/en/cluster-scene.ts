@@ -55,6 +55,18 @@ export const english = {
     isWhole: 'Showing compact cards',
   },
   closedPanels: 'Closed panels',
+  strip: {
+    label: 'Cluster overview',
+    noNode: 'No node yet',
+    notJoined: 'not joined',
+    notReady: 'not ready',
+    readyCount: 'Ready pods out of all pods',
+    morePods: 'More pods',
+    lastKnown: 'Showing the last known pods and nodes',
+    cpuLeft: (amount: string) => `${amount} CPU left`,
+    etcdRole: (role: string) => `etcd ${role}`,
+    taint: (taints: string) => `Taint: ${taints}`,
+  },
 };
 
 export const clusterSceneTexts = defineTexts('clusterScene', english);

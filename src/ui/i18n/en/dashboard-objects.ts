@@ -134,8 +134,6 @@ export const english = {
     static: (node: string) => `This is a static pod. The kubelet on ${node} runs it from a manifest file, without the scheduler.`,
     bound: (node: string) => `Its spec sets nodeName to ${node}, so it bypassed the scheduler.`,
     probed: (container: string) => `The container ${container} is passing its readiness probe.`,
-    notReady: (pod: string, status: string) => `${pod} isn’t ready: ${status}`,
-    held: (finalizers: string) => `It’s being deleted and is waiting for these finalizers: ${finalizers}`,
     nothing: 'It has no owner, and no changes to it are recorded.',
     verdict: 'How the scheduler rated each node',
     owner: (owner: string) => `It’s owned by ${owner}.`,

@@ -1,4 +1,4 @@
-/** Explanations of common failures. Each says what's wrong and what to check next. `code` goes between backticks. */
+/** Explanations of common failures. The first sentence is the cause, and the rest is advice. `code` goes between backticks. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 const nodes = (count: number): string => (count === 1 ? '1 node' : `${count} nodes`);
@@ -40,12 +40,16 @@ export const english = {
   },
   probe: {
     killed: (name: string, probe: string) => `The kubelet stopped the container \`${name}\` because it failed its \`${probe}\`.`,
-    unready: (name: string) => `The container \`${name}\` isn’t passing its readiness probe, so Services don’t route traffic to this pod.`,
-    starting: (name: string) => `The container \`${name}\` hasn’t passed its startup probe yet.`,
-    refused: 'Nothing is listening on the probe’s port. Check the port, or give the application more time to start.',
-    status: (code: string) => `The probe gets HTTP status ${code}. Check its path and the application’s logs.`,
-    timeout: 'The probe times out. Check whether the application is hanging, or raise `timeoutSeconds`.',
-    other: 'Check the probe’s settings and the application’s logs.',
+    failing: (name: string, probe: string, because: string) => `The \`${probe}\` of the container \`${name}\` fails because ${because}`,
+    pending: (name: string, probe: string) => `The container \`${name}\` hasn’t passed its \`${probe}\` yet.`,
+    because: {
+      refused: (port: string) => `nothing is listening on port ${port}. Check the port, or give the application more time to start.`,
+      status: (path: string, code: string) => `\`${path}\` returns HTTP status ${code}. Check the path and the application’s logs.`,
+      timeout: (port: string) =>
+        `port ${port} doesn’t respond in time. Check whether the application is hanging, or raise \`timeoutSeconds\`.`,
+      command: (command: string) => `\`${command}\` doesn’t succeed. Try it with \`kubectl exec\`.`,
+      other: (port: string) => `the request to port ${port} ends in an error. The events have the details.`,
+    },
   },
   config: {
     missing: (kind: string, name: string) =>
@@ -63,35 +67,21 @@ export const english = {
     sandbox: 'The runtime can’t create the pod’s sandbox. Check containerd and the network plugin on the node.',
     initializing: (name: string, logs: string) =>
       `The app containers start only after the init container \`${name}\` finishes. If that takes too long, run \`${logs}\`.`,
-    nodeLost: (node: string) => `The node \`${node}\` is NotReady, so this status may be out of date. Check the node and its kubelet.`,
     evicted:
       'The kubelet evicted this pod because the node ran low on resources, or the pod exceeded a storage limit. Check its requests and limits.',
     deadline: 'It ran longer than its `activeDeadlineSeconds`, so it was stopped. Raise the deadline if it needs more time.',
     rejected: (reason: string) =>
       `The kubelet rejected this pod because it doesn’t fit the node (${reason}). Remove \`nodeName\`, so that the scheduler can choose a node.`,
     labLimit: 'A limit of this lab may be the cause. The `LabLimitation` event has the details.',
+    noSuchNode: (pod: string, node: string) =>
+      `\`${pod}\` is assigned to the node \`${node}\`, which doesn’t exist. Compare its \`nodeName\` with \`kubectl get nodes\`.`,
   },
   scheduling: {
-    unschedulable: 'The scheduler can’t find a node for this pod.',
     unhandled: (scheduler: string) =>
       `The scheduler \`${scheduler}\` hasn’t handled this pod yet. If the pod stays Pending, check that this scheduler is running.`,
     gated: 'The scheduler ignores this pod until you remove its `schedulingGates`.',
     noNodes: 'The cluster has no nodes. Join a worker node.',
-    resource: (count: number, resource: string) =>
-      `The pod requests more \`${resource}\` than is available on ${nodes(count)}. Lower its requests, free up capacity, or add a node.`,
-    tooManyPods: (count: number) => `The pod limit has been reached on ${nodes(count)}. Delete pods, or add a node.`,
-    selector: (count: number) =>
-      `The pod’s \`nodeSelector\` or node affinity excludes ${nodes(count)}. Compare it with \`kubectl get nodes --show-labels\`.`,
-    taint: (count: number, key: string) =>
-      `The pod doesn’t tolerate the taint \`${key}\` on ${nodes(count)}. Add a toleration, or remove the taint.`,
-    someTaint: (count: number) =>
-      `The pod doesn’t tolerate a taint on ${nodes(count)}, which is normal for control plane nodes. \`kubectl describe nodes\` lists the taints.`,
     devices: 'The pod claims a device, and nothing allocates devices in this lab.',
-    controlPlane: 'Control plane nodes are tainted to keep ordinary pods off them. Add a worker node, or add a toleration.',
-    unhealthy: (count: number) =>
-      `The pod can’t use ${count} unhealthy ${count === 1 ? 'node' : 'nodes'}. Check \`kubectl describe nodes\`.`,
-    cordoned: (count: number) =>
-      `The pod can’t use ${count} cordoned ${count === 1 ? 'node' : 'nodes'}. Run \`kubectl uncordon\` to allow new pods there.`,
     hostPort: (count: number) =>
       `The pod’s \`hostPort\` is already in use on ${nodes(count)}. Choose another port, or use a Service instead.`,
     affinity: (count: number) => `A pod affinity rule excludes ${nodes(count)}. Check that the matching pods exist and are scheduled.`,
@@ -102,9 +92,39 @@ export const english = {
     volumeNode: (count: number) => `The pod’s volume isn’t accessible from ${nodes(count)}. Check the PersistentVolume’s node affinity.`,
     unbound: 'One of its claims isn’t bound to a volume. Run `kubectl describe pvc` to see why.',
     claimGone: (name: string) => `The claim \`${name}\` is being deleted or has lost its volume. Recreate it.`,
+    schedulerDown: (pod: string) => `\`${pod}\` has no node because kube-scheduler isn’t running. Check its static pod and its log.`,
+    noScheduler: (pod: string, scheduler: string) =>
+      `\`${pod}\` names the scheduler \`${scheduler}\`, but no scheduler of that name has handled it. Start that scheduler, or remove \`schedulerName\`.`,
+    noLabel: (pod: string, labels: string) =>
+      `\`${pod}\` requires a node with \`${labels}\`, but no node matches. Compare it with \`kubectl get nodes --show-labels\`.`,
+    untolerated: (pod: string, taint: string, names: string) =>
+      `\`${pod}\` doesn’t tolerate the taint \`${taint}\` on ${names}. Add a toleration, or provide a node without that taint.`,
+    amounts: {
+      cpu: (amount: string) => `${amount} of CPU`,
+      memory: (amount: string) => `${amount} of memory`,
+      other: (amount: string, resource: string) => `${amount} of \`${resource}\``,
+    },
+    shortOnNode: (pod: string, request: string, node: string, left: string) =>
+      `\`${pod}\` requests ${request}, but ${node} has only ${left} left.`,
+    shortOnEach: (pod: string, request: string, left: string) => `\`${pod}\` requests ${request}, but each worker has only ${left} left.`,
+    shortOnWorkers: (pod: string, request: string, left: string) =>
+      `\`${pod}\` requests ${request}, but no worker has more than ${left} left.`,
+    shortOnSuitable: (pod: string, request: string, left: string) =>
+      `\`${pod}\` requests ${request}, but no suitable node has more than ${left} left.`,
+    makeRoom: 'Lower its requests, free up capacity, or add a node.',
+    noFit: (pod: string, clauses: string) => `\`${pod}\` can’t be scheduled: ${clauses}.`,
+    clauses: {
+      and: ', and ',
+      cordoned: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} cordoned`,
+      notReady: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} NotReady`,
+      taint: (taint: string, names: string) => `it doesn’t tolerate \`${taint}\` on ${names}`,
+      short: (request: string, left: string, names: string) => `it requests ${request} with at most ${left} left on ${names}`,
+      full: (names: string) => `the pod limit has been reached on ${names}`,
+      rule: (fields: string, names: string) => `it’s kept off ${names} by ${fields}`,
+    },
+    uncordon: 'Run `kubectl uncordon` to allow new pods on a node.',
   },
   admission: {
-    quota: (name: string) => `New pods would exceed the ResourceQuota \`${name}\`. Raise the quota, or lower the replicas or requests.`,
     quotaNeeds: (name: string) =>
       `The ResourceQuota \`${name}\` requires every container to set requests or limits. Add them to the pod template.`,
     limitRange: 'The pod’s requests or limits violate the namespace’s LimitRange. Compare them with `kubectl describe limitrange`.',
@@ -113,12 +133,13 @@ export const english = {
     policy: (name: string) => `The admission policy or webhook \`${name}\` rejects the pods. Its error message says what to change.`,
     webhookDown: (name: string) => `The API server can’t call the admission webhook \`${name}\`. Check the webhook’s Service and pods.`,
     other: 'The API server rejects the pods. Its error message has the details.',
+    overQuota: (name: string, requested: string, used: string, limit: string) =>
+      `A new pod needs \`${requested}\`, but the ResourceQuota \`${name}\` allows \`${limit}\` and \`${used}\` is in use. Raise the quota, or lower the replicas or requests.`,
   },
   object: {
     noClass: (name: string) => `The StorageClass \`${name}\` doesn’t exist. Compare the name with \`kubectl get storageclass\`.`,
     noVolume: 'No PersistentVolume matches this claim, and it has no StorageClass to provision one. Create a volume, or use a class.',
     noConsumer: 'Its StorageClass provisions a volume only when a pod uses the claim. Create that pod.',
-    noPods: 'The selector doesn’t match any pod. Compare it with `kubectl get pods --show-labels`.',
     backoffLimit:
       'The Job’s pods failed more often than its `backoffLimit` allows, so it has stopped retrying. Fix the cause, then recreate it.',
     stalled: 'The rollout hasn’t made progress within its deadline. Fix the new pods, or run `kubectl rollout undo`.',
@@ -126,8 +147,85 @@ export const english = {
       'The kubelet has stopped reporting. Check that the machine is on and reachable, then run `systemctl status kubelet` on it.',
     noMetrics: 'The autoscaler can’t get metrics. Check that metrics-server is running, and that the pods set resource requests.',
     condition: (type: string, status: string) => `The \`${type}\` condition is ${status}. The conditions have the details.`,
-    warning: (reason: string) => `The latest warning is \`${reason}\`. The events have the details.`,
+    finalizers: (name: string, finalizers: string) => `\`${name}\` is being deleted and is waiting for these finalizers: ${finalizers}.`,
   },
+  node: {
+    off: (name: string) => `\`${name}\` is powered off.`,
+    down: (name: string) => `The browser thread that runs \`${name}\` crashed. Power the machine on again.`,
+    frozen: (name: string) => `All processes on \`${name}\` are suspended (SIGSTOP).`,
+    agentFrozen: (agent: string, name: string) => `\`${agent}\` on \`${name}\` is suspended (SIGSTOP).`,
+    agentDown: (agent: string, name: string) =>
+      `\`${agent}\` isn’t running on \`${name}\`. Run \`journalctl -u ${agent}\` there to see why.`,
+    notReady: (name: string, message: string) => `\`${name}\` is NotReady because its kubelet reports \`${message}\`.`,
+    pressure: (name: string, condition: string) =>
+      `\`${name}\` reports \`${condition}\`. Run \`kubectl describe node ${name}\` for the details.`,
+    cordoned: (name: string) => `\`${name}\` is cordoned, so new pods aren’t scheduled there. Its pods keep running.`,
+  },
+  claim: {
+    mismatch: (name: string, wanted: string, volume: string, found: string) =>
+      `The claim \`${name}\` requests \`${wanted}\`, but the volume \`${volume}\` has \`${found}\`.`,
+    released: (name: string, volume: string) =>
+      `The claim \`${name}\` can’t bind to the volume \`${volume}\`, which still refers to a deleted claim. Remove the volume’s \`claimRef\` to reuse its data.`,
+    noSuchVolume: (name: string, volume: string) => `The claim \`${name}\` names the volume \`${volume}\`, which doesn’t exist.`,
+    refused: (name: string, message: string) => `The provisioner can’t create a volume for the claim \`${name}\`: \`${message}\`.`,
+    provisioner: (name: string, provisioner: string) =>
+      `The claim \`${name}\` is waiting for the provisioner \`${provisioner}\`. If it stays Pending, check that this provisioner is running.`,
+  },
+  workload: {
+    noController: (name: string) =>
+      `\`${name}\` isn’t being reconciled because kube-controller-manager isn’t running. Check its static pod and its log.`,
+    paused: (name: string) => `The \`${name}\` rollout is paused. Run \`kubectl rollout resume\` to continue it.`,
+    noTarget: (name: string, kind: string, target: string) =>
+      `The autoscaler \`${name}\` can’t find the ${kind} \`${target}\`. Check its \`scaleTargetRef\`.`,
+    noRequest: (name: string, resource: string, container: string) =>
+      `The autoscaler \`${name}\` can’t calculate utilization because the container \`${container}\` has no \`${resource}\` request. Add one to the pod template.`,
+    noMetricsApi: (name: string) =>
+      `The autoscaler \`${name}\` can’t get metrics because the metrics API isn’t available. Check that metrics-server is installed and ready.`,
+    noEviction: (name: string, desired: number, healthy: number) =>
+      `The PodDisruptionBudget \`${name}\` allows no eviction because it requires ${desired} ready ${desired === 1 ? 'pod' : 'pods'} and has ${healthy}. An eviction needs more ready pods than the budget requires.`,
+  },
+  service: {
+    noMatch: (name: string, selector: string, namespace: string) =>
+      `The Service \`${name}\` selects \`${selector}\`, but no running pod in \`${namespace}\` matches. Compare it with \`kubectl get pods --show-labels\`.`,
+    otherLabel: (name: string, label: string, found: string) =>
+      `The Service \`${name}\` selects \`${label}\`, but the pods in its namespace have ${found}. Compare it with \`kubectl get pods --show-labels\`.`,
+    otherNamespace: (name: string, selector: string, namespace: string, other: string) =>
+      `The Service \`${name}\` selects \`${selector}\` in \`${namespace}\`, but the matching pods are in \`${other}\`. A Service selects pods only in its own namespace.`,
+    scaledToZero: (name: string, kind: string, workload: string) =>
+      `The Service \`${name}\` has no endpoints because the ${kind} \`${workload}\` is scaled to zero.`,
+    noPortName: (name: string, port: string, pod: string) =>
+      `The Service \`${name}\` targets a port named \`${port}\`, but \`${pod}\` has no port of that name. Compare \`targetPort\` with the container’s \`ports\`.`,
+    protocol: (name: string, protocol: string, port: number, other: string) =>
+      `The Service \`${name}\` uses ${protocol}, but the pod’s port ${port} uses ${other}. Change the Service’s \`protocol\`.`,
+    otherPort: (name: string, port: number, pod: string, listening: string) =>
+      `The Service \`${name}\` targets port ${port}, but \`${pod}\` listens on ${listening}. Check the Service’s \`targetPort\`.`,
+    closed: (name: string, port: string, pod: string) =>
+      `The Service \`${name}\` targets port ${port}, but \`${pod}\` isn’t listening there. Check that the application has started and listens on the pod’s IP address.`,
+    blocked: (name: string, port: number, policies: string) =>
+      `A NetworkPolicy (${policies}) isolates the pods behind \`${name}\`, and no rule allows port ${port}.`,
+  },
+  ingress: {
+    noService: (name: string, service: string, namespace: string) =>
+      `The Ingress \`${name}\` routes to the Service \`${service}\`, which doesn’t exist in \`${namespace}\`. Create it, or correct the name.`,
+    noPort: (name: string, port: string, service: string) =>
+      `The Ingress \`${name}\` routes to port \`${port}\`, which the Service \`${service}\` doesn’t have. Use one of the Service’s own ports.`,
+    noClass: (name: string, wanted: string) =>
+      `The Ingress \`${name}\` names the IngressClass \`${wanted}\`, which doesn’t exist. Install its controller, or correct the name.`,
+    unclaimed: (name: string) =>
+      `The Ingress \`${name}\` has no \`ingressClassName\`, and no controller has given it an IP address. Run \`kubectl get ingressclass\` to see the classes.`,
+  },
+  binding: {
+    noRole: (name: string, kind: string, role: string) =>
+      `The binding \`${name}\` refers to the ${kind} \`${role}\`, which doesn’t exist. Create it, or recreate the binding with the right name.`,
+    otherKind: (name: string, kind: string, role: string, other: string) =>
+      `The binding \`${name}\` refers to a ${kind} named \`${role}\`, but \`${role}\` is a ${other}. Recreate the binding, because \`roleRef\` can’t be changed.`,
+    otherNamespace: (name: string, namespace: string, role: string, other: string) =>
+      `The binding \`${name}\` is in \`${namespace}\`, but the Role \`${role}\` is in \`${other}\`. Create both in the namespace where the permissions should apply.`,
+    noAccount: (name: string, account: string, namespace: string) =>
+      `The binding \`${name}\` names the ServiceAccount \`${account}\`, which doesn’t exist in \`${namespace}\`.`,
+  },
+  open: (name: string) => `Open ${name}`,
+  withheld: 'Causes are hidden while it’s your turn to predict or find them.',
 };
 
 export const failureTexts = defineTexts('failures', english);

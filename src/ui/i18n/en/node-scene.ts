@@ -26,7 +26,6 @@ export const english = {
     },
     containersKeepRunning: 'The containers keep running.',
     terminating: (pod: string) => `${pod} is terminating`,
-    cannotPull: (image: string) => `The image ${image} can't be pulled`,
     failing: (container: string, reason: string | undefined) =>
       reason ? `The container ${container} is failing: ${reason}` : `The container ${container} has exited`,
     frozenContainer: (container: string) => `The container ${container} is frozen`,

@@ -35,7 +35,7 @@ export const english = {
     hint: (place: number, count: number) => `Show hint ${place} of ${count}`,
     grade: 'Grade',
     gradeAgain: 'Grade again',
-    again: 'Try again',
+    again: 'New attempt',
     againMeans: 'Start over on a fresh cluster, with the next variant of this task',
     startOver: 'Start over',
     notOpened: (reason: string) => `Couldn’t open the task: ${reason}`,

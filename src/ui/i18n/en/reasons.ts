@@ -30,20 +30,12 @@ export const english = {
     removed: 'This member was removed from the etcd cluster.',
   },
   noQuorum: 'etcd has no quorum, so the API server can’t read or write data.',
-  machine: {
-    off: 'This machine is powered off.',
-    down: 'This machine’s thread in your browser crashed. Power it on again.',
-    frozen: 'All its processes are suspended (SIGSTOP).',
-    cordoned: 'This node is cordoned. Its pods keep running, but new pods aren’t scheduled here.',
-    notReady: (message: string) => `This node is NotReady: ${message}`,
-  },
   pod: {
     placed: (node: string) => `The scheduler assigned it to ${node}`,
     /** `score`: the sum of all plugins' points. */
     scored: (node: string, score: number) => `${node}: ${score} points`,
     onlyChoice: 'the only suitable node',
     refused: (node: string, plugin: string, reason: string) => `${node}: filtered out by ${plugin}, ${reason}`,
-    nowhere: 'The scheduler can’t find a node for it',
   },
 };
 

@@ -21,8 +21,6 @@ export const english = {
     missing: (endpoints: number, node: string) => `${node} has no rule for ${counted(endpoints, 'endpoint', 'endpoints')}`,
     routes: (node: string, name: string, endpoints: number) =>
       `${node} routes traffic for ${name} to ${counted(endpoints, 'endpoint', 'endpoints')}`,
-    closed: (port: number, others: string) => `Nothing listens on port ${port}${others && `: the pod listens on ${others}`}`,
-    blocked: (policies: string, port: number) => `A NetworkPolicy blocks port ${port} (${policies})`,
     restricted: (policies: string, port: number) => `A NetworkPolicy lets only some clients reach port ${port} (${policies})`,
     noLocal: (name: string, node: string) => `${name} uses only local pods, and ${node} has none`,
     noEndpoints: (name: string) => `${name} has no ready endpoints`,

@@ -53,16 +53,20 @@ function explainWaiting(subject: Subject, reason: string): string {
   return explainBy([...referenceRules(), [/runAsNonRoot/, config.root(name)]], message) ?? config.other(name, reason);
 }
 
-/** What to check, given how a probe last failed. */
-function probeAdvice({ events }: Subject, probe: string): string {
-  const texts = failureTexts().probe;
-  const failures = events.filter(({ message }) => message?.toLowerCase().startsWith(probe));
+/** Says how a probe last failed and what to check, as the end of a sentence. */
+function probeFailure({ spec, events }: Subject, probe: string): string | undefined {
+  const texts = failureTexts().probe.because;
+  const { httpGet, tcpSocket, grpc, exec } = spec[`${probe}Probe` as 'livenessProbe'] ?? {};
+  const port = String((httpGet ?? tcpSocket ?? grpc)?.port);
+  const failure = events.findLast(({ reason, message }) => reason === 'Unhealthy' && message?.toLowerCase().startsWith(probe));
+  if (!failure) return undefined;
+  if (exec) return texts.command((exec.command ?? []).join(' ').replaceAll('`', "'").trim());
   const rules = [
-    [/connection refused/, texts.refused],
-    [/statuscode: (\d+)/, texts.status],
-    [/deadline exceeded|timeout|timed out/, texts.timeout],
+    [/connection refused/, texts.refused(port)],
+    [/statuscode: (\d+)/, (code: string) => texts.status(httpGet?.path ?? '/', code)],
+    [/deadline exceeded|timeout|timed out/, texts.timeout(port)],
   ] as const;
-  return explainBy(rules, latestEvent(failures, /^Unhealthy$/)?.message) ?? texts.other;
+  return explainBy(rules, failure.message) ?? texts.other(port);
 }
 
 /** Explains an exit that the kubelet caused. The exit code doesn't show that, because a process may exit with 0 on SIGTERM. */
@@ -74,7 +78,9 @@ function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): stri
   // Repeated events are rate-limited, so an older event still counts if the exit code fits it.
   if ((kill.lastTimestamp ?? '') < startedAt && ![0, SIGKILL, SIGTERM].includes(exitCode)) return undefined;
   const probe = /failed (\w+) probe/.exec(kill.message ?? '')?.[1];
-  return probe ? `${texts.killed(name, `${probe}Probe`)} ${probeAdvice(subject, probe)}` : exit.hook(name);
+  if (!probe) return exit.hook(name);
+  const failure = probeFailure(subject, probe);
+  return failure ? texts.failing(name, `${probe}Probe`, failure) : texts.killed(name, `${probe}Probe`);
 }
 
 function explainExit(subject: Subject, exit: Exit): string | undefined {
@@ -105,8 +111,10 @@ function explainRunning(subject: Subject): string | undefined {
   const { spec, status, isInit } = subject;
   if (status.ready) return undefined;
   if (isInit && spec.restartPolicy !== 'Always') return pod.initializing(spec.name, logsCommand(subject));
-  if (spec.startupProbe && !status.started) return `${probe.starting(spec.name)} ${probeAdvice(subject, 'startup')}`;
-  return spec.readinessProbe && `${probe.unready(spec.name)} ${probeAdvice(subject, 'readiness')}`;
+  const awaited = spec.startupProbe && !status.started ? 'startup' : spec.readinessProbe && 'readiness';
+  if (!awaited) return undefined;
+  const failure = probeFailure(subject, awaited);
+  return failure ? probe.failing(spec.name, `${awaited}Probe`, failure) : probe.pending(spec.name, `${awaited}Probe`);
 }
 
 function explainContainer(subject: Subject): (string | undefined)[] {
@@ -120,11 +128,13 @@ function explainContainer(subject: Subject): (string | undefined)[] {
   return [[lastExit, reason === 'CrashLoopBackOff' && failureTexts().exit.backOff].filter(Boolean).join(' ')];
 }
 
-/** What's wrong with each container of a pod, init containers first. */
+/** What's wrong with each container of a pod, init containers first. A ready container's earlier crash comes last. */
 export function explainContainers(pod: PodObject, podEvents: readonly EventObject[]): string[] {
   const { initContainers = [], containers } = pod.spec;
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const isReady = ({ name }: ContainerSpec): boolean => statuses.some((status) => status.name === name && status.ready);
   return [...initContainers, ...containers]
+    .sort((a, b) => Number(isReady(a)) - Number(isReady(b)))
     .flatMap((spec) => {
       const status = statuses.find(({ name }) => name === spec.name);
       const events = podEvents.filter(({ involvedObject }) => involvedObject?.fieldPath?.endsWith(`{${spec.name}}`));

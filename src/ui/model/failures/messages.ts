@@ -3,7 +3,7 @@ import { failureTexts } from '../../i18n/en/failures.ts';
 import type { EventObject } from '../objects.ts';
 
 /** A pattern, and the explanation for a message that matches it. The explanation gets the pattern's groups. */
-export type Rule = readonly [pattern: RegExp, explain: string | ((...groups: string[]) => string)];
+type Rule = readonly [pattern: RegExp, explain: string | ((...groups: string[]) => string)];
 
 /** The explanation of the first rule that matches. */
 export function explainBy(rules: readonly Rule[], message = ''): string | undefined {
@@ -17,12 +17,6 @@ export function explainBy(rules: readonly Rule[], message = ''): string | undefi
 /** The last of the events, which are sorted by time, with such a reason and message. */
 export const latestEvent = (events: readonly EventObject[], reason: RegExp, message = /^/): EventObject | undefined =>
   events.filter((event) => reason.test(event.reason ?? '') && message.test(event.message ?? '')).at(-1);
-
-const timeOf = (event: EventObject): number => Date.parse(event.lastTimestamp ?? event.eventTime ?? '');
-
-/** The events of one object, oldest first. */
-export const eventsOf = (events: readonly EventObject[], uid: string | undefined): EventObject[] =>
-  events.filter(({ involvedObject }) => involvedObject?.uid === uid).sort((a, b) => timeOf(a) - timeOf(b));
 
 /** Rules for an object or a key that a pod refers to, but that doesn't exist. */
 export function referenceRules(): Rule[] {

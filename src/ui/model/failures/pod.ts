@@ -1,9 +1,16 @@
 /** Explains what's wrong with a pod and what to check next. It doesn't quote error messages, because the pod's events show them. Pure. */
+import type { Selector } from '#apimachinery';
 import { failureTexts } from '../../i18n/en/failures.ts';
-import { conditionHolds, type EventObject, type NodeObject, type PodObject } from '../objects.ts';
+import { conditionHolds, hasEnded, keyOf, podTone } from '../objects.ts';
+import type { EventObject, KubeObject, NodeObject, PodObject } from '../objects.ts';
 import { explainContainers } from './container.ts';
-import { explainBy, eventsOf, latestEvent, referenceRules } from './messages.ts';
-import { explainScheduling } from './scheduling.ts';
+import { diagnosisOf, eventsOf, findNamed, newestFirst, type Diagnosis, type Facts } from './diagnosis.ts';
+import { explainBy, latestEvent, referenceRules } from './messages.ts';
+import { diagnoseNode, explainMachine } from './node.ts';
+import { diagnoseUnscheduled } from './scheduling.ts';
+
+/** Replicas usually fail for the same reason, so only this many are examined. */
+const REPLICAS_MAX = 10;
 
 /** Why the kubelet failed the pod as a whole. */
 function explainFailed(reason: string): string {
@@ -22,25 +29,66 @@ function explainSetup(events: readonly EventObject[]): string[] {
   return [explainBy([...referenceRules(), [/hostPath type check/, config.hostPath]], event.message) ?? config.mount];
 }
 
-/** One explanation for each of the pod's problems. `allEvents` may include those of other objects. */
-export function explainPod(pod: PodObject, allEvents: readonly EventObject[], nodes: readonly NodeObject[] = []): string[] {
-  const texts = failureTexts().pod;
-  const { metadata, spec, status = {} } = pod;
-  const events = eventsOf(allEvents, metadata.uid);
-  if (!spec.nodeName) return explainScheduling(pod, nodes);
-  if (status.phase === 'Failed' && /^(Evicted|DeadlineExceeded|OutOf.*|Node(Affinity|Ports|Name))$/.test(status.reason ?? ''))
-    return [explainFailed(status.reason!)];
-  const isReady = conditionHolds(status.conditions, 'Ready');
-  // The node controller changes only the Ready condition, so the containers still look ready.
-  if (!isReady && conditionHolds(status.conditions, 'ContainersReady') && latestEvent(events, /^NodeNotReady$/))
-    return [texts.nodeLost(spec.nodeName)];
-  if (metadata.deletionTimestamp) return [];
+function explainOnNode(pod: PodObject, facts: Facts): string[] {
+  const { phase, conditions, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const hasExited =
+    containerStatuses.some(({ state }) => state?.terminated) ||
+    [...initContainerStatuses, ...containerStatuses].some(({ lastState }) => lastState?.terminated);
+  const isReady = conditionHolds(conditions, 'Ready');
+  if (isReady && !hasExited) return [];
+  // The event that says why the kubelet stopped a container isn't a warning.
+  const events = eventsOf(pod, facts, hasExited ? 'Event' : 'Warning');
+  if (!events) return [];
   // A notice about a field doesn't explain why a pod isn't ready.
   const aboutFailures = events.filter(({ message = '' }) => !/^The field\b/.test(message));
-  const isPrepared = status.phase !== 'Pending' || conditionHolds(status.conditions, 'PodReadyToStartContainers');
-  return [
-    ...(isPrepared ? [] : explainSetup(events)),
-    ...explainContainers(pod, events),
-    ...(!isReady && latestEvent(aboutFailures, /^LabLimitation$/) ? [texts.labLimit] : []),
-  ];
+  const isPrepared = phase !== 'Pending' || conditionHolds(conditions, 'PodReadyToStartContainers');
+  const texts = [...(isPrepared ? [] : explainSetup(events)), ...explainContainers(pod, events)];
+  const isLimited = !isReady && latestEvent(aboutFailures, /^LabLimitation$/);
+  return isLimited ? texts.map((text) => `${text} ${failureTexts().pod.labLimit}`) : texts;
+}
+
+export function diagnosePod(pod: PodObject, facts: Facts): Diagnosis[] {
+  const { metadata, spec, status = {} } = pod;
+  if (status.phase === 'Succeeded') return [];
+  if (!spec.nodeName) return metadata.deletionTimestamp ? [] : diagnoseUnscheduled(pod, facts);
+  if (status.phase === 'Failed' && /^(Evicted|DeadlineExceeded|OutOf.*|Node(Affinity|Ports|Name))$/.test(status.reason ?? ''))
+    return [diagnosisOf(explainFailed(status.reason!), 'Pod', pod)];
+  const nodes = facts.list<NodeObject>('Node');
+  const node = findNamed(nodes, spec.nodeName);
+  if (nodes && !node) return [diagnosisOf(failureTexts().pod.noSuchNode(metadata.name, spec.nodeName), 'Pod', pod)];
+  if (node && isTroubled(pod) && !hasEnded(pod)) {
+    const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+    // The node controller changes only the pod's Ready condition, so its containers still look ready.
+    const isLost = ready === 'Unknown' || (ready === 'False' && conditionHolds(status.conditions, 'ContainersReady'));
+    if (isLost || explainMachine(facts.machines.get(spec.nodeName))) return diagnoseNode(node, facts).slice(0, 1);
+  }
+  if (metadata.deletionTimestamp) return [];
+  const scene = hasEnded(pod) ? undefined : ({ show: 'node', node: spec.nodeName, pod: keyOf(pod) } as const);
+  return explainOnNode(pod, facts).map((text) => diagnosisOf(text, 'Pod', pod, scene));
+}
+
+export const isTroubled = (pod: PodObject): boolean =>
+  pod.status?.phase !== 'Succeeded' && (podTone(pod) !== 'ready' || pod.metadata.deletionTimestamp !== undefined);
+
+export const selectedPods = (selector: Selector, namespace: string | undefined, facts: Facts): PodObject[] =>
+  (facts.list<PodObject>('Pod') ?? []).filter(({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels));
+
+const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
+
+/** A pod of a Deployment's earlier revision may have a mistake that has been corrected since. */
+function isCurrent({ metadata: { ownerReferences, namespace } }: PodObject, facts: Facts): boolean {
+  const owner = ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');
+  if (!owner) return true;
+  const set = findNamed(facts.list('ReplicaSet'), owner.name, namespace);
+  const deployment = findNamed(facts.list('Deployment'), set?.metadata.ownerReferences?.[0]?.name ?? '', namespace);
+  return set !== undefined && !(deployment && revisionOf(set) < revisionOf(deployment));
+}
+
+/** Diagnoses the newest of these pods that isn't ready for a known reason. */
+export function diagnosePods(pods: readonly PodObject[], facts: Facts): Diagnosis[] {
+  for (const pod of pods.filter(isTroubled).sort(newestFirst).slice(0, REPLICAS_MAX)) {
+    const diagnoses = diagnosePod(pod, facts);
+    if (diagnoses.length > 0 && isCurrent(pod, facts)) return diagnoses;
+  }
+  return [];
 }

@@ -1,67 +1,153 @@
-/** Explains why a pod has no node, with one sentence for each reason that the scheduler reports. Pure. */
+/** Explains why a pod has no node. The scheduler's message says which rules apply, and the nodes and pods supply the facts. Pure. */
 import { failureTexts } from '../../i18n/en/failures.ts';
-import type { NodeObject, PodObject, Taint } from '../objects.ts';
-import { explainBy, referenceRules, type Rule } from './messages.ts';
+import { isActive } from '../cluster-summary.ts';
+import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
+import { diagnoseClaim, type Claim } from './claim.ts';
+import { codeList, diagnosisOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
+import { explainBy, referenceRules } from './messages.ts';
+import { amountText, leftOn, requestOf, taintText, tolerates, unmetLabels, untoleratedTaint } from './node-fit.ts';
+import { diagnoseNode, isDownEverywhere } from './node.ts';
 
-const CONTROL_PLANE_TAINT = /\{node-role\.kubernetes\.io\/control-plane:/;
-const UNNAMED_TAINTS = /untolerated taint\(s\)/;
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
-const tolerates = ({ tolerations = [] }: PodObject['spec'], taint: Taint): boolean =>
-  tolerations.some(
-    ({ key, operator, value = '', effect }) =>
-      (!effect || effect === taint.effect) && (!key || key === taint.key) && (operator === 'Exists' || value === (taint.value ?? '')),
-  );
+/** Only the scheduler evaluates these rules. Each has its words in the scheduler's message, its text and its field. */
+const RULES = [
+  ['free ports', 'hostPort', 'hostPort'],
+  ['anti-affinity', 'antiAffinity', 'podAntiAffinity'],
+  ['pod affinity', 'affinity', 'podAffinity'],
+  ['topology spread', 'spread', 'topologySpreadConstraints'],
+  ["PersistentVolume's node affinity", 'volumeNode', 'PersistentVolume.spec.nodeAffinity'],
+] as const;
 
-/** Newer schedulers don't say which taints they mean. This names them from the nodes, as long as those still match the message. */
-function withTaintKeys(reason: string, spec: PodObject['spec'], nodes: readonly NodeObject[]): string[] {
-  if (!UNNAMED_TAINTS.test(reason)) return [reason];
-  const keys = nodes
-    .filter((node) => !node.spec?.unschedulable)
-    .flatMap((node) => node.spec?.taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(spec, taint))?.key ?? []);
-  if (keys.length !== Number.parseInt(reason)) return [reason];
-  return [...new Set(keys)].map((key) =>
-    reason.replace(/^\d+/, String(keys.filter((each) => each === key).length)).replace(/\(s\)\.?$/, () => ` {${key}: }`),
-  );
+interface Obstacle {
+  readonly type: 'cordoned' | 'notReady' | 'taint' | 'resource' | 'rule';
+  /** The taint or the resource. */
+  readonly detail: string;
+  readonly nodes: NodeObject[];
 }
 
-function explainReason(reason: string): string | undefined {
-  const texts = failureTexts().scheduling;
-  const count = Number.parseInt(reason);
-  const rules: Rule[] = [
-    [/no nodes available/, texts.noNodes],
-    [/Insufficient (\S+?)\.?$/, (resource) => texts.resource(count, resource)],
-    [/Too many pods/, texts.tooManyPods(count)],
-    [/Pod's node affinity|didn't satisfy plugin/, texts.selector(count)],
-    [CONTROL_PLANE_TAINT, texts.controlPlane],
-    [/were unschedulable|\{node\.kubernetes\.io\/unschedulable:/, texts.cordoned(count)],
-    [/\{node\.kubernetes\.io\//, texts.unhealthy(count)],
-    [/untolerated taint \{(.+?):/, (key) => texts.taint(count, key)],
-    [UNNAMED_TAINTS, texts.someTaint(count)],
-    [/cannot allocate all claims/, texts.devices],
-    [/free ports/, texts.hostPort(count)],
-    [/anti-affinity/, texts.antiAffinity(count)],
-    [/pod affinity/, texts.affinity(count)],
-    [/topology spread/, texts.spread(count)],
-    [/PersistentVolume's node affinity/, texts.volumeNode(count)],
-    [/unbound immediate|available persistent volumes/, texts.unbound],
-    [/persistentvolumeclaim "(.+?)" (?:is being deleted|bound to non-existent)/, texts.claimGone],
-    ...referenceRules(),
-  ];
-  return explainBy(rules, reason);
+/** A pod that the scheduler has rejected, with reasons such as "2 Insufficient cpu". */
+interface Rejection {
+  readonly pod: PodObject;
+  readonly reasons: readonly string[];
+  readonly nodes: readonly NodeObject[];
+  readonly pods: readonly PodObject[];
 }
 
-/** Why a pod without a node is still waiting for one. */
-export function explainScheduling({ spec, status }: PodObject, nodes: readonly NodeObject[] = []): string[] {
+function obstacleOn(node: NodeObject, { pod, pods, reasons }: Rejection): readonly [Obstacle['type'], string] {
+  if (node.spec?.unschedulable && !tolerates(pod, CORDON)) return ['cordoned', ''];
+  const taint = untoleratedTaint(pod, node);
+  if (taint) return /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(taint.key) ? ['notReady', ''] : ['taint', taintText(taint)];
+  const scarce = reasons
+    .flatMap((reason) => (reason.includes('Too many pods') ? 'pods' : (/Insufficient (\S+?)\.?$/.exec(reason)?.[1] ?? [])))
+    .find((resource) => requestOf(pod, resource) > leftOn(node, pods, resource));
+  return scarce ? ['resource', scarce] : ['rule', ''];
+}
+
+/** Groups the nodes that the pod selects by what rules them out. */
+function obstaclesOf(rejection: Rejection): Obstacle[] {
+  const { pod, nodes } = rejection;
+  const selected = nodes.filter((node) => unmetLabels(pod, node).length === 0);
+  // Nearly every pod is kept off the control plane nodes. That's worth saying only when there are no other nodes.
+  const workers = selected.filter((node) => untoleratedTaint(pod, node)?.key !== CONTROL_PLANE);
+  const obstacles: Obstacle[] = [];
+  for (const node of workers.length > 0 ? workers : selected) {
+    const [type, detail] = obstacleOn(node, rejection);
+    const same = obstacles.find((each) => each.type === type && each.detail === detail);
+    if (same) same.nodes.push(node);
+    else obstacles.push({ type, detail, nodes: [node] });
+  }
+  return obstacles;
+}
+
+const namesOf = ({ nodes }: Obstacle): string => codeList(nodes.map(({ metadata }) => metadata.name));
+
+function shortageOf({ detail, nodes }: Obstacle, { pod, pods }: Rejection): { request: string; left: string; isEven: boolean } {
+  const { amounts } = failureTexts().scheduling;
+  const amount = amountText(detail, requestOf(pod, detail));
+  const left = nodes.map((node) => leftOn(node, pods, detail));
+  return {
+    request: detail === 'cpu' || detail === 'memory' ? amounts[detail](amount) : amounts.other(amount, detail),
+    left: amountText(detail, Math.max(...left)),
+    isEven: new Set(left).size === 1,
+  };
+}
+
+function explainShortage(obstacle: Obstacle, rejection: Rejection): string {
   const texts = failureTexts().scheduling;
-  const condition = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-  if (!condition) return [texts.unhandled(spec.schedulerName ?? 'default-scheduler')];
-  if (condition.reason === 'SchedulingGated') return [texts.gated];
+  const { name } = rejection.pod.metadata;
+  const { request, left, isEven } = shortageOf(obstacle, rejection);
+  if (obstacle.nodes.length === 1) return texts.shortOnNode(name, request, namesOf(obstacle), left);
+  const isAllWorkers = rejection.nodes.every((node) => obstacle.nodes.includes(node) !== CONTROL_PLANE in (node.metadata.labels ?? {}));
+  return texts[isAllWorkers ? (isEven ? 'shortOnEach' : 'shortOnWorkers') : 'shortOnSuitable'](name, request, left);
+}
+
+function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined {
+  const { clauses } = failureTexts().scheduling;
+  const { type, detail, nodes } = obstacle;
+  const names = namesOf(obstacle);
+  if (type === 'cordoned' || type === 'notReady') return clauses[type](names, nodes.length);
+  if (type === 'taint') return clauses.taint(detail, names);
+  if (type === 'rule') {
+    const fields = RULES.filter(([words]) => rejection.reasons.some((reason) => reason.includes(words))).map(([, , field]) => field);
+    return fields.length > 0 ? clauses.rule(codeList(fields), names) : undefined;
+  }
+  const { request, left } = shortageOf(obstacle, rejection);
+  return detail === 'pods' ? clauses.full(names) : clauses.short(request, left, names);
+}
+
+/** Returns undefined if the nodes have changed since the scheduler's message, so that the pod may fit now. */
+function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection): string | undefined {
+  const texts = failureTexts().scheduling;
+  const { pod, nodes, reasons } = rejection;
+  const { name } = pod.metadata;
+  if (obstacles.length === 0) return texts.noLabel(name, [...new Set(nodes.flatMap((node) => unmetLabels(pod, node)))].join());
+  const only = obstacles.length === 1 ? obstacles[0] : undefined;
+  if (only?.type === 'taint') return texts.untolerated(name, only.detail, namesOf(only));
+  if (only?.type === 'resource' && only.detail !== 'pods') return `${explainShortage(only, rejection)} ${texts.makeRoom}`;
+  const rules = RULES.filter(([words]) => reasons.some((reason) => reason.includes(words)));
+  if (only?.type === 'rule' && rules.length === 1) return texts[rules[0]![1]](only.nodes.length);
+  const clauses = obstacles.map((obstacle) => clauseOf(obstacle, rejection));
+  if (clauses.includes(undefined)) return undefined;
+  return texts.noFit(name, clauses.join(texts.clauses.and)) + (obstacles.some(({ type }) => type === 'cordoned') ? ` ${texts.uncordon}` : '');
+}
+
+function diagnoseClaims({ metadata, spec }: PodObject, facts: Facts): Diagnosis[] {
+  return (spec.volumes ?? []).flatMap(({ persistentVolumeClaim: used }) => {
+    const claim = used && findNamed(facts.list<Claim>('PersistentVolumeClaim'), used.claimName, metadata.namespace);
+    return claim ? diagnoseClaim(claim, facts) : [];
+  });
+}
+
+export function diagnoseUnscheduled(pod: PodObject, facts: Facts): Diagnosis[] {
+  const texts = failureTexts().scheduling;
+  const { name } = pod.metadata;
+  const about = (text: string | undefined): Diagnosis[] =>
+    text ? [diagnosisOf(text, 'Pod', pod, { show: 'scheduling', pod: keyOf(pod) })] : [];
+  const { schedulerName = 'default-scheduler' } = pod.spec;
+  const isDefault = schedulerName === 'default-scheduler';
+  const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  if (pod.spec.schedulingGates?.length) return about(texts.gated);
+  if (isDefault && isDownEverywhere('kube-scheduler', facts)) return about(texts.schedulerDown(name));
+  if (!condition && !isDefault) return about(texts.noScheduler(name, schedulerName));
+  if (!condition) return isActive(facts.machines.values(), 'kube-scheduler') ? [] : about(texts.unhandled(schedulerName));
   // The message has the form "0/3 nodes are available: 1 reason, 2 reason. preemption: …".
   const [verdict = ''] = (condition.message ?? '')
     .replace(/^\S+ nodes are available: /, '')
     .split(/ (?:no new claims to deallocate|preemption:)/);
-  const reasons = verdict.split(/, (?=\d)/).flatMap((reason) => withTaintKeys(reason, spec, nodes));
-  // Nearly every pod is kept off the control plane nodes. That's worth saying only when there are no other nodes.
-  const relevant = reasons.length > 1 ? reasons.filter((reason) => !CONTROL_PLANE_TAINT.test(reason)) : reasons;
-  return [[texts.unschedulable, ...relevant.flatMap((reason) => explainReason(reason) ?? [])].join(' ')];
+  if (/unbound immediate|available persistent volumes/.test(verdict)) return [...diagnoseClaims(pod, facts), ...about(texts.unbound)];
+  const rules = [
+    [/no nodes available/, texts.noNodes],
+    [/cannot allocate all claims/, texts.devices],
+    [/persistentvolumeclaim "(.+?)" (?:is being deleted|bound to non-existent)/, texts.claimGone],
+    ...referenceRules(),
+  ] as const;
+  const general = explainBy(rules, verdict);
+  const [nodes, pods] = [facts.list<NodeObject>('Node'), facts.list<PodObject>('Pod')];
+  if (general || !nodes?.length || !pods) return about(general);
+  const rejection = { pod, nodes, pods, reasons: verdict.split(/, (?=\d)/) };
+  const obstacles = obstaclesOf(rejection);
+  const notReady = obstacles.find(({ type }) => type === 'notReady')?.nodes[0];
+  return [...about(explainObstacles(obstacles, rejection)), ...(notReady ? diagnoseNode(notReady, facts).slice(0, 1) : [])];
 }

@@ -76,6 +76,7 @@ export class LabView {
 
   readonly machines = this.machineList.items;
   readonly versions = $derived.by(steady(() => clusterVersions(this.machines.values())));
+  readonly lists = this.#lists.all;
   readonly pods = this.#lists.pods;
   readonly nodes = this.#lists.nodes;
   readonly leases = this.#lists.leases;

@@ -69,7 +69,7 @@ export class WatchedList<T extends KubeObject> {
   triesIn = $state(0);
   /** Called each time that `items` was brought up to date. */
   onShown: (() => void) | undefined;
-  readonly #path: string;
+  readonly path: string;
   #abort: AbortController | undefined;
   #wake: (() => void) | undefined;
   #nudges = 0;
@@ -81,7 +81,7 @@ export class WatchedList<T extends KubeObject> {
   readonly #form: ListForm<T>;
 
   constructor(path: string, { form = wholeObjects(), batched }: WatchedListOptions<T>) {
-    this.#path = path;
+    this.path = path;
     this.#form = form;
     this.#batch = batched(() => this.#show());
   }
@@ -155,7 +155,7 @@ export class WatchedList<T extends KubeObject> {
   }
 
   async #list(fetch: Lab['fetch'], signal: AbortSignal): Promise<string> {
-    const response = await fetch(this.#path, { signal, headers: { ...PAGE_USER_AGENT, accept: this.#form.accept } });
+    const response = await fetch(this.path, { signal, headers: { ...PAGE_USER_AGENT, accept: this.#form.accept } });
     if (!response.ok) throw await refusalOf(response);
     const body = (await response.json()) as ListBody<T>;
     const items = this.#form.items(body);
@@ -173,7 +173,7 @@ export class WatchedList<T extends KubeObject> {
   async #watch(fetch: Lab['fetch'], from: string, signal: AbortSignal): Promise<string> {
     let version = from;
     const response = await fetch(
-      `${this.#path}${this.#path.includes('?') ? '&' : '?'}watch=1&allowWatchBookmarks=true&resourceVersion=${from}`,
+      `${this.path}${this.path.includes('?') ? '&' : '?'}watch=1&allowWatchBookmarks=true&resourceVersion=${from}`,
       {
         signal,
         headers: { ...PAGE_USER_AGENT, accept: this.#form.accept },

@@ -2,21 +2,23 @@
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
-  import { clusterHeadline } from './cluster-headline.ts';
+  import { followDiagnoses } from '../../../state/diagnoses.svelte.ts';
+  import { isInYourTurn } from '../../../state/neutral.ts';
+  import { isSystemPod } from './pod-groups.ts';
+  import { clusterHeadline, machineTrouble } from './cluster-headline.ts';
   import SceneHeadline from './scene-headline.svelte';
 
-  const { lab } = getViews();
-  const now = $derived(
-    lab.isResuming
-      ? clusterSceneTexts().headline.resuming
-      : clusterHeadline({
-          phase: lab.phase,
-          machines: lab.machines,
-          faults: lab.faults,
-          nodes: [...lab.nodes.items.values()],
-          pods: lab.pods.all,
-        }),
+  const { lab, learning } = getViews();
+  const diagnoses = followDiagnoses({ lab, learning });
+  const facts = $derived({ phase: lab.phase, machines: lab.machines, faults: lab.faults, nodes: lab.nodes.all, pods: lab.pods.all });
+  const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline(facts));
+  /** The page always watches the other kinds, so an unused cluster needs no further watch. */
+  const services = $derived(facts.pods.every(isSystemPod) ? [] : (['Service'] as const));
+  const diagnosis = $derived(
+    lab.isResuming || isInYourTurn(learning) || machineTrouble(facts)
+      ? undefined
+      : diagnoses.latest(['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', ...services]),
   );
 </script>
 
-<SceneHeadline {now} neutral={clusterSceneTexts().headline.neutral} />
+<SceneHeadline {now} {diagnosis} neutral={clusterSceneTexts().headline.neutral} />

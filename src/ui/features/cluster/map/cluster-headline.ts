@@ -27,19 +27,25 @@ function illSentence(part: IllPart): string {
     : headline.componentDown(component.name, machine.name);
 }
 
-/** The first thing that is wrong with the machines, starting with what stops the whole API. */
-function machineTrouble({ machines, faults, pods }: ClusterFacts): string | undefined {
+/** Says what stops the whole API. */
+export function outageOf({ machines, faults }: ClusterFacts): string | undefined {
   const { headline } = clusterSceneTexts();
+  const all = [...machines.values()];
+  if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
+  if (all.some(({ roles, power }) => roles.includes('load-balancer') && power === 'off')) return headline.noBalancer;
+  return healthyBackends(all).healthy === 0 ? headline.noApi : undefined;
+}
+
+/** The first thing that is wrong with the machines, starting with an outage. */
+export function machineTrouble(facts: ClusterFacts): string | undefined {
+  const { machines, faults, pods } = facts;
   const all = [...machines.values()];
   const stopped = all.flatMap((machine) =>
     machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
   );
   const ill = [...illParts(all, pods), ...stopped];
-  if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
-  if (ill.some(({ machine }) => machine.roles.includes('load-balancer') && machine.power === 'off')) return headline.noBalancer;
-  if (healthyBackends(all).healthy === 0) return headline.noApi;
   const [fault] = groupFaults([...machines.keys()], faults);
-  return offText(all) ?? (ill[0] && illSentence(ill[0])) ?? (fault && faultText(fault));
+  return outageOf(facts) ?? offText(all) ?? (ill[0] && illSentence(ill[0])) ?? (fault && faultText(fault));
 }
 
 function podNews(pods: readonly PodObject[]): string | undefined {

@@ -1,18 +1,20 @@
 <!-- A scene's headline. It says what's true `now`, or only the `neutral` title while that could answer a lesson's question. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { mustStayNeutral } from '../../../state/neutral.ts';
+  import { hasNeutralHeadline } from '../../../state/neutral.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { namedCause, type Diagnosis } from '../../../model/failures/diagnosis.ts';
+  import WhyLink from '../../inspect/dashboard/why-link.svelte';
 
-  const { now, neutral }: { now: string; neutral: string } = $props();
+  /** A diagnosis takes the place of `now`. */
+  const { now, neutral, diagnosis }: { now: string; neutral: string; diagnosis?: Diagnosis | undefined } = $props();
   const { learning } = getViews();
-  const text = $derived.by(() => {
-    if (!learning.lesson) return now;
-    const { phase, step } = learning.watch(learning.lesson.session).state;
-    return mustStayNeutral(learning.lesson.lesson, { phase, step: learning.isOnPassedStep ? -1 : step }) ? neutral : now;
-  });
+  const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
 </script>
 
-<h2 class="scene-headline" title={text}><span class="breakable">{text}</span></h2>
+<h2 class="scene-headline" class:diagnosis title={text.replaceAll('`', '')}>
+  <span class="breakable"><Marked {text} /></span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
+</h2>
 
 <style>
   h2 {
@@ -41,5 +43,17 @@
       margin-inline: 8px 4px;
       font-size: var(--text-small);
     }
+  }
+  /* A cause is never cut off, even if the scene has to move. */
+  h2.scene-headline.diagnosis {
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+    height: auto;
+    min-height: 38px;
+    font-size: var(--text-compact);
+  }
+  .diagnosis > span {
+    display: block;
+    flex: 1 1 240px;
   }
 </style>

@@ -8,6 +8,7 @@
   import { componentSentence } from '../../../model/explanations.ts';
   import { ageText, clockText, groupedNumber } from '../../../model/lab-clock.ts';
   import { electionLease, nodeLease } from '../../../model/leases.ts';
+  import { withholdsDiagnoses } from '../../../state/neutral.ts';
   import { leaseSentence, whyComponent } from '../../../model/reasons.ts';
   import { componentLabel, stateStyle, roleLabel } from '../../../model/state-styles.ts';
   import { withoutComponent } from '../../../model/without.ts';
@@ -29,7 +30,7 @@
   const HIDDEN_FACTS = ['version', 'leader', 'raft', 'isFsyncOff', 'memberId'];
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
-  const { lab, router } = getViews();
+  const { lab, router, learning } = getViews();
   const words = $derived(panelTexts());
   const component = $derived(componentOf(machine, name));
   const look = $derived(stateStyle(component?.state ?? 'absent'));
@@ -68,7 +69,7 @@
 <DetailsLayout
   {name}
   sentence={componentSentence(name)}
-  why={whyComponent(name, machine.name, { machines: lab.machines, faults: lab.faults, lease: election })}
+  why={withholdsDiagnoses(learning) ? '' : whyComponent(name, machine.name, { machines: lab.machines, faults: lab.faults, lease: election })}
 >
   {#snippet place()}
     {words.component.on}

@@ -9,7 +9,7 @@
   import { machineSentence } from '../../../model/explanations.ts';
   import { ageText, clockText } from '../../../model/lab-clock.ts';
   import { nodeLease } from '../../../model/leases.ts';
-  import { leaseSentence, whyMachine } from '../../../model/reasons.ts';
+  import { leaseSentence } from '../../../model/reasons.ts';
   import { componentLabel, stateStyle } from '../../../model/state-styles.ts';
   import { withoutMachine } from '../../../model/without.ts';
   import LessonAbout from './lesson-about.svelte';
@@ -22,6 +22,8 @@
   import { faultVerbs } from '../faults/verb.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
+  import WhyLine from '../../why/why-line.svelte';
+  import { statusTexts } from '../../../i18n/en/status.ts';
   import RuledList from './ruled-list.svelte';
   import { isTemporary } from '../../../state/place.ts';
 
@@ -50,7 +52,8 @@
   const kept = $derived(isTemporary(views) ? words.machine.keptInTab : words.machine.kept);
 </script>
 
-<DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={whyMachine(machine, node)}>
+<DetailsLayout name={machine.name} sentence={machineSentence(machine)} why={machine.state === 'stuck' ? statusTexts().stuck.why : ''}>
+  {#snippet problem()}<WhyLine subject={{ kind: 'Node', name: machine.name }} hasAdvice />{/snippet}
   {#if machine.state === 'stuck'}<p class="restart"><RestartButton machine={machine.name} /></p>{/if}
   {#if machineRows([machine]).length > 0}<SceneButton show="node" node={machine.name} />{/if}
   <BreakIt

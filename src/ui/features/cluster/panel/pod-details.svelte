@@ -1,7 +1,6 @@
 <!-- A pod: what it is and to whom it belongs, what follows when it goes, its containers, events and log, all asked of the API. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { explainPod } from '../../../model/failures/pod.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { podSentence } from '../../../model/explanations.ts';
   import { ageText } from '../../../model/lab-clock.ts';
@@ -11,7 +10,6 @@
     podStatusLabel,
     readyText,
     type ContainerStatus,
-    type EventObject,
     type PodObject,
   } from '../../../model/objects.ts';
   import { withoutPod } from '../../../model/without.ts';
@@ -22,7 +20,8 @@
   import Facts from '../../../components/facts.svelte';
   import LogTail from './log-tail.svelte';
   import PodEvents from './pod-events.svelte';
-  import PodWhy from './pod-why.svelte';
+  import PodOwner from './pod-owner.svelte';
+  import WhyLine from '../../why/why-line.svelte';
   import SimulatedNote from '../../inspect/dashboard/simulated-note.svelte';
   import StateCharts from '../state-chart/state-charts.svelte';
   import DetailsLayout from '../../../components/details-layout.svelte';
@@ -39,9 +38,6 @@
   const path = $derived(`/api/v1/namespaces/${namespace}/pods/${name}`);
   const names = $derived([...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => container.name));
   const statuses = $derived([...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]);
-  let events = $state.raw<readonly EventObject[]>([]);
-  /** Events aren't recorded, and an explanation without them could be wrong. */
-  const why = $derived(lab.isPast ? '' : explainPod(pod, events, lab.nodes.all).join(' '));
   let picked = $state('');
   const container = $derived(names.includes(picked) ? picked : (pod.spec.containers[0]?.name ?? ''));
   const created = $derived(pod.metadata.creationTimestamp ? Date.parse(pod.metadata.creationTimestamp) : undefined);
@@ -79,9 +75,10 @@
 
 {#snippet way()}<TypeLine line="kubectl logs -n {namespace} {name} -c {container} --tail=20" text={words.component.inTerminal} />{/snippet}
 
-<DetailsLayout {name} sentence={podSentence(pod)} {why}>
+<DetailsLayout {name} sentence={podSentence(pod)}>
+  {#snippet problem()}<WhyLine subject={{ kind: 'Pod', name, namespace }} hasAdvice />{/snippet}
   <SimulatedNote {pod} />
-  <PodWhy {pod} />
+  <PodOwner {pod} />
   {#if pod.spec.nodeName}<SceneButton show="node" node={pod.spec.nodeName} pod="{namespace}/{name}" />{/if}
   <BreakIt
     sentence={withoutPod(pod)}
@@ -105,7 +102,7 @@
   {#if router.reaches('dashboard')}<p class="compact-text">
       <Button variant="link" onclick={() => router.showObject('pods', namespace, name)}>{words.pod.page}</Button>
     </p>{/if}
-  <PodEvents {pod} onRead={(read) => (events = read)} />
+  <PodEvents {pod} />
   {#if names.length > 1}
     <label class="compact-text"
       >{words.pod.container}

@@ -10,8 +10,7 @@
   const SHOWN = 8;
   const REFRESH_MS = 5_000;
 
-  /** `onRead` passes the events to the parent, which shows why the pod fails. */
-  const { pod, onRead }: { pod: PodObject; onRead: (events: readonly EventObject[]) => void } = $props();
+  const { pod }: { pod: PodObject } = $props();
   const { lab } = getViews();
   const words = $derived(panelTexts().pod);
   let events = $state.raw<readonly EventObject[]>([]);
@@ -26,7 +25,6 @@
     try {
       events = (JSON.parse(await requestApi(lab.lab, path)) as { items: EventObject[] }).items;
       problem = '';
-      onRead(events);
     } catch (error) {
       problem = errorMessage(error);
     }

@@ -1,4 +1,4 @@
-<!-- What a grade checked, with the points of each check and an explanation for each one that failed. -->
+<!-- What a grade checked, with the points of each check and what it found. The first failed check gets its cause. -->
 <script lang="ts">
   import { COLLATERAL, type Grade, type Task } from '#lessons';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
@@ -7,10 +7,23 @@
   import { fillTaskValues } from './task-values.ts';
   import Icon from '../../../components/icon.svelte';
   import FoundExpected from '../steps/found-expected.svelte';
+  import { getViews } from '../../../state/context.ts';
+  import { followDiagnoses } from '../../../state/diagnoses.svelte.ts';
+  import WhyLine from '../../cluster/why/why-line.svelte';
+  import { diagnoseGrade, firstFailure, showsMissed } from './feedback.ts';
 
   const { task, grade }: { task: Task; grade: Grade } = $props();
   const texts = $derived(practiceTexts().grade);
   fillTaskValues(() => task);
+  const { lab, learning } = getViews();
+  const diagnoses = followDiagnoses({ lab, learning });
+  /** The clusters of a finished exam are gone, so only the open task has a diagnosis. */
+  const diagnosis = $derived(learning.task?.grade === grade ? diagnoses.from((facts) => diagnoseGrade(task, grade, facts)) : undefined);
+  /** The author's text must not take the place of a cause that the learner has just repaired. */
+  let diagnosed = $state.raw<Grade>();
+  $effect.pre(() => {
+    if (diagnosis) diagnosed = grade;
+  });
 </script>
 
 <h3>{texts.checked}</h3>
@@ -24,8 +37,9 @@
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
       </span>
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
-      {#if found && expected}<div><FoundExpected {found} {expected} /></div>{/if}
-      {#if !passed && check?.missed}<p><Line parts={check.missed} at={0} /></p>{/if}
+      {#if diagnosis && check === firstFailure(task, grade)}<div><WhyLine {diagnosis} /></div>{/if}
+      {#if found && expected}<div><FoundExpected {found} {expected} {...grade.details?.[id]?.explanation} /></div>{/if}
+      {#if !passed && check?.missed && showsMissed(check, task, grade, diagnosed === grade)}<p><Line parts={check.missed} at={0} /></p>{/if}
       {#if id === COLLATERAL}
         {#each grade.damage as { what, name }, at (at)}<p class="breakable"><Marked text={texts.damage[what](name)} /></p>{/each}
       {/if}

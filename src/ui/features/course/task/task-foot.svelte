@@ -46,9 +46,9 @@
 </div>
 {#if !parameters.readonly}
   <div class="foot lesson-foot flex-wrap">
-    {#if grade}
+    {#if isFull}
       <Button data-does="again" title={texts.againMeans} onclick={opening(task.id, seed + 1)}>{texts.again}</Button>
-    {:else}
+    {:else if !grade || phase === 'failed'}
       <Button
         variant={phase === 'failed' && 'primary'}
         data-does="restart"
@@ -86,9 +86,10 @@
     margin: 0;
   }
   .foot {
+    justify-content: end;
     gap: var(--s1) var(--s1h);
   }
-  .foot > :global(.control:first-child) {
+  .foot > :global(.control:first-child:not([data-does='grade'])) {
     margin-right: auto;
   }
   .foot > :global(.control:last-child) {

@@ -4,12 +4,14 @@
   import type { Grade, OpenTask } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
+  import { openTask } from '../../../state/course/open-task.ts';
   import GradedTask from './graded-task.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
 
   const { open, grade }: { open: OpenTask; grade: Grade } = $props();
-  const { learning } = getViews();
+  const views = getViews();
+  const { learning, parameters } = views;
   const texts = $derived(practiceTexts());
   const isFull = $derived(grade.points === grade.of);
   let element: HTMLElement;
@@ -48,6 +50,12 @@
   </h2>
   <p class="soft lead">{open.isRevealed ? texts.task.isRevealed : isFull ? '' : texts.grade.keepWorking}</p>
   <GradedTask task={open.task} {grade} instead={isFull || open.isRevealed ? undefined : offer} />
+  {#if !isFull && !parameters.readonly}
+    <div class="another">
+      <Button data-does="again" onclick={() => openTask(views, open.task.id, open.seed + 1)}>{texts.task.again}</Button>
+      <p class="fine-print">{texts.task.againMeans}</p>
+    </div>
+  {/if}
 </div>
 
 <style>
@@ -55,6 +63,9 @@
     margin-top: var(--s4);
     padding-top: var(--s3);
     border-top: 1px solid var(--line);
+  }
+  .another {
+    margin-top: var(--s3);
   }
   .full {
     margin-left: var(--s2);

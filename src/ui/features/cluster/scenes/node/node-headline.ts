@@ -14,8 +14,7 @@ function podHeadline({ name, containers, sandbox, stage }: PodView): string {
     container.probes.filter(({ result }) => result === 'failing').map(({ kind }) => ({ container, kind })),
   )[0];
   if (stage === 'terminating') return headline.terminating(name);
-  if (failing)
-    return /Image/.test(failing.reason ?? '') ? headline.cannotPull(failing.image) : headline.failing(failing.name, failing.reason);
+  if (failing) return headline.failing(failing.name, failing.reason);
   if (frozen) return headline.frozenContainer(frozen.name);
   if (probe) return headline.probeFailing(probe.container.name, nodeSceneTexts().probes.kinds[probe.kind]);
   if (running.length > 0) return headline.running(name, running.length);

@@ -9,6 +9,8 @@
   import { moveByArrow } from '../../map/arrow-keys.ts';
   import MenuHost from '../../map/menu-host.svelte';
   import { MachineFeed } from '../../../../state/lab/machine-feed.svelte.ts';
+  import { followDiagnoses } from '../../../../state/diagnoses.svelte.ts';
+  import { diagnosePod, isTroubled } from '../../../../model/failures/pod.ts';
   import { steady } from '../../../../state/updates/steady.ts';
   import SceneHeadline from '../../map/scene-headline.svelte';
   import AgentChain from './agent-chain.svelte';
@@ -37,6 +39,14 @@
   const inApi = $derived(lab.pods.all.filter(({ spec }) => spec.nodeName === node));
   const pods = $derived.by(steady(() => (reading ? nodePods(reading, inApi, machine) : [])));
   const pod = $derived(choosePod(router.scene, pods));
+  const diagnoses = followDiagnoses(getViews());
+  const diagnosis = $derived.by(() => {
+    // The scene has its own headlines for a machine, a kubelet or a runtime that is down.
+    if (nodeHeadline(machine, pods, undefined)) return undefined;
+    const shown = lab.pods.items.get(pod?.key ?? router.scene.pod ?? '');
+    if (shown && isTroubled(shown)) return diagnoses.from((facts) => diagnosePod(shown, facts)[0]);
+    return router.scene.pod ? undefined : diagnoses.of({ kind: 'Node', name: node })[0];
+  });
   const notice = $derived.by(() => {
     if (lab.isPast) return texts.notRecorded;
     if (machine.state !== 'running' && machine.state !== 'frozen') return texts.machineStates[machine.state](node);
@@ -56,7 +66,7 @@
   }
 </script>
 
-<SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} />
+<SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} {diagnosis} />
 <section class="node-scene" class:low={isSmall || heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
   <div class="node-room">
     <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the controls in it) -->

@@ -3,7 +3,7 @@ import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
 import { isBroken, type ServiceFacts, type ServicePaths } from './service-paths.ts';
 
-/** Returns the headline. */
+/** Returns the headline. A diagnosis of the Service takes its place, unless the node's rules are out of date. */
 export function serviceHeadline(
   { key, service, entry, rules, node }: ServiceFacts,
   { paths, rule, staleCount, missingCount }: ServicePaths,
@@ -18,9 +18,7 @@ export function serviceHeadline(
   if (staleCount > 0) return toDeleted === staleCount ? texts.toDeleted(staleCount) : texts.stale(staleCount, node);
   if (missingCount > 0) return texts.missing(missingCount, node);
   const { status, portState, rule: target } = paths.find(isBroken) ?? paths.find((path) => path.status === 'restricted') ?? {};
-  if (status === 'closed') return texts.closed(target!.port, portState!.listening.join(', '));
-  if (status === 'blocked' || status === 'restricted')
-    return texts[status](portState!.policies!.names.map(nameOf).join(', '), target!.port);
+  if (status === 'restricted') return texts.restricted(portState!.policies!.names.map(nameOf).join(', '), target!.port);
   const routed = paths.filter((path) => path.rule).length;
   if (routed > 0) return texts.routes(node, name, routed);
   return paths.some(({ status }) => status === 'notLocal') ? texts.noLocal(name, node) : texts.noEndpoints(name);

@@ -17,7 +17,8 @@
   import { chooseService, entriesOf, entryId } from './service-objects.ts';
   import { servicePaths, type ServiceFacts, type ServicePaths } from './service-paths.ts';
   import { followPorts } from './port-states.svelte.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { followDiagnoses } from '../../../../state/diagnoses.svelte.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
 
   /** Below this width, the drawing is stacked. */
   const WIDE_PX = 700;
@@ -50,15 +51,19 @@
     pods: lab.pods.all,
     node: machine?.name ?? '',
     rules: feed.rules,
-    ...(!awaitsPrediction(learning) && { ports }),
+    ...(!withholdsDiagnoses(learning) && { ports }),
     formerPodAt: (address: string) => feed.formerPodAt(address),
   });
   const found: ServicePaths = $derived(servicePaths(facts));
   const isLoaded = $derived(feed.services.state !== 'waiting' && feed.slices.state !== 'waiting');
   const neutral = $derived(isLoaded ? texts.headlines.neutral(nameOf(key), facts.node) : texts.label);
+  const diagnoses = followDiagnoses({ lab, learning });
+  const diagnosis = $derived(
+    service && found.staleCount + found.missingCount === 0 ? diagnoses.of({ ...service.metadata, kind: 'Service' })[0] : undefined,
+  );
 </script>
 
-<SceneHeadline now={isLoaded ? serviceHeadline(facts, found) : neutral} {neutral} />
+<SceneHeadline now={isLoaded ? serviceHeadline(facts, found) : neutral} {neutral} {diagnosis} />
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
 <section
   class="service-scene"

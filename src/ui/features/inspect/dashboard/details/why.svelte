@@ -1,43 +1,54 @@
 <!-- Why an object is as it is, each cause with its way on. -->
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
-  import type { EventObject } from '../../../../model/objects.ts';
+  import { followDiagnoses } from '../../../../state/diagnoses.svelte.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
+  import { diagnose } from '../../../../model/failures/diagnose.ts';
+  import { failureTexts } from '../../../../i18n/en/failures.ts';
   import { getDashboard, type AnyObject, type ShownObject } from '../context.ts';
   import Linked from '../linked.svelte';
   import { resourceOf, watchPath } from '../resources.ts';
-  import { causesOf } from '../why.ts';
+  import { originsOf } from '../why.ts';
   import { followPath } from '../follow.svelte.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import Marked from '../../../../i18n/marked.svelte';
-  import { podsOf } from '../pods-of.ts';
+  import WhyLink from '../why-link.svelte';
   import KindLink from './kind-link.svelte';
   import Verdict from './verdict.svelte';
 
   const { shown }: { shown: ShownObject } = $props();
-  const { pods, pluralOf } = getDashboard();
-  const { lab } = getViews();
+  const { pluralOf } = getDashboard();
+  const views = getViews();
+  const diagnoses = followDiagnoses(views);
   const uid = $derived(shown.object.metadata.uid ?? '');
-  const events = followPath<EventObject>(() =>
-    shown.namespace === '' ? '/api/v1/events' : `/api/v1/namespaces/${shown.namespace}/events`,
-  );
   const owners = followPath<AnyObject>(() => {
     const [owner] = shown.object.metadata.ownerReferences ?? [];
     const resource = owner && resourceOf(pluralOf(owner.kind));
     return resource && watchPath(resource, shown.namespace, owner.name);
   });
-  const causes = $derived(causesOf(shown, events().all, podsOf(shown, pods().items.values()), owners()?.all[0], lab.nodes.all));
+  /** A custom resource may have the same kind as a built-in one. */
+  const kind = $derived(shown.resource.plural.includes('.') ? shown.resource.plural : shown.resource.kind);
+  const problems = $derived(diagnoses.from((facts) => diagnose({ ...shown.object, kind }, facts)) ?? []);
 </script>
 
 <ul class="compact-text breakable">
-  {#each causes as { sentence, to, isFailure }, at (at)}
-    <li class:failure={isFailure}>
+  {#each problems as diagnosis, at (at)}
+    {@const { cause, advice = '', subject } = diagnosis}
+    <li class="failure" data-diagnosis>
+      {#if subject.kind !== kind}<KindLink kind={subject.kind} namespace={subject.namespace ?? ''} name={subject.name} />:{/if}
+      <Marked text="{cause} {advice}" />
+      <div><WhyLink {diagnosis} /></div>
+    </li>
+  {/each}
+  {#each originsOf(shown, owners()?.all[0]) as { sentence, to }, at (at)}
+    <li>
       {#if to}
         <Linked {sentence}><KindLink kind={to.kind} namespace={to.namespace ?? shown.namespace} name={to.name} /></Linked>
       {:else}<Marked text={sentence('')} />{/if}
     </li>
   {:else}<li>{objectTexts().why.nothing}</li>{/each}
 </ul>
-<Verdict {uid} />
+{#if withholdsDiagnoses(views.learning)}<p class="fine-print">{failureTexts().withheld}</p>{:else}<Verdict {uid} />{/if}
 
 <style>
   ul {

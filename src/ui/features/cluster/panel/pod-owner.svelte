@@ -1,4 +1,4 @@
-<!-- Why a pod is there and why it is where it is: who made it, its siblings, the scheduler's verdict on each node. -->
+<!-- Names a pod's owner and its siblings, and links to the scheduler's decision. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
@@ -33,7 +33,6 @@
         ),
   );
   const verdict = $derived(verdictOf(lab.work.decisions.get(pod.metadata.uid ?? '')));
-  const scores = $derived([...(verdict?.scores ?? [])].sort((a, b) => b.total - a.total));
 </script>
 
 {#if plural}
@@ -47,30 +46,17 @@
         >{/each}{/if}.
   </p>
 {/if}
-{#if verdict}
-  <details class="breakable">
-    <summary>{verdict.node ? reasonTexts().pod.placed(verdict.node) : reasonTexts().pod.nowhere}</summary>
-    <ul>
-      {#if scores.length === 1}<li>{scores[0]!.name}: {reasonTexts().pod.onlyChoice}</li>
-      {:else}{#each scores as score (score.name)}<li>{reasonTexts().pod.scored(score.name, score.total)}</li>{/each}{/if}
-      {#each Object.entries(verdict.rejected) as [node, { plugin, reasons }] (node)}
-        <li>{reasonTexts().pod.refused(node, plugin, reasons.join(', '))}</li>
-      {/each}
-    </ul>
-  </details>
+{#if verdict?.node}
+  <p>
+    <Button variant="link" disabled={!router.reaches('map')} onclick={() => router.showScene({ show: 'scheduling', pod: keyOf(pod) })}
+      >{reasonTexts().pod.placed(verdict.node)}</Button
+    >
+  </p>
 {/if}
 
 <style>
-  p,
-  details {
+  p {
     margin-bottom: var(--s3);
     font-size: var(--text-compact);
-  }
-  summary {
-    min-height: 24px;
-  }
-  ul {
-    margin: 0;
-    padding-left: 18px;
   }
 </style>

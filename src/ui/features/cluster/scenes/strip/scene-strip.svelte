@@ -1,0 +1,119 @@
+<!-- The cluster in 136 pixels, above the terminal of a reading step: pods without a node, the machines, and "Why?". -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
+  import { mapTexts } from '../../../../i18n/en/map.ts';
+  import { requestOf } from '../../../../model/failures/node-fit.ts';
+  import { isTroubled } from '../../../../model/failures/pod.ts';
+  import { partitionGroups } from '../../../../model/fault-groups.ts';
+  import { machineOfRole, machineRows } from '../../../../model/machine-rows.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { mustHideFault } from '../../../../state/neutral.ts';
+  import { moveByArrow } from '../../map/arrow-keys.ts';
+  import { placePods } from '../../map/placed-pods.svelte.ts';
+  import { isSystemPod } from '../../map/pod-groups.ts';
+  import type { PodOwner } from '../../map/pod-owners.ts';
+  import StripFoot from './strip-foot.svelte';
+  import StripMachine from './strip-machine.svelte';
+  import StripPods from './strip-pods.svelte';
+
+  /** With more machines, the control plane nodes share a card, and so do the etcd hosts. */
+  const CARDS_MAX = 4;
+
+  const { lab, router, learning } = getViews();
+  const texts = $derived(clusterSceneTexts().strip);
+  const placed = placePods(
+    lab,
+    () => [...(learning.lesson?.lesson.about ?? []), ...(router.scene.pod ? [router.scene.pod] : [])],
+    () => 0,
+  );
+  const rows = $derived(machineRows(lab.drawn.machines.values()));
+  const isCrowded = $derived(rows.flatMap(({ machines }) => machines).length > CARDS_MAX);
+  const balancer = $derived(machineOfRole(lab.drawn.machines.values(), 'load-balancer'));
+  const cutOff = $derived(
+    partitionGroups([...lab.machines.keys()], lab.faults)
+      .toSorted((a, b) => b.length - a.length)
+      .slice(1),
+  );
+  const hasCpu = $derived(lab.drawn.pods.all.some((pod) => !isSystemPod(pod) && requestOf(pod, 'cpu') > 0));
+  const ownersOn = (node: string, hasAddOns: boolean): PodOwner[] =>
+    (placed.groups.get(node) ?? []).filter(({ isSystem, pods }) => !isSystem || (hasAddOns && pods.some(isTroubled)));
+  const pending = $derived(ownersOn('', true));
+</script>
+
+{#snippet card(machine: MachineInfo, isLine: boolean)}
+  <StripMachine
+    {machine}
+    {isLine}
+    {hasCpu}
+    owners={ownersOn(machine.name, !isLine && machine.state === 'running')}
+    apart={cutOff.find((group) => group.includes(machine.name)) ?? []}
+  />
+{/snippet}
+
+<section class="scene-strip" aria-label={texts.label} data-strip data-pane>
+  {#if mustHideFault(learning)}<p class="soft">{mapTexts().hidden}</p>
+  {:else}
+    <!-- svelte-ignore a11y_no_static_element_interactions (the keys come from the controls inside) -->
+    <div class="cards" onkeydown={moveByArrow}>
+      {#if pending.length > 0}
+        <div class="strip-card pending"><b>{texts.noNode}</b><StripPods owners={pending} rows={2} isStale={false} /></div>
+      {/if}
+      {#if balancer && balancer.state !== 'running'}{@render card(balancer, false)}{/if}
+      {#each rows as { role, machines } (role)}
+        {#if isCrowded && role !== 'worker' && machines.length > 1}
+          <div class="strip-card shared" role="group" aria-label={mapTexts().rows[role]}>
+            {#each machines as machine (machine.name)}{@render card(machine, true)}{/each}
+          </div>
+        {:else}{#each machines as machine (machine.name)}{@render card(machine, false)}{/each}{/if}
+      {:else}<p class="soft">{mapTexts().noMachines[lab.phase === 'failed' ? 'failed' : 'waiting']}</p>{/each}
+    </div>
+    <StripFoot />
+  {/if}
+</section>
+
+<style>
+  .scene-strip {
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    height: 136px;
+    padding: var(--s2) var(--s4) 0;
+    background: var(--bg);
+  }
+  .scene-strip > :global(.strip-foot) {
+    flex: 1;
+  }
+  p {
+    margin: auto;
+  }
+  .cards {
+    flex: none;
+    display: flex;
+    gap: var(--s2);
+    overflow: auto hidden;
+    scrollbar-width: thin;
+    font-size: var(--text-small);
+    line-height: 24px;
+    white-space: nowrap;
+  }
+  .cards :global(.strip-card) {
+    flex: 1 1 0;
+    min-width: 116px;
+    height: 78px;
+    padding: 2px var(--s2h);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background-color: var(--panel);
+  }
+  .cards > .strip-card.pending {
+    border: 1px dashed var(--warn);
+    background-color: var(--warn-soft);
+  }
+  .cards > .strip-card.shared {
+    flex: none;
+    display: grid;
+    grid: repeat(3, 24px) / auto-flow max-content;
+    column-gap: var(--s4);
+  }
+</style>

@@ -1,0 +1,79 @@
+<!-- The strip's last line: "Why?" or the cluster's headline, and the button that opens the step's scene. -->
+<script lang="ts">
+  import Button from '../../../../components/button.svelte';
+  import Icon from '../../../../components/icon.svelte';
+  import { failureTexts } from '../../../../i18n/en/failures.ts';
+  import { frameTexts } from '../../../../i18n/en/frame.ts';
+  import { mapTexts } from '../../../../i18n/en/map.ts';
+  import { reasonTexts } from '../../../../i18n/en/reasons.ts';
+  import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
+  import Marked from '../../../../i18n/marked.svelte';
+  import { namedCause } from '../../../../model/failures/diagnosis.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { followDiagnoses } from '../../../../state/diagnoses.svelte.ts';
+  import { hasNeutralHeadline, isInYourTurn } from '../../../../state/neutral.ts';
+  import WhyLink from '../../../inspect/dashboard/why-link.svelte';
+  import { clusterHeadline, outageOf } from '../../map/cluster-headline.ts';
+  import { stripDiagnosis } from './strip-subject.ts';
+
+  const { lab, router, learning } = getViews();
+  const diagnoses = followDiagnoses({ lab, learning });
+  const cluster = $derived({ phase: lab.phase, machines: lab.machines, faults: lab.faults, nodes: lab.nodes.all, pods: lab.pods.all });
+  const found = $derived(outageOf(cluster) ? undefined : diagnoses.from((facts) => stripDiagnosis(router.scene, facts)));
+  const isOnRequest = $derived(isInYourTurn(learning));
+  let isShown = $derived(!isOnRequest);
+  const diagnosis = $derived(isShown ? found : undefined);
+  const view = $derived(router.stage === 'dashboard' || router.stage === 'etcd' ? router.stage : undefined);
+</script>
+
+<div class="strip-foot">
+  {#if found && isOnRequest}
+    <Button data-does="ask-why" aria-expanded={isShown} onclick={() => (isShown = !isShown)}>{reasonTexts().why}</Button>
+  {/if}
+  {#if diagnosis}
+    <p data-diagnosis title={namedCause(diagnosis).replaceAll('`', '')}>
+      {#if !isOnRequest}<b>{reasonTexts().why}</b>{/if}
+      <Marked text={namedCause(diagnosis)} />
+    </p>
+    <WhyLink {diagnosis} />
+  {:else}
+    <p class="soft">
+      {#if !hasNeutralHeadline(learning)}{clusterHeadline(cluster)}
+      {:else if lab.pods.state === 'broken'}{clusterSceneTexts().strip.lastKnown}{/if}
+    </p>
+  {/if}
+  {#if router.reaches(view ?? 'map') && (view || diagnosis?.scene?.show !== router.scene.show)}
+    <Button data-does="open-scene" onclick={() => (view ? router.go(view) : router.showScene(router.scene))}>
+      {failureTexts().open(view ? frameTexts().views[view] : mapTexts().scenes[router.scene.show])}
+      <Icon name="ChevronRight" />
+    </Button>
+  {/if}
+</div>
+
+<style>
+  .strip-foot {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 40px;
+  }
+  .strip-foot > :global(.control) {
+    flex: none;
+    font-size: var(--text-compact);
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+    margin: 0;
+    line-height: 19px;
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+  }
+  b {
+    margin-right: var(--s1);
+    color: var(--warn);
+  }
+</style>

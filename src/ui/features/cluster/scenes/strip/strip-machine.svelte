@@ -1,0 +1,117 @@
+<!-- A machine in the strip, with its state, its etcd role, its version during an upgrade, and its pods. With `isLine`, it takes one line. -->
+<script lang="ts">
+  import type { MachineInfo } from '#lab';
+  import Icon from '../../../../components/icon.svelte';
+  import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
+  import { componentOf } from '../../../../model/cluster-summary.ts';
+  import { isServing, memberMachines } from '../../../../model/etcd-reach.ts';
+  import { amountText, leftOn, taintText } from '../../../../model/failures/node-fit.ts';
+  import { RAFT_MARKS, roleLabel } from '../../../../model/state-styles.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { isUrgent, machineTag, type MachineTag } from '../../map/machine-tag.ts';
+  import type { PodOwner } from '../../map/pod-owners.ts';
+  import VersionTag from '../../map/version-tag.svelte';
+  import StripPods from './strip-pods.svelte';
+
+  interface Props {
+    machine: MachineInfo;
+    owners: readonly PodOwner[];
+    /** These machines are cut off together with this one. */
+    apart: readonly string[];
+    hasCpu: boolean;
+    isLine: boolean;
+  }
+
+  const { machine, owners, apart, hasCpu, isLine }: Props = $props();
+  const { lab, router } = getViews();
+  const texts = $derived(clusterSceneTexts().strip);
+  const { name, roles } = $derived(machine);
+  const node = $derived(lab.drawn.nodes.items.get(name));
+  const isOutside = $derived(!node && lab.nodes.state === 'watching' && (roles.includes('worker') || roles.includes('control-plane')));
+  const tag: MachineTag = $derived(
+    isOutside && machine.state === 'running'
+      ? { mark: 'CircleDashed', label: texts.notJoined, tone: 'state' }
+      : machineTag(machine, node, lab.faults, apart, true),
+  );
+  const hasTag = $derived(isUrgent(tag) || node?.spec?.unschedulable === true);
+  const hasPeers = $derived(memberMachines(lab.drawn.machines).length > 1 || !node);
+  const raft = $derived(hasPeers && isServing(machine, 'etcd') ? componentOf(machine, 'etcd')?.raft : undefined);
+  const taints = $derived((node?.spec?.taints ?? []).filter(({ key }) => !key.startsWith('node.kubernetes.io/')).map(taintText));
+  const versioned = $derived(['kube-apiserver', 'kubelet'].filter((component) => lab.drawn.versions.labels?.[`${name}/${component}`]));
+  /** Below its name, a card has two rows for these notes and for pods. */
+  const notes = $derived(
+    [hasTag && 'tag', versioned.length > 0 && 'versions', raft && 'raft', !isLine && taints.length > 0 && 'taints']
+      .filter(Boolean)
+      .slice(0, isLine || owners.length === 0 ? 2 : 1),
+  );
+</script>
+
+<div class="machine" class:line={isLine} class:strip-card={!isLine} class:hatched={machine.state !== 'running'}>
+  <div class="head">
+    <button type="button" data-thing="machine" data-machine={name} onclick={() => router.select({ kind: 'machine', machine: name })}
+      >{name}</button
+    >
+    {#if hasCpu && node && !isLine && (roles.includes('worker') || taints.length === 0)}
+      <span class="soft">{texts.cpuLeft(amountText('cpu', leftOn(node, lab.drawn.pods.all, 'cpu')))}</span>
+    {/if}
+  </div>
+  {#if notes.includes('tag')}<p class="tag" class:bad={tag.tone === 'fault'} title={tag.label}><Icon name={tag.mark} /> {tag.label}</p>{/if}
+  {#if raft && notes.includes('raft')}
+    <p class={raft.role === 'leader' ? 'leader' : 'soft'}>
+      <Icon name={RAFT_MARKS[raft.role] ?? ''} />
+      {name.startsWith('etcd') ? roleLabel(raft.role) : texts.etcdRole(roleLabel(raft.role))}
+    </p>
+  {/if}
+  {#if notes.includes('versions')}
+    <p>
+      {#each versioned as component (component)}
+        <span class="versioned">{component === 'kubelet' ? component : 'API'}<VersionTag machine={name} {component} /></span>
+      {/each}
+    </p>
+  {/if}
+  {#if notes.includes('taints')}
+    <p class="soft" title={taints.join(', ')}>{texts.taint(taints.join(', ').replace('node-role.kubernetes.io/', ''))}</p>
+  {/if}
+  {#if owners.length > 0}
+    <StripPods {owners} rows={isLine ? 1 : 2 - notes.length} isStale={machine.state !== 'running' || lab.pods.state === 'broken'} />
+  {/if}
+</div>
+
+<style>
+  .head,
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
+  .head {
+    justify-content: space-between;
+  }
+  .line > :global(.pods) {
+    width: 90px;
+  }
+  button {
+    flex: none;
+    height: 24px;
+    font-weight: 700;
+  }
+  p,
+  .head > span {
+    margin: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .tag,
+  .leader {
+    font-weight: 700;
+  }
+  .bad {
+    color: var(--bad);
+  }
+  .leader {
+    color: var(--accent);
+  }
+  .versioned + .versioned {
+    margin-left: var(--s1h);
+  }
+</style>

@@ -1,0 +1,72 @@
+<!-- The pods in one of the strip's cards, by owner. The more there are, the less is said about each. Unready ones come first. -->
+<script lang="ts">
+  import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
+  import { isTroubled } from '../../../../model/failures/pod.ts';
+  import { keyOf, podStatusLabel, podTone } from '../../../../model/objects.ts';
+  import PodChip from '../../map/pod-chip.svelte';
+  import { versionText } from '../../map/pod-groups.ts';
+  import type { PodOwner } from '../../map/pod-owners.ts';
+
+  const { owners, rows, isStale }: { owners: readonly PodOwner[]; rows: number; isStale: boolean } = $props();
+  /** A pod takes about this much room with its name and as a square, and an owner's name takes the third value. */
+  const [NAMED_PX, SQUARE_PX, OWNER_PX] = [54, 17, 60];
+  let widthPx = $state(0);
+  const texts = $derived(clusterSceneTexts().strip);
+  const columns = $derived(owners.length > rows && widthPx >= 170 ? 2 : 1);
+  const sorted = $derived(owners.toSorted((a, b) => Number(b.pods.some(isTroubled)) - Number(a.pods.some(isTroubled))));
+  const others = $derived(sorted.slice(rows * columns).flatMap(({ pods }) => pods));
+  const roomPx = $derived(widthPx / columns - OWNER_PX);
+</script>
+
+<div class="pods" bind:clientWidth={widthPx}>
+  <div class="owners" style:--columns={columns}>
+    {#each sorted.slice(0, rows * columns) as owner (owner.key)}
+      {@const { pods } = owner}
+      {@const isOwned = pods[0]!.metadata.ownerReferences !== undefined}
+      {@const troubled = columns === 1 && pods.find(isTroubled)}
+      {@const status = troubled && podStatusLabel(troubled)}
+      {@const podPx = (roomPx - (status ? OWNER_PX : 0)) / pods.length}
+      <div class="owner">
+        {#if isOwned}<span title={owner.name}>{owner.name}{versionText(owner, false)}</span>{/if}
+        {#if pods.length > 2 && podPx < SQUARE_PX}
+          <span class="count soft" title={texts.readyCount}>{pods.filter((pod) => podTone(pod) === 'ready').length}/{pods.length}</span>
+        {:else}{#each pods as pod (keyOf(pod))}<PodChip {pod} isSquare={isOwned && podPx < NAMED_PX} {isStale} />{/each}{/if}
+        {#if status}<b title={status}>{status === 'Running' ? texts.notReady : status}</b>{/if}
+      </div>
+    {/each}
+  </div>
+  {#if others.length > 0}<span class="count soft" title={texts.morePods}>+{others.length}</span>{/if}
+</div>
+
+<style>
+  .pods {
+    display: flex;
+    align-items: end;
+    gap: var(--s1);
+  }
+  .owners {
+    flex: 1;
+    min-width: 0;
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, max-content));
+    column-gap: var(--s2);
+  }
+  .owner {
+    display: flex;
+    align-items: center;
+    gap: 3px;
+    height: 24px;
+  }
+  .owner > :is(span, b) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .count {
+    flex: none;
+    line-height: 24px;
+  }
+  b {
+    flex-shrink: 100;
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,30 @@
+/** Chooses the diagnosis that the strip shows: that of the step's object, or else the learner's latest problem. Pure. */
+import { firstProblem, latestProblem, type KindedObject } from '../../../../model/failures/diagnose.ts';
+import type { Diagnosis, Facts, Kind } from '../../../../model/failures/diagnosis.ts';
+import { keyOf, type KubeObject } from '../../../../model/objects.ts';
+import type { Scene } from '../../../../state/router/route.ts';
+
+const NAMED_MAX = 20;
+
+function objectsNamed(kind: Kind, wanted: string | undefined, facts: Facts): KindedObject[] {
+  if (!wanted) return [];
+  const isNamed = (object: KubeObject): boolean => {
+    const { name, namespace = '' } = object.metadata;
+    return keyOf(object) === wanted || `/${namespace}/${kind}/${name}`.endsWith(`/${wanted}`) || (kind === 'Pod' && name.startsWith(wanted));
+  };
+  return (facts.list(kind) ?? [])
+    .filter(isNamed)
+    .slice(0, NAMED_MAX)
+    .map((object) => ({ ...object, kind }));
+}
+
+export function stripDiagnosis({ pod, service, workload, binding, node }: Scene, facts: Facts): Diagnosis | undefined {
+  const named = [
+    ...objectsNamed('Pod', pod, facts),
+    ...objectsNamed('Service', service, facts),
+    ...(['Deployment', 'StatefulSet', 'DaemonSet', 'Job'] as const).flatMap((kind) => objectsNamed(kind, workload, facts)),
+    ...objectsNamed('RoleBinding', binding, facts),
+    ...objectsNamed('Node', node, facts),
+  ];
+  return firstProblem(named, facts) ?? latestProblem(facts);
+}

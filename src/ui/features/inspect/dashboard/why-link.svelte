@@ -1,0 +1,39 @@
+<!-- Opens the scene that shows a diagnosis, or else its object in the dashboard. It's left out where that is already on screen. -->
+<script lang="ts">
+  import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
+  import { failureTexts } from '../../../i18n/en/failures.ts';
+  import { mapTexts } from '../../../i18n/en/map.ts';
+  import { knownKind, pluralOf, type Diagnosis } from '../../../model/failures/diagnosis.ts';
+  import { getViews } from '../../../state/context.ts';
+
+  const { diagnosis }: { diagnosis: Diagnosis } = $props();
+  const { router } = getViews();
+  const { scene, subject } = $derived(diagnosis);
+  const kind = $derived(knownKind(subject.kind));
+  let element = $state<HTMLElement>();
+  const isInScene = $derived(scene?.show === router.scene.show && element?.closest('.scene-stage'));
+  const isOnPage = $derived(
+    kind && router.stage === 'dashboard' && router.dashboard.plural === pluralOf(kind) && router.dashboard.name === subject.name,
+  );
+</script>
+
+{#snippet link(name: string, onclick: () => void)}
+  <Button data-does="open-why" {onclick}>{failureTexts().open(name)} <Icon name="ChevronRight" /></Button>
+{/snippet}
+
+<span class="why-link" bind:this={element}>
+  {#if scene && router.reaches('map')}
+    {#if !isInScene}{@render link(mapTexts().scenes[scene.show], () => router.showScene(scene))}{/if}
+  {:else if kind && !isOnPage && router.reaches('dashboard')}
+    {@render link(kind, () => router.showObject(pluralOf(kind), subject.namespace ?? '', subject.name))}
+  {/if}
+</span>
+
+<style>
+  .why-link {
+    flex: none;
+    font-size: var(--text-compact);
+    font-weight: 400;
+  }
+</style>

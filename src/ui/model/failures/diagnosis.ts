@@ -1,0 +1,98 @@
+/** Defines a diagnosis, and the facts that it's made from. Pure. */
+import type { decisions, MachineInfo } from '#lab';
+import type { EventObject, KubeObject, PodObject } from '../objects.ts';
+
+/** Diagnoses read these kinds. Each has the path of its list. */
+export const KIND_PATHS = {
+  Pod: '/api/v1/pods',
+  Node: '/api/v1/nodes',
+  Service: '/api/v1/services',
+  ServiceAccount: '/api/v1/serviceaccounts',
+  PersistentVolumeClaim: '/api/v1/persistentvolumeclaims',
+  PersistentVolume: '/api/v1/persistentvolumes',
+  Event: '/api/v1/events',
+  // A busy cluster has far fewer warnings than events, and they explain most failures.
+  Warning: '/api/v1/events?fieldSelector=type%3DWarning',
+  Deployment: '/apis/apps/v1/deployments',
+  ReplicaSet: '/apis/apps/v1/replicasets',
+  StatefulSet: '/apis/apps/v1/statefulsets',
+  DaemonSet: '/apis/apps/v1/daemonsets',
+  Job: '/apis/batch/v1/jobs',
+  Ingress: '/apis/networking.k8s.io/v1/ingresses',
+  IngressClass: '/apis/networking.k8s.io/v1/ingressclasses',
+  HorizontalPodAutoscaler: '/apis/autoscaling/v2/horizontalpodautoscalers',
+  PodDisruptionBudget: '/apis/policy/v1/poddisruptionbudgets',
+  Role: '/apis/rbac.authorization.k8s.io/v1/roles',
+  ClusterRole: '/apis/rbac.authorization.k8s.io/v1/clusterroles',
+  RoleBinding: '/apis/rbac.authorization.k8s.io/v1/rolebindings',
+  ClusterRoleBinding: '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings',
+} as const;
+
+export type Kind = keyof typeof KIND_PATHS;
+
+/** A fact is undefined while it's unknown, and nothing may be concluded from that. */
+export interface Facts {
+  readonly machines: ReadonlyMap<string, MachineInfo>;
+  list<T extends KubeObject>(kind: Kind): readonly T[] | undefined;
+  port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined;
+}
+
+export interface Subject {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace?: string | undefined;
+}
+
+export interface Diagnosis {
+  /** One sentence, with `code` between backticks. */
+  readonly cause: string;
+  readonly advice?: string;
+  /** The chain of causes ends at this object. */
+  readonly subject: Subject;
+  /** Without a scene, the subject's page in the dashboard shows the most. */
+  readonly scene?:
+    | { readonly show: 'scheduling'; readonly pod: string }
+    | { readonly show: 'node'; readonly node: string; readonly pod?: string }
+    | { readonly show: 'service'; readonly service: string }
+    | { readonly show: 'workloads'; readonly workload: string }
+    | { readonly show: 'access'; readonly binding: string };
+}
+
+export const pluralOf = (kind: Kind): string => KIND_PATHS[kind].split('/').at(-1)!;
+
+/** Takes a kind or its plural. */
+export const knownKind = (name: string): Kind | undefined =>
+  (Object.keys(KIND_PATHS) as Kind[]).find((kind) => kind === name || pluralOf(kind) === name);
+
+/** A text's first sentence is the cause, and the rest is advice. */
+export function diagnosisOf(text: string, kind: string, { metadata }: KubeObject, scene?: Diagnosis['scene']): Diagnosis {
+  const end = text.replace(/`[^`]*`/g, (code) => '_'.repeat(code.length)).search(/\. |。./) + 1;
+  return {
+    ...(end > 0 ? { cause: text.slice(0, end), advice: text.slice(end).trim() } : { cause: text }),
+    subject: { kind, name: metadata.name, namespace: metadata.namespace },
+    ...(scene && { scene }),
+  };
+}
+
+/** Returns the cause for a place that doesn't say which object it's about. */
+export const namedCause = ({ cause, subject: { name } }: Diagnosis): string =>
+  cause.includes(`\`${name}\``) ? cause : `\`${name}\`: ${cause}`;
+
+export const findNamed = <T extends KubeObject>(objects: readonly T[] | undefined, name: string, namespace?: string): T | undefined =>
+  objects?.find(({ metadata }) => metadata.name === name && (!metadata.namespace || metadata.namespace === namespace));
+
+export const codeList = (names: readonly (string | number)[]): string => names.map((name) => `\`${name}\``).join(', ');
+
+export function newestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
+  const [first, second] = [a.creationTimestamp ?? '', b.creationTimestamp ?? ''];
+  return Number(first < second) - Number(first > second);
+}
+
+const timeOf = (event: EventObject): number => Date.parse(event.lastTimestamp ?? event.eventTime ?? '');
+
+/** Returns an object's events, oldest first. */
+export const eventsOf = ({ metadata }: KubeObject, facts: Facts, kind: 'Event' | 'Warning' = 'Event'): EventObject[] | undefined =>
+  facts
+    .list<EventObject>(kind)
+    ?.filter(({ involvedObject }) => involvedObject?.uid === metadata.uid)
+    .sort((a, b) => timeOf(a) - timeOf(b));

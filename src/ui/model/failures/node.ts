@@ -1,0 +1,43 @@
+/** Explains what's wrong with a node: its machine first, then its runtime and its kubelet, then its conditions. Pure. */
+import type { MachineInfo } from '#lab';
+import { failureTexts } from '../../i18n/en/failures.ts';
+import { componentOf } from '../cluster-summary.ts';
+import { isServing } from '../etcd-reach.ts';
+import type { NodeObject } from '../objects.ts';
+import { stateStyle } from '../state-styles.ts';
+import { diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
+
+export const isDownEverywhere = (component: string, { machines }: Facts): boolean =>
+  machines.size > 0 && ![...machines.values()].some((machine) => isServing(machine, component));
+
+/** Says why a machine can't start or stop pods. */
+export function explainMachine(machine: MachineInfo | undefined): string | undefined {
+  if (!machine) return undefined;
+  const texts = failureTexts().node;
+  const { name, state } = machine;
+  if (state === 'off' || state === 'down' || state === 'frozen') return texts[state](name);
+  if (state !== 'running') return undefined;
+  for (const agent of ['containerd', 'kubelet']) {
+    const { tone } = stateStyle(componentOf(machine, agent)?.state ?? 'absent');
+    if (tone === 'frozen') return texts.agentFrozen(agent, name);
+    if (tone === 'failed' || tone === 'off') return texts.agentDown(agent, name);
+  }
+  return undefined;
+}
+
+function explainConditions({ metadata: { name }, status }: NodeObject): string | undefined {
+  const { node, object, pod } = failureTexts();
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  if (ready?.status === 'Unknown') return object.noHeartbeat;
+  if (ready?.status === 'False')
+    return ready.message?.includes('NetworkPluginNotReady') ? pod.noNetwork : node.notReady(name, ready.message ?? ready.status);
+  const pressure = status?.conditions?.find((each) => /Pressure$|Unavailable$/.test(each.type) && each.status === 'True');
+  return pressure && node.pressure(name, pressure.type);
+}
+
+export function diagnoseNode(node: NodeObject, facts: Facts): Diagnosis[] {
+  const { name } = node.metadata;
+  const machine = facts.machines.get(name);
+  const texts = [explainMachine(machine) ?? explainConditions(node), node.spec?.unschedulable && failureTexts().node.cordoned(name)];
+  return texts.flatMap((text) => (text ? diagnosisOf(text, 'Node', node, machine && { show: 'node', node: name }) : []));
+}

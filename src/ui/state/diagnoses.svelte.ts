@@ -1,0 +1,29 @@
+/** Gives a component the diagnoses of the live cluster, unless the learner is supposed to predict or find the cause. */
+import { diagnoseSubject, latestProblem } from '../model/failures/diagnose.ts';
+import type { Diagnosis, Facts, Kind, Subject } from '../model/failures/diagnosis.ts';
+import type { Views } from './context.ts';
+import { LiveFacts } from './lab/live-facts.svelte.ts';
+import { withholdsDiagnoses } from './neutral.ts';
+
+interface Diagnoses {
+  /** Calls `read` with the facts, unless diagnoses are withheld. */
+  from<T>(read: (facts: Facts) => T): T | undefined;
+  of(subject: Subject): Diagnosis[];
+  latest(kinds?: readonly Kind[]): Diagnosis | undefined;
+}
+
+const factsByLab = new WeakMap<Views['lab'], LiveFacts>();
+
+/** Call it while a component initializes. Its methods are reactive. */
+export function followDiagnoses({ lab, learning }: Pick<Views, 'lab' | 'learning'>): Diagnoses {
+  const facts = factsByLab.get(lab) ?? new LiveFacts(lab);
+  factsByLab.set(lab, facts);
+  $effect.pre(() => facts.retain());
+  const isWithheld = $derived(lab.phase === 'starting' || lab.phase === 'booting' || withholdsDiagnoses(learning));
+  const from: Diagnoses['from'] = (read) => (isWithheld ? undefined : read(facts));
+  return {
+    from,
+    of: (subject) => from(() => diagnoseSubject(subject, facts)) ?? [],
+    latest: (kinds) => from(() => latestProblem(facts, kinds)),
+  };
+}

@@ -1,0 +1,89 @@
+/** Supplies the facts for diagnoses. It starts to follow a list or a port when one asks for it, and stops when none is on screen. */
+import { untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import type { decisions } from '#lab';
+import { ignoreFailure } from '#stdlib';
+import { KIND_PATHS, type Facts, type Kind } from '../../model/failures/diagnosis.ts';
+import { keyOf, type KubeObject, type PodObject } from '../../model/objects.ts';
+import { followList } from './follow-list.svelte.ts';
+import type { LabView } from './lab-view.svelte.ts';
+import { WatchedList } from './watched-list.svelte.ts';
+
+/** No further port is followed once this many lists and ports are. */
+const FOLLOWED_MAX = 100;
+
+export class LiveFacts implements Facts {
+  readonly #view: LabView;
+  readonly #lists = new SvelteMap<string, WatchedList<KubeObject>>();
+  readonly #ports = new SvelteMap<string, decisions.PortState | undefined>();
+  readonly #stops = new Map<string, () => void>();
+  #users = 0;
+
+  constructor(view: LabView) {
+    this.#view = view;
+  }
+
+  get machines(): Facts['machines'] {
+    return this.#view.machines;
+  }
+
+  /** Keeps the facts up to date until the returned function is called. */
+  retain(): () => void {
+    this.#users++;
+    // A scene that replaces another takes its watches over.
+    return () =>
+      void Promise.resolve().then(() => {
+        if (--this.#users === 0) for (const key of this.#stops.keys()) this.#stop(key);
+      });
+  }
+
+  list<T extends KubeObject>(kind: Kind): readonly T[] | undefined {
+    const list = this.#view.lists.find(({ path }) => path === KIND_PATHS[kind]) ?? this.#lists.get(kind);
+    if (!list)
+      this.#follow(kind, () => {
+        const added = new WatchedList(KIND_PATHS[kind], this.#view);
+        this.#lists.set(kind, added);
+        followList(this.#view, () => added);
+      });
+    return list?.state === 'watching' ? (list.all as readonly KubeObject[] as readonly T[]) : undefined;
+  }
+
+  port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined {
+    const view = this.#view;
+    const address = pod.status?.podIP;
+    const key = [pod.metadata.uid, address, port, protocol].join();
+    let isAsking = false;
+    const ask = async (): Promise<void> => {
+      if (isAsking) return;
+      isAsking = true;
+      const answers = await ignoreFailure(
+        view.lab?.machines.inspect(pod.spec.nodeName!, 'kernel', [{ address, port, protocol }]),
+        "a node that is down says nothing about its pods' ports",
+      );
+      isAsking = false;
+      const answer = (answers as decisions.PortState[] | undefined)?.[0];
+      if (!this.#stops.has(key) || view.pods.items.get(keyOf(pod))?.metadata.uid !== pod.metadata.uid) this.#stop(key);
+      else if (JSON.stringify(answer) !== JSON.stringify(this.#ports.get(key))) this.#ports.set(key, answer);
+    };
+    if (this.#stops.size < FOLLOWED_MAX)
+      this.#follow(key, () => {
+        $effect(() => {
+          void view.nowMs;
+          void untrack(ask);
+        });
+      });
+    return this.#ports.get(key);
+  }
+
+  /** Facts are read inside derived values, which must not change state, so the work starts a moment later. */
+  #follow(key: string, start: () => void): void {
+    void Promise.resolve().then(() => {
+      if (this.#users > 0 && !this.#stops.has(key)) this.#stops.set(key, $effect.root(start));
+    });
+  }
+
+  #stop(key: string): void {
+    this.#stops.get(key)?.();
+    for (const map of [this.#stops, this.#lists, this.#ports]) map.delete(key);
+  }
+}
