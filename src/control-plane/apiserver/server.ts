@@ -30,6 +30,7 @@ import { authenticate } from './chain/1-authentication.ts';
 import { authorize } from './chain/2-authorization.ts';
 import type { User } from './authentication/user.ts';
 import type { ApiServerOptions, Core, Exchange } from './core.ts';
+import { bridgeConnectionOf, clientAttributes, isBridgeCommand, podOf } from './clients.ts';
 import { dispatch } from './dispatch.ts';
 import { createClassifier } from './flowcontrol/classification.ts';
 import { createPodLimit } from './pod-limit.ts';
@@ -152,7 +153,7 @@ interface SpanDetails {
   isWatchExpired?: boolean;
   user?: User;
   written?: KubeObject;
-  readonly trace?: Trace;
+  trace?: Trace;
 }
 
 /** The stages in order. `spanDetails` learns who asks even where a later stage refuses. */
@@ -165,9 +166,10 @@ async function runChain(
   nowMs: number,
   spanDetails: SpanDetails,
 ): Promise<HttpAnswer> {
-  const { trace } = spanDetails;
-  const caller = stagedAtOnce(trace, 'authentication', () => authenticate(core, request.headers, request.peer, nowMs));
+  const caller = stagedAtOnce(spanDetails.trace, 'authentication', () => authenticate(core, request.headers, request.peer, nowMs));
   spanDetails.user = caller;
+  if (podOf(caller)) spanDetails.trace ??= createTrace(info.query.has('dryRun'));
+  const { trace } = spanDetails;
   const leave = inFlight.enter(info, caller.groups.includes('system:masters'));
   try {
     const user = stagedAtOnce(trace, 'authorization', () => authorize(core, info, request.headers, caller, trace));
@@ -212,10 +214,10 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     const warnings = new Set<string>();
     const traceparent = header(request.headers, 'traceparent');
     const span = core.span?.(`${info.verb} ${info.resource || info.path}`, spanAttributes(request, info), traceparent);
-    const spanDetails: SpanDetails =
-      traceparent && span
-        ? { trace: createTrace((stage, attributes) => core.span!(stage, attributes, span.traceparent), info.query.has('dryRun')) }
-        : {};
+    const spanDetails: SpanDetails = {};
+    if (span && (traceparent || isBridgeCommand(request.headers)))
+      spanDetails.trace = createTrace(info.query.has('dryRun'), (stage, attributes) => core.span!(stage, attributes, span.traceparent));
+    else if (bridgeConnectionOf(request.headers)) spanDetails.trace = createTrace(info.query.has('dryRun'));
     const audited = core.audit?.(request);
     const receivedMs = core.clock.wallMs();
     let answer: HttpAnswer;
@@ -232,7 +234,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       'enduser.id': spanDetails.user?.name ?? '',
       ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
       ...(spanDetails.written ? objectAttributes(spanDetails.written) : {}),
-      ...(spanDetails.trace ? { 'apiserver.decision': JSON.stringify(spanDetails.trace.decision) } : {}),
+      ...(spanDetails.trace ? clientAttributes(request, spanDetails.user, spanDetails.trace, answer.status) : {}),
       ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
     });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);

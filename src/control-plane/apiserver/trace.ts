@@ -9,13 +9,14 @@ export interface Trace {
   readonly decision: decisions.Access;
 }
 
-export function createTrace(begin: (stage: string, attributes: Attributes) => Span, isDryRun: boolean): Trace {
+/** Without `begin`, it records the decision but no spans. */
+export function createTrace(isDryRun: boolean, begin?: (stage: string, attributes: Attributes) => Span): Trace {
   const decision: decisions.Access = { stages: [], changes: {}, isDryRun };
   function trace(stage: string, attributes: Attributes = {}): Span {
     // An update may be tried again after a refusal.
     decision.refusedAt = undefined;
     if (!decision.stages.includes(stage)) decision.stages.push(stage);
-    return begin(stage, attributes);
+    return begin?.(stage, attributes) ?? { traceparent: '', end: () => undefined };
   }
   return Object.assign(trace, { decision });
 }

@@ -16,6 +16,7 @@ import type { SchedulingQueue } from './queue.ts';
 import type { decisions } from '#contracts';
 import type { Release } from '#releases';
 import { podRequests, type NodeInfo } from './node-info.ts';
+import { seenNodes } from './seen-nodes.ts';
 
 /** What a cycle works with. */
 export interface SchedulerState {
@@ -84,7 +85,7 @@ function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: rea
     decision.nodeName === undefined
       ? !decision.preFilterMessage && { filters }
       : { node: decision.nodeName, scores: decision.scores, filters };
-  return { ...outcome, rejected: Object.fromEntries(rejected) };
+  return { ...outcome, ...seenNodes(pod, nodes), rejected: Object.fromEntries(rejected) };
 }
 
 /** Writes the PodScheduled condition and the nominated node; what is already there is not written again. */

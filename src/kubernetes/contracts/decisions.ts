@@ -3,9 +3,16 @@
 /** One RBAC rule has to match a request in all of these. */
 export type RulePart = 'verb' | 'resource' | 'group' | 'name' | 'namespace';
 
-export interface ConsideredRule {
+export interface NamedBinding {
+  /** It's `namespace/name`, or `/name` for a ClusterRoleBinding. */
+  readonly key: string;
   readonly binding: string;
   readonly role: string;
+}
+
+export interface ConsideredRule extends NamedBinding {
+  /** Every cluster has this role. */
+  readonly isBuiltIn: boolean;
   /** Every cluster has this binding. */
   readonly isDefault: boolean;
   /** An empty `namespace` means the whole cluster, and an empty `name` any name. */
@@ -17,11 +24,13 @@ export interface Authorization {
   readonly user: string;
   readonly asked: Readonly<Record<RulePart, string>>;
   readonly isAllowed: boolean;
-  /** The rule with the fewest misses comes first. It's empty if RBAC hasn't decided. */
+  /** These bindings would apply to a refused request, but their roles don't exist. */
+  readonly dangling: readonly NamedBinding[];
+  /** The nearest rule comes first. It's empty if RBAC hasn't decided. */
   readonly rules: readonly ConsideredRule[];
 }
 
-/** This is the attribute `apiserver.decision` of a request with a `traceparent`. The server fills it in as the request proceeds. */
+/** This is the attribute `apiserver.decision` of a request with a `traceparent`, from a pod, or over the bridge. */
 export interface Access {
   authorization?: Authorization;
   /** The request was a question, as from `kubectl auth can-i`, and this is its answer. */
@@ -45,9 +54,25 @@ export interface Shortage {
   readonly allocatable: number;
 }
 
+type Amounts = readonly [milliCpu: number, memoryBytes: number];
+
+/** A node as the scheduler saw it. */
+export interface SeenNode {
+  readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[] | undefined;
+  /** It has only the labels that the pod's placement rules name. */
+  readonly labels: Readonly<Record<string, string | undefined>>;
+  readonly allocatable: Amounts;
+  /** This doesn't include the pod. */
+  readonly requested: Amounts;
+  /** This includes the pod, and the defaults that scoring assumes for containers without requests. */
+  readonly scored: Amounts;
+}
+
 /** This is the attribute `scheduler.decision`. */
 export interface Scheduling {
   readonly node?: string;
+  readonly wanted: Amounts;
+  readonly nodes: Readonly<Record<string, SeenNode>>;
   /** These plugins ran in this order, unless a pre-filter had decided already. */
   readonly filters?: readonly string[];
   readonly scores?: readonly { readonly name: string; readonly total: number; readonly byPlugin: Readonly<Record<string, number>> }[];

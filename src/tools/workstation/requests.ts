@@ -16,6 +16,7 @@ const PASSED_HEADERS: readonly string[] = [
   'content-type',
   'if-none-match',
   'user-agent',
+  'traceparent',
   'connection',
   'upgrade',
   'sec-websocket-protocol',
@@ -23,6 +24,10 @@ const PASSED_HEADERS: readonly string[] = [
 ];
 
 const isPassedOn = (name: string): boolean => PASSED_HEADERS.includes(name) || name.startsWith('impersonate-');
+
+/** As a proxy does, the workstation names the bridge in a `Via` header. */
+const forwardedHeaders = (headers: HeaderPairs): HeaderPairs =>
+  headers.flatMap(([name, value]): HeaderPairs => (name === CONNECTION_HEADER ? [['via', `1.1 ${value}`]] : isPassedOn(name) ? [[name, value]] : []));
 
 /** The clients that requests go through. */
 export interface RequestClients {
@@ -129,7 +134,7 @@ export function createFetches(
         const response = await client.request({
           method,
           path,
-          headers: lowered.filter(([name]) => isPassedOn(name)),
+          headers: forwardedHeaders(lowered),
           ...(body === undefined ? {} : { body }),
           signal: aborter.signal,
           timeoutMs: Infinity,

@@ -8,6 +8,7 @@ import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
 import type { Attributes } from './attributes.ts';
 import { describePermissions, missingPermissions } from './permissions.ts';
+import { missingRolesMessage } from './rbac.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
 
@@ -74,5 +75,7 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
   if (missing.length === 0) return;
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${describePermissions(missing)}`;
-  throw forbidden({ group: rbacGroup, resource: kind.plural }, object.metadata.name, detail);
+  // Kubernetes names the resource that is being written here, whatever the kind of the missing role is.
+  const unresolved = missingRolesMessage(core.rules.danglingBindings(user, namespace), kind.plural);
+  throw forbidden({ group: rbacGroup, resource: kind.plural }, object.metadata.name, detail + (unresolved && `; resolution errors: [${unresolved}]`));
 }

@@ -21,6 +21,7 @@ export interface BoundRule {
   /** 'ClusterRoleBinding "x" of ClusterRole "y" to Group "z"'. */
   readonly origin: string;
   readonly binding: Binding;
+  readonly role: Role;
 }
 
 /** The rules of users. */
@@ -29,6 +30,8 @@ export interface RbacRules {
   visit(user: User, namespace: string, visit: (bound: BoundRule) => boolean): void;
   /** Returns a user's rules from every namespace. */
   allOf(user: User): BoundRule[];
+  /** Returns a user's bindings that apply in a namespace, but whose role doesn't exist. */
+  danglingBindings(user: User, namespace: string): Binding[];
   authorize(attributes: Attributes): Decision;
 }
 
@@ -86,16 +89,23 @@ function requireKind(name: string): Kind {
   return kind;
 }
 
+/** Reports the missing roles of bindings, each once. It's empty if there are none. */
+export function missingRolesMessage(bindings: readonly Binding[], resource?: string): string {
+  const messages = new Set(bindings.map(({ roleRef }) => `${resource ?? roleRef.kind.toLowerCase()}.${rbacGroup} "${roleRef.name}" not found`));
+  const list = [...messages].join(', ');
+  return messages.size > 1 ? `[${list}]` : list;
+}
+
 /** RBAC over the caches of its four kinds. */
 export function createRbac(caches: WatchCaches): RbacRules {
   const clusterRole = requireKind('ClusterRole');
   const role = requireKind('Role');
   const clusterBindings = followingIndex(caches.of(requireKind('ClusterRoleBinding')));
   const bindings = followingIndex(caches.of(requireKind('RoleBinding')));
-  const rulesOf = (reference: RoleRef, namespace: string): readonly PolicyRule[] => {
+  const roleOf = (reference: RoleRef, namespace: string): Role | undefined => {
     const kind = reference.kind === 'ClusterRole' ? clusterRole : role;
     const found = caches.of(kind).get(storageKey(kind, reference.name, kind === role ? namespace : ''));
-    return (found?.object as Role | undefined)?.rules ?? [];
+    return found?.object as Role | undefined;
   };
   const visitBindings = (entries: readonly IndexedBinding[] | undefined, visit: (bound: BoundRule) => boolean): boolean => {
     for (const { binding, subject } of entries ?? []) {
@@ -103,7 +113,8 @@ export function createRbac(caches: WatchCaches): RbacRules {
       const namespace = metadata.namespace ?? '';
       const name = namespace ? `${metadata.name}/${namespace}` : metadata.name;
       const origin = `${kind} "${name}" of ${roleRef.kind} "${roleRef.name}" to ${subject}`;
-      for (const rule of rulesOf(roleRef, namespace)) if (visit({ rule, origin, binding })) return true;
+      const found = roleOf(roleRef, namespace);
+      if (found?.rules?.some((rule) => visit({ rule, origin, binding, role: found }))) return true;
     }
     return false;
   };
@@ -115,8 +126,15 @@ export function createRbac(caches: WatchCaches): RbacRules {
     const here = bindings();
     for (const key of keys) if (visitBindings(here.get(`${namespace}|${key}`), take)) return;
   };
+  const danglingBindings: RbacRules['danglingBindings'] = (user, namespace) => {
+    const keys = keysOf(user);
+    const entries = [...keys.map((key) => clusterBindings().get(key)), ...keys.map((key) => bindings().get(`${namespace}|${key}`))];
+    const applying = new Set(entries.flatMap((each = []) => each.map(({ binding }) => binding)));
+    return [...applying].filter(({ roleRef }) => !roleOf(roleRef, namespace));
+  };
   return {
     visit,
+    danglingBindings,
     allOf(user) {
       const [keys, all] = [keysOf(user), [] as BoundRule[]];
       const take = (bound: BoundRule): boolean => {
@@ -129,12 +147,15 @@ export function createRbac(caches: WatchCaches): RbacRules {
     },
     authorize(attributes) {
       let reason = '';
-      visit(attributes.user, attributes.isResource ? attributes.namespace : '', ({ rule, origin }) => {
+      const namespace = attributes.isResource ? attributes.namespace : '';
+      visit(attributes.user, namespace, ({ rule, origin }) => {
         if (!ruleAllows(rule, attributes)) return false;
         reason = `RBAC: allowed by ${origin}`;
         return true;
       });
-      return { allowed: reason !== '', reason };
+      if (reason) return { allowed: true, reason };
+      const missing = missingRolesMessage(danglingBindings(attributes.user, namespace));
+      return { allowed: false, reason: missing && `RBAC: ${missing}` };
     },
   };
 }

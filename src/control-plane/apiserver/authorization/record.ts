@@ -1,4 +1,5 @@
 /** Records an authorization for the Access scene, with the rules as this server saw them at that moment. */
+import type { KubeObject } from '#apimachinery';
 import type { decisions } from '#contracts';
 import type { Attributes, Decision } from './attributes.ts';
 import type { BoundRule, RbacRules } from './rbac.ts';
@@ -6,12 +7,20 @@ import { missesOf } from './rules.ts';
 
 const RULES_MAX = 40;
 
-function considered({ rule, binding: { kind, metadata, roleRef } }: BoundRule, attributes: Attributes): decisions.ConsideredRule {
-  const { name, namespace, labels } = metadata;
+const isBootstrapped = ({ metadata }: KubeObject): boolean => metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined;
+
+const namesOf = ({ kind, metadata: { name, namespace = '' }, roleRef }: BoundRule['binding']): decisions.NamedBinding => ({
+  key: `${namespace}/${name}`,
+  binding: `${kind} ${name}`,
+  role: `${roleRef.kind} ${roleRef.name}`,
+});
+
+function considered({ rule, binding, role }: BoundRule, attributes: Attributes): decisions.ConsideredRule {
+  const { namespace } = binding.metadata;
   return {
-    binding: `${kind} ${name}`,
-    role: `${roleRef.kind} ${roleRef.name}`,
-    isDefault: labels?.['kubernetes.io/bootstrapping'] !== undefined,
+    ...namesOf(binding),
+    isDefault: isBootstrapped(binding),
+    isBuiltIn: isBootstrapped(role),
     grants: {
       verb: rule.verbs,
       resource: rule.resources ?? rule.nonResourceURLs ?? [],
@@ -23,21 +32,28 @@ function considered({ rule, binding: { kind, metadata, roleRef } }: BoundRule, a
   };
 }
 
-/** Of equally near rules, one about the right resource is the likelier one to need a change. */
-const distanceOf = ({ misses, isDefault }: decisions.ConsideredRule): number =>
-  misses.length && misses.length + Number(isDefault) / 2 + Number(misses.includes('resource')) / 4;
+/**
+ * The rule that is likeliest to need a change is the nearest. Of equally near rules, that's one about the right resource, in a role that
+ * the user wrote. A built-in role nearly matches most requests, so it comes last if it's bound in another namespace or by default.
+ */
+function distanceOf({ misses, isDefault, isBuiltIn }: decisions.ConsideredRule): number {
+  const isUnrelated = isDefault || (isBuiltIn && misses.includes('namespace'));
+  return misses.length && misses.length + 5 * Number(isUnrelated) + Number(isBuiltIn) / 2 + Number(misses.includes('resource')) / 4;
+}
 
 export function recordOf(attributes: Attributes, { allowed, reason }: Decision, rbac: RbacRules): decisions.Authorization {
   const { user, verb, isResource, resource, subresource, path, group, name, namespace } = attributes;
   const rules = rbac
     .allOf(user)
     .filter(({ origin }) => !allowed || reason.endsWith(origin))
+    .sort((a, b) => Number(b.role.metadata.resourceVersion) - Number(a.role.metadata.resourceVersion))
     .map((bound) => considered(bound, attributes))
     .sort((a, b) => distanceOf(a) - distanceOf(b));
   return {
     user: user.name,
     asked: { verb, resource: isResource ? [resource, subresource].filter(Boolean).join('/') : path, group, name, namespace },
     isAllowed: allowed,
+    dangling: allowed ? [] : rbac.danglingBindings(user, namespace).slice(0, RULES_MAX).map(namesOf),
     // If a rule matches a refused request, RBAC is turned off.
     rules: rules.slice(0, allowed ? 1 : rules[0]?.misses.length === 0 ? 0 : RULES_MAX),
   };

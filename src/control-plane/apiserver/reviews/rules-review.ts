@@ -1,5 +1,6 @@
 /** SelfSubjectRulesReview: what a user may do in a namespace, as rules (kubectl auth can-i --list). */
 import { badRequest } from '#apimachinery';
+import { missingRolesMessage } from '../authorization/rbac.ts';
 import type { Core, Exchange } from '../core.ts';
 import { unstoredMetadata } from '../unstored-metadata.ts';
 
@@ -30,5 +31,7 @@ export function rulesReview(core: Core, exchange: Exchange, review: RulesReview)
     if (rule.nonResourceURLs?.length) nonResourceRules.push({ verbs: rule.verbs, nonResourceURLs: rule.nonResourceURLs });
     return false;
   });
-  return { ...review, metadata: unstoredMetadata(core), spec: {}, status: { resourceRules, nonResourceRules, incomplete: false } };
+  const evaluationError = missingRolesMessage(core.rules.danglingBindings(exchange.user, namespace));
+  const status = { resourceRules, nonResourceRules, incomplete: false, ...(evaluationError && { evaluationError }) };
+  return { ...review, metadata: unstoredMetadata(core), spec: {}, status };
 }

@@ -91,6 +91,7 @@ export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): 
     if (uid && uid !== current.object.metadata.uid) throw uidConflict(kind, podName, key, uid, current.object.metadata.uid);
     if (resourceVersion && resourceVersion !== String(current.modRevision)) throw conflict({ group: '', resource: 'pods' }, podName);
     const pod = bind(draftOf(current.object) as Pod, binding, exchange.nowMs, core.config.release);
+    if (!options.dryRun) exchange.wrote?.({ ...binding, metadata: { name: podName, uid: pod.metadata.uid! } });
     return options.dryRun ? { keep: true } : { put: pod };
   };
   const known = core.caches.of(kind).get(key);

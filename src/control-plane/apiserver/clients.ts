@@ -1,0 +1,30 @@
+/** Works out where a request comes from, so that the lab's scenes can show clients in pods and on the bridge. */
+import { header, type Attributes, type HeaderPairs, type IncomingRequest } from '#host';
+import type { User } from './authentication/user.ts';
+import type { Trace } from './trace.ts';
+
+const CLUSTER_POD = /^(kube-|local-path-storage\/)/;
+
+/** Returns the name of the client's connection to the bridge. */
+export const bridgeConnectionOf = (headers: HeaderPairs): string | undefined => /^1\.1 (bridge-\d+)$/.exec(header(headers, 'via') ?? '')?.[1];
+
+/** A command on the bridge sends only a few requests, so it can be followed through etcd. A controller may send thousands. */
+export const isBridgeCommand = (headers: HeaderPairs): boolean =>
+  bridgeConnectionOf(headers) !== undefined && /^(kubectl|helm|curl|wget)\b/i.test(header(headers, 'user-agent') ?? '');
+
+/** Returns the pod that the user's token was issued for, as `namespace/name`. */
+export function podOf(user: User | undefined): string | undefined {
+  const name = user?.extra?.['authentication.kubernetes.io/pod-name']?.[0];
+  return name && `${user?.name.split(':')[2]}/${name}`;
+}
+
+/** Returns the span's attributes for the scenes. The cluster's own pods get them only when they're forbidden something. */
+export function clientAttributes({ headers, peer }: IncomingRequest, user: User | undefined, trace: Trace, status: number): Attributes {
+  const [pod, connection] = [podOf(user), bridgeConnectionOf(headers)];
+  if (CLUSTER_POD.test(pod ?? '') && status !== 403 && !connection && !header(headers, 'traceparent')) return {};
+  return {
+    'apiserver.decision': JSON.stringify(trace.decision),
+    'client.address': peer.address,
+    ...(connection ? { 'client.bridge': connection, 'client.is_command': isBridgeCommand(headers) } : pod ? { 'client.pod': pod } : {}),
+  };
+}
