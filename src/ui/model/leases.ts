@@ -1,5 +1,6 @@
 /** Leases as the map and the inspector read them: who holds one, and how long it lasts if it is not renewed again. Pure. */
 import type { KubeObject } from './objects.ts';
+import type { Span } from './trace/followed-request.ts';
 
 /** A Lease as far as it is shown. */
 export interface LeaseObject extends KubeObject {
@@ -37,6 +38,28 @@ function viewOf(lease: LeaseObject | undefined, nowMs: number): LeaseView | unde
 /** The lease that a component's instances elect their active one by (`kube-scheduler`, `kube-controller-manager`). */
 export function electionLease(leases: ReadonlyMap<string, LeaseObject>, component: string, nowMs: number): LeaseView | undefined {
   return viewOf(leases.get(`${ELECTIONS}/${component}`), nowMs);
+}
+
+/** A leader election that none of the cluster's machines has won. */
+export interface ForeignLease {
+  /** It's `namespace/name`. */
+  readonly key: string;
+  readonly name: string;
+  readonly holder: string;
+  /** This is the request that last renewed it, if that came over the bridge. */
+  readonly renewal: Span | undefined;
+}
+
+/** Lists the Leases that programs in pods or on the bridge hold now. A client on the bridge has its own clock, so its request's time counts. */
+export function foreignLeases(leases: readonly LeaseObject[], machines: ReadonlyMap<string, unknown>, renewals: readonly Span[], nowMs: number): ForeignLease[] {
+  return leases.flatMap((lease) => {
+    const { name, namespace, uid } = lease.metadata;
+    const view = namespace === NODES || name.startsWith('apiserver-') ? undefined : viewOf(lease, nowMs);
+    if (!view || machines.has(view.machine)) return [];
+    const renewal = renewals.find(({ attributes }) => attributes['k8s.object.uid'] === uid);
+    const ageMs = renewal ? nowMs - renewal.wallMs : view.ageMs;
+    return ageMs < view.durationMs ? { key: `${namespace}/${name}`, name, holder: view.machine, renewal } : [];
+  });
 }
 
 /** The lease by which a kubelet says that its node lives. */

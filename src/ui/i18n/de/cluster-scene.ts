@@ -46,6 +46,11 @@ export const clusterScene: Catalogue['clusterScene'] = {
     unheard: 'Der API-Server antwortet nicht. Die Pods sind vielleicht nicht aktuell.',
     pending: (count, names) => `${counted(count, 'Pod hat', 'Pods haben')} noch keinen Node: ${names}`,
   },
+  others: {
+    label: 'Weitere Clients des API-Servers',
+    holds: (lease) => `hält die Lease ${lease}`,
+    replaces: (component, holder) => `Der aktive ${component} läuft auf ${holder}`,
+  },
   zoom: {
     label: 'Zoom der Karte',
     further: 'Verkleinern',

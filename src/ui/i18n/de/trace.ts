@@ -9,6 +9,12 @@ export const trace: Catalogue['trace'] = {
     balancer: 'Load Balancer',
     then: 'Keine weiteren Stationen',
   },
+  clients: {
+    unnamed: 'Ein Client',
+    onBridge: (agent) => `${agent} über die Bridge`,
+    inPod: (agent, pod) => `${agent} im Pod ${pod}`,
+    at: (agent, address) => `${agent} auf ${address}`,
+  },
   request: {
     unheard: 'Kein API-Server hat eine Anfrage dieses Befehls aufgezeichnet. Er hat keine gesendet oder keinen Server erreicht.',
     balanced: (machine) => `Der Load Balancer leitet die Verbindung an den API-Server auf ${machine} weiter.`,

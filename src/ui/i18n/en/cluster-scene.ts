@@ -46,6 +46,11 @@ export const english = {
     unheard: "The API server isn't responding, so the pods may be out of date.",
     pending: (count: number, names: string): string => `${counted(count, "pod isn't", "pods aren't")} scheduled yet: ${names}`,
   },
+  others: {
+    label: 'Other clients of the API server',
+    holds: (lease: string): string => `holds the Lease ${lease}`,
+    replaces: (component: string, holder: string): string => `The active ${component} is running on ${holder}`,
+  },
   zoom: {
     label: 'Map zoom',
     further: 'Zoom out',

@@ -12,6 +12,12 @@ export const english = {
     balancer: 'Load balancer',
     then: 'No further hops',
   },
+  clients: {
+    unnamed: 'A client',
+    onBridge: (agent: string): string => `${agent} on the bridge`,
+    inPod: (agent: string, pod: string): string => `${agent} in pod ${pod}`,
+    at: (agent: string, address: string): string => `${agent} at ${address}`,
+  },
   request: {
     unheard: "No API server recorded a request from this command. Either it didn't send one, or it couldn't reach a server.",
     balanced: (machine: string): string => `The load balancer forwards the connection to the API server on ${machine}.`,

@@ -5,7 +5,8 @@
 import { traceTexts } from '../../i18n/en/trace.ts';
 import { consequences } from './consequences.ts';
 import type { FollowedRequest, Hop, RequestStage, Span } from './followed-request.ts';
-import { count, text } from './span-fields.ts';
+import { clientOf, requestLineOf } from './clients.ts';
+import { agentOf, count, hasDecision, isLessonCheck, text, userOf } from './span-fields.ts';
 
 const READING = ['get', 'list', 'watch'];
 const isAggregator = ({ name }: Span): boolean => name === 'aggregator';
@@ -25,12 +26,13 @@ const below = (spans: readonly Span[], parent: Span): Span[] =>
 export function commandsIn(spans: readonly Span[]): Span[] {
   return spans
     .filter(({ component, name, parentSpanId }) => component === 'kubectl' && name === 'kubectl' && parentSpanId === undefined)
-    .filter((root) => text(root, 'service.name') !== 'tabernetes-lesson')
+    .filter((root) => !isLessonCheck(root))
     .reverse();
 }
 
-/** What the command line was. */
-export const commandOf = (root: Span): string => `${root.name} ${text(root, 'process.command_args') || text(root, 'url.full')}`.trim();
+/** Returns the command line. A request without a command stands for itself. */
+export const commandOf = (root: Span): string =>
+  hasDecision(root) ? requestLineOf(root) : `${root.name} ${text(root, 'process.command_args') || text(root, 'url.full')}`.trim();
 
 /** The request of a command that matters: its last write, else one that was handed on, else its last read. */
 function mainRequest(requests: readonly Span[], own: readonly Span[]): Span | undefined {
@@ -55,9 +57,8 @@ function stagesOf(spans: readonly Span[]): RequestStage[] {
 }
 
 function apiserverHop(main: Span, stages: readonly Span[], sinceMs: number): Hop {
-  const line = `${text(main, 'http.request.method')} ${text(main, 'url.path')}`;
   const { places, request } = traceTexts();
-  const did = request.served(line, text(main, 'enduser.id'), text(main, 'http.response.status_code'));
+  const did = request.served(requestLineOf(main), userOf(main), text(main, 'http.response.status_code'));
   const title = places.on('kube-apiserver', main.machine);
   return { ...hopOf('apiserver', main, sinceMs, { at: `${main.machine}/kube-apiserver`, title, did }), stages: stagesOf(stages) };
 }
@@ -102,20 +103,26 @@ function readHop(call: Span, sinceMs: number): Hop {
   return hopOf('read', call, sinceMs, { at: `${call.machine}/etcd`, title: places.on('etcd', call.machine), did: request.read });
 }
 
-/** The hops of the command whose span is `root`. */
+function firstHop(root: Span): Hop {
+  const did = commandOf(root);
+  if (!hasDecision(root)) return hopOf('command', root, root.wallMs, { at: root.machine, title: traceTexts().places.on(root.name, root.machine), did });
+  return { at: text(root, 'client.bridge') && 'bridge', title: clientOf(root), did: `${did} (User-Agent: ${text(root, 'user_agent.original')})` };
+}
+
+/** The hops of the command or the single request whose span is `root`. */
 export function followRequest(spans: readonly Span[], root: Span, loadBalancer: string | undefined): FollowedRequest {
   const { places, request } = traceTexts();
   const own = spans.filter(({ traceId }) => traceId === root.traceId);
-  const requests = below(own, root).filter(({ component }) => component === 'kube-apiserver');
+  const requests = hasDecision(root) ? [root] : below(own, root).filter(({ component }) => component === 'kube-apiserver');
   const main = mainRequest(requests, own);
-  const hops: Hop[] = [
-    hopOf('command', root, root.wallMs, { at: root.machine, title: places.on(root.name, root.machine), did: commandOf(root) }),
-  ];
+  const hops = [firstHop(root)];
   if (!main) {
     const all = [...hops, { at: root.machine, title: places.then, did: request.unheard }];
     return { traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs, hops: all, ownHops: all.length, earlierRequests: 0 };
   }
-  if (loadBalancer) hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
+  // A pod reaches an API server through the `kubernetes` Service.
+  const isDirect = text(main, 'client.pod') !== '' || (main === root && !text(main, 'client.bridge') && agentOf(main) !== 'dashboard');
+  if (loadBalancer && !isDirect) hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
   const stages = below(own, main);
   hops.push(apiserverHop(main, stages, root.wallMs));
   hops.push(...stages.filter(isAggregator).flatMap((stage) => aggregatedHops(own, stage, root.wallMs)));

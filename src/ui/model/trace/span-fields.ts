@@ -10,10 +10,26 @@ export const count = ({ attributes }: Span, name: string): number => Number(attr
 /** When a span ended, on the lab's wall clock. */
 export const endMsOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + endMs - startMs;
 
+export const codeOf = (span: Span): number => count(span, 'http.response.status_code');
+
+/** Whether it's a request that the API server has recorded for the scenes. */
+export const hasDecision = ({ attributes }: Span): boolean => 'apiserver.decision' in attributes;
+
+/** The program that sent a request, without its version. */
+export const agentOf = (span: Span): string => text(span, 'user_agent.original').split('/')[0]!;
+
+/** The user that a request acted as. */
+export const userOf = (span: Span): string => text(span, 'k8s.impersonated_user') || text(span, 'enduser.id');
+
+export const isLessonCheck = (root: Span): boolean => text(root, 'service.name') === 'tabernetes-lesson';
+
 /** Whether it tells of the applications' traffic, of which there is too much to keep it with the rest. */
 export const isTraffic = ({ name, component, attributes }: Span): boolean =>
   name === 'call' || component === 'kernel' || 'url.full' in attributes;
 
 /** Whether it's a health check or a Lease renewal that no command asked for. An idle cluster's would soon push out every command. */
 export const isBackground = (span: Span): boolean =>
-  span.parentSpanId === undefined && /^\/(readyz|livez|healthz|apis\/coordination)/.test(text(span, 'url.path'));
+  span.parentSpanId === undefined &&
+  !span.attributes['client.is_command'] &&
+  !(hasDecision(span) && codeOf(span) === 403) &&
+  /^\/(readyz|livez|healthz|apis\/coordination)/.test(text(span, 'url.path'));

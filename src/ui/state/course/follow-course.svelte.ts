@@ -51,6 +51,9 @@ export function followCourse(course: Course, views: Views): () => void {
     if (session && !isOpen && !counts) lab.notify(() => savingTexts().resetElsewhere);
     counts = course.attempts.counts;
     if (learning.lesson?.session.state.phase === 'finished') requestPersistence(views);
+    const { phase, yourTurn } = learning.lesson?.session.state ?? {};
+    if (phase === 'preparing' || yourTurn === 'preparing') trace.setupEndMs = Infinity;
+    else if (trace.setupEndMs === Infinity) trace.setupEndMs = learning.lesson ? (lab.lab?.time.now ?? 0) : 0;
     // A task's setup would give its solution away.
     if (task?.phase === 'preparing' && learning.task?.phase === 'working') {
       lab.forgetPast();

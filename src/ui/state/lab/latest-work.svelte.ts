@@ -1,6 +1,7 @@
 /** The newest work of each component, by the spans that it tells of: what the panel shows as news. Bounded by components and pods. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { LabEvents } from '#lab';
+import { agentOf, text, userOf } from '../../model/trace/span-fields.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
 type Span = LabEvents['span'];
@@ -12,6 +13,8 @@ const DECISIONS_MAX = 200;
 const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** Under this name stand the writes of all API servers. */
 export const WRITES = 'writes';
+/** These name the latest request of each client on the bridge, and their latest write of each Lease. */
+export const BRIDGE = { clients: 'bridge', leases: 'bridge leases' };
 
 const isWrite = ({ component, attributes }: Span): boolean =>
   component === 'kube-apiserver' &&
@@ -24,7 +27,10 @@ const isWrite = ({ component, attributes }: Span): boolean =>
 const isHealthCheck = ({ attributes }: Span): boolean => /^\/(readyz|livez|healthz)/.test(String(attributes['url.path']));
 
 /** What is the same again and again stands there once, by its newest: requests of a kind by one program, and among writes the leases. */
-function isRepeated({ component, spanId, attributes }: Span, old: Span, key: string): boolean {
+function isRepeated(span: Span, old: Span, key: string): boolean {
+  const { component, spanId, attributes } = span;
+  if (key === BRIDGE.clients) return agentOf(span) === agentOf(old) && (!attributes['client.is_command'] || userOf(span) === userOf(old));
+  if (key === BRIDGE.leases) return attributes['k8s.object.uid'] === old.attributes['k8s.object.uid'];
   if (spanId === old.spanId) return true;
   if (component !== 'kube-apiserver' || attributes['k8s.resource'] !== old.attributes['k8s.resource']) return false;
   if (key === WRITES) return attributes['k8s.resource'] === 'leases';
@@ -33,40 +39,77 @@ function isRepeated({ component, spanId, attributes }: Span, old: Span, key: str
   );
 }
 
+function listsOf(span: Span): string[] {
+  const lists = [`${span.machine}/${span.component}`, ...(isWrite(span) ? [WRITES] : [])];
+  if (!span.attributes['client.bridge']) return lists;
+  return [...lists, BRIDGE.clients, ...(isWrite(span) && text(span, 'k8s.resource') === 'leases' ? [BRIDGE.leases] : [])];
+}
+
+/** Holds the latest span about each of a limited number of objects, by their UIDs. */
+class SpansByObject {
+  readonly shown = new SvelteMap<string, Span>();
+  readonly #buffer = new KeyedBuffer<Span>();
+
+  note(uid: string, span: Span): void {
+    this.#buffer.set(uid, span);
+    this.#buffer.keep(DECISIONS_MAX);
+  }
+
+  show(): void {
+    for (const [uid, span] of this.#buffer.take()) this.shown.set(uid, span);
+    for (const oldest of this.shown.keys()) {
+      if (this.shown.size <= DECISIONS_MAX) break;
+      this.shown.delete(oldest);
+    }
+  }
+
+  clear(): void {
+    this.#buffer.take();
+    this.shown.clear();
+  }
+}
+
 /** Collects spans as they come, and shows them when it is told to. */
 export class LatestWork {
   /** Newest first, by `machine/component`. */
   readonly spans = new SvelteMap<string, readonly Span[]>();
-  /** The scheduler's last decision on a pod, by the pod's UID. */
-  readonly decisions = new SvelteMap<string, Span>();
   readonly #spans = new KeyedBuffer<readonly Span[]>();
-  readonly #decisions = new KeyedBuffer<Span>();
+  readonly #byObject = { decisions: new SpansByObject(), bindings: new SpansByObject(), writers: new SpansByObject() };
+  /** The scheduler's last decision on a pod, by the pod's UID. */
+  readonly decisions = this.#byObject.decisions.shown;
+  /** The request that bound a pod to its node. */
+  readonly bindings = this.#byObject.bindings.shown;
+  /** The last write of an object by a program in a pod or on the bridge, such as an operator. */
+  readonly writers = this.#byObject.writers.shown;
 
   note(span: Span): void {
     if (isHealthCheck(span)) return;
-    for (const key of [`${span.machine}/${span.component}`, ...(isWrite(span) ? [WRITES] : [])]) {
+    for (const key of listsOf(span)) {
       const before = this.#spans.get(key) ?? this.spans.get(key) ?? [];
       this.#spans.set(key, [span, ...before.filter((each) => !isRepeated(span, each, key))].slice(0, SPANS_MAX));
     }
-    if (span.name !== 'schedule') return;
-    this.#decisions.set(String(span.attributes['k8s.pod.uid']), span);
-    this.#decisions.keep(DECISIONS_MAX);
+    if (span.name === 'schedule') this.#byObject.decisions.note(text(span, 'k8s.pod.uid'), span);
+    else if (isWrite(span)) this.#noteWrite(span);
+  }
+
+  #noteWrite(span: Span): void {
+    const [uid, resource] = [text(span, 'k8s.object.uid'), text(span, 'k8s.resource')];
+    const { 'client.pod': pod, 'client.is_command': isCommand } = span.attributes;
+    // A command on the bridge may be a script's, but its changes to an existing object are more likely the learner's.
+    const isProgram = pod !== undefined || isCommand === false || (isCommand && text(span, 'http.response.status_code') === '201');
+    if (resource === 'pods/binding' || resource === 'bindings') this.#byObject.bindings.note(uid, span);
+    else if (isProgram && !/\/|^(events|leases)$/.test(resource)) this.#byObject.writers.note(uid, span);
   }
 
   show(): void {
     for (const [key, spans] of this.#spans.take()) this.spans.set(key, spans);
-    for (const [uid, span] of this.#decisions.take()) this.decisions.set(uid, span);
-    for (const oldest of this.decisions.keys()) {
-      if (this.decisions.size <= DECISIONS_MAX) break;
-      this.decisions.delete(oldest);
-    }
+    for (const each of Object.values(this.#byObject)) each.show();
   }
 
   /** Another cluster begins. */
   clear(): void {
     this.#spans.take();
-    this.#decisions.take();
     this.spans.clear();
-    this.decisions.clear();
+    for (const each of Object.values(this.#byObject)) each.clear();
   }
 }

@@ -5,14 +5,16 @@
 import type { Lab } from '#lab';
 import { hopNumbers, type FollowedRequest, type Span } from '../../model/trace/followed-request.ts';
 import type * as hops from '../../model/trace/hops.ts';
-import { endMsOf, isBackground, isTraffic, text } from '../../model/trace/span-fields.ts';
+import type * as apiCalls from '../../model/trace/api-calls.ts';
+import { agentOf, hasDecision, isBackground, isLessonCheck, isTraffic, text } from '../../model/trace/span-fields.ts';
 import type { Traffic } from './traffic.svelte.ts';
 import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
 
 /** Spans that are remembered, and how many are dropped at once when they are too many. */
 const SPANS_MAX = 6_000;
 const SPANS_DROPPED = 1_500;
-const COMMANDS_MAX = 20;
+/** The spans of the latest commands outlast the others, up to these limits. */
+const KEPT = { commands: 20, spans: 1_000 };
 const ELECTION_SPANS_MAX = 600;
 const ELECTION_SPANS_DROPPED = 100;
 
@@ -24,7 +26,7 @@ export interface Command {
 }
 
 /** Turns spans into commands and hops. The Requests panel supplies it, which keeps it out of the first paint. */
-type SpanReader = Pick<typeof hops, 'commandOf' | 'commandsIn' | 'followRequest'>;
+type SpanReader = Pick<typeof hops, 'followRequest'> & Pick<typeof apiCalls, 'apiCallsIn' | 'listedCalls'>;
 
 /** The command that is looked at, and what was known when it was last shown. */
 interface Shown {
@@ -53,8 +55,11 @@ export class RequestTrace {
   #chosen: string | undefined;
   #loadBalancer: () => string | undefined = () => undefined;
   #sinceMs = 0;
+  /** Earlier commands belong to a lesson's setup, so they aren't listed. It's infinite while the setup is running. */
+  setupEndMs = $state(0);
   #traffic: Traffic | undefined;
   #reader: SpanReader | undefined;
+  #fetches: readonly Span[] = [];
   spans: Span[] = [];
   electionSpans: Span[] = [];
   readonly #batch: FrameBatch;
@@ -76,6 +81,7 @@ export class RequestTrace {
   /** Forgets every span, and drops those from before `wallMs` that are still on their way. */
   forgetBefore(wallMs: number): void {
     this.#sinceMs = wallMs;
+    if (this.setupEndMs < Infinity) this.setupEndMs = 0;
     this.spans = [];
     this.electionSpans = [];
     this.#chosen = undefined;
@@ -105,10 +111,21 @@ export class RequestTrace {
   #take(span: Span): void {
     if (span.wallMs < this.#sinceMs) return;
     if (span.name.startsWith('election.')) return this.#takeElection(span);
+    if (span.machine === 'workstation' && 'url.full' in span.attributes) this.#fetches = [...this.#fetches, span].slice(-KEPT.commands);
     if (isTraffic(span) || isBackground(span)) return;
     this.spans.push(span);
-    if (this.spans.length > SPANS_MAX) this.spans.splice(0, SPANS_DROPPED);
+    if (this.spans.length > SPANS_MAX) this.#dropOldest();
     if (this.isOpen) this.#batch.request();
+  }
+
+  /** A client that polls must not push out the learner's commands. */
+  #dropOldest(): void {
+    const typed = this.spans.filter((span) => span.machine === 'workstation' && !isLessonCheck(span));
+    const sent = this.spans.filter((span) => hasDecision(span) && (span.attributes['client.is_command'] || agentOf(span) === 'dashboard'));
+    const roots = [typed, sent, this.#fetches].flatMap((each) => each.slice(-KEPT.commands));
+    const kept = new Set([this.#chosen, ...roots.map(({ traceId }) => traceId)]);
+    const oldest = this.spans.splice(0, SPANS_DROPPED);
+    this.spans.unshift(...oldest.filter(({ traceId }) => kept.has(traceId)).slice(-KEPT.spans));
   }
 
   /** A member without a quorum repeats its pre-vote forever. Those repeats go first, so that the start of the election stays. */
@@ -121,11 +138,14 @@ export class RequestTrace {
 
   #show(): void {
     if (!this.isOpen || !this.#reader) return;
-    const { commandOf, commandsIn } = this.#reader;
+    const { apiCallsIn, listedCalls } = this.#reader;
     if (this.#traffic) this.#traffic.chosen = this.#chosen;
-    const roots = [...(this.#traffic?.fetches.roots.reverse() ?? []), ...commandsIn(this.spans)].sort((a, b) => endMsOf(b) - endMsOf(a));
-    this.commands = roots.slice(0, COMMANDS_MAX).map((root) => ({ traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs }));
-    const root = roots.find(({ traceId }) => traceId === this.#chosen) ?? roots[0];
+    const calls = apiCallsIn(this.spans, this.#traffic?.fetches.roots ?? [], this.setupEndMs);
+    const listed = listedCalls(calls);
+    const chosen = calls.find(({ root }) => root.traceId === this.#chosen);
+    if (chosen && !listed.includes(chosen)) listed.push(chosen);
+    this.commands = listed.map(({ root: { traceId, wallMs }, label }) => ({ traceId, command: label, wallMs }));
+    const root = (chosen ?? listed[0])?.root;
     this.#shown = root && { root, spans: this.spans, loadBalancer: this.#loadBalancer() };
   }
 }

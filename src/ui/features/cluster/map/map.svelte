@@ -36,6 +36,7 @@
   let frame = $state<HTMLElement>();
   let widthPx = $state(0);
   let heightPx = $state(0);
+  let othersPx = $state(0);
   let hasFoot = $state(false);
   const subjects = $derived.by(steady(() => [...(learning.lesson?.lesson.about ?? []), ...(router.scene.pod ? [router.scene.pod] : [])]));
   const machines = $derived([...lab.drawn.machines.values()]);
@@ -51,7 +52,7 @@
   const countLines = $derived(createLineCounter(groups));
   const needs = $derived(rowNeeds(rows, lab.drawn.spec?.topology, countLines, tagOf, lab.drawn.versions.labels !== undefined));
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
-  const size = $derived({ width: widthPx, height: heightPx, hasFoot });
+  const size = $derived({ width: widthPx, height: heightPx - othersPx, hasFoot });
   const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));
   const layout = $derived.by(steady(() => (zoom.isNear && !isSmall ? nearLayout(size, needs, longNamePx) : fitting)));
   const pending = $derived(pods.get('') ?? []);
@@ -73,9 +74,14 @@
   data-pane
   bind:clientHeight={heightPx}
 >
+  <div bind:clientHeight={othersPx}>
+    {#await lab.notices.untilLoaded(() => import('./other-actors.svelte')) then { default: OtherActors }}
+      <ErrorBoundary><OtherActors /></ErrorBoundary>
+    {/await}
+  </div>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
-    {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - LEGEND_PX]} />{:else}
+    {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - othersPx - LEGEND_PX]} />{:else}
       <div
         class="sheet"
         class:notes={layout.notes}

@@ -5,7 +5,8 @@
   import { timeTexts } from '../../../i18n/en/time.ts';
   import { replayTexts } from '../../../i18n/en/replay.ts';
   import { clockText } from '../../../model/lab-clock.ts';
-  import { commandOf, commandsIn, followRequest } from '../../../model/trace/hops.ts';
+  import { apiCallsIn, listedCalls } from '../../../model/trace/api-calls.ts';
+  import { followRequest } from '../../../model/trace/hops.ts';
   import HopList from './hop-list.svelte';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import Button from '../../../components/button.svelte';
@@ -17,7 +18,7 @@
 
   $effect(() => {
     void lab.traffic?.fetchChanges;
-    untrack(() => trace.readWith({ commandOf, commandsIn, followRequest }, lab.traffic));
+    untrack(() => trace.readWith({ apiCallsIn, listedCalls, followRequest }, lab.traffic));
   });
 
   onMount(() => {

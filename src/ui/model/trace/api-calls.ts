@@ -1,0 +1,113 @@
+/**
+ * Groups the API servers' requests by the command that sent them, for the Access scene and the Requests panel. It separates what the
+ * learner did from what programs do by themselves, so that a client that polls never takes the learner's place. It's pure.
+ */
+import { clientOf } from './clients.ts';
+import type { Span } from './followed-request.ts';
+import { commandOf, commandsIn } from './hops.ts';
+import { agentOf, codeOf, endMsOf, hasDecision, isLessonCheck, text, userOf } from './span-fields.ts';
+
+const LISTED_MAX = { own: 20, perClient: 6, others: 30 };
+/** A client is polling once it has sent the same request, with the same result, this often within this time. */
+const POLLING = { times: 3, withinMs: 25_000 };
+
+export interface ApiCall {
+  /** This is the command's span, or else the request's. */
+  readonly root: Span;
+  /** This is the request that matters most. It's missing if no API server has answered. */
+  readonly request: Span | undefined;
+  readonly label: string;
+  /** It's empty for a command on the workstation. */
+  readonly client: string;
+  /** The learner has caused it directly. */
+  readonly isOwn: boolean;
+}
+
+const isExec = (request: Span): boolean => /^pods\/(exec|attach)$/.test(text(request, 'k8s.resource')) && codeOf(request) < 400;
+const isRemote = ({ attributes }: Span): boolean => 'client.pod' in attributes || 'client.bridge' in attributes;
+const isDiscovery = (request: Span): boolean =>
+  !text(request, 'k8s.resource') && codeOf(request) < 400 && /^\/(api|openapi)/.test(text(request, 'url.path'));
+
+/** A command sends several requests. A read that finds nothing may be routine, as before `apply` creates an object. */
+function mainRequestOf(all: readonly Span[]): Span | undefined {
+  const own = all.filter((span) => text(span, 'k8s.resource') !== '');
+  const writes = own.filter((span) => text(span, 'http.request.method') !== 'GET');
+  return writes.findLast((span) => codeOf(span) >= 400) ?? writes.at(-1) ?? own.find((span) => codeOf(span) === 403) ?? own[0] ?? all.at(-1);
+}
+
+function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): Value[] {
+  const list = lists.get(key) ?? [];
+  list.push(value);
+  lists.set(key, list);
+  return list;
+}
+
+/** Returns the commands and the requests that have none, oldest first. A command on the bridge is known only by its connection. */
+function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCall, 'root' | 'request'>[] {
+  const requests = new Map<string, Span[]>();
+  for (const span of spans.filter(hasDecision)) append(requests, span.attributes['client.is_command'] ? text(span, 'client.bridge') : span.traceId, span);
+  const groups = commands.map((root) => {
+    const sent = requests.get(root.traceId) ?? [];
+    requests.delete(root.traceId);
+    // `kubectl exec` ends after what it ran, which is the more interesting of the two.
+    return { root, request: mainRequestOf(sent), atMs: sent.some(isExec) ? root.wallMs : endMsOf(root) };
+  });
+  for (const sent of requests.values()) {
+    const request = mainRequestOf(sent)!;
+    // The lab's kubectl reports its command when it exits. Until then, it could be a lesson's check.
+    const awaitsCommand = /^(kubectl|Helm)$/.test(agentOf(request)) && !isRemote(request);
+    if (awaitsCommand || (isDiscovery(request) && !/^(curl|Wget)$/.test(agentOf(request)))) continue;
+    groups.push({ root: request, request, atMs: endMsOf(request) });
+  }
+  return groups.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Returns a test for whether a request came from a pod while the learner had a `kubectl exec` open in it. */
+function duringExec(spans: readonly Span[]): (request: Span) => boolean {
+  const roots = new Map(spans.filter(({ component }) => component === 'kubectl').map((root) => [root.traceId, root]));
+  const sessions = spans
+    .filter((span) => hasDecision(span) && isExec(span) && !isRemote(span) && agentOf(span) === 'kubectl')
+    .map((exec) => ({ exec, root: roots.get(exec.traceId) }))
+    .filter(({ root }) => !root || !isLessonCheck(root))
+    .slice(-LISTED_MAX.own);
+  return (request) =>
+    sessions.some(
+      ({ exec, root }) =>
+        ['', `${text(exec, 'k8s.namespace.name')}/${text(exec, 'k8s.object.name')}`].includes(text(request, 'client.pod')) &&
+        request.wallMs >= (root ?? exec).wallMs &&
+        (!root || request.wallMs <= endMsOf(root)),
+    );
+}
+
+/** Returns every call since `sinceMs`, newest first. `fetches` are the spans of curl and wget on the workstation. */
+export function apiCallsIn(spans: readonly Span[], fetches: readonly Span[], sinceMs = 0): ApiCall[] {
+  const isDuringExec = duringExec(spans);
+  const repeats = new Map<string, number[]>();
+  const calls = groupsOf(spans, [...commandsIn(spans).reverse(), ...fetches]).map(({ root, request }): ApiCall => {
+    const command = commandOf(root);
+    if (root.machine === 'workstation') return { root, request, label: command, client: '', isOwn: true };
+    if (!request) return { root, request, label: `${root.machine}: ${command}`, client: root.machine, isOwn: false };
+    const client = root === request || isRemote(request) ? clientOf(request) : root.machine;
+    const label = `${client}: ${command} (${[codeOf(request), userOf(request)].filter(Boolean).join(', ')})`;
+    const times = append(repeats, label, root.wallMs);
+    const isPolling = root.wallMs - (times.at(-POLLING.times) ?? -Infinity) < POLLING.withinMs;
+    const isTyped = text(request, 'client.bridge')
+      ? request.attributes['client.is_command'] === true || (codeOf(request) === 403 && times.length === 1)
+      : client === root.machine || isDuringExec(request);
+    return { root, request, label, client, isOwn: client === 'dashboard' || (isTyped && !isPolling) };
+  });
+  return calls.filter(({ root }) => root.wallMs >= sinceMs).reverse();
+}
+
+/** Returns the learner's calls, and then a few different ones from each other client. */
+export function listedCalls(calls: readonly ApiCall[]): ApiCall[] {
+  const own = calls.filter(({ isOwn }) => isOwn).slice(0, LISTED_MAX.own);
+  const labels = new Set(own.map(({ label }) => label));
+  const byClient = new Map<string, ApiCall[]>();
+  const others = calls.filter((call) => {
+    if (!call.client || labels.has(call.label)) return false;
+    labels.add(call.label);
+    return append(byClient, call.client, call).length <= LISTED_MAX.perClient;
+  });
+  return [...own, ...others.slice(0, LISTED_MAX.others).sort((a, b) => a.label.localeCompare(b.label))];
+}
