@@ -1,0 +1,75 @@
+/** Compares two commands by meaning, and lists where they differ. */
+import { callsOf, hostOf, type Call } from './calls.ts';
+import { isTypo } from './spelling.ts';
+import { valuesOf, type Term, type Word } from './terms.ts';
+
+/** Without `typed`, something is missing. Without `expected`, something is extra. */
+export interface Difference {
+  /** The expected term's key, or else the typed one's. */
+  readonly key: string;
+  readonly typed?: Term;
+  readonly expected?: Term;
+  readonly isTypo?: boolean;
+}
+
+export const sourceOf = ({ line }: Call, { pos, end }: Pick<Word, 'pos' | 'end'>): string => line.slice(pos, end);
+
+export const isFlag = ({ key }: { readonly key: string }): boolean => /^--./.test(key);
+const isPositional = ({ key }: Term): boolean => /^(?:program|verb|kind|name|argument)$/.test(key);
+const fieldOf = ({ key }: Term): string => key.slice(key.lastIndexOf('.'));
+
+/** Arguments such as `a=1 b=2` and packages may come in any order. */
+const orderedTerms = ({ terms, program }: Call): Term[] =>
+  program.startsWith('apt') ? [] : terms.filter(({ key, value }) => key === 'argument' && !value.includes('='));
+
+function haveSameNamespace(typed: Call, expected: Call, current: string): boolean {
+  const [own = current, wanted] = [typed, expected].map(({ terms }) => valuesOf(terms, '--namespace').at(-1));
+  return wanted === undefined ? own === current || own === 'default' : own === wanted;
+}
+
+/** `namespace` is that of the current context. */
+export function differencesOf(typed: Call, expected: Call, namespace = 'default'): Difference[] {
+  const ignored = !typed.verb.startsWith('config') && haveSameNamespace(typed, expected, namespace) ? '--namespace' : '';
+  const extra = new Set(typed.terms.filter(({ key }) => key !== ignored));
+  const missing = new Set(expected.terms.filter(({ key }) => key !== ignored));
+  const pair = (matches: (own: Term, wanted: Term) => boolean): Difference[] =>
+    [...missing].flatMap((wanted) => {
+      const own = [...extra].find((each) => matches(each, wanted));
+      if (!own) return [];
+      extra.delete(own);
+      missing.delete(wanted);
+      return { key: wanted.key, typed: own, expected: wanted };
+    });
+  const isMisspelled = (a: Term, b: Term): boolean =>
+    a.key === b.key
+      ? isTypo(a.value, b.value) || (a.key === 'kind' && isTypo(sourceOf(typed, a), sourceOf(expected, b)))
+      : (isFlag(a) && isFlag(b) && a.key.length > 4 && isTypo(a.key, b.key)) || isTypo(sourceOf(typed, a), sourceOf(expected, b));
+  pair((a, b) => a.key === b.key && a.value === b.value && a.isInner === b.isInner);
+  // A word that is left out changes the role of those after it.
+  const moved = pair((a, b) => isPositional(a) && isPositional(b) && sourceOf(typed, a) === sourceOf(expected, b) && a.key !== b.key);
+  const differences = [
+    ...pair(isMisspelled).map((each) => ({ ...each, isTypo: true })),
+    ...pair((a, b) => a.key === b.key),
+    ...pair((a, b) => a.key[0] === '.' && b.key[0] === '.' && a.value === b.value && fieldOf(a) === fieldOf(b)),
+    ...pair((a, b) => isFlag(a) && isFlag(b) && a.value !== 'true' && b.value.split(':').at(-1) === a.value.split(':').at(-1)),
+    ...pair((a, b) => (a.key[0] === '>' && b.key[0] === '>') || (a.key === 'name' && b.key === 'argument' && !b.isInner)),
+    ...[...missing].map((term) => ({ key: term.key, expected: term })),
+    ...[...extra].map((term) => ({ key: term.key, typed: term })),
+  ];
+  if (differences.length > 0) return differences;
+  const own = orderedTerms(typed);
+  const swapped = orderedTerms(expected).flatMap((term, at) => (own[at] && own[at].value !== term.value ? { typed: own[at], expected: term } : []));
+  return [...moved, ...swapped].map((each) => ({ ...each, key: 'order' }));
+}
+
+/** Whether two lines mean the same. `login` is the line that opened the shell in which the first was typed. */
+export function isSameCommand(typed: string, expected: string, login?: string, namespace?: string): boolean {
+  if (typed.trim() === expected.trim()) return true;
+  const host = hostOf(login);
+  const [own, wanted] = [callsOf(typed, host), callsOf(expected, host)];
+  // Calls don't say what a loop goes through.
+  const [ownLoop, wantedLoop] = [typed, expected].map((line) => /\bfor \w+ in [^;\n]*/.exec(line)?.[0]);
+  const isSame = (call: Call, at: number): boolean =>
+    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!, namespace).length === 0;
+  return own.length > 0 && own.length === wanted.length && ownLoop === wantedLoop && own.every(isSame);
+}

@@ -1,0 +1,108 @@
+/** Reads the words of one simple command as terms: its program, subcommands, objects, flags and other arguments. */
+import { FlagError, parseFlags, type FlagSpec } from '#stdlib';
+import { isClusterWide, resourceOf } from './kinds.ts';
+import { GRAMMARS, PROGRAM_ALIASES, type Grammar } from './programs.ts';
+import { corrected, isTypo } from './spelling.ts';
+import { plainArgument, plainValues } from './values.ts';
+
+/** Something in a command line, with its value after quotes are removed. */
+export interface Word {
+  readonly value: string;
+  readonly pos: number;
+  readonly end: number;
+  /** The shell computes it, so its real value is unknown. */
+  readonly isComputed?: boolean;
+}
+
+/** Two terms mean the same if their keys and values are equal. */
+export interface Term extends Word {
+  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
+  readonly key: string;
+  /** It's part of the command after `--`. */
+  readonly isInner?: boolean;
+}
+
+const TAKES_KIND = /^(?:get|describe|create|delete|edit|patch|expose|scale|autoscale|label|annotate|taint|top|wait|set|rollout)$/;
+const TAKES_POD = /^(?:run|logs|exec|attach|port-forward)$/;
+const TAKES_NODE = /^(?:drain|cordon|uncordon)$/;
+/** It stands for the next word, to find out whether a flag takes that word. */
+const NEXT = '\0';
+
+export const valuesOf = (terms: readonly Term[], key: string): string[] =>
+  terms.filter((term) => term.key === key && !term.isInner).map(({ value }) => value);
+
+function entriesOf(word: string, specs: readonly FlagSpec[] | undefined, program: string): readonly (readonly [string, string])[] {
+  if (/^-\d+$/.test(word)) return [['lines', word.slice(1)]];
+  if (program === 'openssl' || program === 'find') return [[word.slice(1), NEXT]];
+  if (!specs && !word.startsWith('--')) return [...word.slice(1)].map((letter) => [letter, 'true']);
+  const isSwitch = !specs || specs.some(({ name, type }) => type === 'bool' && name.length > 4 && isTypo(word.slice(2), name));
+  try {
+    const isDeclared = specs?.some(({ name }) => word === `--${name}`);
+    return parseFlags(isSwitch && !isDeclared ? [word] : [word, NEXT], specs ?? [], { keepsUnknown: true }).entries;
+  } catch (error) {
+    if (!(error instanceof FlagError)) throw error;
+    return [[word, 'true']];
+  }
+}
+
+/** Splits `deployment/web`, and tells kinds and names from other arguments. */
+function objectTerms(verb: string, words: readonly Word[]): Term[] {
+  const implied = TAKES_POD.test(verb) ? 'pods' : TAKES_NODE.test(verb) ? 'nodes' : undefined;
+  const hasType = verb === 'create' && words.length > 2 && /^(?:secrets|services)$/.test(resourceOf(words[0]!.value));
+  return words.flatMap((word, at): Term[] => {
+    const { value, pos } = word;
+    if (verb === 'auth' && at === 1) return [{ ...word, key: 'argument', value: value.replace(/^[^/]+/, resourceOf) }];
+    if ((!implied && !TAKES_KIND.test(verb)) || /[=:]|-$/.test(value) || (hasType && at === 1))
+      return [{ ...word, key: 'argument', value: plainArgument(value, 'kubectl') }];
+    const slash = value.indexOf('/');
+    if (slash > 0 && !word.isComputed) {
+      const kind = { key: 'kind', value: resourceOf(value.slice(0, slash)), pos, end: pos + slash };
+      return [...(kind.value === implied ? [] : [kind]), { ...word, key: 'name', value: value.slice(slash + 1), pos: kind.end + 1 }];
+    }
+    if (at > 0 || implied) return [{ ...word, key: 'name' }];
+    return value.split(',').map((each) => ({ ...word, key: 'kind', value: resourceOf(each) }));
+  });
+}
+
+function positionalTerms(words: readonly Word[], program: string, grammar: Grammar | undefined): Term[] {
+  const verb = corrected(words[0]?.value ?? '', grammar?.verbs ?? []);
+  const count = grammar?.groups.includes(verb) ? 2 : grammar?.verbs.length ? 1 : 0;
+  const verbs = words.slice(0, count).map((word) => ({ ...word, key: 'verb' }));
+  if (program === 'kubectl') return [...verbs, ...objectTerms(verb, words.slice(count))];
+  const rest = words.slice(count).map((word) => ({ ...word, key: 'argument', value: plainArgument(word.value, program) }));
+  const [from, to] = rest;
+  // A file's destination is the same with and without the file's name.
+  const file = `/${from?.value.split(/[/:]/).at(-1)}`;
+  if (/^(?:mv|cp|scp)$/.test(program) && to?.value.endsWith(file)) to.value = to.value.slice(0, -file.length);
+  return [...verbs, ...rest];
+}
+
+/** A misspelled program or subcommand is read like the right one, so that it remains the only difference. */
+export function termsOf([first, ...words]: readonly Word[], isInner = false): Term[] {
+  if (!first) return [];
+  const name = PROGRAM_ALIASES.get(first.value) ?? first.value;
+  const program = corrected(name, [...GRAMMARS.keys()]);
+  const grammar = GRAMMARS.get(program);
+  const positional: Word[] = [];
+  const others: Term[] = [];
+  for (let at = 0; at < words.length; at++) {
+    const [word, next] = [words[at]!, words[at + 1]];
+    if (word.value === '--' && !isInner) {
+      others.push({ ...word, key: '--' }, ...termsOf(words.slice(at + 1), true).map((term) => ({ ...term, isInner: true })));
+      break;
+    }
+    if (!/^-./.test(word.value)) {
+      positional.push(word);
+      continue;
+    }
+    const specs = grammar && [...(grammar.flagsAfter?.get(corrected(positional[0]?.value ?? '', grammar.verbs)) ?? []), ...grammar.flags];
+    for (const [flag, given] of entriesOf(word.value, specs, program)) {
+      const last = given === NEXT && next && !/^-\D/.test(next.value) ? words[++at]! : word;
+      const text = last !== word ? last.value : given === NEXT ? 'true' : given;
+      others.push(...plainValues(flag, text, program).map((value) => ({ ...last, pos: word.pos, key: `--${flag}`, value })));
+    }
+  }
+  const terms = [{ ...first, key: 'program', value: name }, ...positionalTerms(positional, program, grammar), ...others];
+  const kinds = TAKES_NODE.test(positional[0]?.value ?? '') ? ['nodes'] : valuesOf(terms, 'kind');
+  return kinds.length > 0 && kinds.every(isClusterWide) ? terms.filter(({ key }) => key !== '--namespace') : terms;
+}
