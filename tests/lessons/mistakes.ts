@@ -22,6 +22,7 @@ const sessionOf = ({ course }: Visit): LessonSession => course().present!.sessio
 export async function typeCommand(learner: Visit, line: string): Promise<{ exitCode: number }> {
   const aborter = new AbortController();
   let hasEnded = false;
+  sessionOf(learner).coach.noteStart();
   const running = learner.lab.run(line, { session: 'learner', signal: aborter.signal }).finally(() => (hasEnded = true));
   for (let ms = 0; !hasEnded && ms < PATIENCE_MS; ms += 200) await learner.advance(200);
   aborter.abort();

@@ -23,7 +23,7 @@ import { History } from './history.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
-import { ONLY_READS } from './coach/failures.ts';
+import { callsOf, onlyReads } from './command-lines/calls.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
@@ -109,8 +109,9 @@ export class LessonSession {
 
   /** A command has ended in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
-    this.#run.isAttempted ||= !ONLY_READS.test(command.line.trim());
-    this.coach.noteCommand(command);
+    // A request with curl or from a pod changes nothing, but it may be what a check waits for.
+    this.#run.isAttempted ||= callsOf(command.line).some((call) => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec');
+    this.coach.noteCommand(command, this.#run.answer !== undefined);
   }
 
   get state(): SessionState {
@@ -128,7 +129,7 @@ export class LessonSession {
       restores: this.#restores,
       yourTurn: this.lesson.yourTurn ? snapshot.value.task : 'none',
       ...(this.#yourTurnResult ? { yourTurnResult: this.#yourTurnResult } : {}),
-      ...(this.coach.advice && this.#step ? { advice: this.coach.advice } : {}),
+      ...(this.coach.advice && !this.#yourTurnResult ? { advice: this.coach.advice } : {}),
       isDisturbed: this.coach.isDisturbed,
     };
   }

@@ -1,13 +1,22 @@
 /** What the coach can say, as data. The page puts it into words. */
 import type { Play } from '../file/lesson.ts';
 
+/** The line is put at the prompt, where it waits for Enter. */
+export interface PasteFix {
+  readonly do: 'paste';
+  readonly line: string;
+  /** If it's set, `line` is for the workstation, and these are for a login on their machines. */
+  readonly inLogin?: Readonly<Record<string, string>>;
+}
+
 /** The one thing that the coach offers to do. Steps count from 0. */
 export type Fix =
   | { readonly do: 'reset'; readonly step: number }
   | { readonly do: 'power-on' | 'unfreeze' | 'start' | 'delete' | 'fast-forward'; readonly play: Play }
   /** Runs the command in the learner's shell. */
   | { readonly do: 'run'; readonly line: string }
-  | { readonly do: 'act' | 'hint' | 'resume' | 'predict' };
+  | PasteFix
+  | { readonly do: 'act' | 'resume' | 'predict' | 'nothing' };
 
 /** A way in which the cluster has left the step's path. */
 export type Departure = { readonly fix: Fix } & (
@@ -29,30 +38,69 @@ export type Departure = { readonly fix: Fix } & (
 );
 
 export type FailureReason =
-  'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'closed-port' | 'forbidden' | 'invalid' | 'silent' | 'other';
+  'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'closed-port' | 'forbidden' | 'invalid' | 'held' | 'other';
+
+/** A part of a command line. A marked one without text is a gap. */
+export interface Piece {
+  readonly text: string;
+  readonly isMarked?: boolean;
+}
+
+/** The main difference between two commands. */
+export interface Headline {
+  readonly is: 'missing' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
+  readonly found: string;
+  readonly wanted: string;
+}
+
+/** What a command has done to an object, according to the API server. */
+export interface Effect {
+  readonly did: 'created' | 'changed' | 'deleted';
+  readonly resource: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+}
+
+/** A typed line, with what it did or the error that it printed. */
+interface Evidence {
+  readonly typed: readonly Piece[];
+  readonly effect: Effect | undefined;
+  readonly error: string;
+}
+
+type CommandAdvice = { readonly fix: Fix } & (
+  | (Evidence & {
+      readonly kind: 'slip';
+      readonly headline: Headline;
+      readonly expected: readonly Piece[];
+      readonly hasOtherTarget: boolean;
+      readonly deletesFirst: boolean;
+    })
+  /** The step gives no command, but its text names `wanted`. */
+  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine'; readonly found: string; readonly wanted: string })
+  | { readonly kind: 'misspelled'; readonly name: string; readonly wanted: string; readonly typed: readonly Piece[] }
+  | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
+  | { readonly kind: 'leftover'; readonly error: string }
+  | { readonly kind: 'user'; readonly name: string }
+  /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
+  | { readonly kind: 'blocked'; readonly pod: string }
+  | { readonly kind: 'not-restarted'; readonly machine: string }
+  /** `name` is what the error names, and `namespace` is where it wasn't found. Both may be empty. */
+  | { readonly kind: 'failed'; readonly reason: FailureReason; readonly name: string; readonly namespace: string; readonly error: string }
+);
 
 export type Advice =
   | Departure
+  | CommandAdvice
   /** The check's Found and Expected name the mistake. `name` is the object that the fix deletes, and `pod` is `namespace/name`. */
   | { readonly kind: 'mismatch'; readonly check: string; readonly name: string; readonly pod?: string; readonly fix: Fix }
   /** A command has failed because it ran behind `login`, such as `ssh worker-1`. */
   | { readonly kind: 'elsewhere'; readonly login: string; readonly fix: Fix }
-  /** A command such as `kubectl delete` has succeeded, but its selector matched no object. Without `-n`, `namespace` is empty. */
-  | { readonly kind: 'no-match'; readonly verb: string; readonly selector: string; readonly namespace: string; readonly fix: Fix }
+  /** A command such as `kubectl delete` has succeeded, but its selector matched no object. `namespace` is empty if it looked everywhere. */
+  | { readonly kind: 'no-match'; readonly selector: string; readonly namespace: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
-  | {
-      readonly kind: 'failed';
-      readonly line: string;
-      readonly exitCode: number;
-      readonly reason: FailureReason;
-      /** The command or object that the error names, or nothing. */
-      readonly name: string;
-      /** How the command that the fix runs relates to the one that failed. */
-      readonly instead?: 'similar' | 'earlier';
-      readonly fix: Fix;
-    }
-  /** `check` is the first one that is still open, or nothing. */
-  | { readonly kind: 'idle'; readonly check: string; readonly fix: Fix };
+  | { readonly kind: 'idle'; readonly fix: Fix };
 
 /** A command that has ended in one of the learner's terminals. */
 export interface FinishedCommand {

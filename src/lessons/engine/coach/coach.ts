@@ -1,20 +1,24 @@
 /**
- * The coach of one session. It speaks when the cluster has left the step's path, when a command fails or has a wrong value, or when nothing happens for a while.
+ * The coach of one session. It speaks when the cluster has left the step's path, when a typed line differs from the step's or fails, or when nothing happens for a while.
  * Its rules are general, so that a teacher's lesson gets it too.
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
-import { readsGuess, stepAt, type Lesson, type Play, type Step } from '../file/lesson.ts';
+import { readsGuess, stepAt, type Lesson, type Play, type Step, type Template } from '../file/lesson.ts';
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
-import type { Advice, FinishedCommand, Fix } from './advice.ts';
-import { failureOf, givenCommands, ONLY_READS } from './failures.ts';
-import { hasBackgroundJob, linesOf, normalized, waysOf, type TextOf } from './footprint.ts';
+import type { Advice, Effect, FinishedCommand, Fix } from './advice.ts';
+import { onlyReads } from '../command-lines/calls.ts';
+import { requestOf } from '../requests.ts';
+import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
 import { Path, type PathMark } from './path.ts';
 import { ownObjects, type Finding } from '../findings/finding.ts';
 import { isLessonsImage, mismatchOf } from './mismatch.ts';
-import { createsAgain } from './objects.ts';
+import { isInTheWay } from './fixes.ts';
+import { planOf } from './plan.ts';
+import { TypedLines } from './typed-lines.ts';
+import { hasRun } from './verdict.ts';
 
 /** Real time without a command, a key, a click or a passed check. */
 const IDLE_MS = 30_000;
@@ -35,6 +39,8 @@ export interface Situation {
 export interface CoachMark {
   readonly path: PathMark;
   readonly ran: ReadonlySet<string>;
+  /** The namespace of the learner's context. Earlier releases didn't store it. */
+  readonly namespace?: string;
   readonly isDisturbed: boolean;
   /** The cluster was off its path when the step began, so the step's snapshot is too. */
   readonly beganOffPath: boolean;
@@ -46,21 +52,25 @@ export class Coach {
   advice: Advice | undefined;
   /** Whether the learner has run a command in this step that its text doesn't give. */
   hasImprovised = false;
-  /** It's set while the learner is still reading the step before, and counts the commands that they run meanwhile. */
-  #held: number | undefined;
+  /** It's set while the learner is still reading a step that has passed. */
+  #held: { readonly step: number; readonly hasRun: boolean } | undefined;
+  /** The open step. After the last one, it's the number of steps. */
+  #index = -1;
+  /** The steps that were open and on screen when the running command started. */
+  #started: { readonly open: number; readonly shown: number } | undefined;
+  readonly #typed = new TypedLines();
   readonly #lab: Lab;
   readonly #lesson: Lesson;
   readonly #realNowMs: () => number;
   readonly #onChange: () => void;
   readonly #path: Path;
   readonly #unsubscribe: () => void;
-  #known: Omit<CoachMark, 'path'> = { ran: new Set(), isDisturbed: false, beganOffPath: false, improvised: { before: false, ever: false } };
-  #failure: Advice | undefined;
-  /** These normalized commands have failed, and nothing has happened since that could help them. */
-  #failed = new Set<string>();
+  #known: Omit<CoachMark, 'path' | 'ran'> = { isDisturbed: false, beganOffPath: false, improvised: { before: false, ever: false } };
   #mismatch: { readonly advice: Advice | undefined; readonly atMs: number } | undefined;
   #dismissed: string[] = [];
   #activeMs = 0;
+  /** The step's next command is worked out once while nothing happens. */
+  #next: { readonly line: string | undefined } | undefined;
   #resetStep: number | undefined;
   /** The steps whose snapshots turned out to hold an earlier step's mistake. */
   readonly #tainted = new Set<number>();
@@ -69,14 +79,18 @@ export class Coach {
   constructor(
     { lab, lesson, realNowMs, onChange }: SessionOptions,
     private readonly values: Values,
-    private readonly textOf: TextOf,
+    private readonly textOf: (template: Template, step?: number) => string | undefined,
     private readonly findingOf: (check: string) => Finding | undefined,
     readonly wake: () => void,
   ) {
     [this.#lab, this.#lesson, this.#onChange] = [lab, lesson, onChange];
     this.#realNowMs = realNowMs ?? (() => lab.time.now);
     this.#path = new Path(lab, lesson, values, textOf);
-    this.#unsubscribe = lab.on('span', (span) => this.#path.noteSpan(span));
+    this.#unsubscribe = lab.on('span', (span) => {
+      const request = requestOf(span, 0);
+      this.#path.noteSpan(span);
+      if (request) this.#typed.noteRequest(request);
+    });
   }
 
   get #step(): Step | undefined {
@@ -88,14 +102,21 @@ export class Coach {
     return this.#known.isDisturbed;
   }
 
+  /** The object that the learner has last changed in "Your turn". The page says what's wrong with it, if anything is. */
+  get changed(): Effect | undefined {
+    return this.#typed.changedIn(this.#lesson.steps.length);
+  }
+
   /** A step opens. `isFresh`: nothing that has happened so far was the learner's doing. */
   begin(index: number, step: Step | undefined, isFresh: boolean): void {
+    this.#index = index;
+    this.#typed.ranIn(index).clear();
+    this.#path.noteSpare(this.#typed.leftovers);
     if (!step) return this.#forget();
     this.#path.begin(index, step, isFresh);
     this.#tainted.delete(index);
     const { ever } = this.#known.improvised;
     this.#known = {
-      ran: new Set(),
       isDisturbed: false,
       beganOffPath: this.#path.departures().length > 0,
       improvised: { before: ever, ever },
@@ -104,16 +125,20 @@ export class Coach {
   }
 
   #forget(): void {
-    [this.advice, this.#failure, this.#dismissed] = [undefined, undefined, []];
-    [this.#failed, this.#mismatch, this.hasImprovised] = [new Set(), undefined, false];
+    [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
+    this.#typed.forget();
     this.noteActivity();
   }
 
   mark(): CoachMark {
-    return { ...this.#known, beganOffPath: this.#known.beganOffPath || this.#path.departures().length > 0, path: this.#path.mark };
+    const beganOffPath = this.#known.beganOffPath || this.#path.departures().length > 0;
+    const path = this.#path.mark;
+    return { ...this.#known, beganOffPath, path, ran: new Set(this.#typed.ranIn(path.step)), namespace: this.#typed.namespace };
   }
 
-  restore({ path, ...known }: CoachMark): void {
+  restore({ path, ran, namespace = 'default', ...known }: CoachMark): void {
+    [this.#index, this.#started] = [path.step, undefined];
+    this.#typed.restore(path.step, ran, namespace);
     this.#path.restore(path);
     this.#known = known;
     this.#forget();
@@ -131,22 +156,32 @@ export class Coach {
     );
   }
 
-  hold(): void {
-    this.#held ??= 0;
+  /** The learner is reading `step`, which has passed. The coach then speaks only about what they type. */
+  hold(step = this.#index - 1): void {
+    if (this.#held?.step !== step) this.#clearAdvice();
+    this.#held = { step, hasRun: this.#held?.hasRun ?? false };
     this.wake();
+  }
+
+  #clearAdvice(): void {
+    this.#typed.forget();
+    if (!this.advice) return;
+    this.advice = undefined;
+    this.#onChange();
   }
 
   /** Returns whether the learner ran a command while the coach was held. */
   release(): boolean {
-    const hasRun = (this.#held ?? 0) > 0;
+    const held = this.#held;
     this.#held = undefined;
+    if (held) this.#clearAdvice();
     this.noteActivity();
     this.wake();
-    return hasRun;
+    return held?.hasRun ?? false;
   }
 
   noteActivity(): void {
-    this.#activeMs = this.#realNowMs();
+    [this.#activeMs, this.#next] = [this.#realNowMs(), undefined];
   }
 
   /** The lesson's own action is about to run. */
@@ -159,102 +194,89 @@ export class Coach {
 
   noteProgress(): void {
     this.#path.noteProgress();
-    // Another check's progress doesn't repeat a command that matched nothing.
-    if (this.#failure?.kind !== 'no-match') this.#failure = undefined;
-    [this.#mismatch, this.#failed] = [undefined, new Set()];
+    this.#mismatch = undefined;
     this.noteActivity();
   }
 
-  noteCommand(command: FinishedCommand): void {
-    const step = this.#step;
-    if (!step) return;
-    const [lesson, textOf] = [this.#lesson, this.textOf];
-    const { ran, improvised } = this.#known;
-    const line = normalized(command.line);
-    if (command.exitCode === 0 && !ONLY_READS.test(line)) this.#failed.clear();
-    const failure = failureOf(command, {
-      lesson,
-      step,
-      textOf,
-      isDone: this.#isDone,
-      wouldFail: this.#wouldFail,
-      fallback: this.#fallback(step),
-    });
-    if (failure) this.#failed.add(line);
+  /** A command starts in one of the learner's terminals. */
+  noteStart(): void {
+    this.#started = { open: this.#index, shown: this.#held?.step ?? this.#index };
+    this.#typed.noteStart();
+  }
+
+  /** `isAnswered` says whether the open step's prediction has been made. */
+  noteCommand(command: FinishedCommand, isAnswered: boolean): void {
+    const { open, shown } = this.#started ?? { open: this.#index, shown: this.#held?.step ?? this.#index };
+    this.#started = undefined;
+    this.#held &&= { ...this.#held, hasRun: true };
+    if (shown > this.#path.mark.step || !stepAt(this.#lesson, shown)) return;
+    const plan = planOf(this.#lesson, shown, (template) => this.textOf(template, shown), isAnswered || shown < this.#index);
+    const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan);
+    // A command that has passed its step was right, and nothing is left to correct after "Your turn".
+    if (open !== this.#index || this.#held?.step === this.#lesson.steps.length) this.#typed.forget();
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
-    this.hasImprovised ||= this.#held === undefined && !givenCommands(step, textOf).map(normalized).includes(line);
-    const isOwn = ![step, stepAt(lesson, this.#path.mark.step - 1)].some(
-      (each) => each && linesOf(each, textOf).map(normalized).includes(line),
-    );
-    this.#known = {
-      ...this.#known,
-      ran: failure ? ran : new Set(ran).add(line),
-      improvised: { ...improvised, ever: improvised.ever || isOwn },
-    };
-    // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
-    const stays = !failure && this.#failure?.kind === 'no-match' && !line.includes(this.#failure.verb);
-    if (this.#held !== undefined) this.#held++;
-    else if (!stays) this.#failure = failure;
-    this.#dismissed = this.#dismissed.filter((each) => each !== JSON.stringify(failure));
+    this.hasImprovised ||= shown === this.#index && matched.length < calls.length;
+    if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
+    // After the last step, the session no longer consults the coach.
+    if (this.#held && !this.#lesson.isPage) {
+      this.advice = this.#typed.advice;
+      this.#onChange();
+    }
     this.noteActivity();
     this.wake();
   }
 
   /** Hides the current advice until there is something else to say. */
   dismiss(): void {
-    if (this.advice) this.#dismissed.push(JSON.stringify(this.advice));
+    const isTyped = JSON.stringify(this.advice) === JSON.stringify(this.#typed.advice) && this.advice?.kind !== 'blocked';
+    if (isTyped) this.#typed.forget();
+    else if (this.advice) this.#dismissed.push(JSON.stringify(this.advice));
     this.advice = undefined;
     this.#onChange();
   }
 
-  #isRedundant(line: string): boolean {
-    return ownObjects(this.values).some((request) => createsAgain(line, request));
-  }
-
-  readonly #isDone = (line: string): boolean => this.#known.ran.has(normalized(line)) || this.#isRedundant(line);
-
-  readonly #wouldFail = (line: string): boolean =>
-    this.#failed.has(normalized(line)) ||
-    this.#isRedundant(line) ||
-    this.#mismatch?.advice !== undefined ||
-    this.#path.departures().length > 0;
-
   /** While the learner follows the text, what looks like a mistake belongs to the lesson. */
   #mismatchIn(step: Step): Advice | undefined {
     const { now, rate } = this.#lab.time;
-    const followsText = !this.hasImprovised && (this.#known.ran.size > 0 || step.act !== undefined);
+    const followsText = !this.hasImprovised && (this.#typed.ranIn(this.#index).size > 0 || step.act !== undefined);
     if (followsText) return undefined;
     if (this.#mismatch && now - this.#mismatch.atMs < MISMATCH_EVERY_MS * Math.max(1, rate)) return this.#mismatch.advice;
     const created = ownObjects(this.values);
     const [advice] = step.checks.flatMap(({ id }) => {
       const finding = this.findingOf(id);
-      if (finding?.isMistake || step === this.#lesson.yourTurn) for (const each of created) this.#path.allowDeletion(each);
       return finding?.isMistake && !isLessonsImage(finding, linesOf(step, this.textOf))
         ? mismatchOf(id, finding, created, this.#path.mark.step)
         : [];
     });
-    // What failed because of the mistake can work now.
-    if (this.#mismatch?.advice && !advice) [this.#failure, this.#failed] = [undefined, new Set()];
     this.#mismatch = { advice, atMs: now };
     return advice;
   }
 
-  #fallback(step: Step): Fix {
-    return step.hints.length > 0 ? { do: 'hint' } : { do: 'reset', step: this.#path.mark.step };
+  /** After the learner's own changes, the step's next command may no longer work. */
+  #nextLine(): string | undefined {
+    const [typed, at] = [this.#typed, this.#path.mark.step];
+    if (typed.hasOwnWayIn(at) || this.#mismatch?.advice || this.#path.departures().length > 0) return undefined;
+    if (this.#next) return this.#next.line;
+    const { given } = planOf(this.#lesson, at, this.textOf, true);
+    const last = given.findLastIndex((call) => hasRun(call, typed.ranIn(at)));
+    const next = given.find((call, index) => !hasRun(call, typed.ranIn(at)) && (!onlyReads(call) || (index > last && !call.isPiped)));
+    const isBlocked = next && typed.leftovers.some((each) => isInTheWay(each, next, typed.namespace));
+    this.#next = { line: isBlocked ? undefined : next?.line };
+    return this.#next.line;
   }
 
   #nextThing(step: Step, { answer, hasActed, checks }: Situation): Fix | undefined {
     if (this.#lab.time.rate === 0) return { do: 'resume' };
     if (step.guess && answer === undefined) return { do: 'predict' };
     if (checks.length === 0) return undefined;
-    const next = givenCommands(step, this.textOf).find((each) => !this.#isDone(each));
+    const next = this.#nextLine();
     const [wait] = (waysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
-    if (next !== undefined && !isButtonFirst) return this.#wouldFail(next) ? this.#fallback(step) : { do: 'run', line: next };
+    if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
     if (step.act && !hasActed) return { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1
       ? { do: 'fast-forward', play: wait }
-      : this.#fallback(step);
+      : undefined;
   }
 
   #idle(step: Step, situation: Situation): Advice | undefined {
@@ -265,7 +287,7 @@ export class Coach {
     const fix = this.#nextThing(step, situation);
     // Reaching for the card is activity too, and must not make it disappear.
     if (!fix || (!isIdle && JSON.stringify(said) !== JSON.stringify(fix))) return undefined;
-    return { kind: 'idle', check: situation.checks.find(({ passed }) => !passed)?.id ?? '', fix };
+    return { kind: 'idle', fix };
   }
 
   /** Looks at the cluster again. Returns whether that has changed what the coach says. */
@@ -282,8 +304,10 @@ export class Coach {
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
       .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
-    const all =
-      this.#held !== undefined ? [] : [...departures, ...spoiled, this.#mismatchIn(step), this.#failure, this.#idle(step, situation)];
+    const typed = this.#typed.advice;
+    // What the learner has typed says more than the name or value that it has left in the cluster.
+    const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
+    const all = this.#held ? [typed] : [...serious!, ...spoiled, typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

@@ -1,108 +1,95 @@
-/** Works out why a learner's command failed, and what to offer. Pure. */
-import { editDistance } from '#stdlib';
-import { commandsIn } from '../file/commands.ts';
-import { allSteps, type Lesson, type Step } from '../file/lesson.ts';
-import type { Advice, FailureReason, FinishedCommand, Fix } from './advice.ts';
-import { commandsOf, linesOf, normalized, waysOf, type TextOf } from './footprint.ts';
+/** Says what a failed command's own error shows, if no command of the step explains it. Pure. */
+import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { isFlag, sourceOf } from '../command-lines/compare.ts';
+import { isClusterWide, KIND_NAMES } from '../command-lines/kinds.ts';
+import { GRAMMARS } from '../command-lines/programs.ts';
+import { corrected } from '../command-lines/spelling.ts';
+import { valuesOf, type Term } from '../command-lines/terms.ts';
+import type { SeenRequest } from '../requests.ts';
+import type { Advice, FailureReason, FinishedCommand } from './advice.ts';
+import type { Plan } from './plan.ts';
 
 /** The first pattern that matches decides. Its first group is the name that the error is about. */
 const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
-  ['no-command', /([^\s:]+): (?:command )?not found$/m],
-  [
-    'usage',
-    /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']*)|doesn't have a resource type "([^"]*)"|required flag|exactly one \w+ is required/i,
-  ],
-  ['not-found', /"([^"\n]*)" not found|([^\s:]+): No such file or directory|the path "([^"]*)" does not exist/],
+  ['no-command', /([^\s:]{1,80}): command not found$/m],
+  ['usage', /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']+)|doesn't have a resource type "([^"]*)"/i],
+  ['held', /^E: Held packages were changed/m],
+  ['forbidden', /\bis forbidden\b|Unauthorized/],
+  ['not-found', /"([^"\n]*)" not found|([^\s:'"]{1,200})'?: No such file or directory|the path "([^"]*)" does not exist/],
   ['exists', /"([^"\n]*)" already exists/],
   ['closed-port', /Failed to connect to (?:localhost|127\.0\.0\.1) port (\d+)/],
-  [
-    'unreachable',
-    /connection refused|was refused|Unable to connect|no route to host|timed out|deadline exceeded|ServiceUnavailable|Could not resolve/i,
-  ],
+  ['unreachable', /connection refused|was refused|Unable to connect|no route to host|timed out|deadline exceeded|ServiceUnavailable/i],
   ['invalid', /\bis invalid\b|error (?:validating|parsing)/],
-  ['forbidden', /\bis forbidden\b|Unauthorized/],
 ];
 
-/** A step without commands is explored, and only these reasons are mistakes there. The others may be what the learner is looking for. */
-const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'not-found', 'exists', 'invalid', 'closed-port'];
-/** These commands only look around, so they're no attempt, and no later command depends on them. */
-export const ONLY_READS =
-  /^(?:k(?:ubectl)? (?:-n \S+ )?(?:get|describe|logs|top|explain|events|api-resources|rollout history)|cat|ls|pwd|clear|man)\b(?!.*\bkubectl\b)[^>]*$/;
-/** A signal, usually from Ctrl+C, ends a command with a code above this one. */
-const SIGNALED = 128;
-/** The share of a command's characters that may differ in a mistyped copy, and the length up to which commands are compared. */
-const SIMILAR = { share: 0.3, lengthMax: 400 } as const;
+/** Another error may be just what the learner is looking for. */
+const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'held', 'not-found', 'exists', 'invalid', 'closed-port'];
+/** How much of an output's end is read, and how much of its error is quoted. */
+const READ_MAX = 4_000;
+const QUOTED_MAX = 240;
 
-function reasonOf(output: string): { readonly reason: FailureReason; readonly name: string } {
+export function reasonOf(output: string): { readonly reason: FailureReason; readonly name: string } {
   for (const [reason, pattern] of REASONS) {
-    const found = pattern.exec(output);
+    const found = pattern.exec(output.slice(-READ_MAX));
     if (found) return { reason, name: found.slice(1).find((group) => group !== undefined) ?? '' };
   }
-  return { reason: output.trim() === '' ? 'silent' : 'other', name: '' };
+  return { reason: 'other', name: '' };
 }
 
-/** A lesson says that a command fails with `fails` in its output block, or with `may-fail` in a solution. */
-function isMeantToFail(line: string, lesson: Lesson, textOf: TextOf): boolean {
-  const templates = allSteps(lesson).flatMap((step) => [
-    ...commandsOf(step).flatMap(({ text, output }) => (output?.fails ? [text] : [])),
-    ...waysOf(step).flatMap((plays) => plays.flatMap((play) => (play.do === 'run' && play.mayFail ? [play.line] : []))),
-  ]);
-  return templates.some((template) => normalized(textOf(template) ?? '') === line);
+export const isTypingMistake = (output: string): boolean => TYPING_MISTAKES.includes(reasonOf(output).reason);
+
+/** The line of an output that reports an error, or nothing. */
+export function errorOf(output: string): string {
+  const lines = output.slice(-READ_MAX).split('\n');
+  const line = lines.find((each) => /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed):)/i.test(each)) ?? '';
+  return line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line.trim();
 }
 
-/** The commands that a step's text gives, with today's values. */
-export const givenCommands = (step: Step, textOf: TextOf): string[] =>
-  commandsIn(step.text, false).flatMap(({ text, placeholders }) => (placeholders ? [] : (textOf(text) ?? [])));
+function spellingsFor(term: Term, { program }: Call, { known, words }: Plan): readonly string[] {
+  const grammar = GRAMMARS.get(program);
+  const terms = known.flatMap((call) => (call.program === program ? call.terms : []));
+  if (term.key === 'program') return [...GRAMMARS.keys()];
+  if (term.key === 'verb') return [...(grammar?.verbs ?? []), ...valuesOf(terms, 'verb')];
+  return term.key === 'kind' ? KIND_NAMES : [...words];
+}
 
-/** What the coach knows when a command fails. */
-export interface FailureContext {
-  readonly lesson: Lesson;
-  readonly step: Step;
-  readonly textOf: TextOf;
-  /** Whether a command has run as it should in this step, or has nothing left to create. */
-  isDone(line: string): boolean;
-  wouldFail(line: string): boolean;
-  readonly fallback: Fix;
+/** Finds the word that the error names, if it resembles a program, a subcommand, a flag, a kind or a word of the step's text. */
+function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined {
+  const term = call.terms.find((each) => each.key === name || each.value === name || sourceOf(call, each) === name);
+  const pos = term ? call.line.indexOf(name, term.pos) : -1;
+  if (!term || pos < 0) return undefined;
+  const flags = [
+    ...plan.known.flatMap(({ verb, terms }) => (verb === call.verb ? terms.filter(isFlag).map(({ key }) => key) : [])),
+    ...(GRAMMARS.get(call.program)?.flags ?? []).map((flag) => `--${flag.name}`),
+  ];
+  const wanted = corrected(name, term.key === name ? flags : spellingsFor(term, call, plan));
+  if (wanted === name) return undefined;
+  const [before, after] = [call.line.slice(0, pos), call.line.slice(pos + name.length)];
+  const typed = [{ text: before }, { text: name, isMarked: true }, { text: after }];
+  return { kind: 'misspelled', name, wanted, typed, fix: { do: 'paste', line: before + wanted + after } };
 }
 
 /** kubectl exits with 0 when a selector matches nothing, so it's easy to miss that nothing has changed. */
-function noMatchOf(line: string, output: string, fix: Fix): Advice | undefined {
-  const flags = [...line.matchAll(/ (-[ln]|--selector|--namespace)[ =]?('[^']*'|"[^"]*"|\S+)/g)];
-  const valueOf = (...names: string[]): string | undefined => flags.find(([, name]) => names.includes(name!))?.[2];
-  const [verb, selector] = [/^k(?:ubectl)? (?:[^;&|]* )?(delete|label|annotate) [^;&|]*$/.exec(line)?.[1], valueOf('-l', '--selector')];
-  if (!verb || !selector || !/^No resources found/.test(output) || / (?:-A|--all-namespaces)\b/.test(line)) return undefined;
-  return { kind: 'no-match', verb, selector, namespace: valueOf('-n', '--namespace') ?? '', fix };
+export function noMatchOf(call: Call, output: string, current: string): Advice | undefined {
+  const selector = valuesOf(call.terms, '--selector').join();
+  if (onlyReads(call) || !selector || !output.startsWith('No resources found')) return undefined;
+  const isEverywhere = hasTerm(call, '--all-namespaces') || valuesOf(call.terms, 'kind').some(isClusterWide);
+  const namespace = isEverywhere ? '' : (valuesOf(call.terms, '--namespace')[0] ?? current);
+  return { kind: 'no-match', selector, namespace, fix: { do: 'nothing' } };
 }
 
-/** Returns undefined if the command did what it should. */
-export function failureOf(
-  { line, exitCode, output, login }: FinishedCommand,
-  { lesson, step, textOf, isDone, wouldFail, fallback }: FailureContext,
-): Advice | undefined {
-  const typed = normalized(line);
-  if (exitCode === 0) return linesOf(step, textOf).map(normalized).includes(typed) ? undefined : noMatchOf(typed, output, fallback);
-  if (exitCode > SIGNALED || isMeantToFail(typed, lesson, textOf)) return undefined;
-  const failure = { kind: 'failed', line, exitCode, ...reasonOf(output.slice(-2_000)) } as const;
-  const given = givenCommands(step, textOf);
-  const isForWorkstation =
-    !given.some((each) => /^ssh \S+$|\bexec .*-(?:it|ti)\b/.test(each.trim())) &&
-    linesOf(step, textOf).some((each) => normalized(each) === typed);
-  if (login && (isForWorkstation || output.includes('connection to the server localhost:8080')))
-    return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
-  const offer = (next: string | undefined, instead?: 'similar' | 'earlier'): Advice =>
-    next === undefined || wouldFail(next)
-      ? { ...failure, fix: fallback }
-      : { ...failure, ...(instead && { instead }), fix: { do: 'run', line: next } };
-  const firstOpen = (lines: readonly string[]): string | undefined => lines.find((each) => !isDone(each));
-  if (given.length === 0 && !step.act && !TYPING_MISTAKES.includes(failure.reason)) return undefined;
-  if (failure.reason === 'closed-port' && given.length === 0 && (login || /\b(?:exec|ssh) /.test(typed))) return undefined;
-  const at = given.findIndex((each) => normalized(each) === typed);
-  if (at >= 0) return failure.reason === 'exists' ? offer(firstOpen(given.slice(at + 1))) : offer(firstOpen(given.slice(0, at)), 'earlier');
-  const [closest] = (typed.length > SIMILAR.lengthMax ? [] : given)
-    .map((each) => ({ line: each, distance: editDistance(normalized(each).slice(0, SIMILAR.lengthMax), typed) }))
-    .filter(({ distance }) => distance <= typed.length * SIMILAR.share)
-    .sort((a, b) => a.distance - b.distance);
-  if (!closest) return offer(firstOpen(given));
-  const skipped = firstOpen(given.slice(0, given.indexOf(closest.line)).filter((each) => !ONLY_READS.test(each)));
-  return skipped ? offer(skipped, 'earlier') : offer(closest.line, 'similar');
+/** `requests` are those of the command. Returns undefined if the failure is an answer to looking around. */
+export function failureOf({ output, login }: FinishedCommand, calls: readonly Call[], plan: Plan, requests: readonly SeenRequest[]): Advice | undefined {
+  if (login && output.includes('connection to the server localhost:8080')) return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
+  const { reason, name } = reasonOf(output);
+  const error = errorOf(output);
+  const [misspelling] = name && reason !== 'exists' ? calls.flatMap((call) => misspellingOf(call, name, plan) ?? []) : [];
+  if (misspelling) return misspelling;
+  const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec');
+  const isRemote = login !== undefined || calls.some(({ verb, pos }) => verb === 'exec' || pos > 0);
+  if (!isTypingMistake(output) && (!error || (isLook && !error.startsWith('error:')))) return undefined;
+  if (reason === 'closed-port' && isRemote) return undefined;
+  const missing = requests.find((each) => each.code === 404 && each.name === name && each.resource !== 'namespaces');
+  const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';
+  return { kind: 'failed', reason, name, namespace, error, fix: { do: 'nothing' } };
 }

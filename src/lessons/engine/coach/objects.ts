@@ -1,5 +1,6 @@
 /** Finds the objects that a learner has deleted or misnamed, from the requests that API servers have answered. Pure. */
-import { editDistance } from '#stdlib';
+import { isClusterWide, resourceOf } from '../command-lines/kinds.ts';
+import { isTypo } from '../command-lines/spelling.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Departure, Fix } from './advice.ts';
@@ -25,22 +26,14 @@ export interface Expected {
   readonly needed: ReadonlySet<string>;
   /** `resource/name` of each object that has been created during the lesson. */
   readonly created: ReadonlySet<string>;
+  /** The request deletes an object that the learner has created in this step, or by mistake. */
+  readonly isCleanup: boolean;
 }
 
-const SHORT_NAMES: Readonly<Record<string, string>> = {
-  cm: 'configmap',
-  ns: 'namespace',
-  svc: 'service',
-  sa: 'serviceaccount',
-  csr: 'certificatesigningrequest',
-  hpa: 'horizontalpodautoscaler',
-  netpol: 'networkpolicy',
-  pdb: 'poddisruptionbudget',
-  pvc: 'persistentvolumeclaim',
-};
+export const objectKey = ({ resource, namespace, name }: Pick<SeenRequest, 'resource' | 'namespace' | 'name'>): string =>
+  `${resource}/${isClusterWide(resource) ? '' : namespace}/${name}`;
 
-const isKind = (word: string, resource: string): boolean =>
-  word.length > 1 && resource.startsWith((SHORT_NAMES[word] ?? word).toLowerCase().replace(/y$/, ''));
+const isKind = (word: string, resource: string): boolean => resourceOf(word) === resource;
 
 /** The names that a command gives to new objects of a resource. */
 function namesCreatedBy(line: string, resource: string): string[] {
@@ -74,10 +67,10 @@ function strayOf(request: SeenRequest, { step, lines, naming, known, needed, cre
   if (isForeign && naming.some((line) => namesCreatedBy(line, resource).includes(name))) return { step, request, wanted: name };
   // The shell completes a name such as `write-$RANDOM`.
   if (known.has(name) || [...known].some((word) => word.endsWith('-') && name.startsWith(word))) return undefined;
-  const [wanted] = naming
+  // An object with quite another name may be the learner's own experiment.
+  const wanted = naming
     .flatMap((line) => namesCreatedBy(line, resource))
-    .filter((each) => needed.has(each) && !created.has(`${resource}/${each}`))
-    .sort((a, b) => editDistance(a, name) - editDistance(b, name));
+    .find((each) => needed.has(each) && !created.has(`${resource}/${each}`) && isTypo(name, each));
   return wanted === undefined ? undefined : { step, request, wanted };
 }
 
@@ -89,17 +82,10 @@ export function straysAfter(strays: readonly StrayObject[], request: SeenRequest
     (old.namespace === request.namespace || old.resource === 'namespaces' || (wanted === old.name && request.verb === 'create')) &&
     request.name === (request.verb === 'create' ? (wanted ?? old.name) : wanted && old.name);
   const left = strays.filter((stray) => !isRepaired(stray));
-  const isCleanup = request.verb === 'delete' && left.length < strays.length;
+  const isCleanup = expected.isCleanup || (request.verb === 'delete' && left.length < strays.length);
   const stray = isCleanup || COMPONENT_USERS.test(request.user) ? undefined : strayOf(request, expected);
   return stray ? [...left, stray] : left;
 }
-
-/** Whether a command fails with "already exists" after this request. */
-export const createsAgain = (line: string, { resource, name, namespace }: SeenRequest): boolean =>
-  /\bkubectl .*\b(?:create|run|expose)\b/.test(line) &&
-  !/\b(?:apply|delete|dry-run)\b/.test(line) &&
-  ['', / (?:-n|--namespace)[ =](\S+)/.exec(line)?.[1] ?? 'default'].includes(resource === 'namespaces' ? '' : namespace) &&
-  namesCreatedBy(line, resource).includes(name);
 
 /** Deletes the object that a request has created. */
 export function deletionOf({ path, resource, name }: SeenRequest): Fix {

@@ -2,12 +2,13 @@
 import type { Lab, LabEvents, MachineInfo } from '#lab';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { endWallMsOf } from '../history.ts';
-import { requestOf, type SeenRequest } from '../requests.ts';
+import { COMPONENT_USERS } from '../inspections.ts';
+import { requestOf } from '../requests.ts';
 import type { Values } from '../values.ts';
-import type { Departure } from './advice.ts';
+import type { Departure, Effect } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
 import { intends, intentOf, isDown, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
-import { objectDeparture, straysAfter, type StrayObject } from './objects.ts';
+import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 
 /** Lab time in which the checks may still accept another machine than the solution's. */
 const GRACE_MS = 3_000;
@@ -28,6 +29,8 @@ export interface PathMark {
   readonly chosen: readonly string[];
   readonly strays: readonly StrayObject[];
   readonly created: ReadonlySet<string>;
+  /** The objects that the learner may delete, by `objectKey`. Each has its step, or Infinity if a slip created it. Earlier releases didn't store them. */
+  readonly deletable?: ReadonlyMap<string, number> | undefined;
 }
 
 const NO_INTENT: Intent = { down: [], downMax: 0, bringsBack: false, components: [], hasOtherFaults: false };
@@ -98,6 +101,7 @@ export class Path {
       chosen: [],
       strays: isFresh ? [] : this.mark.strays.filter(({ request, wanted }) => needed.has(wanted ?? request.name)),
       created: this.mark.created,
+      deletable: this.mark.deletable,
     };
     this.#stepFromMs = this.lab.time.now;
     if (isFresh) this.#fromMs = this.#stepFromMs;
@@ -121,16 +125,21 @@ export class Path {
     const created = request.verb === 'create' && this.#known.has(request.name) ? new Set(mark.created).add(key) : mark.created;
     const step = mark.step - (endWallMsOf(span) <= this.#stepFromMs ? 1 : 0);
     const isSetup = endWallMsOf(span) <= this.#fromMs;
+    const own = objectKey(request);
+    const isOwn = request.verb === 'create' && !isSetup && this.#known.has(request.name) && !COMPONENT_USERS.test(request.user);
+    const isCleanup = request.verb === 'delete' && (mark.deletable?.get(own) ?? -1) >= step;
     this.mark = {
       ...mark,
       created,
-      strays: isSetup ? mark.strays : straysAfter(mark.strays, request, { ...mark, step, known: this.#known }),
+      deletable: isOwn ? new Map(mark.deletable).set(own, step) : mark.deletable,
+      strays: isSetup ? mark.strays : straysAfter(mark.strays, request, { ...mark, step, isCleanup, known: this.#known }),
     };
   }
 
-  /** The learner may delete this object, because they may have to create it again. */
-  allowDeletion({ resource, name }: SeenRequest): void {
-    this.mark = { ...this.mark, lines: [...new Set(this.mark.lines).add(`delete ${resource} ${name}`)] };
+  /** Slips have created these objects, so the lesson never needs them. */
+  noteSpare(objects: readonly Effect[]): void {
+    const spare = objects.map((each) => [objectKey(each), Infinity] as const);
+    this.mark = { ...this.mark, deletable: new Map([...(this.mark.deletable ?? []), ...spare]) };
   }
 
   /** The lesson's own action takes a machine down or brings it back. That can make the learner's own choice one too many. */

@@ -29,7 +29,7 @@ export const english = {
   },
   deleted: {
     title: (name: string) => `${name} has been deleted`,
-    text: (object: string) => `This lesson still needs \`${object}\`. A reset brings it back.`,
+    text: (object: string) => `If you didn’t mean to delete \`${object}\`, a reset brings it back.`,
   },
   misnamed: {
     title: (name: string, wanted: string) => `You typed ${name}. The lesson needs ${wanted}.`,
@@ -41,44 +41,82 @@ export const english = {
     text: 'This lesson doesn’t use that namespace, so its commands won’t find the object there.',
   },
   mismatch: {
-    title: 'That isn’t what this step needs',
+    title: 'The check expects something else',
     pod: 'The kubelet can’t pull that image',
     delete: 'Correct the object, or delete it and create it again.',
     reset: 'Correct the value, or reset this step.',
   },
   elsewhere: {
     title: 'You aren’t on the workstation',
-    text: (login: string) => `You’re still logged in with \`${login}\`. Log out, and then run your command again.`,
+    text: (login: string) => `You’re logged in with \`${login}\`, and kubectl found no kubeconfig there. Log out, and then run your command again.`,
   },
   noMatch: {
     title: 'That command changed nothing',
     text: (selector: string, namespace: string) =>
       namespace
         ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.`
-        : `No object matches \`${selector}\`. Without \`-n\`, kubectl looks only in your current namespace.`,
+        : `No object matches \`${selector}\`.`,
   },
   spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
+  slip: {
+    typed: 'You typed',
+    expected: 'Expected',
+    gap: 'Something is missing here',
+    missing: (wanted: string) => `Your command is missing \`${wanted}\``,
+    extra: (found: string) => `Your command has an extra \`${found}\``,
+    changed: (found: string, wanted: string) => `You typed \`${found}\` instead of \`${wanted}\``,
+    machine: (found: string, wanted: string) => `You ran that on \`${found}\` instead of \`${wanted}\``,
+    order: 'Your arguments are in a different order',
+    backslash: 'Your command has an extra backslash',
+    backslashWhy: 'A backslash continues a command only at the end of a line. Leave it out when you type one line.',
+    spare: 'You can delete that one.',
+    staysChanged: 'The fix doesn’t undo that change.',
+    deletesFirst: 'The fix first deletes what you created, and then creates it again.',
+  },
+  effect: {
+    inNamespace: (object: string, namespace: string) => `${object} in the namespace \`${namespace}\``,
+    created: (object: string) => `That created the ${object}.`,
+    changed: (object: string) => `That updated the ${object}.`,
+    deleted: (object: string) => `That deleted the ${object}.`,
+  },
+  doubt: {
+    value: (found: string, wanted: string) => `You typed \`${found}\`, but the task says \`${wanted}\``,
+    namespace: (found: string, wanted: string) => `Your command used the namespace \`${found}\`, but the task says \`${wanted}\``,
+    machine: (found: string, wanted: string) => `Your command was for \`${found}\`, but the task says \`${wanted}\``,
+  },
+  misspelled: (found: string, wanted: string) => `You typed \`${found}\`. Did you mean \`${wanted}\`?`,
+  skipped: {
+    title: (command: string) => `\`${command}\` comes first`,
+    text: 'That command hasn’t succeeded in this step yet.',
+  },
+  leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
+  user: {
+    title: '`--user` names a user, not a ServiceAccount',
+    text: (name: string) => `Your binding applies to a user named \`${name}\`. A ServiceAccount is a different kind of subject.`,
+  },
+  blocked: {
+    title: 'A PodDisruptionBudget is holding up the drain',
+    text: (pod: string) => `The API server refused to evict \`${pod}\`. A drain keeps trying until the budget allows it, or you press Ctrl+C.`,
+  },
+  notRestarted: {
+    title: (machine: string) => `You haven’t restarted the kubelet on \`${machine}\``,
+    text: 'You installed its package, but a running kubelet keeps its version until it restarts.',
+  },
   failed: {
     title: 'That command failed',
     reasons: {
       'no-command': (name: string) => `The shell has no command named \`${name}\`. Check the spelling, and which machine you’re on.`,
-      usage: (name: string) =>
-        name
-          ? `There’s no subcommand, flag or resource type named \`${name}\`. Check the spelling.`
-          : 'The command is missing an argument or a flag.',
-      'not-found': (name: string) => `\`${name}\` doesn’t exist. Either the name is misspelled, or it hasn’t been created yet.`,
-      exists: (name: string) => `\`${name}\` already exists, so you don’t need to create it again.`,
+      usage: (name: string) => `This command has no subcommand, flag or resource type named \`${name}\`.`,
+      'not-found': (name: string) => `\`${name}\` wasn’t found.`,
+      exists: (name: string) => `\`${name}\` already exists, and this command doesn’t change an existing object.`,
       'closed-port': (port: string) =>
         `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
-      unreachable: () => 'The server didn’t respond. It may be down, or still starting.',
-      forbidden: () => 'The API server refused the request. The error message says why.',
-      invalid: () => 'The object isn’t valid. The error message names the field.',
-      silent: () => 'It exited with an error and printed nothing. For `grep`, that means no line matched.',
-      other: () => 'Its last lines of output usually say why.',
+      unreachable: () => 'It couldn’t connect, or it ran out of time.',
+      forbidden: () => 'The API server refused the request.',
+      invalid: () => 'The object isn’t valid.',
+      held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
-    similar: 'Did you mean this command?',
-    earlier: 'This command comes first, and it hasn’t run yet:',
-    next: 'The step continues with this command:',
+    notInNamespace: (name: string, namespace: string) => `kubectl looked for \`${name}\` in the namespace \`${namespace}\`, and didn’t find it.`,
   },
   idle: {
     title: 'Need a hand?',
@@ -86,8 +124,7 @@ export const english = {
     predict: 'This step starts with your prediction. A wrong guess is fine: you’ll see why in a moment.',
     run: 'Run this command next:',
     act: 'You haven’t clicked this step’s button yet.',
-    'fast-forward': 'Kubernetes is waiting for a timeout. You don’t have to wait in real time.',
-    open: 'This check is still open:',
+    'fast-forward': 'This step can take a while. You don’t have to wait in real time.',
   },
   fixes: {
     resetEarlier: (step: number) => `Go back to step ${step}`,
@@ -98,7 +135,8 @@ export const english = {
     'fast-forward': 'Fast-forward',
     run: 'Run it',
     act: 'Click it for me',
-    hint: 'Show a hint',
+    paste: 'Paste the fix into the terminal',
+    logOut: 'Paste exit to log out first',
     resume: 'Resume the cluster',
     predict: 'Go to the question',
   },

@@ -10,6 +10,8 @@ export interface Shell {
   /** A line is on its way to the shell, so the tracker's status is about to change. */
   readonly hasPendingLine: boolean;
   run(line: string, isFromHost?: boolean): ShellCommand | undefined;
+  /** Puts a line at the prompt, without pressing Enter. */
+  paste(line: string): void;
   send(keys: string): void;
   interrupt(): void;
   directory(): Promise<string | undefined>;

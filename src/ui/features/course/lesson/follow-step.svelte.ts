@@ -100,7 +100,7 @@ export function followStep(views: Views, view: LessonView, output: Snippet): voi
   });
   $effect(() => {
     void view.at;
-    if (isPrepared) untrack(() => (isOpen ? view.session.enterStep() : view.session.coach.hold()));
+    if (isPrepared) untrack(() => (isOpen ? view.session.enterStep() : view.session.coach.hold(view.at)));
     void isOpen;
   });
   $effect(() => {

@@ -1,12 +1,12 @@
 <!-- What the coach sees, and its one fix. It's announced, but it never takes the focus. -->
 <script lang="ts">
-  import { stepAt, type Fix } from '#lessons';
+  import { lineToPaste, stepAt, type Fix } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { coachTexts } from '../../../i18n/en/coach.ts';
   import Marked from '../../../i18n/marked.svelte';
   import { startTicker } from '../../../state/updates/ticker.ts';
   import { UpdateScheduler } from '../../../state/updates/update-scheduler.ts';
-  import Blocks from './blocks.svelte';
+  import CoachLines from './coach-lines.svelte';
   import { fixLabel, messageOf } from './coach-message.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import Line from './line.svelte';
@@ -18,22 +18,29 @@
   /** How often the coach wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
 
-  const { lab, parameters } = getViews();
+  const { lab, parameters, terminals } = getViews();
   const view = getLesson();
   const { session } = view;
   const texts = $derived(coachTexts());
-  const at = $derived(view.now.step);
+  const at = $derived(view.at);
   const step = $derived(stepAt(view.lesson, at));
   const advice = $derived(parameters.readonly ? undefined : view.now.advice);
   const message = $derived(advice && messageOf(advice, texts));
   const check = $derived(step?.checks.find(({ id }) => id === message?.check));
   const explanation = $derived(check && advice?.kind === 'mismatch' ? view.explain(check) : undefined);
   const pod = $derived(advice?.kind === 'mismatch' ? lab.pods.items.get(advice.pod ?? '') : undefined);
+  const tracker = $derived(terminals.front?.tracker);
+  const login = $derived(tracker?.status === 'login' ? tracker.current?.line : undefined);
+  const mustLogOut = $derived(advice?.fix.do === 'paste' && lineToPaste(advice.fix, login) === 'exit');
   let card = $state<HTMLElement>();
-  let hintFor = $state.raw<unknown>();
   let isBusy = $state(false);
 
   $effect(() => startTicker(new UpdateScheduler(), session.coach.wake, LOOK_MS));
+
+  function paste(line: string): void {
+    terminals.front?.paste(line);
+    view.showTerminal();
+  }
 
   async function apply(fix: Fix): Promise<void> {
     if ('play' in fix) return session.play([fix.play], 'lesson');
@@ -42,8 +49,7 @@
     if (fix.do === 'act') return view.act();
     if (fix.do === 'resume') return lab.lab?.time.setRate(1);
     if (fix.do === 'predict') return card?.closest('[data-pane]')?.querySelector<HTMLElement>('[data-next] :is(input, button)')?.focus();
-    hintFor = advice;
-    session.openHint(`${at}/0`);
+    if (fix.do === 'paste') paste(lineToPaste(fix, login));
   }
 
   async function choose(fix: Fix): Promise<void> {
@@ -57,27 +63,32 @@
   {#if advice && message}
     <section class="coach breakable" aria-label={texts.label} data-coach={advice.kind} bind:this={card}>
       <header>
-        <p class="title"><Icon name="Lightbulb" /> {message.title}</p>
+        <p class="title"><Marked text={message.title} /></p>
         <button type="button" class="dismiss soft" aria-label={texts.dismiss} onclick={() => session.coach.dismiss()}
           ><Icon name="X" /></button
         >
       </header>
+      {#if 'typed' in advice}<CoachLines typed={advice.typed} expected={advice.kind === 'slip' ? advice.expected : undefined} />{/if}
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check && !explanation}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if explanation}<FoundExpected {...explanation} />{/if}
       {#each pod ? explainPod(pod, [], lab.nodes.all) : [] as text (text)}<p><Marked {text} /></p>{/each}
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
-      {#if hintFor === advice && step?.hints[0]}<Blocks blocks={step.hints[0].text} {at} />{/if}
-      <div class="fixes flex-wrap">
-        {#if hintFor !== advice}
-          <Button variant="primary" disabled={isBusy} onclick={() => choose(advice.fix)}>{fixLabel(advice, at, texts)}</Button>
-        {/if}
-        {#if advice.fix.do !== 'reset' && (advice.kind !== 'idle' || hintFor === advice)}
-          <Button onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</Button>
-        {/if}
-      </div>
-      {#if view.now.isDisturbed}<p class="fine-print">{texts.notGraded}</p>{/if}
+      {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
+      {#if advice.fix.do !== 'nothing'}
+        <!-- A running program would take a pasted line as its input. -->
+        {@const isBlocked = isBusy || (advice.fix.do === 'paste' && tracker?.status === 'running')}
+        <div class="fixes flex-wrap">
+          <Button variant="primary" disabled={isBlocked} onclick={() => choose(advice.fix)}
+            >{mustLogOut ? texts.fixes.logOut : fixLabel(advice, at, texts)}</Button
+          >
+          {#if 'play' in advice.fix && advice.kind !== 'idle'}
+            <Button onclick={() => choose({ do: 'reset', step: at })}>{texts.reset}</Button>
+          {/if}
+        </div>
+      {/if}
+      {#if view.isOpen && view.now.isDisturbed}<p class="fine-print">{texts.notGraded}</p>{/if}
     </section>
   {/if}
 </div>
@@ -102,7 +113,7 @@
   }
   .title {
     flex: 1;
-    font-size: var(--text-heading);
+    min-width: 0;
     font-weight: 700;
   }
   .dismiss {
@@ -125,7 +136,7 @@
   .fixes > :global(.control:not(.primary)) {
     background: var(--panel);
   }
-  .title > :global(svg) {
-    color: var(--warn);
+  .title > :global(code) {
+    font-weight: inherit;
   }
 </style>

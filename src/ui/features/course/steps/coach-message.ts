@@ -6,19 +6,47 @@ import type { Catalogue } from '../../../i18n/catalogue.ts';
 type Texts = Catalogue['coach'];
 
 export interface CoachMessage {
+  /** The title and the sentences may have `code` and **bold** marks. */
   readonly title: string;
-  /** These may have `code` and **bold** marks. */
   readonly sentences: readonly string[];
   /** The ID of a check whose text follows the sentences. */
   readonly check?: string;
 }
 
 /** A learner's text must not end the `code` mark around it. */
-const plain = (name: string): string => name.replaceAll('`', '').slice(0, 80);
+const plain = (name: string): string => name.replaceAll('`', '').replace(/^(.{60}).{2,}/s, '$1…');
 
 function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>, { machine }: Texts): string[] {
   const why = wanted.length > 0 ? machine.instead(wanted.join(', ')) : machine.needed;
   return etcd ? [why, machine.noQuorum(etcd.running, etcd.members, quorumOf(etcd.members))] : [why];
+}
+
+function effectSentences({ effect }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
+  if (!effect) return [];
+  const object = `${effect.kind} \`${plain(effect.name)}\``;
+  return [texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object)];
+}
+
+function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): CoachMessage {
+  const { is, found, wanted } = advice.headline;
+  const { slip } = texts;
+  const titles = {
+    missing: slip.missing(plain(wanted)),
+    extra: slip.extra(plain(found)),
+    changed: slip.changed(plain(found), plain(wanted)),
+    machine: slip.machine(plain(found), plain(wanted)),
+    order: slip.order,
+    backslash: slip.backslash,
+  };
+  const did = advice.hasOtherTarget ? advice.effect?.did : undefined;
+  const after = advice.deletesFirst ? slip.deletesFirst : did === 'created' ? slip.spare : did === 'changed' ? slip.staysChanged : [];
+  const text = [effectSentences(advice, texts), after, is === 'backslash' ? slip.backslashWhy : []].flat().join(' ');
+  return { title: titles[is], sentences: text ? [text] : [] };
+}
+
+function failureSentences({ reason, name, namespace }: Extract<Advice, { kind: 'failed' }>, { failed }: Texts): string[] {
+  if (namespace) return [failed.notInNamespace(plain(name), plain(namespace))];
+  return reason === 'other' ? [] : [failed.reasons[reason](plain(name))];
 }
 
 export function messageOf(advice: Advice, texts: Texts): CoachMessage {
@@ -48,14 +76,28 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: texts.noMatch.title, sentences: [texts.noMatch.text(plain(advice.selector), plain(advice.namespace))] };
     case 'spoiled':
       return { title: texts.spoiled.title, sentences: [texts.spoiled.text], check: advice.check };
-    case 'failed': {
-      const next = fix.do === 'run' ? [texts.failed[advice.instead ?? 'next']] : [];
-      return { title: texts.failed.title, sentences: [texts.failed.reasons[advice.reason](plain(advice.name)), ...next] };
-    }
+    case 'slip':
+      return slipMessage(advice, texts);
+    case 'doubt':
+      return { title: texts.doubt[advice.about](plain(advice.found), plain(advice.wanted)), sentences: effectSentences(advice, texts) };
+    case 'misspelled':
+      return { title: texts.misspelled(plain(advice.name), plain(advice.wanted)), sentences: [] };
+    case 'skipped':
+      return { title: texts.skipped.title(plain(advice.command)), sentences: [texts.skipped.text] };
+    case 'leftover':
+      return { title: texts.leftover.title, sentences: [texts.leftover.text] };
+    case 'user':
+      return { title: texts.user.title, sentences: [texts.user.text(plain(advice.name))] };
+    case 'blocked':
+      return { title: texts.blocked.title, sentences: [texts.blocked.text(plain(advice.pod))] };
+    case 'not-restarted':
+      return { title: texts.notRestarted.title(plain(advice.machine)), sentences: [texts.notRestarted.text] };
+    case 'failed':
+      return { title: texts.failed.title, sentences: failureSentences(advice, texts) };
     case 'idle':
       return fix.do === 'resume' || fix.do === 'predict' || fix.do === 'run' || fix.do === 'act' || fix.do === 'fast-forward'
         ? { title: texts.idle.title, sentences: [texts.idle[fix.do]] }
-        : { title: texts.idle.title, sentences: [texts.idle.open], check: advice.check };
+        : { title: texts.idle.title, sentences: [] };
   }
 }
 
@@ -63,6 +105,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
 export function fixLabel(advice: Advice, step: number, { fixes, reset }: Texts): string {
   const fix: Fix = advice.fix;
   if (fix.do === 'reset') return fix.step === step ? reset : fixes.resetEarlier(fix.step + 1);
+  if (fix.do === 'nothing') return '';
   const label = fixes[fix.do];
   if (typeof label === 'string') return label;
   return label('component' in advice ? advice.component : 'machine' in advice ? advice.machine : 'name' in advice ? advice.name : '');

@@ -209,7 +209,7 @@ export class LessonView {
       (lab.clock.status.rate > 0 || router.replay !== undefined) &&
       !lab.recording.shown &&
       router.stage !== 'compare' &&
-      !this.now.advice
+      (this.now.advice?.fix.do ?? 'nothing') === 'nothing'
     );
   }
 

@@ -226,6 +226,11 @@ export class ShellSession implements Shell {
     return command;
   }
 
+  /** Text that was at the prompt is cut, as it is by `run`. */
+  paste(line: string): void {
+    this.#screen?.showEnd(() => this.send(`\x05\x15${commandKeys(line).slice(0, -1)}`));
+  }
+
   /** Presses Ctrl+C. */
   interrupt(): void {
     this.#commands?.type('\x03');

@@ -1,0 +1,109 @@
+/** Turns the verdict on a typed line, and the API requests that it has sent, into advice. Pure. */
+import { hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import { sourceOf } from '../command-lines/compare.ts';
+import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+import type { SeenRequest } from '../requests.ts';
+import type { Advice, Effect, FinishedCommand } from './advice.ts';
+import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
+import { fixFor, isHardToUndo, isInTheWay, type Leftovers } from './fixes.ts';
+import { expectedPieces, headlineOf, typedPieces } from './marked-lines.ts';
+import { TARGETS } from './near-miss.ts';
+import type { Plan } from './plan.ts';
+import { wordsOnlyIn, type Slip, type Verdict } from './verdict.ts';
+
+/** A line that has ended. Its requests can be reported later than its end, so their list may still grow. */
+export interface TypedLine extends Verdict {
+  readonly command: FinishedCommand;
+  readonly step: number;
+  readonly plan: Plan;
+  readonly requests: readonly SeenRequest[];
+}
+
+/** The writes that a line has made. A background job may write too, so the line's output has to name the object. */
+export function effectsOf({ requests, command }: TypedLine): Effect[] {
+  const reports = command.output.split('\n', 200).filter((line) => !/dry run\)|unchanged|no change|not labeled/.test(line));
+  const names = new Set(reports.flatMap((line) => line.split(/[\s/"]/)));
+  return requests
+    .filter(({ code, name }) => code < 300 && names.has(name))
+    .map(({ verb, code, resource: path, name, namespace }) => {
+      const resource = path.split('/')[0]!;
+      const did = verb === 'delete' || path === 'pods/eviction' ? 'deleted' : code === 201 && path === resource ? 'created' : 'changed';
+      return { did, resource, kind: kindOf(resource), name, namespace: isClusterWide(resource) ? '' : namespace };
+    });
+}
+
+/** Whether a slip was about another object or machine than the step's. */
+export const hasOtherTarget = ({ typed, expected, differences }: Slip<Call>): boolean =>
+  differences.some(({ key }) => TARGETS.includes(key) || key === '.metadata.name' || key === 'verb') ||
+  (typed.program === 'helm' && valuesOf(typed.terms, 'argument')[0] !== valuesOf(expected.terms, 'argument')[0]);
+
+function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
+  const { command, hasFailed, skipped, matched, plan, step } = line;
+  const { typed, expected } = slip;
+  const rest = hasFailed ? matched.filter((call) => plan.given.indexOf(call) > plan.given.indexOf(expected)) : [];
+  const needsReset = !hasFailed && (isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
+  return {
+    kind: 'slip',
+    headline: headlineOf(slip),
+    typed: typedPieces(slip),
+    expected: expectedPieces(slip, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
+    effect: effectsOf(line)[0],
+    hasOtherTarget: hasOtherTarget(slip),
+    deletesFirst: leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
+    error: hasFailed ? errorOf(command.output) : '',
+    fix: needsReset ? { do: 'reset', step } : fixFor([...skipped, expected, ...rest], leftovers),
+  };
+}
+
+function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Advice {
+  const { key, typed, expected } = doubt.differences[0]!;
+  const [own, wanted] = [typed?.value ?? namespace, expected!.value];
+  const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : 'value';
+  return {
+    kind: 'doubt',
+    about,
+    found: about === 'value' ? wordsOnlyIn(own, wanted).join(' ') : own,
+    wanted: wordsOnlyIn(wanted, own).join(' '),
+    typed: typedPieces(doubt),
+    effect: effectsOf(line)[0],
+    error: line.hasFailed ? errorOf(line.command.output) : '',
+    fix: { do: 'nothing' },
+  };
+}
+
+/** A user isn't the ServiceAccount of the same name. */
+function userAdvice({ terms, verb }: Call, { secret }: Plan): Advice | undefined {
+  const accounts = secret.flatMap((call) => valuesOf(call.terms, '--serviceaccount'));
+  const name = valuesOf(terms, '--user').find((user) => accounts.some((account) => account === user || account.endsWith(`:${user}`)));
+  return name && verb === 'create' ? { kind: 'user', name, fix: { do: 'nothing' } } : undefined;
+}
+
+/** The right command has failed on what an earlier try has left. */
+function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): Advice | undefined {
+  const { created, misapplied, namespace } = leftovers;
+  const call = matched.find((each) => misapplied.has(each.id) || created.some((effect) => isInTheWay(effect, each, namespace)));
+  const isConflict = /already|still in use|immutable|may not change|cannot change/.test(command.output);
+  return call && isConflict ? { kind: 'leftover', error: errorOf(command.output), fix: fixFor([call], leftovers) } : undefined;
+}
+
+export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
+  const { command, plan, calls, unknown, matched, skipped, slip, doubt, hasFailed } = line;
+  if (slip) return slipAdvice(line, slip, leftovers);
+  const leftover = hasFailed && leftoverAdvice(line, leftovers);
+  if (leftover) return leftover;
+  const { reason } = reasonOf(command.output);
+  const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
+  if (first && !(hasFailed && reason === 'exists')) {
+    const again = matched.filter((call) => hasFailed || call.verb === 'restart');
+    const fix = fixFor(plan.given.filter((call) => skipped.includes(call) || again.includes(call)), leftovers);
+    return { kind: 'skipped', command: sourceOf(first, first), error: hasFailed ? errorOf(command.output) : '', fix };
+  }
+  const failure = hasFailed ? failureOf(command, calls, plan, line.requests) : undefined;
+  if (failure && failure.kind !== 'failed') return failure;
+  if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
+  if (hasFailed) return failure;
+  return unknown
+    .filter((call) => !onlyReads(call))
+    .flatMap((call) => userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [])[0];
+}

@@ -1,0 +1,67 @@
+/** Writes the line that corrects a slip, for the state that the slip has left and the shell that the learner is in. Pure. */
+import { hasTerm, hostOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import { sourceOf } from '../command-lines/compare.ts';
+import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+import type { Effect, PasteFix } from './advice.ts';
+import type { GivenCall } from './plan.ts';
+import { namesOf } from './verdict.ts';
+
+const quoted = (text: string): string => (/^[\w ./:=,@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+function deletion({ resource, name, namespace }: Effect, current: string): string {
+  const where = namespace && namespace !== current ? ` -n ${namespace}` : '';
+  return `kubectl${where} delete ${kindOf(resource).toLowerCase()} ${quoted(name)}${resource === 'pods' ? ' --now' : ''}`;
+}
+
+/** Whether an object that a slip has created keeps the right command from working. */
+export function isInTheWay({ resource, name, namespace }: Effect, call: Call, current: string): boolean {
+  if (resource === 'services' && hasTerm(call, '--node-port')) return true;
+  const kinds = { run: ['pods', 'services'], expose: ['services'], autoscale: ['horizontalpodautoscalers'], create: valuesOf(call.terms, 'kind') };
+  const creates = Object.entries(kinds).some(([verb, resources]) => verb === call.verb && resources.includes(resource));
+  const isThere = isClusterWide(resource) || namespace === (valuesOf(call.terms, '--namespace')[0] ?? current);
+  return (creates || valuesOf(call.terms, '.kind').includes(`"${kindOf(resource)}"`)) && isThere && namesOf(call).includes(name);
+}
+
+/** After a wrong run of one of these, running the right one isn't enough. */
+export const isHardToUndo = (call: Call): boolean =>
+  hasTerm(call, '>>') || call.program === 'mv' || ['init', 'join', 'member add', 'member remove', 'snapshot restore'].includes(call.verb);
+
+/** What earlier tries have left behind. */
+export interface Leftovers {
+  readonly created: readonly Effect[];
+  /** The IDs of the given calls that have run on the right object with a wrong value. */
+  readonly misapplied: ReadonlySet<string>;
+  readonly namespace: string;
+}
+
+function preparationsFor(call: GivenCall, { created, misapplied, namespace }: Leftovers): string[] {
+  if (call.program === 'helm' && call.verb === 'install' && misapplied.has(call.id))
+    return [['helm uninstall', valuesOf(call.terms, 'argument')[0], ...valuesOf(call.terms, '--namespace').map((each) => `-n ${each}`)].join(' ')];
+  return created.filter((each) => isInTheWay(each, call, namespace)).map((each) => deletion(each, namespace));
+}
+
+function wholeLine(call: GivenCall, { misapplied }: Leftovers): string {
+  const { line, end, typedOn } = call;
+  const overwrites = misapplied.has(call.id) && /^(?:label|annotate|taint)$/.test(call.verb) && !hasTerm(call, '--overwrite');
+  const text = overwrites ? `${line.slice(0, end)} --overwrite${line.slice(end)}` : line;
+  return typedOn === WORKSTATION ? text : `ssh ${typedOn} ${quoted(text)}`;
+}
+
+/** `&&` can't follow a here-document or a background job. */
+const joined = (lines: readonly string[]): string => lines.reduce((all, line) => `${all}${/<<|&$/.test(all) ? '\n' : ' && '}${line}`);
+
+/** Runs these calls in order. */
+export function fixFor(calls: readonly GivenCall[], leftovers: Leftovers): PasteFix {
+  const lines = calls.flatMap((call) => [...preparationsFor(call, leftovers), wholeLine(call, leftovers)]);
+  const { host } = calls[0]!;
+  const isForLogin = calls.every((call) => call.host === host && !call.isPiped && !/<<|"\$/.test(call.line));
+  const there = host !== WORKSTATION && isForLogin ? { [host]: joined(calls.map((call) => sourceOf(call, call))) } : {};
+  return { do: 'paste', line: joined([...new Set(lines)]), inLogin: there };
+}
+
+/** `login` has opened the shell that takes the line. On the wrong machine, the learner has to log out first. */
+export function lineToPaste({ line, inLogin }: PasteFix, login: string | undefined): string {
+  const host = hostOf(login);
+  return !inLogin || host === WORKSTATION ? line : Object.hasOwn(inLogin, host) ? inLogin[host]! : 'exit';
+}

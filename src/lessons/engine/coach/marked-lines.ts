@@ -1,0 +1,79 @@
+/** Prepares a slip for the card: both lines with their differences marked, and the first difference for the headline. Pure. */
+import type { Call } from '../command-lines/calls.ts';
+import { sourceOf, type Difference } from '../command-lines/compare.ts';
+import type { Term } from '../command-lines/terms.ts';
+import type { Headline, Piece } from './advice.ts';
+import type { Slip } from './verdict.ts';
+
+type Range = Pick<Term, 'pos' | 'end'>;
+
+/** Of a longer word, only the part that differs is marked. */
+const WHOLE_MAX = 32;
+/** Of a command with more lines, only the first and the marked ones are shown. */
+const LINES_MAX = 4;
+
+/** The ranges of a difference in the typed and the expected line. */
+function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Range | undefined, Range | undefined] {
+  // A missing item of a list is a difference between the two lists.
+  const listIn = (call: Call, other: Call, term: Term): Term | undefined =>
+    sourceOf(other, term).includes(',') ? call.terms.find(({ key }) => key === term.key) : undefined;
+  const own = difference.typed ?? listIn(typed, expected, difference.expected!);
+  const wanted = difference.expected ?? listIn(expected, typed, difference.typed!);
+  if (!own || !wanted || wanted.end - wanted.pos <= WHOLE_MAX) return [own, wanted];
+  const [a, b] = [sourceOf(typed, own), sourceOf(expected, wanted)].map((text) => [...text.matchAll(/[\w.-]+/g)]);
+  const changed = a!.length === b!.length ? a!.flatMap(([word], at) => (word === b![at]![0] ? [] : at)) : [];
+  if (changed.length !== 1) return [own, wanted];
+  const within = ({ pos }: Range, { index, 0: word }: RegExpExecArray): Range => ({ pos: pos + index, end: pos + index + word.length });
+  return [within(own, a![changed[0]!]!), within(wanted, b![changed[0]!]!)];
+}
+
+/** The gap comes after the same word as in the expected line. */
+function gapFor({ typed, expected }: Slip<Call>, missing: Range): Range {
+  const before = expected.terms.filter(({ end }) => end <= missing.pos).sort((a, b) => b.end - a.end);
+  const [same] = before.flatMap((term) => typed.terms.filter(({ key, value }) => key === term.key && value === term.value));
+  const pos = same?.end ?? typed.end;
+  return { pos, end: pos };
+}
+
+function shortened(text: string): string {
+  const lines = text.replace(/ ?\\\n */g, ' ').split('\n');
+  return (lines.length > LINES_MAX ? [lines[0], '…', lines.at(-1)] : lines).join('\n');
+}
+
+function piecesOf(line: string, ranges: readonly Range[], shown: Range = { pos: 0, end: line.length }): Piece[] {
+  const pieces: Piece[] = [];
+  let at = shown.pos;
+  for (const { pos, end } of ranges.toSorted((a, b) => a.pos - b.pos || a.end - b.end)) {
+    if (pos < at || end > shown.end) continue;
+    pieces.push({ text: shortened(line.slice(at, pos)) }, { text: line.slice(pos, end), isMarked: true });
+    at = end;
+  }
+  return [...pieces, { text: shortened(line.slice(at, shown.end)) }];
+}
+
+export function typedPieces(slip: Slip<Call>): Piece[] {
+  const ranges = slip.differences.map((each) => rangesOf(slip, each));
+  // In a login, the line doesn't name its machine, and neither does a line for the workstation.
+  const shown = ranges.filter(([own, wanted]) => own?.end !== 0 || wanted?.end !== 0);
+  return piecesOf(slip.typed.line, shown.map(([own, wanted]) => own ?? gapFor(slip, wanted!)));
+}
+
+/** A learner who is logged in on the right machine sees the command without its `ssh`. */
+export function expectedPieces(slip: Slip<Call>, isLoggedIn: boolean): Piece[] {
+  const ranges = slip.differences.flatMap((each) => rangesOf(slip, each)[1] ?? []).filter(({ end }) => end > 0);
+  return piecesOf(slip.expected.line, ranges, isLoggedIn ? slip.expected : undefined);
+}
+
+export function headlineOf(slip: Slip<Call>): Headline {
+  const { typed, expected, differences } = slip;
+  const first = differences.find(({ key }) => key === 'host' || key === 'backslash') ?? differences[0]!;
+  const { key } = first;
+  if (key === 'host' && !first.typed?.end) return { is: 'machine', found: typed.host, wanted: expected.host };
+  const [own, other] = rangesOf(slip, first);
+  const [found, wanted] = [own ? sourceOf(typed, own) : '', other ? sourceOf(expected, other) : ''];
+  if (key === 'backslash' || key === 'order') return { is: key, found, wanted };
+  if (key === 'host' && !wanted) return { is: 'machine', found: typed.host, wanted: expected.host };
+  // The same field at another indentation has another path.
+  if (found === wanted && key[0] === '.') return { is: 'changed', found: first.typed!.key.slice(1), wanted: key.slice(1) };
+  return { is: !found ? 'missing' : !wanted ? 'extra' : 'changed', found, wanted };
+}

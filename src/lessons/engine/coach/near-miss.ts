@@ -1,0 +1,103 @@
+/** Tells a slip in one of the step's commands from looking around and from another way to do the same. Pure. */
+import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
+import { namesIn } from '../command-lines/programs.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+
+/** How a typed line has ended, and the namespace of its context. */
+export interface Ending {
+  readonly hasFailed: boolean;
+  readonly foundNothing: boolean;
+  readonly error: string;
+  readonly namespace: string;
+}
+
+/** These change only how a command waits, asks or prints. */
+const COSMETIC = namesIn(`--silent --show-error --quiet --yes --wait --now --timeout --request-timeout --max-time --grace-period --stdin --tty
+  --no-pager --no-headers --lines --tail --head --include --ignore-not-found`);
+/** A command that has succeeded didn't need these. */
+const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-emptydir-data --allow-change-held-packages --cacert --cert --key
+  --endpoints --insecure --`);
+/** Any other flag may be added to a command. */
+const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
+/** These choose objects or changes in another way, so a command with one can't be compared with a command without it. */
+const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --cpu --server');
+/** The first may stand for the second. */
+const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/start'];
+/** These work the same on every machine on which they succeed. */
+const CLIENTS = ['kubectl', 'helm', 'etcdctl'];
+export const TARGETS = ['host', 'kind', 'name', '--namespace'];
+const GENERATED_SUFFIX = /-[b-df-hj-np-tv-z2-9]{5}$/;
+const DIFFERENCES_MAX = 3;
+
+function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, { hasFailed, error }: Ending): boolean {
+  if (typed?.isComputed || (typed && expected?.isComputed && (key !== 'host' || typed.end > 0))) return false;
+  const isBlamed = hasFailed && typed !== undefined && (error.includes(typed.key) || /unknown shorthand/.test(error));
+  if (isBlamed || (isTypo && hasFailed)) return true;
+  if (COSMETIC.includes(key) || (key === '--output' && !onlyReads(wanted) && !hasTerm(wanted, '>'))) return false;
+  if (!expected && isFlag({ key })) return REDIRECTING.includes(key) || hasTerm(wanted, key);
+  if (hasFailed) return true;
+  if (!expected) return !/^[.$>]/.test(key);
+  if (!typed) return !ENABLING.includes(key) && key[0] !== '$' && !(key === '--type' && own.verb === 'patch');
+  if (key === 'host') return !CLIENTS.includes(own.program);
+  if (key === 'name') return typed.value.replace(GENERATED_SUFFIX, '-') !== expected.value.replace(GENERATED_SUFFIX, '-');
+  const isEveryContainer = typed.value === expected.value.replace(/^[^=]*/, '*');
+  return !isEveryContainer && !SAME_EFFECT.includes(`${typed.value}/${expected.value}`) && !/containers\[\d+\]\.name$/.test(key);
+}
+
+/** The differences that can explain why the typed call hasn't done what the expected one does. */
+export function relevantDifferences(own: Call, wanted: Call, ending: Ending): Difference[] {
+  const all = differencesOf(own, wanted, ending.namespace).filter((each) => matters(each, own, wanted, ending));
+  // Without `--`, the words of the inner command have other roles too.
+  const dashes = own.verb === wanted.verb ? all.find(({ key, typed }) => key === '--' && !typed) : undefined;
+  const inner = wanted.terms.find(({ isInner }) => isInner);
+  if (dashes && own.terms.some(({ value }) => value === inner?.value)) return [dashes];
+  // A list or a group of shorthands is one word, which differs once.
+  const repeats = (a: Difference, b: Difference): boolean =>
+    (!a.typed || a.typed.pos === b.typed?.pos) && (!a.expected || a.expected.pos === b.expected?.pos);
+  return all.filter((each, at) => !all.slice(0, at).some((earlier) => repeats(each, earlier)));
+}
+
+function isOtherVerbMeant(own: Call, wanted: Call, count: number, hasFailed: boolean): boolean {
+  if (onlyReads(own) || onlyReads(wanted)) return false;
+  const hasSameName = valuesOf(own.terms, 'name').some((name) => valuesOf(wanted.terms, 'name').includes(name));
+  if (hasTerm(own, '--image') && hasTerm(wanted, '--image')) return hasSameName;
+  const isSameGroup = own.verb.split(' ')[0] === wanted.verb.split(' ')[0];
+  if (hasFailed) return count === 1 || (isSameGroup && own.program === 'kubeadm');
+  return count === 1 && ['start/restart', 'cordon/uncordon', 'rollout restart/rollout undo', 'annotate/label'].includes(`${own.verb}/${wanted.verb}`);
+}
+
+/** A command that only reads, and has worked, is a slip only if it's very close to the one that is due. */
+function isMisread({ key, typed, expected, isTypo }: Difference, foundNothing: boolean): boolean {
+  if (key === '--namespace') return foundNothing || !typed;
+  if (key === '--selector' || key === '--field-selector') return foundNothing && !!typed && !!expected;
+  if (key === 'host') return foundNothing || typed?.end === 0;
+  if (key === '--as') return expected !== undefined;
+  return typed ? foundNothing && isTypo === true && key !== 'kind' : isFlag({ key });
+}
+
+/** Whether the learner was trying to type `wanted`. `isDue` says that the step asks for it next. */
+export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], ending: Ending, isDue: boolean): boolean {
+  const { hasFailed, foundNothing } = ending;
+  const deliberate = differences.filter(({ isTypo, key }) => !isTypo && key !== 'backslash');
+  const differs = (key: string): boolean => deliberate.some((each) => each.key === key && each.typed && each.expected);
+  if (differences.length > DIFFERENCES_MAX + (hasFailed ? 1 : 0) || differs('program') || hasTerm(own, '--help')) return false;
+  if (differs('verb') || (!hasFailed && own.verb !== wanted.verb && differences.some(({ key }) => key === 'verb')))
+    return isOtherVerbMeant(own, wanted, differences.length, hasFailed);
+  if (differs('kind') && (differs('name') || !hasTerm(own, 'name') || !hasTerm(wanted, 'name') || onlyReads(own))) return false;
+  if ((differs('name') || differs('.metadata.name') || differs('.kind')) && deliberate.length > 1) return false;
+  const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
+  if (words.length > 1) return false;
+  if (hasFailed) return !onlyReads(own) || (words.length === 0 && (deliberate.length < 2 || own.program !== 'kubectl'));
+  if (own.program !== wanted.program) return false;
+  if (onlyReads(own)) {
+    const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');
+    return onlyReads(wanted) && !hasOwnFlag && (isDue || foundNothing) && differences.length === 1 && isMisread(differences[0]!, foundNothing);
+  }
+  const isOtherForm = OTHER_FORMS.some((key) => hasTerm(own, key) && !hasTerm(wanted, key)) || valuesOf(own.terms, '--type')[0] === 'json';
+  const namesInstead = hasTerm(wanted, '--selector', '--all', '--filename') && hasTerm(own, 'name') && !hasTerm(wanted, 'name');
+  const isRemoval = differences.some(({ typed }) => typed?.value.endsWith('-'));
+  // A script or a file can have the same effect in other words.
+  const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => key !== 'host' && key !== 'name' && key !== '--i' && key !== '>>');
+  return !isOtherForm && !namesInstead && !isRemoval && !isFreeText && !differs('--filename');
+}

@@ -1,0 +1,62 @@
+/** The commands of a step, sorted by what the coach may say about them. Pure. */
+import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import { commandsIn } from '../file/commands.ts';
+import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
+import { blocksText, lineText } from '../file/plain-text.ts';
+import { commandsOf, linesOf, tokensOf, waysOf, type TextOf } from './footprint.ts';
+
+/** A call in the step's text. */
+export interface GivenCall extends Call {
+  /** Its position, which stays the same when a value in its line changes. */
+  readonly id: string;
+  /** Where the text has the learner type its line. */
+  readonly typedOn: string;
+}
+
+export interface Plan {
+  /** The learner can see these, so the coach may show them. */
+  readonly given: readonly GivenCall[];
+  /** These are no mistakes: those of hints, solutions, hidden text and the step before. */
+  readonly known: readonly Call[];
+  /** The solutions of a step that gives no commands. The coach never shows them. */
+  readonly secret: readonly Call[];
+  readonly meantToFail: readonly Call[];
+  /** The words that the learner can read in the step. */
+  readonly words: ReadonlySet<string>;
+}
+
+function givenCalls(blocks: Step['text'], textOf: TextOf): GivenCall[] {
+  let host = WORKSTATION;
+  return commandsIn(blocks, false).flatMap(({ text, placeholders }, index) => {
+    const typedOn = host;
+    const calls = callsOf((!placeholders && textOf(text)?.trim()) || '', host);
+    const last = calls.at(-1);
+    if (last?.program === 'ssh') host = last.host;
+    else if (last?.program === 'exit') host = WORKSTATION;
+    return calls.map((call, at) => ({ ...call, typedOn, id: `#${index}.${at}` }));
+  });
+}
+
+function failingLines(step: Step, textOf: TextOf): string[] {
+  const templates = [
+    ...commandsOf(step).flatMap(({ text, output }) => (output?.fails ? [text] : [])),
+    ...waysOf(step).flatMap((plays) => plays.flatMap((play) => (play.do === 'run' && play.mayFail ? [play.line] : []))),
+  ];
+  return templates.flatMap((template) => textOf(template) ?? []);
+}
+
+export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered: boolean): Plan {
+  const step = { ...stepAt(lesson, index)!, setup: [] };
+  const recent = [step, stepAt(lesson, index - 1) ?? []].flat();
+  const isHidden = step.guess?.hidesRest === true && !isAnswered;
+  const shown = isHidden ? step.text.slice(0, step.before.guess) : step.text;
+  const read = (lines: readonly string[]): Call[] => [...new Set(lines)].flatMap((line) => callsOf(line));
+  const isTask = commandsIn(step.text, false).length === 0 && !isHidden && !lesson.variant && !step.act;
+  return {
+    given: givenCalls(shown, textOf),
+    known: read(recent.flatMap((each) => linesOf(each, textOf))),
+    secret: isTask ? read(linesOf(step, textOf)) : [],
+    meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),
+    words: tokensOf([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
+  };
+}

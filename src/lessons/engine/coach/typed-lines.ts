@@ -1,0 +1,157 @@
+/** Follows the lines that the learner types, and keeps the advice on a slip until it has been corrected or cleaned up. */
+import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+import { COMPONENT_USERS } from '../inspections.ts';
+import type { SeenRequest } from '../requests.ts';
+import type { Advice, Effect, FinishedCommand } from './advice.ts';
+import { adviceOn, effectsOf, hasOtherTarget, type TypedLine } from './command-advice.ts';
+import type { Leftovers } from './fixes.ts';
+import type { Plan } from './plan.ts';
+import { isInterrupted, namesOf, verdictOf } from './verdict.ts';
+
+/** How many lines, and how many requests of each, are remembered. */
+const LINES_MAX = 30;
+const REQUESTS_MAX = 100;
+/** A drain tries again every five seconds. One refusal is normal while a replacement pod starts. */
+const REFUSALS_MIN = 2;
+
+const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;
+const writes = ({ calls }: TypedLine): boolean => !calls.every(onlyReads);
+const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argument').some((each) => each.split('=')[0] === name);
+
+export class TypedLines {
+  /** The namespace of the learner's context. */
+  namespace = 'default';
+  /** The given calls that have run, by step. */
+  #ran = new Map<number, Set<string>>();
+  /** The lines that were meant to change something. */
+  #lines: TypedLine[] = [];
+  /** The advice is about the last line, or else about the last that was meant to change something. */
+  #recent: TypedLine[] = [];
+  #advice: Advice | undefined;
+  #requests: SeenRequest[] = [];
+  #hasStarted = false;
+  /** How often each pod's eviction has been refused, by `namespace/name`. */
+  #refusals = new Map<string, number>();
+  /** The machine with a new kubelet package. It's overdue once the learner has turned to something else. */
+  #restart: { readonly machine: string; readonly isOverdue: boolean } | undefined;
+
+  get advice(): Advice | undefined {
+    const fix = { do: 'nothing' } as const;
+    const [pod] = [...this.#refusals].find(([, count]) => count >= REFUSALS_MIN) ?? [];
+    if (pod) return { kind: 'blocked', pod, fix };
+    return this.#advice ?? (this.#restart?.isOverdue ? { kind: 'not-restarted', machine: this.#restart.machine, fix } : undefined);
+  }
+
+  /** The object that the learner's last change in a step was about. */
+  changedIn(step: number): Effect | undefined {
+    const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
+    return line?.step === step ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
+  }
+
+  /** The objects that slips have created, and that haven't been deleted or corrected since. */
+  get leftovers(): Effect[] {
+    return this.#lines.reduce<Effect[]>((left, line) => {
+      const effects = effectsOf(line);
+      const kept = left.filter((old) => !effects.some((each) => isSameObject(each, old) && (each.did !== 'changed' || !line.slip)));
+      return line.slip || line.doubt ? [...kept, ...effects.filter(({ did }) => did === 'created')] : kept;
+    }, []);
+  }
+
+  ranIn(step: number): Set<string> {
+    if (!this.#ran.has(step)) this.#ran.set(step, new Set());
+    return this.#ran.get(step)!;
+  }
+
+  /** Whether the learner has changed something that may have replaced one of the step's commands. */
+  hasOwnWayIn(step: number): boolean {
+    const replaces = (call: Call): boolean => !onlyReads(call) && call.verb !== 'delete' && call.verb !== 'update';
+    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.unknown.some(replaces));
+  }
+
+  restore(step: number, ran: ReadonlySet<string>, namespace: string): void {
+    [this.#ran, this.namespace] = [new Map([[step, new Set(ran)]]), namespace];
+    this.#lines = this.#lines.filter((line) => line.step < step);
+    this.forget();
+  }
+
+  /** Drops the advice, but remembers what has run. */
+  forget(): void {
+    [this.#recent, this.#advice, this.#restart] = [[], undefined, undefined];
+    this.#refusals.clear();
+  }
+
+  noteStart(): void {
+    [this.#requests, this.#hasStarted] = [[], true];
+  }
+
+  noteRequest(request: SeenRequest): void {
+    const { verb, resource, name, namespace, code, user, agent } = request;
+    if (agent !== 'kubectl' || COMPONENT_USERS.test(user) || (/^(?:get|list|watch)$/.test(verb) && code !== 404)) return;
+    const pod = `${namespace}/${name}`;
+    if (resource === 'pods/eviction' && code === 429) this.#refusals.set(pod, (this.#refusals.get(pod) ?? 0) + 1);
+    else if (resource === 'pods/eviction') this.#refusals.delete(pod);
+    if (this.#requests.length >= REQUESTS_MAX) return;
+    this.#requests.push(request);
+    if (this.#recent[0]?.requests === this.#requests) this.#advise();
+  }
+
+  noteEnd(command: FinishedCommand, step: number, plan: Plan): TypedLine {
+    const ran = this.ranIn(step);
+    const strayCalls = this.#lines.flatMap(({ slip, doubt = slip, hasFailed }) => (doubt && !hasFailed && hasOtherTarget(doubt) ? doubt.typed : []));
+    const verdict = verdictOf(command, plan, { ran, strayCalls, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
+    const line = { ...verdict, command, step, plan, requests: this.#requests };
+    if (!this.#hasStarted) this.#requests = [];
+    this.#hasStarted = false;
+    if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
+    if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
+    const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
+    const stays = (old: TypedLine): boolean => {
+      if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
+      const { id } = old.slip.expected;
+      if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
+      // The step's other commands don't correct it, but a cleanup or an edit may.
+      return isLogout || (!onlyReads(old.slip.expected) && (line.hasFailed || line.unknown.every(onlyReads)));
+    };
+    this.#recent = [line, ...this.#recent.filter(stays).slice(0, 2)];
+    this.#advise();
+    return line;
+  }
+
+  #noteSuccess(line: TypedLine, ran: Set<string>): void {
+    for (const { id } of line.matched) ran.add(id);
+    if (writes(line)) this.#refusals.clear();
+    for (const call of line.calls) {
+      const { verb, host, program, terms } = call;
+      if (verb === 'config set-context' && hasTerm(call, '--namespace')) this.namespace = valuesOf(terms, '--namespace')[0] || 'default';
+      if (program === 'apt-get' && verb === 'install' && names(call, 'kubelet')) this.#restart = { machine: host, isOverdue: false };
+      else if (host === this.#restart?.machine) {
+        if (program === 'reboot' || program === 'service' || (/^(?:restart|stop)$/.test(verb) && names(call, 'kubelet'))) this.#restart = undefined;
+      } else if (this.#restart && program === 'kubectl') this.#restart = { ...this.#restart, isOverdue: true };
+    }
+    // What the learner has deleted has to be created again.
+    for (const deletion of line.unknown.filter(({ verb }) => verb === 'delete'))
+      for (const call of line.plan.given) {
+        const isSame = (key: string): boolean => String(valuesOf(call.terms, key)) === String(valuesOf(deletion.terms, key));
+        const isDeleted = isSame('kind') && isSame('--namespace') && namesOf(deletion).includes(namesOf(call)[0] ?? '');
+        if (isDeleted && !line.matched.includes(call)) ran.delete(call.id);
+      }
+  }
+
+  #leftoversIn(step: number): Leftovers {
+    const misapplied = new Set<string>();
+    for (const { slip, matched, calls } of this.#lines.filter((line) => line.step === step && !line.hasFailed)) {
+      if (calls.some(({ verb }) => verb === 'uninstall')) misapplied.clear();
+      for (const { id } of matched) misapplied.delete(id);
+      if (slip && !hasOtherTarget(slip)) misapplied.add(slip.expected.id);
+    }
+    return { created: this.leftovers, misapplied, namespace: this.namespace };
+  }
+
+  #advise(): void {
+    const all = this.#recent.flatMap((line) => adviceOn(line, this.#leftoversIn(line.step)) ?? []);
+    // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
+    const isConsequence = all[0]?.kind === 'skipped';
+    this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0];
+  }
+}

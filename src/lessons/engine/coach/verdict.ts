@@ -1,0 +1,140 @@
+/** Judges one typed line against a step's plan. Pure. */
+import { callsOf, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import type { Difference } from '../command-lines/compare.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+import type { FinishedCommand } from './advice.ts';
+import { errorOf, isTypingMistake } from './failures.ts';
+import { normalized, tokensOf } from './footprint.ts';
+import { isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
+import type { GivenCall, Plan } from './plan.ts';
+
+/** What the learner has done so far. */
+export interface Progress {
+  /** The IDs of the given calls that have run. Earlier releases stored whole lines. */
+  readonly ran: ReadonlySet<string>;
+  /** The learner has changed something in their own way, which may have replaced a given command. */
+  readonly hasOwnWay: boolean;
+  /** The calls that have changed another object than the step's. */
+  readonly strayCalls: readonly Call[];
+  readonly namespace: string;
+}
+
+export interface Slip<Expected extends Call = GivenCall> {
+  readonly typed: Call;
+  readonly expected: Expected;
+  readonly differences: readonly Difference[];
+}
+
+export interface Verdict {
+  readonly calls: readonly Call[];
+  /** It has failed, and the lesson doesn't mean it to. */
+  readonly hasFailed: boolean;
+  readonly matched: readonly GivenCall[];
+  /** Its calls that the lesson doesn't have. */
+  readonly unknown: readonly Call[];
+  readonly slip: Slip | undefined;
+  /** It differs from a secret solution in something that the step's text names. */
+  readonly doubt: Slip<Call> | undefined;
+  readonly skipped: readonly GivenCall[];
+}
+
+/** A signal, usually from Ctrl+C, ends a command with a code above this one. ssh's own errors have 255. */
+const SIGNALED = 128;
+/** No more of one line's calls are compared. */
+const CALLS_MAX = 12;
+
+export const isInterrupted = ({ exitCode }: FinishedCommand): boolean => exitCode > SIGNALED && exitCode < 255;
+export const hasRun = ({ id, line }: GivenCall, ran: Progress['ran']): boolean => ran.has(id) || ran.has(normalized(line));
+
+/** If a later command succeeds without one of these, it wasn't needed. */
+const onlyPrepares = ({ program, verb }: Call): boolean =>
+  ['source', 'export', 'apt-mark', 'mkdir', 'tee'].includes(program) || ['update', 'daemon-reload', 'pull'].includes(verb);
+
+export const namesOf = ({ terms }: Call): string[] => [
+  ...valuesOf(terms, 'name'),
+  ...valuesOf(terms, '--name'),
+  ...valuesOf(terms, '.metadata.name').map((name) => name.replaceAll('"', '')),
+];
+
+/** Whether a call deletes or changes back what a slip has touched. Repeating the slip's values is no cleanup. */
+function isCleanup({ typed, differences }: Slip<Call>, { strayCalls }: Progress): boolean {
+  const isBack = typed.verb === 'delete' || differences.length > 1;
+  return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
+}
+
+const weightOf = ({ differences }: Slip<Call>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
+
+function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
+  return among
+    .filter((expected) => expected.isPiped === typed.isPiped)
+    .map((expected) => ({ typed, expected, differences: relevantDifferences(typed, expected, ending) }))
+    .filter(({ expected, differences }) => differences.length > 0 && isNearMiss(typed, expected, differences, ending, expected === due))
+    .sort((a, b) => weightOf(a) - weightOf(b));
+}
+
+/** The words of one side of a difference that the other side lacks. */
+export function wordsOnlyIn(one: string, other: string): string[] {
+  const others = tokensOf([other]);
+  const words = [...tokensOf([one])].filter((word) => !others.has(word));
+  return words.filter((word) => !words.some((longer) => longer !== word && longer.includes(word)));
+}
+
+/** A solution's own choices, such as the name of a binding, aren't required. What the text names is. */
+function doubtOf(typed: Call, { secret, words }: Plan, ending: Ending): Slip<Call> | undefined {
+  if (onlyReads(typed) && !ending.hasFailed) return undefined;
+  const [slip] = nearMisses(typed, secret, ending);
+  const differences = slip?.differences.filter(({ key, typed: own, expected, isTypo }) => {
+    if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|kind|--patch|--filename)$/.test(key)) return false;
+    const [wanted, found] = [wordsOnlyIn(expected.value, own?.value ?? ''), wordsOnlyIn(own?.value ?? '', expected.value)];
+    const isPlace = key === 'host' || key === '--namespace';
+    // A successful command may be one that the solution does without, such as a pod for a test.
+    if (key === 'name' && !isTypo && typed.verb === 'run') return false;
+    return wanted.length > 0 && wanted.every((word) => words.has(word)) && (isPlace || found.some((word) => !words.has(word)));
+  });
+  return differences?.length ? { ...slip!, differences } : undefined;
+}
+
+function skippedBefore(last: GivenCall, { given, meantToFail }: Plan, isDone: (call: GivenCall) => boolean, hasFailed: boolean): GivenCall[] {
+  const before = given.slice(0, given.indexOf(last));
+  const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
+  if (hasFailed) return open;
+  // Objects can be created in any order, but the work on a machine can't be done in any order.
+  return onlyReads(last) ? [] : open.filter((call) => !onlyPrepares(call) && (call.host !== WORKSTATION || call.verb === 'drain'));
+}
+
+function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: string): Ending {
+  const error = errorOf(command.output);
+  // A pipeline or a list has the exit code of its last command, and `can-i` answers with its own.
+  const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
+  const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
+  const hasFailed = isMasked || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
+  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --)?$/.test(command.output.trim()), error, namespace };
+}
+
+export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
+  const calls = callsOf(command.line.trim(), hostOf(command.login)).slice(0, CALLS_MAX);
+  const ending = endingOf(command, calls, progress.namespace);
+  const isLike = (call: Call) => (other: Call) => call.program === other.program && relevantDifferences(call, other, ending).length === 0;
+  const matched: GivenCall[] = [];
+  const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
+  const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
+  const others = calls.filter((call) => {
+    const same = openFirst().find(isLike(call));
+    if (same) matched.push(same);
+    return !same;
+  });
+  const unknown = others.filter((call) => !plan.known.some(isLike(call)));
+  const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call)));
+  const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
+  const due = plan.given.slice(plan.given.findLastIndex(isDone) + 1).find(({ isPiped }) => !isPiped);
+  const counts = (slip: Slip<Call>): boolean => ending.hasFailed || !isCleanup(slip, progress);
+  const [slip] = (hasFailed ? others : unknown)
+    .filter(({ program }) => hasFailed || program !== 'ssh')
+    .flatMap((call) => nearMisses(call, openFirst(), ending, due).slice(0, 1))
+    .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
+    .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
+  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? []).find(counts);
+  const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
+  const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, isDone, hasFailed) : [];
+  return { calls, hasFailed, matched, unknown, slip, doubt, skipped };
+}
