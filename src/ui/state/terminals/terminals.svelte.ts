@@ -13,6 +13,8 @@ export interface Shell {
   run(line: string, isFromHost?: boolean): ShellCommand | undefined;
   /** Scrolls to a mark, and returns whether its line is still there. `isChosen` means that the learner has asked for it. */
   revealMark(mark: TerminalMark, isChosen: boolean): boolean;
+  /** Puts a line at the prompt, without pressing Enter. */
+  paste(line: string): void;
   send(keys: string): void;
   interrupt(): void;
   directory(): Promise<string | undefined>;

@@ -120,7 +120,7 @@ export function followStep(views: Views, view: LessonView): void {
   });
   $effect(() => {
     void view.at;
-    if (isPrepared) untrack(() => (isOpen ? view.session.enterStep() : view.session.coach.hold()));
+    if (isPrepared) untrack(() => (isOpen ? view.session.enterStep() : view.session.coach.hold(view.at)));
     void isOpen;
   });
   $effect(() => {
