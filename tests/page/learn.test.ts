@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from './axe.ts';
+import { openView, showTab } from './dock.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -84,19 +85,19 @@ describe('Learn', () => {
     await button('Map').click();
   });
 
-  test('on a phone the scene is in the lesson’s column, and the terminal is one button away', async () => {
+  test('on a phone the lesson, the scene and the terminal are tabs, and the views are a menu', async () => {
     await open.page.setViewportSize(PHONE);
-    await says('nav.tabs').toBe('Learn Practice Map Dashboard Files etcd Terminal');
-    await button('Help').click();
-    await button('Learn').click();
-    await lesson.part('.scene-stage [data-machine=worker-1]').first().waitFor();
+    await says('nav.tabs').toBe('Lesson Scene Terminal');
+    await part('.scene-stage [data-machine=worker-1]').first().waitFor();
+    await openView(open.page, 'Help');
+    await openView(open.page, 'Learn');
     await lesson.predict('worker');
     await lesson.run(lesson.commands.first());
     for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
-    await lesson.button('terminal').click();
+    await showTab(open.page, 'terminal');
     await says('.xterm-rows').toContain('created');
     await says('.lesson-back').toContain('Step complete');
-    await button('Back to the lesson').click();
+    await showTab(open.page, 'lesson');
     expect(await seriousViolations(open.page)).toEqual([]);
     // The second command hasn't run, so the verdict waits until the learner asks for it.
     await button('Check answer').click();

@@ -52,7 +52,7 @@ export class LessonPage {
 
   /** Returns to the lesson if the terminal has taken its place, as it does after Run on a phone. */
   async uncover(): Promise<void> {
-    if (!(await this.#page.locator('.lesson-column').isVisible())) await this.#page.locator('.lesson-back button').first().click();
+    if (!(await this.#page.locator('.lesson-column').isVisible())) await this.#page.locator('[data-page-tab=lesson]').click();
   }
 
   /** Clicks Run and waits for the command to end. `read` gets to see the output before the lesson is back in front. */

@@ -40,7 +40,7 @@ test("saves the file on Run, and shows the next step's output in the editor's pl
   await lesson.atStep(3);
   await lesson.predict();
   await lesson.run(lesson.commands.first());
-  await says('.output-scene').toContain('ben.yaml');
+  await says('.xterm-rows').toContain('ben.yaml');
   expect(await seriousViolations(tab.page)).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test('opens in a 560 px frame with its question in view, beside six rows of term
   await rows().toBe(6);
   const [question, foot] = [(await lesson.part('fieldset').boundingBox())!, (await lesson.part('.lesson-foot').boundingBox())!];
   expect(question.y + question.height).toBeLessThan(foot.y);
-  expect(foot.width).toBeGreaterThanOrEqual(399);
+  expect(foot.width).toBeGreaterThanOrEqual(367);
   await says('[data-left]').toBe('Predict first');
   expect(tab.errors).toEqual([]);
 });

@@ -136,7 +136,7 @@ describe('the lesson view', () => {
   });
 
   test('F6 and Shift+F6 go through every region', async () => {
-    const regions = ['.scene-stage', '.time', 'section.terminal', 'header[data-pane]', '.rail', '.lesson-column'];
+    const regions = ['.scene-stage', '.time', 'section.terminal', 'header[data-pane]', '.lesson-column'];
     for (const [key, order] of [
       ['F6', regions],
       ['Shift+F6', [...regions.toReversed().slice(1), '.lesson-column']],

@@ -26,7 +26,6 @@ export const practice: Catalogue['practice'] = {
   },
   task: {
     label: 'Aufgabe',
-    back: 'Zurück zur Aufgabe',
     leave: 'Aufgabe verlassen',
     preparing: 'Der Cluster der Aufgabe wird vorbereitet …',
     grading: 'Die Bewertung läuft …',
@@ -40,7 +39,6 @@ export const practice: Catalogue['practice'] = {
     startOver: 'Neu anfangen',
     notOpened: (reason) => `Die Aufgabe ließ sich nicht öffnen: ${reason}`,
     notGraded: (reason) => `Die Aufgabe ließ sich nicht bewerten. Deine Arbeit ist noch da, du kannst es also erneut versuchen. ${reason}`,
-    editor: 'Editor',
     reveal: 'Lösung anzeigen',
     revealMeans: 'Danach werden weitere Bewertungen dieses Versuchs nicht gespeichert.',
     isRevealed: 'Du hast die Lösung gesehen. Weitere Bewertungen dieses Versuchs werden nicht gespeichert.',

@@ -26,7 +26,6 @@ export const english = {
   },
   task: {
     label: 'Task',
-    back: 'Back to the task',
     leave: 'Leave the task',
     preparing: 'Preparing the task’s cluster…',
     grading: 'Grading…',
@@ -40,7 +39,6 @@ export const english = {
     startOver: 'Start over',
     notOpened: (reason: string) => `Couldn’t open the task: ${reason}`,
     notGraded: (reason: string) => `Couldn’t grade the task. Your work is still there, so you can grade it again. ${reason}`,
-    editor: 'Editor',
     reveal: 'Show the solution',
     revealMeans: 'Once you’ve seen it, further grades of this attempt aren’t saved.',
     isRevealed: 'You’ve seen the solution, so further grades of this attempt aren’t saved.',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { layoutFor, nearLayout, smallLayout, type RowNeeds } from '../../../../src/ui/features/cluster/map/layout.ts';
+import { layoutFor, nearLayout, type RowNeeds } from '../../../../src/ui/features/cluster/map/layout.ts';
 
 const planes = (machines: number, hasEtcd = true): RowNeeds => ({
   machines,
@@ -81,13 +81,6 @@ describe('the layout of the map', () => {
     expect(lines(2_000)).toBe(9);
     expect(lines(494)).toBeLessThan(9);
     expect(lines(494)).toBeGreaterThan(2);
-  });
-
-  test("limits the lines of pods in a lesson's column", () => {
-    expect(smallLayout(332, [planes(3), workers(3, 9)]).rows).toMatchObject([
-      { form: 'slim', podLines: 0 },
-      { form: 'slim', podLines: 4 },
-    ]);
   });
 
   test('shows all parts when zoomed in', () => {

@@ -207,12 +207,6 @@ const denseLayout = (width: number, rows: readonly RowNeeds[]): MapLayout => ({
   rows: leastRows(innerOf(width), rows, DENSE),
 });
 
-/** The layout of the small scene, which has to leave room for the lesson's command. */
-export function smallLayout(width: number, rows: readonly RowNeeds[]): MapLayout {
-  const layout = tryLayout({ width, height: Infinity }, rows, DENSE)!;
-  return { ...layout, rows: layout.rows.map((row) => ({ ...row, podLines: Math.min(row.podLines, USUAL_POD_LINES) })) };
-}
-
 /** The most that fits, or else the densest cards. `longNamePx` is the width of the longest name on parts that share a line. */
 export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
   for (const step of STEPS) {

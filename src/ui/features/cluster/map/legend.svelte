@@ -16,12 +16,10 @@
     pending: readonly PodObject[];
     canZoom: boolean;
     layout: MapLayout;
-    /** Only the messages are shown. */
-    isSmall: boolean;
     /** Reports whether the line holds more than the legend. */
     onFilled: (isFilled: boolean) => void;
   }
-  const { zoom, pending, canZoom, layout, isSmall, onFilled }: Props = $props();
+  const { zoom, pending, canZoom, layout, onFilled }: Props = $props();
   const px = $state({ start: 0, end: 0 });
   const isFilled = $derived(px.start + px.end > 0);
   $effect(() => onFilled(isFilled));
@@ -50,37 +48,35 @@
         </button>
       </p>
     {/if}
-    {#if !isSmall}<TrafficHost />{/if}
+    <TrafficHost />
   </div>
   {#if layout.legend && !lab.traffic?.isGraphShown}<LegendKeys hasLog={layout.log} />{/if}
   <div class="end flex-row" bind:clientWidth={px.end}>
-    {#if !isSmall}
-      {#if (canZoom || zoom.isNear) && !lab.traffic?.isGraphShown}
-        <div class="zoom" role="group" aria-label={texts.zoom.label}>
-          <button
-            type="button"
-            aria-label={texts.zoom.further}
-            title="{texts.zoom.further} (−)"
-            disabled={!zoom.isNear}
-            onclick={() => zoom.step(-1)}><Icon name="Minus" /></button
-          >
-          <button
-            type="button"
-            aria-label={texts.zoom.nearer}
-            title="{texts.zoom.nearer} (+)"
-            disabled={zoom.isNear}
-            onclick={() => zoom.step(1)}><Icon name="Plus" /></button
-          >
-          <button type="button" disabled={!zoom.isNear} title="{texts.zoom.fit} (0)" onclick={() => zoom.fit()}>{texts.zoom.fit}</button>
-        </div>
-        <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
-      {/if}
-      {#if !parameters.isConfined && !router.panel && !isWelcoming(views) && !hasDock}
-        <div class="panels" role="group" aria-label={texts.closedPanels}>
-          {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{inActiveLanguage(title)}</button
-            >{/each}
-        </div>
-      {/if}
+    {#if (canZoom || zoom.isNear) && !lab.traffic?.isGraphShown}
+      <div class="zoom" role="group" aria-label={texts.zoom.label}>
+        <button
+          type="button"
+          aria-label={texts.zoom.further}
+          title="{texts.zoom.further} (−)"
+          disabled={!zoom.isNear}
+          onclick={() => zoom.step(-1)}><Icon name="Minus" /></button
+        >
+        <button
+          type="button"
+          aria-label={texts.zoom.nearer}
+          title="{texts.zoom.nearer} (+)"
+          disabled={zoom.isNear}
+          onclick={() => zoom.step(1)}><Icon name="Plus" /></button
+        >
+        <button type="button" disabled={!zoom.isNear} title="{texts.zoom.fit} (0)" onclick={() => zoom.fit()}>{texts.zoom.fit}</button>
+      </div>
+      <span class="visually-hidden" role="status">{zoom.isNear ? texts.zoom.isNear : texts.zoom.isWhole}</span>
+    {/if}
+    {#if !parameters.isConfined && !router.panel && !isWelcoming(views) && !hasDock}
+      <div class="panels" role="group" aria-label={texts.closedPanels}>
+        {#each panels as { name, title } (name)}<button type="button" onclick={() => router.open(name)}>{inActiveLanguage(title)}</button
+          >{/each}
+      </div>
     {/if}
   </div>
 </div>

@@ -1,4 +1,4 @@
-<!-- The Cluster scene: machines in rows by role, the links between them, and a legend. With `isSmall`, it's as low as it can be. -->
+<!-- The Cluster scene: machines in rows by role, the links between them, and a legend. -->
 <script lang="ts">
   import './sheet.css';
   import './tiles.css';
@@ -10,7 +10,7 @@
   import { partitionGroups } from '../../../model/fault-groups.ts';
   import { moveByArrow } from './arrow-keys.ts';
   import { Boxes } from './boxes.svelte.ts';
-  import { layoutFor, LEGEND_PX, nearLayout, smallLayout } from './layout.ts';
+  import { layoutFor, LEGEND_PX, nearLayout } from './layout.ts';
   import LoadBalancer from './load-balancer.svelte';
   import { machineOfRole, machineRows } from '../../../model/machine-rows.ts';
   import { machineTag, type MachineTag } from './machine-tag.ts';
@@ -27,7 +27,6 @@
   import Note from './note.svelte';
   import Lazy from '../../../components/lazy.svelte';
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router, learning } = getViews();
   const boxes = new Boxes();
   const zoom = new Zoom();
@@ -53,8 +52,8 @@
   const needs = $derived(rowNeeds(rows, lab.drawn.spec?.topology, countLines, tagOf, lab.drawn.versions.labels !== undefined));
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
   const size = $derived({ width: widthPx, height: heightPx - othersPx, hasFoot });
-  const fitting = $derived.by(steady(() => (isSmall ? smallLayout(widthPx, needs) : layoutFor(size, needs, longNamePx))));
-  const layout = $derived.by(steady(() => (zoom.isNear && !isSmall ? nearLayout(size, needs, longNamePx) : fitting)));
+  const fitting = $derived.by(steady(() => layoutFor(size, needs, longNamePx)));
+  const layout = $derived.by(steady(() => (zoom.isNear ? nearLayout(size, needs, longNamePx) : fitting)));
   const pending = $derived(pods.get('') ?? []);
 
   function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
@@ -63,9 +62,7 @@
   }
 </script>
 
-{#if !isSmall}
-  <Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
-{/if}
+<Lazy load={() => import('./cluster-headline.svelte')} Failure={NotLoaded} />
 <section
   class="map flex-column small-text"
   class:of-stored-attempt={learning.attempt?.subject.isResumed}
@@ -81,7 +78,7 @@
   </div>
   <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the buttons in it) -->
   <div class="frame fill" bind:this={frame} bind:clientWidth={widthPx} onkeydown={takeKey} {@attach zoom.gestures}>
-    {#if lab.traffic?.isGraphShown && !isSmall}<TrafficHost available={[widthPx, heightPx - othersPx - LEGEND_PX]} />{:else}
+    {#if lab.traffic?.isGraphShown}<TrafficHost available={[widthPx, heightPx - othersPx - LEGEND_PX]} />{:else}
       <div
         class="sheet"
         class:notes={layout.notes}
@@ -128,7 +125,6 @@
       ><Legend
         {zoom}
         {pending}
-        {isSmall}
         {layout}
         canZoom={fitting.rows.some(({ columns }, at) => columns < needs[at]!.machines)}
         onFilled={(isFilled) => (hasFoot = isFilled)}

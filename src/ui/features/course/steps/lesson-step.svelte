@@ -18,7 +18,7 @@
   /** An output in the text stops growing at about this many lines, and scrolls. */
   const GROWING_LINES = 17;
 
-  /** `scene` is the small scene. It comes before the first command or the step's button. */
+  /** `scene` is the button that opens the scene's file. It comes before the first command or the step's button. */
   const { step, scene }: { step: Step; scene: Snippet } = $props();
   const { parameters } = getViews();
   const view = getLesson();

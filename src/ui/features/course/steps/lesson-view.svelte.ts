@@ -289,11 +289,14 @@ export class LessonView {
     await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
-  /** Presses the step's button. */
+  /** Presses the step's button. A compact page shows the scene meanwhile, unless the step is about output. */
   async act(): Promise<void> {
+    const { layout, router } = this.#views;
     await this.#uncover();
     await this.#saveFile();
+    if (layout.isCompact && !layout.isReadingStep) router.showTab('view');
     await this.attempt(() => this.session.act());
+    if (layout.isCompact && this.failure) router.showTab('lesson');
   }
 
   /** Resolves to false if the learner's edits couldn't be saved. */
@@ -358,8 +361,8 @@ export class LessonView {
     if (!path) return;
     await this.attempt(async () => {
       const files = await this.#editor();
-      await files.open(path, layout.isOneColumn);
-      if (layout.isOneColumn) files.reveal();
+      await files.open(path, layout.isCompact);
+      if (layout.isCompact) files.reveal();
       else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
         layout.show({ editor: true });
     });
@@ -370,7 +373,8 @@ export class LessonView {
     const { layout, router, terminals } = this.#views;
     if (this.isOutputInText) return;
     if (layout.isCompact && !layout.isTerminalShown) router.showTerminal();
-    terminals.uncover();
+    if (layout.isReadingStep) layout.enlarge('terminal');
+    terminals.makeRoom();
   }
 
   /** Brings the terminal into view, with the keyboard. */

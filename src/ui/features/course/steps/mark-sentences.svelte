@@ -43,12 +43,12 @@
     height: 24px;
     margin: -1px -2px;
   }
-  :global(.touch) button {
+  :global(.tabbed) button {
     width: 44px;
     height: 44px;
     margin: -11px -12px 0;
   }
-  :global(.touch) ol {
+  :global(.tabbed) ol {
     gap: var(--s3);
   }
   p {

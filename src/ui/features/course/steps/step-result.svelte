@@ -14,16 +14,11 @@
   const loadSolution = () => import('./solution.svelte');
 
   const { step }: { step: Step } = $props();
-  const { router, layout, parameters } = getViews();
+  const { router, parameters } = getViews();
   const view = getLesson();
   const { at } = $derived(view);
   const texts = $derived(learnTexts());
   const replay = $derived(parameters.panels.includes('map') ? step.scene?.replay : undefined);
-
-  function watch(of: NonNullable<typeof replay>): void {
-    if (layout.isOneColumn) layout.show({ lesson: false });
-    router.openReplay({ of });
-  }
 
   function onToggle({ currentTarget }: { currentTarget: HTMLDetailsElement }): void {
     if (view.isOpen) view.session.openHint(`${at}/solution`);
@@ -36,7 +31,7 @@
       <Icon name="Check" />
       {texts.step.complete}
     </p>{/if}
-  {#if replay}<Button class="lesson-button" data-does="replay" onclick={() => watch(replay)}>{texts.step.replay[replay]}</Button>{/if}
+  {#if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay({ of: replay })}>{texts.step.replay[replay]}</Button>{/if}
   {#if step.why.length > 0}
     <h4>{texts.guess.why}</h4>
     <Blocks blocks={step.why} {at} />

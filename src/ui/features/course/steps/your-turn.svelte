@@ -10,7 +10,7 @@
   import Notice from '../../../components/notice.svelte';
 
   const { step }: { step: Step } = $props();
-  const { layout, parameters } = getViews();
+  const { layout } = getViews();
   const view = getLesson();
   const texts = $derived(learnTexts().yourTurn);
 </script>
@@ -21,7 +21,7 @@
   {#if view.isPassed}<h4><Icon name="Check" /> {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>
-{#if view.isOpen && view.mayRun && layout.isPhone && !parameters.embed}
+{#if view.isOpen && view.mayRun && layout.isCompact}
   <Button variant={view.mayLead && !view.hasSummary && 'primary'} class="lesson-button" onclick={() => view.showTerminal()}
     >{texts.terminal}</Button
   >

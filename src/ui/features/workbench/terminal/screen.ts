@@ -52,8 +52,6 @@ interface ScreenListener extends PromptListener {
   onInput(data: string): void;
   onResize(columns: number, rows: number): void;
   onCopyFailed(): void;
-  /** There is more output than fits. */
-  onFull(): void;
   readonly drafts: EditorDrafts;
   /** A program such as vim has taken the whole screen, or given it back. */
   onFullScreen(isFullScreen: boolean): void;
@@ -223,10 +221,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     get size() {
       return { columns: terminal.cols, rows: terminal.rows };
     },
-    async write(data, onWritten) {
-      await writePieces(terminal, size, data, onWritten);
-      if (terminal.buffer.active.baseY > 0) listener.onFull();
-    },
+    write: (data, onWritten) => writePieces(terminal, size, data, onWritten),
     preview: (keys) => new Promise((resolve) => terminal.write(previewOf(keys), resolve)),
     interrupt(note) {
       const line = note === '' ? '' : `\r\n\x1b[90m${note.replace(/\p{Cc}/gu, ' ')}\x1b[0m`;

@@ -32,7 +32,7 @@
   }
   const { tabId, isShown, isAside = false, isCovered = false, title, firstLine, copyOf, onFocus }: Props = $props();
   const views = getViews();
-  const { lab, router, terminals, parameters } = views;
+  const { lab, terminals, parameters } = views;
   const session = new ShellSession(lab.undo, async (request, command) =>
     (await import('../workspace/terminal-requests.ts')).serveRequest(views, request, command),
   );
@@ -57,13 +57,6 @@
     void session.load(element, parameters.readonly, {
       drafts,
       onCopyFailed: () => lab.notify(() => terminalTexts().noClipboard),
-      // A lesson's step decides how high its terminal is.
-      onFull: () =>
-        router.stage !== 'files' &&
-        !views.layout.isEditorInFront &&
-        !views.learning.lesson &&
-        (!views.learning.session || shell?.matches(':focus-within')) &&
-        terminals.grow(pagePx()),
       onMarkChosen: () => tabId !== undefined && terminals.choose(tabId),
       onStart(command) {
         if (!parameters.embed) views.preferences.dismissWelcome();
@@ -120,7 +113,7 @@
   });
   $effect(() =>
     isShown && session.isFullScreen
-      ? untrack(() => terminals.fitProgram(pagePx(), views.layout.isShort && !views.layout.isOneColumn && !!views.learning.lesson))
+      ? untrack(() => terminals.fitProgram(pagePx(), views.layout.isShort && !!views.learning.lesson))
       : undefined,
   );
   $effect(() => lab.lab?.on('restore', (snapshot) => isAside || session.noteRestore(lab.undo.loaded?.restoreText(snapshot) ?? '')));

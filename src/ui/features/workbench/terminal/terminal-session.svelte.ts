@@ -71,7 +71,7 @@ export class ShellSession implements Shell {
   async load(
     element: HTMLElement,
     isReadonly: boolean,
-    listener: CommandListener & { onCopyFailed(): void; onFull(): void; onMarkChosen(): void; readonly drafts: EditorDrafts },
+    listener: CommandListener & { onCopyFailed(): void; onMarkChosen(): void; readonly drafts: EditorDrafts },
   ): Promise<void> {
     try {
       const [{ openScreen }, { TypedCommands }, { CommandTracker }] = await Promise.all([
@@ -94,7 +94,6 @@ export class ShellSession implements Shell {
         onInput: (data) => (isTerminalReport(data) ? this.send(data) : this.type(data)),
         onResize: (columns, rows) => this.#terminal?.resize(columns, rows),
         onCopyFailed: listener.onCopyFailed,
-        onFull: listener.onFull,
         drafts: listener.drafts,
         onFullScreen: (isFullScreen) => (this.isFullScreen = isFullScreen),
       });

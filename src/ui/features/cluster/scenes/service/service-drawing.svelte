@@ -52,16 +52,14 @@
       <b>{machine.name}</b>{#if isBehind}<p class="soft">{texts.nodeIsBehind}</p>{/if}
     </div>
   {/if}
-  {#if !isSmall}
-    <EndpointList {facts} {found} max={rowsMax} />
-    <div class="update watch" class:broken={isProxyDown}>
-      <i class="arrow down" class:broken={isProxyDown}></i>
-      <span
-        >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
-            .watches}{/if}</span
-      >
-    </div>
-  {/if}
+  <EndpointList {facts} {found} max={rowsMax} />
+  <div class="update watch" class:broken={isProxyDown}>
+    <i class="arrow down" class:broken={isProxyDown}></i>
+    <span
+      >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
+          .watches}{/if}</span
+    >
+  </div>
   <button
     type="button"
     tabindex={isSmall ? 0 : -1}
