@@ -110,12 +110,6 @@ export class Terminals {
     this.marks = marks;
   }
 
-  /** Brings the shell out from behind a panel or its closed bar, and otherwise keeps its height. */
-  uncover(): void {
-    if (this.isHidden) this.makeRoom();
-    else this.showings++;
-  }
-
   takeKeyboard(): void {
     this.isKeyboardWanted = false;
   }
