@@ -29,11 +29,16 @@ afterEach(async () => {
 });
 afterAll(() => tab?.close());
 
-test('Access names the nearest miss', async () => {
+test('Access names the closest rule, and draws a binding to a missing Role', async () => {
   await lookInside('kube-apiserver');
   await tab.run('kubectl create rolebinding ada --clusterrole=view --user=ada; sleep 1; kubectl delete pod web --as=ada');
   await says('.scene-headline').toBe('The request stopped at authorization');
-  await says('[data-nearest]').toContain('lacks delete');
+  await says('[data-nearest]').toContain('doesn’t include the verb delete');
+  await tab.run('kubectl create rolebinding tester --role=view --user=tester; sleep 1; kubectl get pods --as=tester');
+  await tab.page.locator('[data-dangling] button').click();
+  await says('[data-grant]').toMatch(/User tester.*Role view.*Not found in default.*ClusterRole view/);
+  await tab.sh('kubectl create role view --verb=list --resource=pods');
+  await says('.scene-headline').toBe('The binding tester grants the Role view');
 });
 
 test('Scheduling shows the failed filter, and then a preemption', async () => {
@@ -43,11 +48,12 @@ test('Scheduling shows the failed filter, and then a preemption', async () => {
   await lookInside('kube-scheduler');
   await run('first');
   await run('second');
-  await says('[data-filters] .faulty').toMatch(/untolerated taint.*free ports/);
+  await says('[data-filters] .faulty').toMatch(/control-plane:NoSchedule.*free ports/);
   await tab.sh('kubectl delete pod second');
   await run('urgent', { priorityClassName: 'system-cluster-critical' });
   await says('[data-preemption]').toContain('make room: first');
   await says('.scene-headline').toBe('The scheduler chose worker-1 for urgent');
+  await says('[data-binding]').toContain('Posted by kube-scheduler, as system:kube-scheduler');
 });
 
 test('the Service scene breaks the path at a wrong port and at a NetworkPolicy', async () => {

@@ -1,6 +1,6 @@
 /** The control plane's scenes are compared with what the components told kubectl, under faults too. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { accessRequestOf, mainRequestOf } from '../../src/ui/features/cluster/scenes/access/access-request.ts';
+import { accessRequestOf } from '../../src/ui/features/cluster/scenes/access/access-request.ts';
 import { filterTableOf, scoreTableOf } from '../../src/ui/features/cluster/scenes/scheduling/decision-rows.ts';
 import { attachmentsOf } from '../../src/ui/features/cluster/scenes/workloads/attachments.ts';
 import { countsOf, hasGap, podGroups, podsOf, rootsOf, WORKLOAD_PATHS } from '../../src/ui/features/cluster/scenes/workloads/owner-tree.ts';
@@ -8,16 +8,20 @@ import { verdictOf } from '../../src/ui/model/activity.ts';
 import { isActive } from '../../src/ui/model/cluster-summary.ts';
 import type { PodObject } from '../../src/ui/model/objects.ts';
 import type { Span } from '../../src/ui/model/trace/followed-request.ts';
-import { commandsIn } from '../../src/ui/model/trace/hops.ts';
+import { apiCallsIn, listedCalls } from '../../src/ui/model/trace/api-calls.ts';
+import { GRANT_PATHS, grantOf, writtenFocus, type RbacObjects } from '../../src/ui/features/cluster/scenes/access/grant.ts';
+import { isPreassigned, needsOf } from '../../src/ui/features/cluster/scenes/scheduling/pod-needs.ts';
+import { failingProbeOf } from '../../src/ui/features/cluster/scenes/workloads/workload-facts.ts';
 import { resumedCluster, type Student } from './student.ts';
 
 let student: Student;
 const spans: Span[] = [];
+const listed = () => listedCalls(apiCallsIn(spans, []));
 
 async function access(line: string) {
   const output = await student.run(`kubectl ${line}`);
   await student.simulation.run(1_500);
-  return { ...output, ...accessRequestOf(mainRequestOf(commandsIn(spans)[0]!, spans)!) };
+  return { ...output, ...accessRequestOf(listed()[0]!.request!) };
 }
 
 const decisionOn = (pod: string) =>
@@ -63,6 +67,74 @@ test.each([
   const { authorization, exitCode } = await access(`${line} --as=ada`);
   expect(authorization!.rules[0]).toMatchObject({ binding: 'RoleBinding ada', role: 'Role reader', misses });
   expect(authorization!.isAllowed).toBe(exitCode === 0);
+});
+
+test("the learner's own Role comes before a built-in one from another namespace", async () => {
+  await student.sh('kubectl create rolebinding ada --clusterrole=view --user=ada -n kube-public');
+  expect((await access('get deployments --as=ada')).authorization!.rules[0]!.role).toBe('Role reader');
+});
+
+// A real kube-apiserver 1.33.4 gave these endings.
+test('a refusal names each missing role once, and the picture finds a Role in the wrong namespace', async () => {
+  const [role, clusterRole] = ['role.rbac.authorization.k8s.io "lost" not found', 'clusterrole.rbac.authorization.k8s.io "nope" not found'];
+  await student.sh('kubectl create rolebinding a --role=lost --user=bo && kubectl create rolebinding b --role=lost --user=bo');
+  expect(await access('auth can-i list pods --as=bo')).toMatchObject({ stdout: `no - RBAC: ${role}\n`, authorization: { dangling: [{ key: 'default/a' }, { key: 'default/b' }] } });
+  expect((await access('get nodes --as=bo')).stderr).toMatch(/at the cluster scope\n$/);
+  await student.sh('kubectl create clusterrolebinding c --clusterrole=nope --user=bo');
+  expect((await access('get pods --as=bo')).stderr).toContain(`"default": RBAC: [${clusterRole}, ${role}]\n`);
+
+  const focus = writtenFocus(await access('create role lost --verb=get --resource=pods -n kube-public'))!;
+  const objects = { bindings: await student.list(GRANT_PATHS.bindings[0]), roles: await student.list(GRANT_PATHS.roles[0]), accounts: [] };
+  expect(grantOf(focus, objects as RbacObjects)).toMatchObject({
+    namespace: 'default',
+    subjects: [{ name: 'bo' }],
+    role: undefined,
+    namesake: { role: { metadata: { namespace: 'kube-public' } }, isBound: false },
+  });
+});
+
+test("a status is the API server's, and not etcd's", async () => {
+  expect((await access('get configmap none')).stages[3]).toMatchObject({ result: 'No such key', detail: 'The API server responded with 404' });
+});
+
+test("a pod that polls is listed once and never followed, but the learner's curl in a pod is", async () => {
+  const curl = 'curl -sk -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" https://10.96.0.1/api/v1';
+  await student.sh(`kubectl run poller --image=curlimages/curl --command -- sh -c 'while sleep 1; do ${curl}/nodes; done'`);
+  await student.sh('kubectl wait pod poller --for=condition=Ready && kubectl get namespaces && sleep 6');
+  const label = (path: string) => `curl in pod default/poller: GET /api/v1/${path} (403, system:serviceaccount:default:default)`;
+  expect(listed()[0]!.label).toBe('kubectl get namespaces');
+  expect(listed().flatMap((call) => (call.client ? call.label : []))).toEqual([label('nodes')]);
+  await access(`exec poller -- sh -c '${curl}/secrets'`);
+  expect(listed()[0]!.label).toBe(label('secrets'));
+  await student.sh('kubectl delete pod poller --now');
+});
+
+test.each([
+  [{ 'x-user-agent': 'kubectl/v1.35.0', 'x-connection': 'bridge-1' }, 'kubectl on the bridge'],
+  [{ 'x-user-agent': 'my-operator/1', 'x-connection': 'bridge-2' }, 'my-operator on the bridge'],
+  [{ 'x-user-agent': 'dashboard', traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` }, 'dashboard'],
+])('a forbidden request with %j is followed', async (headers, client) => {
+  await student.settle(student.lab.fetch('/api/v1/nodes/none', { method: 'DELETE', headers: { ...headers, 'impersonate-user': 'student' } }));
+  await student.simulation.run(1_500);
+  expect(listed()[0]!.label).toBe(`${client}: DELETE /api/v1/nodes/none (403, student)`);
+});
+
+test("a decision keeps the nodes' facts, and a failing probe has its reason", async () => {
+  const containers = [{ name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '300m' } }, readinessProbe: { httpGet: { port: 81 } } }];
+  await student.sh('kubectl label node worker-1 disk=ssd');
+  await student.sh(`kubectl run picky --image=x --overrides='${JSON.stringify({ spec: { containers, nodeSelector: { disk: 'ssd' } } })}' && sleep 20`);
+  const pod = (await student.read('/api/v1/namespaces/default/pods/picky')) as PodObject;
+  expect([needsOf(pod), isPreassigned(pod)]).toEqual([['requests `cpu=300m`', 'selects `disk=ssd`'], false]);
+  expect(decisionOn('picky')).toMatchObject({ wanted: [300, 0], nodes: { 'worker-1': { labels: { disk: 'ssd' } }, 'control-plane': { taints: [{ effect: 'NoSchedule' }] } } });
+  expect(failingProbeOf(pod, await student.list('/api/v1/events?fieldSelector=reason%3DUnhealthy'))).toMatch(/^Readiness probe failed.*:81/);
+  await student.sh('kubectl delete pod picky');
+});
+
+test('a tree starts at an owner of any kind, whatever its spec holds', () => {
+  const ownedBy = (kind: string, name: string) => ({ name, uid: name, ownerReferences: [{ apiVersion: 'example.com/v1', kind, name: kind, uid: kind }] });
+  const shop = { metadata: ownedBy('Mall', 'Shop'), spec: { template: 7 } };
+  const roots = rootsOf([['Deployment', [{ metadata: ownedBy('Shop', 'web') }]]], [], [['Shop', [shop]]]);
+  expect(roots).toMatchObject([{ kind: 'Mall', children: [{ custom: shop, children: [{ kind: 'Deployment' }] }] }]);
 });
 
 test('a refusal names the admission plugin, or validation', async () => {

@@ -99,6 +99,8 @@ describe('an election', () => {
     expect(trace.electionSpans.length).toBeLessThanOrEqual(600);
     expect(recordingOf(trace.electionSpans, 20_000).steps).toHaveLength(5);
     expect(trace.spans).toEqual([command]);
+    for (let n = 0; n < 10_000; n++) take({ ...span('b', 'list pods', n, {}), traceId: `poll ${n}` });
+    expect([trace.spans[0], trace.spans.length <= 6_000]).toEqual([command, true]);
   });
 });
 

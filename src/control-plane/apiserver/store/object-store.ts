@@ -125,7 +125,7 @@ class EtcdObjectStore implements ObjectStore {
     const startedMs = this.clock.monotonicMs();
     const span = this.trace?.(`etcd ${operation}`);
     try {
-      return await work(span);
+      return await work(span?.traceparent ? span : undefined);
     } catch (error) {
       throw storageError(error);
     } finally {

@@ -1,6 +1,6 @@
 /** Reads how an API server has handled a command from the server's own record. It's pure. */
 import type { Span } from '../../../../model/trace/followed-request.ts';
-import { count, text } from '../../../../model/trace/span-fields.ts';
+import { codeOf, text } from '../../../../model/trace/span-fields.ts';
 import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
 import type { decisions } from '#lab';
 
@@ -21,23 +21,7 @@ export interface AccessRequest {
   readonly stages: readonly Stage[];
 }
 
-const codeOf = (span: Span): number => count(span, 'http.response.status_code');
 const isRead = (span: Span): boolean => text(span, 'http.request.method') === 'GET';
-
-/** A change in the dashboard has no command, so its request stands for itself. */
-export const isFromDashboard = (span: Span): boolean =>
-  'apiserver.decision' in span.attributes && text(span, 'user_agent.original') === 'dashboard';
-
-/** A command sends several requests. A read that finds nothing may be routine, as before `apply` creates an object. */
-export function mainRequestOf(root: Span, spans: readonly Span[]): Span | undefined {
-  if (isFromDashboard(root)) return root;
-  const all = spans.filter(({ parentSpanId, attributes }) => parentSpanId === root.spanId && 'apiserver.decision' in attributes);
-  const own = all.filter((span) => text(span, 'k8s.resource') !== '');
-  const writes = own.filter((span) => !isRead(span));
-  return (
-    writes.findLast((span) => codeOf(span) >= 400) ?? writes.at(-1) ?? own.find((span) => codeOf(span) === 403) ?? own[0] ?? all.at(-1)
-  );
-}
 
 /** Returns the index of the stage that refused the request, or 4 if none did. */
 function stopOf(span: Span, { refusedAt, review, authorization }: decisions.Access): number {
@@ -66,16 +50,24 @@ function passedStages(span: Span, { stages, changes, review, authorization, isDr
   ];
 }
 
+/** etcd only stores keys. It's the API server that turns etcd's answer into a status. */
+function etcdAnswerOf(span: Span, { stages, message }: decisions.Access): string | undefined {
+  const { etcd } = controlPlaneSceneTexts().access;
+  if (!stages.at(-1)?.startsWith('etcd ')) return undefined;
+  if (codeOf(span) === 404 && message?.includes(`"${text(span, 'k8s.object.name')}" not found`)) return etcd.noKey;
+  return message?.endsWith('already exists') ? etcd.hasKey : message?.includes('etcdserver') ? etcd.failed : undefined;
+}
+
 export function accessRequestOf(span: Span): AccessRequest {
   const texts = controlPlaneSceneTexts().access;
   const decision = JSON.parse(text(span, 'apiserver.decision')) as decisions.Access;
   const { refusedAt, plugin, review } = decision;
   const stop = stopOf(span, decision);
   const isByPlugin = refusedAt?.endsWith('admission');
-  const isByEtcd = stop === 3 && codeOf(span) >= 404 && decision.stages.at(-1)?.startsWith('etcd ');
-  const name = review || isByEtcd || isByPlugin ? undefined : !refusedAt ? texts.handling : stop === 2 ? texts.validation : undefined;
+  const etcdAnswer = stop === 3 && etcdAnswerOf(span, decision);
+  const name = review || isByPlugin ? undefined : !refusedAt ? texts.handling : stop === 2 ? texts.validation : undefined;
   const detail = isByPlugin ? plugin : refusedAt === 'authorization' ? texts.noRule : undefined;
-  const refusal: Stage = { state: 'faulty', name, result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
+  const refusal: Stage = etcdAnswer ? { state: 'faulty', result: etcdAnswer, detail: texts.responds(codeOf(span)) } : { state: 'faulty', name, result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
   const stages = passedStages(span, decision).map((stage, at): Stage =>
     at < stop ? stage : at === stop ? refusal : { state: 'absent', result: texts.notReached },
   );

@@ -1,185 +1,117 @@
-<!-- The Access scene shows a request on its way through the API server, where it stopped, and why. -->
+<!-- The Access scene shows the learner's last request, or the permissions that it has changed. It watches RBAC only while it draws them. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import ToggleGroup from '../../../../components/toggle-group.svelte';
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import type { KubeObject } from '../../../../model/objects.ts';
+  import { apiCallsIn, listedCalls, type ApiCall } from '../../../../model/trace/api-calls.ts';
   import type { Span } from '../../../../model/trace/followed-request.ts';
-  import { commandOf } from '../../../../model/trace/hops.ts';
-  import { text, endMsOf } from '../../../../model/trace/span-fields.ts';
+  import { text } from '../../../../model/trace/span-fields.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { followList } from '../../../../state/lab/follow-list.svelte.ts';
+  import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
+  import { awaitsPrediction } from '../../../../state/neutral.ts';
   import { startTicker } from '../../../../state/updates/ticker.ts';
   import { UpdateScheduler } from '../../../../state/updates/update-scheduler.ts';
-  import { replayableCommands } from '../../replay/request-spans.ts';
-  import { accessRequestOf, mainRequestOf, isFromDashboard } from './access-request.ts';
-  import RuleTable from './rule-table.svelte';
-  import { getViews } from '../../../../state/context.ts';
-  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import WhyLine from '../../why/why-line.svelte';
   import SceneFrame from '../parts/scene-frame.svelte';
-  import Outcome from '../parts/outcome.svelte';
+  import { grantHeadline, requestHeadline } from './access-headline.ts';
+  import { accessRequestOf } from './access-request.ts';
+  import StartingFacts from './starting-facts.svelte';
+  import GrantPicture from './grant-picture.svelte';
+  import { GRANT_PATHS, grantOf, kindOf, ownObjects, rbacKey, userFocus, writtenFocus, type Binding, type Role } from './grant.ts';
+  import RequestStages from './request-stages.svelte';
 
   const LOOK_MS = 500;
-  const COMMANDS_MAX = 20;
+  const LABEL_MAX = 160;
+  const BINDINGS_MAX = 100;
+  const VIEWS = ['request', 'permissions'] as const;
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
-  const { lab, trace, learning } = getViews();
-  const texts = $derived(controlPlaneSceneTexts().access);
+  const { lab, trace, router, learning } = getViews();
+  const texts = $derived(controlPlaneSceneTexts());
   /** The spans aren't reactive, so that they cost nothing while no scene is open. */
-  let newest = $state.raw<Span>();
-  let chosenId = $state('');
+  let newest = $state.raw<Span | undefined>(trace.spans.at(-1));
   $effect(() => startTicker(new UpdateScheduler(), () => (newest = trace.spans.at(-1)), LOOK_MS));
+  let chosen = $state.raw<ApiCall>();
+  let chosenView = $state<(typeof VIEWS)[number]>();
 
-  const commands = $derived(
-    newest
-      ? [...replayableCommands(trace.spans, lab.traffic?.fetches.roots ?? []), ...trace.spans.filter(isFromDashboard)].sort(
-          (a, b) => endMsOf(b) - endMsOf(a),
-        )
-      : [],
-  );
-  const chosen = $derived(commands.find(({ traceId }) => traceId === chosenId));
-  /** A script in a pod runs commands all the time, and some commands send no request. */
-  const root = $derived(
-    chosen ??
-      commands.find(
-        (each) =>
-          isFromDashboard(each) ||
-          (each.machine === 'workstation' && (text(each, 'process.exit.code') !== '0' || mainRequestOf(each, trace.spans))),
-      ),
-  );
-  const span = $derived(newest && root && mainRequestOf(root, trace.spans));
+  const calls = $derived.by(() => {
+    void lab.traffic?.fetchChanges;
+    const all = newest ? apiCallsIn(trace.spans, lab.traffic?.fetches.roots ?? [], trace.setupEndMs) : [];
+    // Some commands have nothing to send, and curl may have called an application.
+    return listedCalls(all.filter(({ root, request }) => request || (root.name === 'kubectl' && text(root, 'process.exit.code') !== '0')));
+  });
+  /** A client's repeated request keeps its place in the list. */
+  const keyOf = ({ isOwn, root, label }: ApiCall): string => (isOwn ? root.traceId + root.spanId : label);
+  const latest = $derived(calls.find(({ isOwn }) => isOwn));
+  const call = $derived(chosen ?? latest ?? (learning.lesson ? undefined : calls[0]));
+  const span = $derived(call?.request);
   const request = $derived(span && accessRequestOf(span));
-  const options = $derived(
-    commands
-      .filter((each, at) => at < COMMANDS_MAX || each === chosen)
-      .map(
-        (each) =>
-          [
-            each.traceId,
-            (isFromDashboard(each) ? `${text(each, 'http.request.method')} ${text(each, 'url.path')}` : commandOf(each)).slice(0, 90),
-          ] as const,
-      ),
-  );
-  const headline = $derived.by(() => {
-    if (!request) return root && texts.unanswered;
-    if (request.decision.review) return texts.review(request.decision.review.isAllowed);
-    const at = request.stages.findIndex(({ state }) => state === 'faulty');
-    const stage = request.stages[at]?.name ?? texts.stages[at];
-    return stage ? texts.stopped(stage) : texts.passed;
+  const written = $derived(request && writtenFocus(request));
+  const view = $derived(router.scene.binding ? 'permissions' : (chosenView ?? (written ? 'permissions' : 'request')));
+
+  function showView(next: typeof chosenView): void {
+    chosenView = next;
+    if (router.scene.binding) router.adjust({ scene: { show: 'access' } });
+  }
+  /** The learner's next command decides again what to show. */
+  let followed = untrack(() => latest?.root);
+  $effect(() => {
+    if (latest?.root === followed) return;
+    followed = latest?.root;
+    if (!followed) chosen = undefined;
+    else if (!chosen) untrack(() => showView(undefined));
+  });
+
+  function watch<T extends KubeObject>(paths: readonly string[]): () => T[] | undefined {
+    const lists = paths.map((path) => new WatchedList<T>(path, lab));
+    for (const list of lists) followList(lab, () => (view === 'permissions' ? list : undefined));
+    return () => (lists.some(({ state }) => state === 'waiting') ? undefined : lists.flatMap(({ all }) => all));
+  }
+  const read = { bindings: watch<Binding>(GRANT_PATHS.bindings), roles: watch<Role>(GRANT_PATHS.roles), accounts: watch(GRANT_PATHS.accounts) };
+  const objects = $derived.by(() => {
+    const [bindings, roles, accounts] = [read.bindings(), read.roles(), read.accounts()];
+    return bindings && roles && accounts && { bindings, roles, accounts };
+  });
+  const named = $derived(objects?.bindings.find((each) => rbacKey(each) === router.scene.binding));
+  const grant = $derived(objects && grantOf(named ? { binding: rbacKey(named) } : (written ?? (request ? userFocus(request) : {})), objects));
+  const explained = $derived(view === 'request' ? request?.authorization?.dangling[0]?.key : grant?.binding && rbacKey(grant.binding));
+
+  const requestFrame = $derived({
+    texts: texts.access,
+    headline: request ? requestHeadline(request) : call && texts.access.unanswered,
+    options: [...new Map([...calls, ...(chosen ? [chosen] : [])].map((each) => [keyOf(each), each.label.slice(0, LABEL_MAX)]))],
+    chosen: chosen && keyOf(chosen),
+    onChoose(key: string) {
+      chosen = calls.find((each) => keyOf(each) === key);
+      chosenView = 'request';
+    },
+  });
+  const grantFrame = $derived({
+    texts: texts.grant,
+    headline: grant && grantHeadline(grant),
+    options: [...new Set([...ownObjects(objects?.bindings ?? []).slice(0, BINDINGS_MAX), ...(named ? [named] : [])])].map(
+      (each) => [rbacKey(each), `${kindOf(each, 'RoleBinding')} ${rbacKey(each).replace(/^\//, '')}`] as const,
+    ),
+    chosen: named && rbacKey(named),
+    missing: objects && !named ? router.scene.binding : undefined,
+    onChoose: (binding: string) => (binding ? router.showScene({ show: 'access', binding }) : showView('permissions')),
   });
 </script>
 
-<SceneFrame {texts} {headline} {isSmall} {options} chosen={chosen?.traceId} onChoose={(id) => (chosenId = id)}>
-  {#if request}
-    {@const { authorization, decision } = request}
-    <div class="surface">
-      {#if authorization}
-        <dl class="part spread">
-          <div>
-            <dt class="soft">{texts.who}</dt>
-            <dd>{authorization.user}</dd>
-          </div>
-          {#each ['verb', 'resource', 'name', 'namespace'] as const as part (part)}
-            {#if authorization.asked[part]}<div>
-                <dt class="soft">{texts.parts[part]}</dt>
-                <dd>{authorization.asked[part]}</dd>
-              </div>{/if}
-          {/each}
-        </dl>
-      {/if}
-      <p class="part spread">
-        <code class="soft">{text(request.span, 'http.request.method')} {text(request.span, 'url.path')}</code><b
-          >{texts.server(request.span.machine)}</b
-        >
-      </p>
-      <ol class="plain-list">
-        {#each request.stages as { state, name, result, detail }, at (at)}
-          <li class="tile {state}">
-            <h3>{at + 1}. {name ?? texts.stages[at]}</h3>
-            {#if state === 'absent'}{result}{:else}<Outcome isGood={state === 'good'} text={result} />{/if}
-            {#if detail}<span>{detail}</span>{/if}
-          </li>
-        {/each}
-      </ol>
-    </div>
-    {#if decision.message && authorization?.isAllowed !== false}<p class="tile faulty"><code>{decision.message}</code></p>{/if}
-    {#if !awaitsPrediction(learning)}
-      {#if Object.keys(decision.changes).length > 0}
-        <div class="surface part" data-changes>
-          <h3>{texts.changes}</h3>
-          {#each Object.entries(decision.changes) as [plugin, changes] (plugin)}
-            <b>{plugin}</b>
-            <ul>
-              {#each changes as change, at (at)}<li><code>{change}</code></li>{/each}
-            </ul>
-          {/each}
-        </div>
-      {/if}
-      {#if authorization?.rules.length}<RuleTable {...authorization} />{/if}
-    {/if}
-  {:else}<p class="soft">
-      {#if root}<code>{commandOf(root)}</code>{:else}{texts.none}{/if}
-    </p>{/if}
+<SceneFrame {...view === 'request' ? requestFrame : grantFrame}>
+  {#snippet controls()}
+    <ToggleGroup label={texts.access.views.label} items={VIEWS} labelOf={(each) => texts.access.views[each]} chosen={view} onChoose={showView} />
+  {/snippet}
+  {#if explained}
+    {@const [namespace, name = ''] = explained.split('/')}
+    <WhyLine subject={namespace ? { kind: 'RoleBinding', name, namespace } : { kind: 'ClusterRoleBinding', name }} />
+  {/if}
+  {#if view === 'permissions'}
+    {#if objects}<GrantPicture {grant} hasVerdict={!awaitsPrediction(learning)} />{:else}<p class="soft">{texts.grant.loading}</p>{/if}
+  {:else if request}<RequestStages {request} isRemote={call?.client !== ''} />
+  {:else}
+    <p class="soft">{#if call}<code>{call.label}</code>{:else}{texts.access.none}{/if}</p>
+    {#if !call}<StartingFacts />{/if}
+  {/if}
 </SceneFrame>
-
-<style>
-  dl,
-  dd,
-  ul {
-    margin: 0;
-  }
-  dl {
-    border-bottom: 1px solid var(--line-soft);
-  }
-  dd {
-    font-family: var(--mono);
-    font-weight: 700;
-  }
-  ul {
-    padding-left: var(--s4);
-  }
-  ol {
-    display: grid;
-    grid-template-columns: repeat(4, auto);
-    gap: 16px;
-    margin: 0 var(--s2h) var(--s2h);
-  }
-  .tile {
-    position: relative;
-  }
-  .tile + .tile::before {
-    content: '';
-    position: absolute;
-    top: 50%;
-    left: -17px;
-    width: 16px;
-    border-top: 2px solid var(--accent);
-  }
-  .tile + .tile.absent::before {
-    border-top: 2px dotted var(--line-control);
-  }
-  ol h3 {
-    white-space: nowrap;
-  }
-  @container scene (max-width: 620px) {
-    ol h3 {
-      font-size: var(--text-small);
-    }
-    ol > li.tile {
-      padding-inline: var(--s1);
-    }
-  }
-  @media (max-height: 599.98px) {
-    dl + p.spread {
-      display: none;
-    }
-    ol {
-      margin-top: var(--s1h);
-    }
-  }
-  @container scene (max-width: 460px) {
-    ol {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    .tile + .tile::before {
-      top: -10px;
-      left: 16px;
-      rotate: 90deg;
-    }
-  }
-</style>

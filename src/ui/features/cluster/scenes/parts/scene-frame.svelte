@@ -11,7 +11,6 @@
   interface Props {
     texts: { readonly label: string; readonly choose: string };
     headline: string | undefined;
-    isSmall: boolean;
     /** These are the labels of the subjects, by their keys. */
     options: readonly (readonly [string, string])[];
     /** Without one, the scene follows the latest subject. */
@@ -19,26 +18,34 @@
     /** The route names this subject, but it doesn't exist. */
     missing?: string | undefined;
     onChoose: (key: string) => void;
+    /** These controls stand beside the choice of the subject. */
+    controls?: Snippet;
     children: Snippet;
   }
 
-  const { texts, headline, isSmall, options, missing, chosen = missing ?? '', onChoose, children }: Props = $props();
+  const { texts, headline, options, missing, chosen = missing ?? '', onChoose, controls, children }: Props = $props();
   const { lab, layout, learning } = getViews();
 </script>
 
 <SceneHeadline now={(!lab.isPast && headline) || texts.label} neutral={texts.label} />
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
-<section class="scene-frame breakable" aria-label={texts.label} tabindex={isSmall ? undefined : 0} data-pane>
+<section class="scene-frame breakable" aria-label={texts.label} tabindex="0" data-pane>
   {#if lab.isPast}<p class="soft">{timeTexts().notRecorded}</p>
   {:else}
     {#if lab.pods.state === 'broken'}<Notice>{controlPlaneSceneTexts().outdated}</Notice>{/if}
-    {#if !isSmall && options.length > 0 && !(layout.isShort && learning.lesson)}
+    {#if (controls || options.length > 0) && !(layout.isShort && learning.lesson)}
+<div class="choices flex-wrap">
+{@render controls?.()}
+{#if options.length > 0}
       <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
         <option value="">{controlPlaneSceneTexts().latest}</option>
         {#if missing}<option value={missing}>{missing}</option>{/if}
         {#each options as [key, label] (key)}<option value={key}>{label}</option>{/each}
       </select>
+{/if}
+</div>
     {/if}
-    {#if missing}<p class="tile absent">{controlPlaneSceneTexts().missing(missing)}</p>{:else}{@render children()}{/if}
+    {#if missing}<p class="tile absent">{controlPlaneSceneTexts().missing(missing)}</p>{/if}
+    {@render children()}
   {/if}
 </section>

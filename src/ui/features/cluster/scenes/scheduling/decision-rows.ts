@@ -13,13 +13,13 @@ interface FilterRow {
   readonly rejection: decisions.Scheduling['rejected'][string] | undefined;
 }
 
-export function filterTableOf({ filters, rejected, scores = [] }: decisions.Scheduling): { columns: string[]; rows: FilterRow[] } {
+export function filterTableOf({ filters, rejected, scores = [], nodes: seen }: decisions.Scheduling): { columns: string[]; rows: FilterRow[] } {
   const rejecting = new Set(Object.values(rejected).map(({ plugin }) => plugin));
   const nodes = [...Object.keys(rejected).map((name) => ({ name })), ...scores].sort(byCountedName);
   const rows = new Map<string, FilterRow>();
   for (const { name } of nodes) {
     const rejection = rejected[name];
-    const key = nodes.length > ROWS_MAX ? String(rejection?.reasons) : name;
+    const key = nodes.length > ROWS_MAX ? JSON.stringify([rejection?.reasons, seen[name]?.taints]) : name;
     if (!rows.has(key)) rows.set(key, { nodes: [], rejection });
     rows.get(key)!.nodes.push(name);
   }

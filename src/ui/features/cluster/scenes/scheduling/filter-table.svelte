@@ -2,18 +2,36 @@
 <script lang="ts">
   import { filterTableOf } from './decision-rows.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import Marked from '../../../../i18n/marked.svelte';
+  import { amountText, taintText, untoleratedTaint } from '../../../../model/failures/node-fit.ts';
+  import type { PodObject } from '../../../../model/objects.ts';
+  import { shortList } from '../parts/short-list.ts';
+  import { labelKeysOf, needsOf } from './pod-needs.ts';
   import Outcome from '../parts/outcome.svelte';
   import type { decisions } from '#lab';
 
-  const { pod, decision }: { pod: string; decision: decisions.Scheduling } = $props();
+  const FACTS_MAX = 3;
+
+  const { pod, decision }: { pod: PodObject; decision: decisions.Scheduling } = $props();
   const texts = $derived(controlPlaneSceneTexts().scheduling);
   const { columns, rows } = $derived(filterTableOf(decision));
   const fitting = $derived(decision.scores?.length ?? 0);
+  const labelKeys = $derived(labelKeysOf(pod));
+  const refusals = $derived<Record<string, string>>({ TaintToleration: texts.notTolerated, NodeAffinity: texts.noMatch });
+
+  /** Returns what a filter saw on a node. */
+  function factsOf(plugin: string, name: string): string[] {
+    const { taints = [], labels, allocatable, requested } = decision.nodes[name]!;
+    if (plugin === 'NodeResourcesFit')
+      return [texts.free(amountText('cpu', allocatable[0] - requested[0]), amountText('memory', allocatable[1] - requested[1]))];
+    if (plugin !== 'TaintToleration') return (labelKeys[plugin] ?? []).map((key) => (Object.hasOwn(labels, key) ? `${key}=${labels[key]}` : texts.noLabel(key)));
+    const untolerated = untoleratedTaint(pod, { metadata: { name }, spec: { taints } });
+    return taints.length === 0 ? [texts.noTaints] : (untolerated ? [untolerated] : taints).map(taintText);
+  }
 </script>
 
 {#snippet bar({ resource, requested, wanted, allocatable }: decisions.Shortage)}
-  {@const amount = (value: number) =>
-    resource === 'cpu' ? `${value}m` : /memory|storage/.test(resource) ? `${Math.round(value / 2 ** 20)}Mi` : `${value}`}
+  {@const amount = (value: number) => amountText(resource, value)}
   {@const share = (value: number) => `${(100 * value) / Math.max(requested + wanted, allocatable)}%`}
   <div class="bar"><i class="used" style:width={share(requested)}></i><i class="excess" style:left={share(allocatable)}></i></div>
   <p>{texts.shortage(amount(requested), amount(wanted), amount(allocatable))}</p>
@@ -21,7 +39,8 @@
 
 <div class="surface" data-filters>
   <div class="part spread">
-    <h3>{texts.filtersFor} <code>{pod}</code></h3>
+    <h3>{texts.filtersFor} <code>{pod.metadata.name}</code></h3>
+    <p class="soft needs" data-needs><Marked text={needsOf(pod).join(' · ')} /></p>
     <Outcome isGood={fitting > 0} text={texts.fitting(fitting, fitting + Object.keys(decision.rejected).length)} />
   </div>
   <table>
@@ -43,12 +62,13 @@
               </details>{/if}</th
           >
           {#each columns as plugin, at (plugin)}
+            {@const facts = shortList([...new Set([first!, ...others].flatMap((name) => factsOf(plugin, name)))], FACTS_MAX)}
             <td class:faulty={at === failedAt} data-label={texts.plugins[plugin] ?? plugin}>
               {#if rejection && at === failedAt}
-                <Outcome isGood={false} text={rejection.reasons.join(', ').replace(/node\(s\) (had |were )?/, '')} />
-                {#each rejection.shortages ?? [] as shortage (shortage.resource)}{@render bar(shortage)}{/each}
+                <Outcome isGood={false} text={refusals[plugin] ?? rejection.reasons.join(', ').replace(/node\(s\) (had |were )?/, '')} />
+                {#each rejection.shortages ?? [] as shortage (shortage.resource)}{@render bar(shortage)}{:else}<p>{facts}</p>{/each}
               {:else if at > failedAt || isPreFiltered}<span class="soft">{texts.notChecked}</span>
-              {:else}<Outcome isGood text={texts.passed} />{/if}
+              {:else}<Outcome isGood text={facts || texts.passed} />{/if}
             </td>
           {/each}
         </tr>
@@ -59,6 +79,9 @@
 </div>
 
 <style>
+  .needs {
+    margin-right: auto;
+  }
   .node {
     width: 130px;
   }

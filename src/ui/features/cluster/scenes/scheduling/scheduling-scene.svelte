@@ -5,19 +5,22 @@
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { awaitsPrediction } from '../../../../state/neutral.ts';
-  import { isActive } from '../../../../model/cluster-summary.ts';
+  import { hasLeader } from '../../../../state/lab/other-actors.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
   import { keyOf, type PodObject, type EventObject } from '../../../../model/objects.ts';
   import { verdictOf } from '../../../../model/activity.ts';
-  import { explainScheduling } from '../../../../model/failures/scheduling.ts';
+  import { clientOf } from '../../../../model/trace/clients.ts';
+  import { userOf } from '../../../../model/trace/span-fields.ts';
+  import WhyLine from '../../why/why-line.svelte';
+  import NodeFacts from '../parts/node-facts.svelte';
+  import { isPreassigned, labelKeysOf, needsOf } from './pod-needs.ts';
   import SceneFrame from '../parts/scene-frame.svelte';
   import Marked from '../../../../i18n/marked.svelte';
   import Notice from '../../../../components/notice.svelte';
 
   const OPTIONS_MAX = 50;
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router, learning } = getViews();
   const texts = $derived(controlPlaneSceneTexts().scheduling);
   const preemptions = new WatchedList<EventObject>('/api/v1/events?fieldSelector=reason%3DPreempted', lab);
@@ -37,7 +40,9 @@
       ? (lab.pods.items.get(name) ?? lab.pods.items.get(`default/${name}`) ?? pods.find(({ metadata }) => metadata.name.startsWith(name)))
       : undefined;
   });
-  const pod = $derived(router.scene.pod ? chosen : pods[0]);
+  const pod = $derived(router.scene.pod ? chosen : pods.find(({ metadata, spec }) => !spec.nodeName || !/^(kube-|local-path-storage$)/.test(metadata.namespace!)));
+  const scheduler = $derived(pod?.spec.schedulerName ?? 'default-scheduler');
+  const binding = $derived(lab.work.bindings.get(pod?.metadata.uid ?? ''));
   const span = $derived(spanOf(pod));
   const recorded = $derived(verdictOf(span));
   /** Someone else may have bound the pod since. */
@@ -55,37 +60,47 @@
     if (!pod) return undefined;
     const { name } = pod.metadata;
     if (decision?.node) return texts.chose(name, decision.node);
-    return pod.spec.nodeName ? undefined : decision ? texts.noFit(name) : texts.waiting(name);
+    return pod.spec.nodeName ? texts.bound(name, pod.spec.nodeName) : decision ? texts.noFit(name) : texts.waiting(name);
   });
 </script>
+
+{#snippet startingFacts()}
+  {#if pod}
+    <div class="tile">
+      <h3>Pod <code>{pod.metadata.name}</code></h3>
+      <p data-needs><Marked text={needsOf(pod).join(' · ')} /></p>
+    </div>
+  {:else if !router.scene.pod}<p class="tile absent">{texts.none}</p>{/if}
+  <NodeFacts labelKeys={pod ? Object.values(labelKeysOf(pod)).flat() : []} />
+{/snippet}
 
 <SceneFrame
   {texts}
   {headline}
-  {isSmall}
   {options}
   missing={chosen ? undefined : router.scene.pod}
   chosen={chosen && keyOf(chosen)}
   onChoose={(key) => router.showScene({ show: 'scheduling', ...(key && { pod: key }) })}
 >
-  {#if awaitsPrediction(learning)}<p class="soft">{texts.predictFirst}</p>
-  {:else if !pod}<p class="soft">{texts.none}</p>
+  {#if awaitsPrediction(learning)}
+    {@render startingFacts()}
+    <p class="soft">{texts.predictFirst}</p>
+  {:else if !pod}{@render startingFacts()}
   {:else}
     {@const { nodeName } = pod.spec}
-    {#if !isActive(lab.machines.values(), 'kube-scheduler')}<Notice>{texts.inactive}</Notice>{/if}
-    {#if decision}<FilterTable pod={pod.metadata.name} {decision} />
-    {:else}<div class="tile">
-        <h3>{pod.metadata.name}</h3>
-        {#each nodeName ? [texts.notRecorded] : explainScheduling(pod, lab.nodes.all) as text (text)}<p><Marked {text} /></p>{/each}
-      </div>{/if}
+    {#if !nodeName}<WhyLine subject={{ kind: 'Pod', name: pod.metadata.name, namespace: pod.metadata.namespace! }} />
+    {:else if !hasLeader(lab, 'kube-scheduler')}<Notice>{texts.inactive}</Notice>{/if}
+    {#if decision}<FilterTable {pod} {decision} />{:else}{@render startingFacts()}{/if}
     {#if decision?.node}<ScoreTable {decision} />{/if}
     {#if victims.length > 0 || noPreemption}<div class="tile" data-preemption>
         <h3>{texts.preemption}</h3>
         <p>{victims.length > 0 ? texts.victims(victims.join(', ')) : noPreemption}</p>
       </div>{/if}
-    {#if nodeName || decision?.node}<div class="tile" class:good={nodeName}>
-        <h3>{texts.binding}</h3>
-        {#if nodeName}<code>spec.nodeName: {nodeName}</code>{:else}{texts.notBound}{/if}
-      </div>{/if}
+    <div class="tile" class:good={nodeName} class:absent={!nodeName} data-binding>
+      <p><b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>{#if nodeName}{' · '}<code>spec.nodeName: {nodeName}</code>{/if}</p>
+      {#if !nodeName}{texts.notBound}
+      {:else if binding}{texts.postedBy(controlPlaneSceneTexts().actor(clientOf(binding), userOf(binding)))}
+      {:else if !decision}{isPreassigned(pod) ? texts.preassigned : texts.notRecorded}{/if}
+    </div>
   {/if}
 </SceneFrame>

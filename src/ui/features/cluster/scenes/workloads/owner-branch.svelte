@@ -1,32 +1,41 @@
 <!-- Draws an owner above what it owns. Each arrow names the controller that acts, and quotes the last event that it recorded. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { countsOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
+  import { countsOf, linkerOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { keyOf, podTone, podStatusLabel, type EventObject, type PodObject, type PodTone } from '../../../../model/objects.ts';
+  import { keyOf, type EventObject, type KubeObject } from '../../../../model/objects.ts';
+  import { clientOf } from '../../../../model/trace/clients.ts';
+  import { userOf } from '../../../../model/trace/span-fields.ts';
+  import { shortList } from '../parts/short-list.ts';
+  import PodTile from './pod-tile.svelte';
+  import { eventText, fieldsOf, selectorOf } from './workload-facts.ts';
   import Outcome from '../parts/outcome.svelte';
 
   /** The latest two children are always drawn, and older ones only while they have pods. */
-  const CHILDREN = { min: 2, max: 4 };
+  const CHILDREN = { min: 2, max: 4, ofCustom: 8 };
+  const FIELDS_MAX = 6;
 
-  const {
-    owner,
-    events,
-    isRunning,
-    branch,
-  }: { branch: Snippet<[Owner]>; owner: Owner; events: readonly EventObject[]; isRunning: boolean } = $props();
-  const { router } = getViews();
+  interface Props {
+    branch: Snippet<[Owner]>;
+    owner: Owner;
+    events: readonly EventObject[];
+    probeEvents: readonly EventObject[];
+    isRunning: boolean;
+  }
+  const { owner, events, probeEvents, isRunning, branch }: Props = $props();
+  const { lab } = getViews();
   const texts = $derived(controlPlaneSceneTexts().workloads);
   const { metadata, spec = {} } = $derived(owner.object);
   const counts = $derived(countsOf(owner));
   const children = $derived(
-    owner.children.filter(({ pods }, at, all) => pods.length > 0 || at >= all.length - CHILDREN.min).slice(-CHILDREN.max),
+    owner.custom ? owner.children.slice(-CHILDREN.ofCustom) : owner.children.filter(({ pods }, at, all) => pods.length > 0 || at >= all.length - CHILDREN.min).slice(-CHILDREN.max),
   );
   const missing = $derived(counts.current === undefined ? 0 : counts.desired! - counts.current);
-  const toneOf = (pod: PodObject): PodTone => (pod.metadata.deletionTimestamp ? 'waiting' : podTone(pod));
+  const selector = $derived(selectorOf(owner));
   const own = $derived(events.filter(({ involvedObject }) => involvedObject?.uid === metadata.uid));
   const facts = $derived.by(() => {
+    if (owner.custom) return shortList(fieldsOf(owner.custom), FIELDS_MAX);
     const revision = owner.kind === 'ReplicaSet' && revisionOf(owner);
     const images = spec.template?.spec.containers.map(({ image }) => image) ?? [];
     return [revision && texts.revision(revision), ...images, spec.schedule, (spec.paused || spec.suspend) && texts.paused]
@@ -35,13 +44,19 @@
   });
 </script>
 
-{#snippet arrow(about: string)}
+{#snippet arrow(about: string, child: KubeObject | undefined)}
   {@const event = own.findLast(({ type, message }) => type === 'Warning' || message?.includes(about))}
-  <p class="controller" class:stopped={!isRunning}>
-    <b>{texts.controller(owner.kind)}</b>
-    {#if !isRunning}<Outcome isGood={false} text={texts.notRunning} />
-    {:else if event?.type === 'Warning'}<Outcome isGood={false} text={event.message ?? ''} />
-    {:else}<span class="soft">{event?.message?.replace(`replica set ${about} `, '')}</span>{/if}
+  {@const isStopped = !isRunning && !owner.custom}
+  <p class="arrow" class:stopped={isStopped}>
+    <b>{owner.custom ? texts.operator : texts.controller(owner.kind)}</b>
+    {#if owner.custom && child}
+      {@const write = lab.work.writers.get(child.metadata.uid ?? '')}
+      {@const manager = linkerOf(child)}
+      <span data-operator>{write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}</span>
+    {/if}
+    {#if isStopped}<Outcome isGood={false} text={texts.notRunning} />
+    {:else if event?.type === 'Warning'}<Outcome isGood={false} text={eventText(event)} />
+    {:else if event}<span class="soft">{eventText(event).replace(`replica set ${about} `, '')}</span>{/if}
   </p>
 {/snippet}
 
@@ -49,7 +64,7 @@
   <div class="surface part spread owner" data-owner={owner.kind}>
     <div>
       <h3>{owner.kind} <code>{metadata.name}</code></h3>
-      <p class="soft">{facts}</p>
+      <p class="soft">{facts}{#if selector}{` · ${texts.selects} `}<code>{selector}</code>{/if}</p>
     </div>
     <p class="flex-wrap counts">
       {#each Object.entries(counts) as [name, count] (name)}<span class:off={counts.current !== undefined && count !== counts.desired}
@@ -60,37 +75,21 @@
 {/if}
 {#if children.length > 0}
   <div class="flex-wrap children">
-    {#each children as child (child.key)}
+    {#each children as child (child.object.metadata.uid)}
       <div style:flex-grow={podGroups(child.pods).length * 3 + 1}>
-        {@render arrow(child.object.metadata.name)}{@render branch(child)}
+        {@render arrow(child.object.metadata.name, child.object)}{@render branch(child)}
       </div>
     {/each}
   </div>
   {#if owner.children.length > children.length}<p class="soft">
-      {texts.older(owner.children.length - children.length, children[0]!.kind)}
+      {owner.custom ? controlPlaneSceneTexts().more(owner.children.length - children.length) : texts.older(owner.children.length - children.length, children[0]!.kind)}
     </p>{/if}
-{:else if owner.pods.length > 0 || counts.desired !== 0}
-  {#if owner.kind !== 'Pod'}{@render arrow('')}{/if}
+{/if}
+{#if owner.pods.length > 0 || (children.length === 0 && !owner.custom && counts.desired !== 0)}
+  {#if owner.kind !== 'Pod'}{@render arrow('', owner.pods[0])}{/if}
   <div class="flex-wrap pods">
     {#each podGroups(owner.pods) as group (keyOf(group[0]!))}
-      {@const pod = group[0]!}
-      {@const status = podStatusLabel(pod)}
-      {@const tone = toneOf(pod)}
-      <button
-        type="button"
-        class="tile"
-        class:good={tone === 'ready'}
-        class:faulty={tone === 'bad'}
-        onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}
-      >
-        {#if group.length > 1}<b>{texts.pods(group.length)}</b>{:else}<code>{pod.metadata.name}</code><span class="soft"
-            >{pod.spec.nodeName ? texts.on(pod.spec.nodeName) : texts.noNode}</span
-          >{/if}
-        {#if tone === 'waiting'}<span>{status}{status === 'Running' ? `, ${texts.notReady}` : ''}</span>{:else}<Outcome
-            isGood={tone !== 'bad'}
-            text={status}
-          />{/if}
-      </button>
+      <PodTile pods={group} {probeEvents} />
     {/each}
     {#if missing > 0}<p class="tile absent">{texts.missing(missing)}</p>{/if}
   </div>
@@ -121,31 +120,8 @@
   .pods {
     gap: var(--s1h);
   }
-  .pods > * {
+  .pods > :global(*) {
     flex: 1 1 130px;
     max-width: 260px;
-  }
-  .controller {
-    position: relative;
-    margin-left: var(--s4);
-    padding: var(--s1h) 0 var(--s1h) var(--s2h);
-    border-left: 2px solid var(--line-control);
-  }
-  .controller::after {
-    content: '';
-    position: absolute;
-    bottom: -5px;
-    left: -6px;
-    border: 5px solid transparent;
-    border-top-color: var(--line-control);
-  }
-  .stopped {
-    border-left: 2px dashed var(--warn);
-  }
-  .controller b {
-    display: block;
-  }
-  .owner[data-owner='ReplicaSet'] .counts {
-    flex-basis: 100%;
   }
 </style>

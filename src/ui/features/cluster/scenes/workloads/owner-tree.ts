@@ -1,4 +1,5 @@
 /** Arranges workloads and pods by their owner references, and compares each one's desired state with its current state. It's pure. */
+import type { LabelSelector } from '#apimachinery';
 import { podTone, podStatusLabel, type PodObject, type KubeObject, type Condition, hasEnded } from '../../../../model/objects.ts';
 
 export const WORKLOAD_PATHS = {
@@ -17,9 +18,10 @@ const PODS_MAX = 4;
 export interface Workload extends KubeObject {
   readonly metadata: KubeObject['metadata'] & {
     readonly generation?: number;
-    readonly managedFields?: readonly { readonly subresource?: string; readonly time?: string }[];
+    readonly managedFields?: readonly { readonly manager?: string; readonly subresource?: string; readonly time?: string; readonly fieldsV1?: object }[];
   };
   readonly spec?: {
+    readonly selector?: LabelSelector;
     readonly replicas?: number;
     readonly completions?: number;
     readonly schedule?: string;
@@ -38,11 +40,16 @@ export interface Workload extends KubeObject {
   >;
 }
 
+export type CustomObject = KubeObject & { readonly spec?: unknown; readonly status?: unknown };
+type Lists<T> = readonly (readonly [kind: string, objects: readonly T[]])[];
+
 export interface Owner {
   /** It's `namespace/Kind/name`. */
   readonly key: string;
   readonly kind: string;
   readonly object: Workload;
+  /** No built-in controller manages this kind. Its spec and status may hold anything, so `object` has only its metadata. */
+  readonly custom?: CustomObject;
   /** The oldest comes first. */
   readonly children: Owner[];
   readonly pods: PodObject[];
@@ -51,27 +58,49 @@ export interface Owner {
 export type Counts = Partial<Record<'desired' | 'current' | 'updated' | 'ready' | 'active' | 'succeeded' | 'failed', number>>;
 
 export const revisionOf = ({ object }: Owner): string | undefined => object.metadata.annotations?.['deployment.kubernetes.io/revision'];
-const createdMs = ({ object }: Owner): number => Date.parse(object.metadata.creationTimestamp ?? '');
+const createdMs = ({ object }: Owner): number => Date.parse(object.metadata.creationTimestamp ?? '') || 0;
 const editedMs = (owner: Owner): number =>
   Math.max(
     createdMs(owner),
+    ...(owner.custom ? owner.children.map(editedMs) : []),
     ...(owner.object.metadata.managedFields ?? []).flatMap(({ subresource, time }) =>
       time && subresource !== 'status' ? Date.parse(time) : [],
     ),
   );
 export const podsOf = ({ pods, children }: Owner): PodObject[] => [...pods, ...children.flatMap(podsOf)];
 
-/** Returns what no other workload owns, with the most recently edited first. Pods without an owner come last. */
-export function rootsOf(lists: readonly (readonly [kind: string, objects: readonly Workload[]])[], pods: readonly PodObject[]): Owner[] {
+export const descendantsOf = (owner: Owner): Owner[] => [owner, ...owner.children.flatMap(descendantsOf)];
+
+/** Returns an object's references to owners that aren't built-in workloads. A Node owns the mirrors of its static pods. */
+const customReferences = ({ metadata }: KubeObject): NonNullable<KubeObject['metadata']['ownerReferences']> =>
+  (metadata.ownerReferences ?? []).filter(({ apiVersion, kind }) => apiVersion?.includes('.') || !(kind in WORKLOAD_PATHS || kind === 'Node'));
+
+/** Returns the field manager that set an object's owner references. */
+export const linkerOf = ({ metadata }: Pick<Workload, 'metadata'>): string | undefined =>
+  metadata.managedFields?.find(({ fieldsV1 = {} }) => JSON.stringify(fieldsV1).includes('"f:ownerReferences"'))?.manager;
+
+/**
+ * Returns what has no owner, with the most recently edited first. Pods without an owner come last. An owner of another kind that isn't
+ * among `customLists` is known only by the references to it.
+ */
+export function rootsOf(lists: Lists<Workload>, pods: readonly PodObject[], customLists: Lists<CustomObject> = []): Owner[] {
   const create = (kind: string, object: Workload): Owner => ({
-    key: `${object.metadata.namespace}/${kind}/${object.metadata.name}`,
+    key: `${object.metadata.namespace ?? ''}/${kind}/${object.metadata.name}`,
     kind,
     object,
     children: [],
     pods: [],
   });
-  const all = lists.flatMap(([kind, objects]) => objects.map((object) => create(kind, object)));
-  const byUid = new Map(all.map((owner) => [owner.object.metadata.uid, owner]));
+  const createCustom = (kind: string, custom: CustomObject): Owner => ({ ...create(kind, { metadata: custom.metadata }), custom });
+  const listed = [
+    ...lists.flatMap(([kind, objects]) => objects.map((object) => create(kind, object))),
+    ...customLists.flatMap(([kind, objects]) => objects.map((object) => createCustom(kind, object))),
+  ];
+  const byUid = new Map(listed.map((owner) => [owner.object.metadata.uid, owner]));
+  for (const owned of [...listed.map(({ object }) => object), ...pods])
+    for (const { kind, name, uid = '' } of customReferences(owned))
+      if (!byUid.has(uid)) byUid.set(uid, createCustom(kind, { metadata: { name, uid, namespace: owned.metadata.namespace ?? '' } }));
+  const all = [...byUid.values()];
   const ownerOf = ({ metadata }: KubeObject): Owner | undefined => metadata.ownerReferences?.map(({ uid }) => byUid.get(uid)).find(Boolean);
   const roots: Owner[] = [];
   for (const each of all.sort((a, b) => Number(revisionOf(a) ?? 0) - Number(revisionOf(b) ?? 0) || createdMs(a) - createdMs(b)))
@@ -86,6 +115,7 @@ export function rootsOf(lists: readonly (readonly [kind: string, objects: readon
 
 /** `current`, `active` and `ready` count the pods themselves, because a status is only as fresh as its controller. */
 export function countsOf(owner: Owner): Counts {
+  if (owner.custom) return {};
   const { spec = {}, status = {} } = owner.object;
   const live = podsOf(owner).filter((pod) => !pod.metadata.deletionTimestamp && !hasEnded(pod));
   if (owner.kind === 'CronJob' || owner.kind === 'Pod') return { active: live.length };
@@ -100,6 +130,7 @@ export function countsOf(owner: Owner): Counts {
 }
 
 export function hasGap(owner: Owner): boolean {
+  if (owner.custom) return owner.children.some(hasGap) || owner.pods.some((pod) => !['ready', 'done'].includes(podTone(pod)));
   const { metadata, status } = owner.object;
   const { desired = 0, current, updated = desired, ready, succeeded = desired } = countsOf(owner);
   if (current === undefined) return succeeded < desired;

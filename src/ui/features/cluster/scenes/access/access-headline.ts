@@ -1,0 +1,21 @@
+/** The headlines of the Access scene. */
+import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+import { codeOf } from '../../../../model/trace/span-fields.ts';
+import type { AccessRequest } from './access-request.ts';
+import type { Grant } from './grant.ts';
+
+export function requestHeadline({ span, decision, stages }: AccessRequest): string {
+  const texts = controlPlaneSceneTexts().access;
+  if (decision.review) return texts.review(decision.review.isAllowed);
+  const at = stages.findIndex(({ state }) => state === 'faulty');
+  if (at === stages.length - 1) return texts.responds(codeOf(span));
+  const stage = stages[at]?.name ?? texts.stages[at];
+  return stage ? texts.stopped(stage) : texts.passed;
+}
+
+export function grantHeadline({ binding, role, subjects }: Grant): string {
+  const { headline } = controlPlaneSceneTexts().grant;
+  if (!binding) return headline.unbound(role?.metadata.name ?? subjects[0]!.name);
+  const { metadata, roleRef } = binding;
+  return role && subjects.length > 0 ? headline.grants(metadata.name, roleRef.kind, roleRef.name) : headline.nothing(metadata.name);
+}

@@ -1,0 +1,131 @@
+<!-- Shows a request on its way through the API server, where it stopped, and why. -->
+<script lang="ts">
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import { clientOf, requestLineOf } from '../../../../model/trace/clients.ts';
+  import { agentOf, text } from '../../../../model/trace/span-fields.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import Outcome from '../parts/outcome.svelte';
+  import type { AccessRequest } from './access-request.ts';
+  import RuleTable from './rule-table.svelte';
+
+  const { request, isRemote }: { request: AccessRequest; isRemote: boolean } = $props();
+  const { learning } = getViews();
+  const texts = $derived(controlPlaneSceneTexts().access);
+  const { span, authorization, decision } = $derived(request);
+</script>
+
+<div class="surface">
+  {#if authorization}
+    <dl class="part spread">
+      <div>
+        <dt class="soft">{texts.who}</dt>
+        <dd>{authorization.user}</dd>
+      </div>
+      {#each ['verb', 'resource', 'name', 'namespace'] as const as part (part)}
+        {#if authorization.asked[part]}<div>
+            <dt class="soft">{texts.parts[part]}</dt>
+            <dd>{authorization.asked[part]}</dd>
+          </div>{/if}
+      {/each}
+    </dl>
+  {/if}
+  <p class="part spread" class:local={!isRemote}>
+    <code class="soft">{requestLineOf(span)}</code>
+<span title={text(span, 'user_agent.original')} data-client>{texts.sentBy(isRemote ? clientOf(span) : agentOf(span))}</span>
+<b
+      >{texts.server(span.machine)}</b
+    >
+  </p>
+  <ol class="plain-list">
+    {#each request.stages as { state, name, result, detail }, at (at)}
+      <li class="tile {state}">
+        <h3>{at + 1}. {name ?? texts.stages[at]}</h3>
+        {#if state === 'absent'}{result}{:else}<Outcome isGood={state === 'good'} text={result} />{/if}
+        {#if detail}<span>{detail}</span>{/if}
+      </li>
+    {/each}
+  </ol>
+</div>
+{#if decision.message && authorization?.isAllowed !== false}<p class="tile faulty"><code>{decision.message}</code></p>{/if}
+{#if !awaitsPrediction(learning)}
+  {#if Object.keys(decision.changes).length > 0}
+    <div class="surface part" data-changes>
+      <h3>{texts.changes}</h3>
+      {#each Object.entries(decision.changes) as [plugin, changes] (plugin)}
+        <b>{plugin}</b>
+        <ul>
+          {#each changes as change, at (at)}<li><code>{change}</code></li>{/each}
+        </ul>
+      {/each}
+    </div>
+  {/if}
+  {#if authorization && authorization.rules.length + authorization.dangling.length > 0}<RuleTable {...authorization} />{/if}
+{/if}
+
+<style>
+  dl,
+  dd,
+  ul {
+    margin: 0;
+  }
+  dl {
+    border-bottom: 1px solid var(--line-soft);
+  }
+  dd {
+    font-family: var(--mono);
+    font-weight: 700;
+  }
+  ul {
+    padding-left: var(--s4);
+  }
+  ol {
+    display: grid;
+    grid-template-columns: repeat(4, auto);
+    gap: 16px;
+    margin: 0 var(--s2h) var(--s2h);
+  }
+  .tile {
+    position: relative;
+  }
+  .tile + .tile::before {
+    content: '';
+    position: absolute;
+    top: 50%;
+    left: -17px;
+    width: 16px;
+    border-top: 2px solid var(--accent);
+  }
+  .tile + .tile.absent::before {
+    border-top: 2px dotted var(--line-control);
+  }
+  ol h3 {
+    white-space: nowrap;
+  }
+  @container scene (max-width: 620px) {
+    ol h3 {
+      font-size: var(--text-small);
+    }
+    ol > li.tile {
+      padding-inline: var(--s1);
+    }
+  }
+  @media (max-height: 599.98px) {
+    dl + p.local {
+      display: none;
+    }
+    ol {
+      margin-top: var(--s1h);
+    }
+  }
+  @container scene (max-width: 460px) {
+    ol {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .tile + .tile::before {
+      top: -10px;
+      left: 16px;
+      rotate: 90deg;
+    }
+  }
+</style>

@@ -1,0 +1,36 @@
+<!-- Before the first request, this shows a client, the API servers and what's behind them. It leaves out the stages, which lessons ask about. -->
+<script lang="ts">
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import { componentOf } from '../../../../model/cluster-summary.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { shortList } from '../parts/short-list.ts';
+
+  const SHOWN = { namespaces: 6, names: 3 };
+
+  const { lab } = getViews();
+  const { access, grant } = $derived(controlPlaneSceneTexts());
+  const servers = $derived([...lab.machines.values()].filter((machine) => componentOf(machine, 'kube-apiserver')).map(({ name }) => name));
+  const namespaces = $derived([...new Set(lab.pods.all.map(({ metadata }) => metadata.namespace!))].sort().slice(0, SHOWN.namespaces));
+  const podsIn = (namespace: string): string[] => lab.pods.all.flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));
+</script>
+
+<div>
+  <p class="tile absent">{access.start.client}</p>
+  <p class="arrow unused soft">{access.start.sends}</p>
+  <h3 class="tile plain">{access.server(shortList(servers, SHOWN.names))}</h3>
+  <p class="arrow soft">{access.start.guards}</p>
+  <ul class="plain-list">
+    {#each namespaces as namespace (namespace)}
+      <li class="tile"><b>{grant.scope(namespace)}</b><span class="soft">{shortList(podsIn(namespace), SHOWN.names)}</span></li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
+    gap: var(--s2);
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,68 @@
+<!-- Shows the nodes as they are now, with their taints, labels and requests. It gives no verdict. -->
+<script lang="ts">
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import { amountText, leftOn, taintText } from '../../../../model/failures/node-fit.ts';
+  import { byCountedName } from '../../../../model/machine-rows.ts';
+  import type { NodeObject } from '../../../../model/objects.ts';
+  import { getViews } from '../../../../state/context.ts';
+
+  const ROWS_MAX = 6;
+  const DEFAULT_LABEL = /^((beta\.)?kubernetes\.io\/(arch|os|hostname)|node(-role)?\.kubernetes\.io\/(control-plane|exclude-from.*))$/;
+
+  /** The labels with these keys are shown even if every node has them. */
+  const { labelKeys = [] }: { labelKeys?: readonly string[] } = $props();
+  const { lab } = getViews();
+  const texts = $derived(controlPlaneSceneTexts().scheduling);
+  const nodes = $derived(
+    lab.nodes.all
+      .map((node) => ({
+        node,
+        name: node.metadata.name,
+        taints: node.spec?.taints?.map(taintText) ?? [],
+        labels: Object.entries(node.metadata.labels ?? {}).filter(([key]) => !DEFAULT_LABEL.test(key) || labelKeys.includes(key)),
+      }))
+      .sort(byCountedName),
+  );
+  const isPlain = ({ taints, labels }: (typeof nodes)[number]): number => Number(taints.length + labels.length === 0);
+  const rows = $derived(nodes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, ROWS_MAX).sort(byCountedName));
+</script>
+
+{#snippet requests(node: NodeObject, resource: 'cpu' | 'memory')}
+  {@const all = leftOn(node, [], resource)}
+  {@const used = all - leftOn(node, lab.pods.all, resource)}
+  <span class="line"><i style:--share="{(100 * used) / (all || 1)}%"></i>{texts[`${resource}Of`](amountText(resource, used), amountText(resource, all))}</span>
+{/snippet}
+
+<div class="surface" data-node-facts>
+  <table>
+    <thead><tr><th class="node">{texts.node}</th><th>{texts.plugins['TaintToleration']}</th><th>{texts.labels}</th><th>{texts.requested}</th></tr></thead>
+    <tbody>
+      {#each rows as { node, name, taints, labels } (name)}
+        <tr>
+          <th scope="row">{name}</th>
+          <td data-label={texts.plugins['TaintToleration']}>{#each taints as taint, at (at)}<code class="line">{taint}</code>{:else}<span class="soft">{texts.noTaints}</span>{/each}</td>
+          <td data-label={texts.labels}>{#each labels as [key, value] (key)}<code class="line">{key}={value}</code>{:else}<span class="soft">{texts.defaultLabels}</span>{/each}</td>
+          <td data-label={texts.requested}>{@render requests(node, 'cpu')}{@render requests(node, 'memory')}</td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  {#if nodes.length > rows.length}<p class="part soft">{controlPlaneSceneTexts().more(nodes.length - rows.length)}</p>{/if}
+</div>
+
+<style>
+  .node {
+    width: 130px;
+  }
+  tbody tr:last-child {
+    border-bottom: 0;
+  }
+  i {
+    display: inline-block;
+    width: 48px;
+    height: 8px;
+    margin-right: var(--s1h);
+    border-radius: 4px;
+    background: linear-gradient(to right, var(--ink-soft) var(--share), var(--line) 0);
+  }
+</style>

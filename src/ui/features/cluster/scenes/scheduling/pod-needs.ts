@@ -1,0 +1,81 @@
+/** Lists what a pod asks of its node, in the notation of kubectl's selectors and taints. It's pure. */
+import { formatLabelSelector, type LabelSelector } from '#apimachinery';
+import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+import { amountText, requestOf } from '../../../../model/failures/node-fit.ts';
+import type { PodObject } from '../../../../model/objects.ts';
+
+type Expressions = readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[];
+type NodeTerm = { readonly matchExpressions?: Expressions; readonly matchFields?: Expressions };
+type PodTerm = { readonly labelSelector?: LabelSelector; readonly topologyKey: string };
+interface Rules<Required, Preferred> {
+  readonly requiredDuringSchedulingIgnoredDuringExecution?: Required;
+  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly Preferred[];
+}
+type PodRules = Rules<readonly PodTerm[], { readonly podAffinityTerm: PodTerm }>;
+
+interface Placement {
+  readonly nodeSelector?: Readonly<Record<string, string>>;
+  readonly priorityClassName?: string;
+  readonly topologySpreadConstraints?: readonly { readonly topologyKey: string; readonly maxSkew: number }[];
+  readonly affinity?: {
+    readonly nodeAffinity?: Rules<{ readonly nodeSelectorTerms: readonly NodeTerm[] }, { readonly preference: NodeTerm }>;
+    readonly podAffinity?: PodRules;
+    readonly podAntiAffinity?: PodRules;
+  };
+}
+
+/** Admission and the DaemonSet controller add tolerations for these taints. */
+const AUTOMATIC_TOLERATION = /^node\.kubernetes\.io\//;
+
+const nodeTermText = ({ matchExpressions = [], matchFields = [] }: NodeTerm): string =>
+  [...matchExpressions, ...matchFields].map(({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`).join(', ');
+const podTermText = ({ labelSelector, topologyKey }: PodTerm): string => `${formatLabelSelector(labelSelector)} (${topologyKey})`;
+const required = (rules: PodRules = {}) => rules.requiredDuringSchedulingIgnoredDuringExecution?.map(podTermText);
+const preferred = (rules: PodRules = {}) => rules.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podTermText(podAffinityTerm));
+
+/** Returns phrases such as "selects `disk=ssd`". */
+export function needsOf(pod: PodObject): string[] {
+  const texts = controlPlaneSceneTexts().scheduling;
+  const { nodeSelector = {}, affinity = {}, topologySpreadConstraints, priorityClassName } = pod.spec as Placement;
+  const { nodeAffinity, podAffinity, podAntiAffinity } = affinity;
+  const resources = new Set(['cpu', 'memory', ...pod.spec.containers.flatMap((each) => Object.keys(each.resources?.requests ?? {}))]);
+  const needs: Record<keyof typeof texts.needs, readonly string[] | undefined> = {
+    requests: [...resources].flatMap((name) => (requestOf(pod, name) > 0 ? `${name}=${amountText(name, requestOf(pod, name))}` : [])),
+    selects: Object.entries(nodeSelector).map((label) => label.join('=')),
+    requires: nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms.map(nodeTermText),
+    prefers: nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution?.map(({ preference }) => nodeTermText(preference)),
+    tolerates: pod.spec.tolerations
+      ?.filter(({ key = '' }) => !AUTOMATIC_TOLERATION.test(key))
+      .map(({ key, value, effect }) => `${key || texts.everyTaint}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`),
+    near: required(podAffinity),
+    apart: required(podAntiAffinity),
+    ratherNear: preferred(podAffinity),
+    ratherApart: preferred(podAntiAffinity),
+    spreads: topologySpreadConstraints?.map(({ topologyKey, maxSkew }) => `${topologyKey} (maxSkew ${maxSkew})`),
+    priority: priorityClassName ? [priorityClassName] : [],
+  };
+  const phrases = Object.entries(needs).flatMap(([need, values = []]) => {
+    const list = values.map((value) => `\`${value || '{}'}\``).join(need === 'requires' ? ` ${texts.or} ` : ', ');
+    return list ? `${texts.needs[need as keyof typeof needs]} ${list}` : [];
+  });
+  return [...(needs.requests?.length ? [] : [texts.noRequests]), ...phrases];
+}
+
+/** Returns the keys of the node labels that each filter reads for this pod. */
+export function labelKeysOf(pod: PodObject): Readonly<Record<string, readonly string[]>> {
+  const { nodeSelector = {}, affinity = {}, topologySpreadConstraints = [] } = pod.spec as Placement;
+  const { nodeAffinity = {}, podAffinity, podAntiAffinity } = affinity;
+  const terms = [
+    ...(nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []),
+    ...(nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ preference }) => preference),
+  ];
+  const topologyKeys = (all: readonly PodTerm[]): string[] => [...new Set(all.map(({ topologyKey }) => topologyKey))];
+  return {
+    NodeAffinity: [...new Set([...Object.keys(nodeSelector), ...terms.flatMap(({ matchExpressions = [] }) => matchExpressions.map(({ key }) => key))])],
+    PodTopologySpread: topologyKeys(topologySpreadConstraints),
+    InterPodAffinity: topologyKeys([podAffinity, podAntiAffinity].flatMap((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [])),
+  };
+}
+
+/** A Binding sets `spec.nodeName` without a field manager, so a manager means that the pod was created with it. */
+export const isPreassigned = ({ metadata }: PodObject): boolean => 'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');

@@ -1,0 +1,17 @@
+<!-- Before the first workload exists, this shows what's there to run one. It doesn't say who creates what, because lessons ask that. -->
+<script lang="ts">
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import Outcome from '../parts/outcome.svelte';
+  import NodeFacts from '../parts/node-facts.svelte';
+
+  const { isRunning, isNamed }: { isRunning: boolean; isNamed: boolean } = $props();
+  const texts = $derived(controlPlaneSceneTexts().workloads);
+</script>
+
+<div>
+  {#if !isNamed}<p class="tile absent">{texts.none}</p>{/if}
+  <p class="arrow unused"><b>kube-controller-manager</b> <Outcome isGood={isRunning} text={isRunning ? texts.watching : texts.notRunning} /></p>
+  <p class="tile absent">{texts.noPods}</p>
+  <p class="arrow unused soft">{texts.runOn}</p>
+  <NodeFacts />
+</div>

@@ -1,0 +1,35 @@
+<!-- Shows a pod, or several in the same state, with their labels and any failing probe. -->
+<script lang="ts">
+  import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
+  import { keyOf, podStatusLabel, podTone, type EventObject, type PodObject } from '../../../../model/objects.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import Outcome from '../parts/outcome.svelte';
+  import { shortList } from '../parts/short-list.ts';
+  import { failingProbeOf, labelsOf } from './workload-facts.ts';
+
+  const LABELS_MAX = 3;
+  const MESSAGE_MAX = 200;
+
+  const { pods, probeEvents }: { pods: readonly PodObject[]; probeEvents: readonly EventObject[] } = $props();
+  const { router, learning } = getViews();
+  const texts = $derived(controlPlaneSceneTexts().workloads);
+  const pod = $derived(pods[0]!);
+  const probe = $derived(failingProbeOf(pod, probeEvents));
+  const tone = $derived(pod.metadata.deletionTimestamp ? 'waiting' : podTone(pod));
+  const label = $derived(podStatusLabel(pod));
+  const isUnready = $derived(label === 'Running' && tone !== 'ready');
+  const isFaulty = $derived(tone === 'bad' || isUnready);
+</script>
+
+<button type="button" class="tile" class:good={tone === 'ready'} class:faulty={isFaulty} onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}>
+  {#if pods.length > 1}<b>{texts.pods(pods.length)}</b>
+  {:else}
+    <code>{pod.metadata.name}</code>
+    <span class="soft">{pod.spec.nodeName ? texts.on(pod.spec.nodeName) : texts.noNode}</span>
+  {/if}
+  <code class="soft">{shortList(labelsOf(pods), LABELS_MAX)}</code>
+  {#if tone === 'waiting' && !isFaulty}<span>{label}</span>
+  {:else}<Outcome isGood={!isFaulty} text={isUnready ? `${label}, ${texts.notReady}` : label} />{/if}
+  {#if probe && !awaitsPrediction(learning)}<span data-probe>{probe.slice(0, MESSAGE_MAX)}</span>{/if}
+</button>

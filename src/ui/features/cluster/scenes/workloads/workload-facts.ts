@@ -1,0 +1,44 @@
+/** Puts the facts about workloads and their pods into short lines. It's pure. */
+import { formatLabelSelector } from '#apimachinery';
+import { eventsOf } from '../../../../model/failures/messages.ts';
+import { podTone, type EventObject, type PodObject } from '../../../../model/objects.ts';
+import type { CustomObject, Owner } from './owner-tree.ts';
+
+const VALUE_MAX = 60;
+/** Controllers add these labels for their own bookkeeping. */
+const GENERATED_LABEL = /-hash$|controller-uid$|^pod-template-generation$|^(batch|apps|statefulset)\.kubernetes\.io\//;
+
+export const eventText = ({ message = '' }: EventObject): string => message.replace('(combined from similar events): ', '');
+
+export function selectorOf({ kind, object: { spec } }: Owner): string | undefined {
+  if (!spec?.selector || kind === 'Job') return undefined;
+  return formatLabelSelector(kind === 'ReplicationController' ? { matchLabels: spec.selector as Record<string, string> } : spec.selector).replaceAll(',', ', ');
+}
+
+/** Returns the labels that all of these pods have. */
+export const labelsOf = (pods: readonly PodObject[]): string[] =>
+  Object.entries(pods[0]?.metadata.labels ?? {})
+    .filter(([key, value]) => !GENERATED_LABEL.test(key) && pods.every(({ metadata }) => metadata.labels?.[key] === value))
+    .map(([key, value]) => `${key}=${value}`);
+
+/** Returns the simple fields of a custom resource's spec and status. */
+export const fieldsOf = (object: CustomObject): string[] =>
+  (['spec', 'status'] as const).flatMap((part) =>
+    Object.entries(typeof object[part] === 'object' ? (object[part] ?? {}) : {}).flatMap(([name, value]) =>
+      typeof value === 'object' ? [] : `${part}.${name}: ${String(value).slice(0, VALUE_MAX)}`,
+    ),
+  );
+
+/** Returns the kubelet's message about a probe that failed during the latest run of a container that isn't ready. */
+export function failingProbeOf(pod: PodObject, probeEvents: readonly EventObject[]): string | undefined {
+  if (pod.metadata.deletionTimestamp || podTone(pod) === 'done') return undefined;
+  const unready = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])].filter(({ ready }) => !ready);
+  const event = eventsOf(probeEvents, pod.metadata.uid).findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
+    unready.some(({ name, started, state, lastState }) => {
+      const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
+      // A readiness probe only matters once a container has started, and the other probes are what stops one.
+      return involvedObject?.fieldPath?.endsWith(`{${name}}`) && lastTimestamp >= startedAt && message.includes('Readiness probe') === Boolean(started);
+    }),
+  );
+  return event && eventText(event);
+}
