@@ -4,13 +4,16 @@
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
   import { followDiagnoses } from '../../../state/diagnoses.svelte.ts';
   import { isInYourTurn } from '../../../state/neutral.ts';
+  import { leasesOfOthers } from '../../../state/lab/other-actors.ts';
+  import { steady } from '../../../state/updates/steady.ts';
   import { isSystemPod } from './pod-groups.ts';
   import { clusterHeadline, machineTrouble } from './cluster-headline.ts';
   import SceneHeadline from './scene-headline.svelte';
 
   const { lab, learning } = getViews();
   const diagnoses = followDiagnoses({ lab, learning });
-  const facts = $derived({ phase: lab.phase, machines: lab.machines, faults: lab.faults, nodes: lab.nodes.all, pods: lab.pods.all });
+  const leases = $derived.by(steady(() => leasesOfOthers(lab)));
+  const facts = $derived({ phase: lab.phase, machines: lab.machines, faults: lab.faults, nodes: lab.nodes.all, pods: lab.pods.all, leases });
   const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline(facts));
   /** The page always watches the other kinds, so an unused cluster needs no further watch. */
   const services = $derived(facts.pods.every(isSystemPod) ? [] : (['Service'] as const));

@@ -5,6 +5,7 @@ import { isSystemPod } from './pod-groups.ts';
 import { etcdLeader, healthyBackends, illParts, illText, offText, type IllPart } from '../../../model/cluster-summary.ts';
 import { etcdReach } from '../../../model/etcd-reach.ts';
 import { faultText, groupFaults } from '../../../model/fault-groups.ts';
+import type { ForeignLease } from '../../../model/leases.ts';
 import { stateStyle } from '../../../model/state-styles.ts';
 import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '../../../model/objects.ts';
 
@@ -15,10 +16,12 @@ export interface ClusterFacts {
   readonly faults: readonly LabFault[];
   readonly nodes: readonly NodeObject[];
   readonly pods: readonly PodObject[];
+  readonly leases?: readonly ForeignLease[];
 }
 
-function illSentence(part: IllPart): string {
-  const { headline } = clusterSceneTexts();
+function illSentence(part: IllPart, lease: ForeignLease | undefined): string {
+  const { headline, others } = clusterSceneTexts();
+  if (lease) return others.replaces(lease.name, lease.holder);
   const { machine, component } = part;
   if (!component) return illText(part);
   const { tone, label } = stateStyle(component.state);
@@ -44,8 +47,10 @@ export function machineTrouble(facts: ClusterFacts): string | undefined {
     machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
   );
   const ill = [...illParts(all, pods), ...stopped];
+  const leaseOf = ({ component }: IllPart) => facts.leases?.find(({ key }) => key === `kube-system/${component?.name}`);
+  const part = ill.find((each) => !leaseOf(each)) ?? ill[0];
   const [fault] = groupFaults([...machines.keys()], faults);
-  return outageOf(facts) ?? offText(all) ?? (ill[0] && illSentence(ill[0])) ?? (fault && faultText(fault));
+  return outageOf(facts) ?? offText(all) ?? (part && illSentence(part, leaseOf(part))) ?? (fault && faultText(fault));
 }
 
 function podNews(pods: readonly PodObject[]): string | undefined {

@@ -10,7 +10,7 @@
   import { getViews } from '../../../../state/context.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
   import { startTicker } from '../../../../state/updates/ticker.ts';
   import { UpdateScheduler } from '../../../../state/updates/update-scheduler.ts';
   import WhyLine from '../../why/why-line.svelte';
@@ -108,7 +108,7 @@
     <WhyLine subject={namespace ? { kind: 'RoleBinding', name, namespace } : { kind: 'ClusterRoleBinding', name }} />
   {/if}
   {#if view === 'permissions'}
-    {#if objects}<GrantPicture {grant} hasVerdict={!awaitsPrediction(learning)} />{:else}<p class="soft">{texts.grant.loading}</p>{/if}
+    {#if objects}<GrantPicture {grant} hasVerdict={!withholdsDiagnoses(learning)} />{:else}<p class="soft">{texts.grant.loading}</p>{/if}
   {:else if request}<RequestStages {request} isRemote={call?.client !== ''} />
   {:else}
     <p class="soft">{#if call}<code>{call.label}</code>{:else}{texts.access.none}{/if}</p>

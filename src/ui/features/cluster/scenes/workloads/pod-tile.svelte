@@ -3,7 +3,7 @@
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { keyOf, podStatusLabel, podTone, type EventObject, type PodObject } from '../../../../model/objects.ts';
   import { getViews } from '../../../../state/context.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
   import Outcome from '../parts/outcome.svelte';
   import { shortList } from '../parts/short-list.ts';
   import { failingProbeOf, labelsOf } from './workload-facts.ts';
@@ -31,5 +31,5 @@
   <code class="soft">{shortList(labelsOf(pods), LABELS_MAX)}</code>
   {#if tone === 'waiting' && !isFaulty}<span>{label}</span>
   {:else}<Outcome isGood={!isFaulty} text={isUnready ? `${label}, ${texts.notReady}` : label} />{/if}
-  {#if probe && !awaitsPrediction(learning)}<span data-probe>{probe.slice(0, MESSAGE_MAX)}</span>{/if}
+  {#if probe && !withholdsDiagnoses(learning)}<span data-probe>{probe.slice(0, MESSAGE_MAX)}</span>{/if}
 </button>
