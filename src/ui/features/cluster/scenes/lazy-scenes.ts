@@ -3,7 +3,7 @@ import type { Component } from 'svelte';
 import type { Scene } from '../../../state/router/route.ts';
 
 /** A scene renders a `<SceneHeadline>` and one `<section>`. The stage's grid places both. */
-type SceneLoader = () => Promise<{ default: Component<{ isSmall?: boolean }> }>;
+type SceneLoader = () => Promise<{ default: Component }>;
 
 /** The loaders, by scene name. */
 export const LAZY_SCENES: Partial<Record<Scene['show'], SceneLoader>> = {

@@ -129,9 +129,6 @@
     min-height: 36px;
     white-space: normal;
   }
-  :global(#page .touch) .fixes > :global(.control) {
-    flex: auto;
-    min-height: 44px;
   }
   .fixes > :global(.control:not(.primary)) {
     background: var(--panel);

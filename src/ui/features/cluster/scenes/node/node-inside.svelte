@@ -23,7 +23,7 @@
   import PodChoices from './pod-choices.svelte';
   import PodSandbox from './pod-sandbox.svelte';
 
-  const { machine, machines, isSmall }: { machine: MachineInfo; machines: readonly MachineInfo[]; isSmall: boolean } = $props();
+  const { machine, machines }: { machine: MachineInfo; machines: readonly MachineInfo[] } = $props();
   const { lab, router } = getViews();
   /** Below this height, the captions go. */
   const LOW_PX = 400;
@@ -67,7 +67,7 @@
 </script>
 
 <SceneHeadline now={nodeHeadline(machine, pods, pod) ?? texts.inside(node)} neutral={texts.inside(node)} {diagnosis} />
-<section class="node-scene" class:low={isSmall || heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
+<section class="node-scene" class:low={heightPx < LOW_PX} aria-label={texts.inside(node)} data-pane bind:clientHeight={heightPx}>
   <div class="node-room">
     <!-- svelte-ignore a11y_no_static_element_interactions (the keys are those of the controls in it) -->
     <div class="node-card" class:hatched={machine.state !== 'running' && machine.state !== 'booting'} bind:this={frame} onkeydown={takeKey}>
@@ -77,6 +77,6 @@
       {#if pods.length > 0}<PodChoices {node} {pods} shown={pod} />{/if}
     </div>
   </div>
-  {#if pod && notice === undefined && !isSmall}{#key pod.key}<ContainerChart {node} {pod} scene={frame} />{/key}{/if}
+  {#if pod && notice === undefined}{#key pod.key}<ContainerChart {node} {pod} scene={frame} />{/key}{/if}
   {#if frame}<MenuHost surface={frame} />{/if}
 </section>

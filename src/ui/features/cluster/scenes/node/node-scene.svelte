@@ -7,7 +7,6 @@
   import { chooseNode } from './choices.ts';
   import NodeInside from './node-inside.svelte';
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router } = getViews();
   const texts = $derived(nodeSceneTexts());
   const machines = $derived(machineRows(lab.machines.values()).flatMap((row) => row.machines));
@@ -15,7 +14,7 @@
 </script>
 
 {#if machine}
-  <NodeInside {machine} {machines} {isSmall} />
+  <NodeInside {machine} {machines} />
 {:else}
   <SceneHeadline now={texts.title} neutral={texts.title} />
   <p class="soft">{texts.noNodes}</p>

@@ -22,11 +22,10 @@
     facts: ServiceFacts;
     found: ServicePaths;
     machine: MachineInfo;
-    isSmall: boolean;
     isWide: boolean;
     heightPx: number;
   }
-  const { facts, found, machine, isSmall, isWide, heightPx }: Props = $props();
+  const { facts, found, machine, isWide, heightPx }: Props = $props();
   const { router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const rowsMax = $derived(isWide ? Math.min(ROWS.max, Math.max(ROWS.min, Math.floor((heightPx - FIXED_PX) / ROW_PX))) : ROWS.stacked);
@@ -62,7 +61,7 @@
   </div>
   <button
     type="button"
-    tabindex={isSmall ? 0 : -1}
+    tabindex="-1"
     class="box proxy"
     class:fault={isProxyDown}
     class:hatched={isProxyDown}

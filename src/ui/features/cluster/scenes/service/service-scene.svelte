@@ -23,7 +23,6 @@
   /** Below this width, the drawing is stacked. */
   const WIDE_PX = 700;
 
-  const { isSmall = false }: { isSmall?: boolean } = $props();
   const { lab, router, learning } = getViews();
   const texts = $derived(serviceSceneTexts());
   const px = $state({ width: 0, height: 0 });
@@ -67,7 +66,6 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from the controls inside) -->
 <section
   class="service-scene"
-  class:small={isSmall}
   aria-label={texts.label}
   data-pane
   onkeydown={moveByArrow}
@@ -77,15 +75,15 @@
   {#if !isLoaded || !machine}
     <p class="soft">{lab.isPast ? timeTexts().notRecorded : texts.loading}</p>
   {:else}
-    {#if !isSmall}<ServiceChoices
+    <ServiceChoices
         keys={feed.services.all.map(keyOf)}
         {nodes}
         {entries}
         {facts}
         chooseEntry={(id) => (chosenEntry = id)}
-      />{/if}
+      />
     {#if feed.services.state === 'broken'}<p class="warning">{texts.outdated}</p>{/if}
     {#if feed.error !== undefined}<p class="warning">{reasonOf(feed.error)}</p>{/if}
-    <ServiceDrawing {facts} {found} {machine} {isSmall} isWide={!isSmall && px.width >= WIDE_PX} heightPx={px.height} />
+    <ServiceDrawing {facts} {found} {machine} isWide={px.width >= WIDE_PX} heightPx={px.height} />
   {/if}
 </section>
