@@ -34,24 +34,32 @@ function explain(check: object, domain = 'storage', language = 'en', values = VA
 const ofWeb = (test: string): string => `pods.exists(p, p.metadata.name == "web" && ${test})`;
 
 test.each([
-  [ofWeb('p.spec.containers[0].image == "redis:7"'), 'redis (pod/web, spec.containers.image)', 'redis:7'],
+  [ofWeb('p.spec.containers[0].image == "redis:7"'), 'redis (pod/web, spec.containers[0].image)', 'redis:7'],
   [ofWeb('"Running" == p.status.phase'), 'Pending (pod/web, status.phase)', 'Running'],
   [ofWeb('p.spec.nodeName in ["a", "b"]'), 'worker-1 (pod/web, spec.nodeName)', 'a or b'],
-  [ofWeb('p.spec.nodeName != "worker-1"'), 'worker-1 (pod/web, spec.nodeName)', 'anything but worker-1'],
+  [ofWeb('p.spec.nodeName != "worker-1"'), 'worker-1 (pod/web, spec.nodeName)', 'another node'],
   [ofWeb('has(p.spec.affinity)'), 'not set (pod/web, spec.affinity)', 'any value'],
   [ofWeb('p.spec.?priority.orValue(0) > 5'), '0 (pod/web, spec.priority)', 'more than 5'],
   [ofWeb('p.metadata.labels.tier == "front"'), 'tear: front (pod/web, metadata.labels)', 'includes tier: front'],
-  [ofWeb('p.spec.containers[0].env.exists(e, e.name == "C")'), 'A, B (pod/web, spec.containers.env.name)', 'C'],
-  [ofWeb('p.spec.containers.all(c, quantity(c.memory) == quantity("2Gi"))'), '1Gi (pod/web, spec.containers.memory)', '2Gi'],
+  [ofWeb('p.spec.containers[0].env.exists(e, e.name == "C")'), 'A, B (pod/web, spec.containers[0].env[*].name)', 'C'],
+  [ofWeb('p.spec.containers.all(c, quantity(c.memory) == quantity("2Gi"))'), '1Gi (pod/web, spec.containers[0].memory)', '2Gi'],
   [
     ofWeb('p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")'),
-    'False (pod/web, status.conditions.Ready.status)',
-    'True',
+    'Ready: False (pod/web, status.conditions[?(@.type=="Ready")].status)',
+    'Ready: True',
   ],
   [ofWeb('p.metadata.namespace == "shop"'), 'default (pod/web, metadata.namespace)', 'shop'],
   ['pods.exists(p, p.metadata.name == "caches")', 'cache (pod/cache, metadata.name)', 'caches'],
   ['pods.filter(p, p.metadata.name == "dns2")[0].status.phase == "Running"', 'no pod/dns2', 'pod/dns2'],
   ['!pods.exists(p, p.metadata.name == "web")', 'pod/web', 'no pod/web'],
+  [ofWeb('p.spec.containers.map(c, c.env).exists(e, e[1].name == "C")'), 'B (pod/web, spec.containers[0].env[1].name)', 'C'],
+  [ofWeb('"nginx" in p.spec.containers.map(c, c.image)'), 'redis (pod/web, spec.containers[*].image)', 'nginx'],
+  [ofWeb('p.spec.hostNetwork'), 'hostNetwork: not set (pod/web, spec.hostNetwork)', 'hostNetwork: true'],
+  [
+    'pods.exists(p, p.metadata.name == "dns" && !before.pods.exists(b, b.metadata.uid == p.metadata.uid))',
+    'the original object (pod/dns in the namespace kube-system)',
+    'a new object',
+  ],
   ['pods.size() >= 5', '3 (number of pods)', 'at least 5'],
 ])('%s', (when, found, expected) => {
   expect(explain({ when })).toEqual({ found, expected });
@@ -64,8 +72,27 @@ test('a search inside a search doesn’t pass over a long list once for each ite
     (_, at) => new Proxy(pod(`p${at}`), { get: (target, key) => (reads++, Reflect.get(target, key)) }),
   );
   const when = 'pods.exists(p, p.metadata.name == "p7" && pods.exists(q, q.spec.nodeName != p.spec.nodeName))';
-  expect(explain({ when }, 'storage', 'en', { ...VALUES, pods })).toMatchObject({ expected: 'anything but worker-1' });
+  expect(explain({ when }, 'storage', 'en', { ...VALUES, pods })).toMatchObject({ expected: 'another node' });
   expect(reads).toBeLessThan(pods.length ** 2 / 2);
+});
+
+test('an object that neither the check nor the learner has picked is left out', () => {
+  expect(explain({ when: 'pods.exists(p, p.spec.nodeName == "worker-2")' }, 'storage', 'en', { ...VALUES, pods: [old] })).toBeUndefined();
+});
+
+test.each([
+  'replicasets.exists(r, r.metadata.name.startsWith("web-") && r.spec.template.spec.containers[0].image == "nginx:1.27")',
+  'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.containers[0].image == "nginx:1.27")',
+])('names the Deployment that the learner has changed, and not an old revision: %s', (when) => {
+  const made = (name: string, image: string, kind?: string, uid?: string) => ({
+    metadata: { name, uid: name, ownerReferences: kind && [{ kind, uid }] },
+    spec: { containers: [{ image }], template: { spec: { containers: [{ image }] } } },
+  });
+  const replicasets = [made('web-a', 'nginx:1.26', 'Deployment', 'web'), made('web-b', '1.27', 'Deployment', 'web')];
+  const pods = [made('web-a-1', 'nginx:1.26', 'ReplicaSet', 'web-a'), made('web-b-1', '1.27', 'ReplicaSet', 'web-b')];
+  const after = (image: string) => explain({ when }, 'storage', 'en', { ...VALUES, pods, replicasets, deployments: [made('web', image)] });
+  expect(after('1.27')).toMatchObject({ found: '1.27 (deployment/web, spec.template.spec.containers[0].image)' });
+  expect(after('nginx:1.27')).toBeUndefined();
 });
 
 test('German has its own words', () => {

@@ -3,6 +3,7 @@ import { CelError, celText } from '#apimachinery';
 import type { Template } from '../file/lesson.ts';
 import type { Printed } from '../probe.ts';
 import { valueOf, type Values } from '../values.ts';
+import { fieldAt, pathText } from './field-path.ts';
 import { objectOf, type Explained, type Finding } from './finding.ts';
 import type { Miss } from './misses.ts';
 import { phrasesIn, type Phrases } from './phrases.ts';
@@ -48,11 +49,12 @@ function shown(value: unknown, phrases: Phrases): string {
 
 function expectedText({ relation, isNegated, expected, field }: Miss, phrases: Phrases): string {
   if (isNegated && expected === '') return phrases.relations.has[0]!;
+  if (isNegated && relation === '==') return field === 'spec.nodeName' ? phrases.otherNode : phrases.relations.matches[0]!;
   if (expected === undefined && relation !== 'has') return phrases.relations.matches[0]!;
   const value =
     relation === 'in' && Array.isArray(expected) ? expected.map((each) => shown(each, phrases)).join(phrases.or) : shown(expected, phrases);
   // A check usually lets an image have a registry in front, which the learner needn't know.
-  const isImage = field.endsWith('image') && (relation === 'contains' || relation === 'endsWith');
+  const isImage = field.endsWith('image') && (relation === 'contains' || relation === 'endsWith') && !value.startsWith(':');
   return filled(phrases.relations[isImage ? '==' : relation][Number(isNegated)]!, value);
 }
 
@@ -62,22 +64,44 @@ function itemText({ source, item }: Pick<Miss, 'source' | 'item'>, phrases: Phra
     return `${kindOf(source)}/${object.name}${(object.namespace ?? 'default') === 'default' ? '' : filled(phrases.inNamespace, object.namespace!)}`;
   if (source === 'requests' && item) {
     const { verb, resource, name } = item as SeenRequest;
-    return `${phrases.sources.requests}: ${verb} ${resource} ${name}`.trim();
+    return filled(phrases.sources.requests, `${verb} ${resource} ${name}`.trim());
   }
   if (source.startsWith('machine') && item) return (item as { name: string }).name;
   return (phrases.sources as Readonly<Record<string, string>>)[source] ?? (item ? kindOf(source) : source);
 }
 
 function missingText({ source, keys = [] }: Miss, phrases: Phrases): string {
-  const known = keys.filter(({ expected, relation }) => expected !== undefined && relation !== 'matches');
-  const name = known.find(({ field, isNegated }) => field === 'metadata.name' && !isNegated);
-  const details = known
-    .filter((key) => key !== name && !key.field.endsWith('uid'))
-    .map((key) => `${key.field.replace('metadata.', '')}: ${expectedText(key, phrases)}`);
-  const what = name
-    ? `${kindOf(source)}/${expectedText(name, phrases)}`
-    : itemText({ source, item: source in phrases.sources ? undefined : {} }, phrases);
-  return details.length > 0 ? `${what} (${details.join(', ')})` : what;
+  const known = keys.filter(({ expected, relation, isNegated }) => expected !== undefined && relation !== 'matches' && !isNegated);
+  const part = (pattern: string, field: RegExp): string =>
+    known.flatMap((key) => (field.test(key.field) ? filled(pattern, expectedText(key, phrases)) : []))[0] ?? '';
+  return kindOf(source) + (part('/%', /^metadata\.name$/) || part(phrases.forObject, /name$/)) + part(phrases.inNamespace, /namespace$/);
+}
+
+/** Names the field. A condition's index differs between objects, so its type is named instead. */
+function fieldText({ item, field, path }: Miss, phrases: Phrases): string {
+  if (!objectOf(item)) return (phrases.fields as Readonly<Record<string, string>>)[field] ?? (path[0] === 'parts' ? String(path[1]) : '');
+  const type = path[1] === 'conditions' ? fieldAt(item, [...path.slice(0, 3), 'type']) : undefined;
+  return typeof type === 'string' ? pathText(path).replace(/\d+/, () => `?(@.type=="${type}")`) : pathText(path);
+}
+
+/** Returns the two values. A bare "true" says nothing, so it gets its field's or condition's name. */
+function valueTexts(miss: Miss, phrases: Phrases): Explanation {
+  const { field, expected, isNegated } = miss;
+  if (field === 'spec.unschedulable') {
+    const isCordoned = fieldAt(miss.item, miss.path) === true;
+    return { found: phrases.cordon[Number(isCordoned)]!, expected: phrases.cordon[Number(!isCordoned)]! };
+  }
+  // Kubernetes leaves a count of zero out of a status, and a component's inner states are the lab's own.
+  const value = field.startsWith('parts.') ? (miss.found as string | undefined)?.split('.')[0] : miss.found;
+  const found = shown(value ?? (field.startsWith('status.') && typeof expected === 'number' ? 0 : undefined), phrases);
+  const label =
+    !isNegated && /^(?:true|false)$/i.test(String(expected))
+      ? `${field
+          .replace(/\.status$/, '')
+          .split('.')
+          .at(-1)}: `
+      : '';
+  return { found: label + found, expected: label + expectedText(miss, phrases) };
 }
 
 function printedText({ out, err = '', code }: Printed, phrases: Phrases): string {
@@ -98,10 +122,10 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
       expected: expectedText(field === 'code' ? { ...miss, expected: undefined } : miss, phrases),
     };
   const item = itemText(miss, phrases);
-  if (relation === 'exists' && isNegated) return { found: item, expected: filled(phrases.relations.exists[1]!, item) };
+  if (isNegated ? relation === 'exists' : field === 'metadata.deletionTimestamp')
+    return { found: item, expected: filled(phrases.relations.exists[1]!, item) };
   if (relation === 'exists') {
     const expected = missingText(miss, phrases);
-    if (source in phrases.sources) return { found: phrases.noneYet, expected };
     return {
       found: otherKind ? `${kindOf(otherKind.resource)}/${otherKind.name}` : filled(phrases.relations.exists[1]!, expected),
       expected,
@@ -113,13 +137,10 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
       expected: isNegated ? phrases.replaced : phrases.original,
       where: item,
     };
-  const name = (phrases.fields as Readonly<Record<string, string>>)[field] ?? field.replace(/^parts\./, '').replace('.facts.', '.');
+  const name = fieldText(miss, phrases);
   const where = miss.isCount ? [name && item, filled(phrases.count, name || source)] : [item, name];
-  // Kubernetes leaves a count of zero out of a status.
-  const found = miss.found ?? (field.startsWith('status.') && typeof miss.expected === 'number' ? 0 : undefined);
   return {
-    found: shown(found, phrases),
-    expected: expectedText(miss, phrases),
+    ...valueTexts(miss, phrases),
     where: where.filter(Boolean).join(', ') + (otherNamespace ? filled(phrases.changedElsewhere, otherNamespace) : ''),
   };
 }

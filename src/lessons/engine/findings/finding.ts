@@ -1,12 +1,13 @@
 /** Chooses the one thing to say about an open check, with what it knows about Kubernetes and about the learner's work. */
-import type { CelProgram } from '#apimachinery';
+import { deepEqual, type CelProgram } from '#apimachinery';
 import { editDistance } from '#stdlib';
 import { readsGuess, type Check } from '../file/lesson.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Values } from '../values.ts';
-import { INTERNAL_SOURCES, MissFinder, type Miss } from './misses.ts';
+import { INTERNAL_SOURCES, MissFinder, type Candidate, type Miss } from './misses.ts';
 import { Scope } from './scope.ts';
+import { inTemplate } from './template-owner.ts';
 import type { Printed } from '../probe.ts';
 
 export type Explained = Pick<Check, 'when' | 'probe' | 'explain' | 'found' | 'expected'>;
@@ -16,6 +17,7 @@ export interface ApiObject {
     readonly name: string;
     readonly namespace?: string;
     readonly uid: string;
+    readonly labels?: unknown;
     readonly ownerReferences?: unknown;
     readonly deletionTimestamp?: string;
   };
@@ -49,7 +51,15 @@ export interface Finding {
   readonly isMistake: boolean;
 }
 
-const INTERNAL_FIELDS = /^(?:seconds|traceId|served|led\.)/;
+/** Outside the API's objects, only these fields mean something to a learner. */
+const PLAIN_FIELDS: Readonly<Partial<Record<string, RegExp>>> = {
+  requests: /^(?:name|namespace|code|asUser)$/,
+  fetches: /^(?:url|host|code)$/,
+  etcdctl: /^(?:key|value)$/,
+  etcd: /^running$/,
+  machine: /^(?:power|state|parts\.[\w-]+\.state)$/,
+  machines: /^(?:power|state|parts\.[\w-]+\.state)$/,
+};
 const READINESS = /^status\..*(?:phase|ready|available|succeeded|updated)/i;
 const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];
 
@@ -72,13 +82,28 @@ export const ownObjects = (values: Values): SeenRequest[] =>
 const earlierOf = ({ metadata }: ApiObject, plural: string, values: Values): ApiObject | undefined =>
   (values('before') as Record<string, ApiObject[] | undefined> | undefined)?.[plural]?.find((each) => each.metadata.uid === metadata.uid);
 
-function mayBeMeant(keys: readonly Miss[], values: Values, created: readonly SeenRequest[], siblings: readonly Explained[]): boolean {
-  const { source, item } = keys[0]!;
+function isPlain({ source, item, field, relation, keys = [] }: Miss): boolean {
+  if ([...INTERNAL_SOURCES, 'commands', 'faults', 'events'].includes(source) || field.includes('managedFields')) return false;
+  // Without a name, "no pod" would be false, or would only repeat the check.
+  const isNamed = relation !== 'exists' || item !== undefined || keys.some((key) => key.field.endsWith('name') && !key.isNegated);
+  return PLAIN_FIELDS[source]?.test(field) ?? isNamed;
+}
+
+function mayBeMeant(
+  { source, item, keys, others, isSelected }: Candidate,
+  values: Values,
+  created: readonly SeenRequest[],
+  siblings: readonly Explained[],
+): boolean {
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
   if (source === 'requests') return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb');
   const object = objectOf(item);
-  if (!object) return ['etcdctl', 'fetches'].includes(source) && !lacks('method');
-  if (earlierOf(object, source, values)) return false;
+  if (!object) return ['etcdctl', 'fetches'].includes(source) ? !lacks('method') : keys.length === 0 && isSelected;
+  if (others.some((miss) => !inTemplate(miss, values))) return false;
+  const earlier = earlierOf(object, source, values);
+  const isChanged = !earlier || !deepEqual([earlier.spec, earlier.metadata.labels], [object.spec, object.metadata.labels]);
+  if (keys.every(({ field }) => field === 'metadata.uid')) return isSelected || isChanged;
+  if (earlier) return false;
   const wrongName = keys.find(({ field }) => field.endsWith('name'));
   if (!wrongName) return !object.metadata.ownerReferences;
   const [name, wanted] = [String(wrongName.found), String(wrongName.expected)];
@@ -168,7 +193,7 @@ function isOwnChoice({ source, item, field, found }: Miss, values: Values): bool
 export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
   if (readsGuess(check.when)) return undefined;
   const created = ownObjects(values);
-  const finder = new MissFinder((keys) => mayBeMeant(keys, values, created, siblings));
+  const finder = new MissFinder((candidate) => mayBeMeant(candidate, values, created, siblings));
   const missesOf = (program: CelProgram | undefined): Miss[] =>
     program ? finder.missesOf(program.tree(), new Scope(program, values)) : [];
   const own = missesOf(check.when);
@@ -176,13 +201,9 @@ export function findingOf(check: Explained, values: Values, siblings: readonly E
   const hasPrinted = (values('printed') as Printed).code >= 0;
   const isGuard = ({ relation, field }: Miss, next: Miss | undefined): boolean =>
     relation === 'has' && next?.field.startsWith(field) === true;
-  const all = [...missesOf(check.explain), ...own].filter(
-    (miss, at, misses) =>
-      !INTERNAL_SOURCES.includes(miss.source) &&
-      !INTERNAL_FIELDS.test(miss.field) &&
-      !isGuard(miss, misses[at + 1]) &&
-      (hasPrinted || miss.source !== 'printed'),
-  );
+  const all = [...missesOf(check.explain), ...own]
+    .flatMap((miss) => inTemplate(miss, values) ?? [])
+    .filter((miss, at, misses) => isPlain(miss) && !isGuard(miss, misses[at + 1]) && (hasPrinted || miss.source !== 'printed'));
   // A wrong spec explains a wrong status, and either explains what a probe prints.
   const first = all.find(({ source }) => source !== 'printed') ?? all[0];
   const cause =

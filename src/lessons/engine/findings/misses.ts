@@ -1,6 +1,7 @@
 /** Finds the comparisons that keep an expression from being true. Where it searches a list, they are those of the nearest item. */
 import type { CelExpression } from '#apimachinery';
 import { editDistance } from '#stdlib';
+import { ANY_ITEM } from './field-path.ts';
 import { isWhole, type Place, type Scope } from './scope.ts';
 
 export type Relation = '==' | '<' | '<=' | '>' | '>=' | 'in' | 'contains' | 'startsWith' | 'endsWith' | 'matches' | 'has' | 'exists';
@@ -17,8 +18,13 @@ export interface Miss extends Place {
   readonly keys?: readonly Miss[];
 }
 
-/** Says whether the learner may have meant an item although these keys are wrong. */
-export type MayBeMeant = (keys: readonly Miss[]) => boolean;
+/** An item of a list, and why it doesn't pass. */
+export interface Candidate extends Place {
+  readonly keys: readonly Miss[];
+  readonly others: readonly Miss[];
+  /** The expression picks it by a name or a label. Otherwise it may have nothing to do with the learner's work. */
+  readonly isSelected: boolean;
+}
 
 /** This is a macro such as `list.exists(name, test)`. */
 interface Search {
@@ -31,6 +37,9 @@ interface Search {
 const KEYS =
   /^(?:metadata\.(?:name|namespace|uid|labels\..*service-name)|spec\.scaleTargetRef\.name|name|type|key|resource|verb|user|method|command|machine)$/;
 const LABELS = /(?:labels|nodeSelector|spec\.selector)\./i;
+const SELECTS = /(?:^|\.)(?:name|uid|labels)\b/;
+/** A longer list of strings, such as a component's flags, isn't shown. */
+const LISTED_MAX = 8;
 const KEY_COST = 100;
 /** Only the newest items of a long list are ranked, and only the best of those are compared in full. */
 const ITEMS_MAX = 600;
@@ -84,8 +93,16 @@ function mostPromising(scopes: readonly Scope[], test: CelExpression): Scope[] {
   return scopes.filter((scope) => best.has(scope));
 }
 
+/** In a list of strings, an item that doesn't resemble the wanted one is no attempt at it. */
+function inWholeList(miss: Miss, list: Place | undefined, items: unknown): Miss {
+  const { field, found, relation, isNegated } = miss;
+  if (!list?.item || field !== list.field || typeof found !== 'string' || isNegated || !Array.isArray(items) || distanceOf(miss) < 0.3)
+    return miss;
+  return { ...miss, ...list, relation: relation === '==' ? 'contains' : relation, found: items.length > LISTED_MAX ? undefined : items };
+}
+
 export class MissFinder {
-  constructor(private readonly mayBeMeant: MayBeMeant) {}
+  constructor(private readonly mayBeMeant: (candidate: Candidate) => boolean) {}
 
   /** Returns nothing if the node has the wanted value. */
   missesOf(node: CelExpression, scope: Scope, wanted = true): Miss[] {
@@ -111,7 +128,11 @@ export class MissFinder {
       const sides = operands.map((each) => this.missesOf(each, scope, wanted)).filter(({ length }) => length > 0);
       if ((operator === '&&') === wanted) return sides.flat();
       // In `!(a && b)` and `!a || b`, the first side only selects, so the last one is the requirement.
-      return (wanted ? cheapest(sides, (misses) => distanceOf(misses[0]!) + (misses[0]!.isNegated ? KEY_COST : 0)) : sides.at(-1)) ?? [];
+      if (!wanted) return sides.at(-1) ?? [];
+      // An alternative about another kind of object usually accepts a way that the step doesn't teach.
+      const cost = ([miss]: Miss[]): number =>
+        distanceOf(miss!) + (miss!.isNegated ? KEY_COST : 0) + Number(miss!.source !== sides[0]![0]!.source);
+      return cheapest(sides, cost) ?? [];
     }
     if (!MIRRORED[operator]) return [];
     if (left.type === 'call' && left.name === 'compareTo' && left.of)
@@ -142,7 +163,8 @@ export class MissFinder {
     const lacksItems = isCount ? wanted && (relation === '>' || Number(found) < Number(expected)) : found === undefined && !place.item;
     const nearest = filter && lacksItems ? this.#nearest(filter, scope, true) : [];
     // If some items match, their number says more than an item that isn't there.
-    const isTelling = nearest[0] && (!found || (nearest[0].relation !== 'exists' && !KEYS.test(nearest[0].field)));
+    const isTelling =
+      nearest[0] && (!found || (nearest[0].relation !== 'exists' && !KEYS.test(nearest[0].field) && !nearest[0].path.includes(ANY_ITEM)));
     return isTelling ? nearest : [{ ...place, relation, isNegated: !wanted, found, expected, isCount }];
   }
 
@@ -177,11 +199,20 @@ export class MissFinder {
     const filter = filterBehind(search.list);
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
     const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
-    const meant = judged.filter(({ keys }) => keys.length === 0 || (isTop && this.mayBeMeant(keys)));
-    const best = cheapest(meant.reverse(), ({ keys, others }) => KEY_COST * costOf(keys) + costOf(others));
-    if (best) return [...best.keys, ...best.others];
     const { keys, others } = this.#judge(search, scope.with(search.name, search.list, {}, 0), wanted);
-    if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys: keys.length > 0 ? keys : others.slice(0, 1) }];
+    const selectors = [...keys, ...others].filter(({ field, isNegated }) => SELECTS.test(field) && !isNegated);
+    const isSelected = (misses: readonly Miss[]): boolean =>
+      filter !== undefined || selectors.some(({ field }) => !misses.some((miss) => miss.field.startsWith(field)));
+    const meant = judged.filter((each) =>
+      isTop
+        ? this.mayBeMeant({ ...each, ...(each.place ?? list), isSelected: isSelected([...each.keys, ...each.others]) })
+        : each.keys.length === 0,
+    );
+    const best = cheapest(meant.reverse(), (each) => KEY_COST * costOf(each.keys) + costOf(each.others));
+    if (best) return [...best.keys, ...best.others].map((miss) => inWholeList(miss, list, scope.value(search.list)));
+    // It would be false to call the item missing.
+    if (isTop && judged.some((each) => each.keys.length === 0)) return [{ ...list, relation: 'exists', isNegated: false }];
+    if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys }];
     const [first, ...rest] = [...keys, ...others];
     const present = judged.map((each) => each.keys[0]!.found);
     return first ? [{ ...first, field: first.field.replace('..', '.'), found: present.length > 0 ? present : undefined }, ...rest] : [];

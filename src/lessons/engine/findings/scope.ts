@@ -1,6 +1,7 @@
 /** Evaluates the parts of an expression, and knows which field of which object each part reads. */
-import { CelError, type CelExpression, type CelProgram } from '#apimachinery';
+import { CelError, deepEqual, type CelExpression, type CelProgram } from '#apimachinery';
 import type { Values } from '../values.ts';
+import { ANY_ITEM, fieldAt, type FieldPath } from './field-path.ts';
 
 /** Says where a value comes from. */
 export interface Place {
@@ -8,12 +9,14 @@ export interface Place {
   readonly source: string;
   /** This is the object or entry, if the source is a list. */
   readonly item?: unknown;
+  /** The path without its indexes, such as `spec.containers.image`. */
   readonly field: string;
+  readonly path: FieldPath;
 }
 
 export const isWhole = ({ item, field }: Place): boolean => item === undefined && field === '';
 const inside = (place: Place | undefined, name: string): Place | undefined =>
-  place && { ...place, field: place.field ? `${place.field}.${name}` : name };
+  place && { ...place, field: place.field ? `${place.field}.${name}` : name, path: [...place.path, name] };
 
 export class Scope {
   constructor(
@@ -41,16 +44,24 @@ export class Scope {
 
   #itemPlace(list: CelExpression, item: unknown, index: number): Place | undefined {
     if (list.type === 'list') return this.place(list.items[index]);
+    const [variable, result, more] = list.type === 'call' && list.name === 'map' ? list.parameters : [];
+    if (list.type === 'call' && list.of && variable?.type === 'name')
+      return this.with(variable.name, list.of, fieldAt(this.value(list.of), [more ? -1 : index]), index).place(more ?? result);
     const place = this.place(list);
     if (!place || isWhole(place)) return place && { ...place, item };
-    return place.field.endsWith('conditions') ? inside(place, (item as { type?: string } | undefined)?.type ?? '') : place;
+    // The expression may have filtered the list, or may be going through a map's keys or a string's parts.
+    const items = fieldAt(place.item, place.path) ?? [];
+    if (!Array.isArray(items)) return place;
+    const { field } = place.field.endsWith('conditions') ? inside(place, (item as { type?: string } | undefined)?.type ?? '')! : place;
+    const at = items[index] === item && item !== undefined ? index : items.findIndex((each) => deepEqual(each, item));
+    return { ...place, field, path: [...place.path, at < 0 ? ANY_ITEM : at] };
   }
 
   /** Returns undefined for a constant. */
   place(node: CelExpression | undefined): Place | undefined {
     switch (node?.type) {
       case 'name':
-        return this.places.has(node.name) ? this.places.get(node.name) : { source: node.name, field: '' };
+        return this.places.has(node.name) ? this.places.get(node.name) : { source: node.name, field: '', path: [] };
       case 'field':
         return inside(this.place(node.of), node.name);
       case 'index': {
@@ -59,8 +70,10 @@ export class Scope {
           ? inside(place, key)
           : this.#itemPlace(node.of, this.value(node), Number(key));
       }
-      case 'call':
-        return this.place(node.of ?? node.parameters[0]);
+      case 'call': {
+        const isMapped = node.name === 'map' && node.parameters[0]?.type === 'name' && this.place(node.of)?.item !== undefined;
+        return isMapped ? this.#itemPlace(node, undefined, -1) : this.place(node.of ?? node.parameters[0]);
+      }
       case 'operator':
         return node.operands.map((each) => this.place(each)).find(Boolean);
       case 'list':

@@ -14,6 +14,7 @@ import { discoverKinds, listKinds, readState, watchKinds, type ClusterState } fr
 import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './damage.ts';
 import { gradeOf, type Grade } from './grade.ts';
 import { NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
+import { TEMPLATE_OWNERS } from '../findings/template-owner.ts';
 import { explainCheck } from './explain-check.ts';
 import type { Explanation } from '../findings/explanation.ts';
 
@@ -173,7 +174,10 @@ export class TaskSession {
 
   async #look(task: Task, language: string): Promise<Grade> {
     const { inventory } = this.#demandBaseline();
-    const [state, listed] = await this.#read([...new Set(['pods', ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
+    const [state, listed] = await this.#read(
+      [...new Set(['pods', ...TEMPLATE_OWNERS, ...this.#pluralsIn(task.checks)])],
+      kindsIn(inventory),
+    );
     const values = this.#valuesIn(state);
     const passed = new Set<string>();
     const explanations = new Map<string, Explanation | undefined>();

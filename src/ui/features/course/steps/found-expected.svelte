@@ -28,7 +28,9 @@
     <dt class="soft">{texts.expected}</dt>
     <dd data-expected>{@render value(expected)}</dd>
   </dl>
-  {#if where}<p class="fine-print">{where}</p>{/if}
+  {#if where}<p class="fine-print">
+      {#each where.split(/(?<=[./])/) as part, index (index)}{part}<wbr />{/each}
+    </p>{/if}
 </div>
 
 <style>
