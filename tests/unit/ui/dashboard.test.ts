@@ -13,9 +13,11 @@ import {
   cellText,
   statusStyle,
   tableForm,
+  withReadiness,
   type Column,
   type TableRow,
 } from '../../../src/ui/features/inspect/dashboard/table-rows.ts';
+import { placed } from '../../../src/ui/features/inspect/dashboard/table-columns.ts';
 
 const column = (name: string, priority = 0): Column => ({ name, type: 'string', priority });
 const columns = [column('Name'), column('Status'), column('Restarts'), column('Age')];
@@ -74,6 +76,25 @@ describe('rows of a table', () => {
   ])('tell %s by word, mark and tone', (word, tone) => {
     expect(statusStyle(word)).toMatchObject({ tone });
     expect(statusStyle(word).mark).not.toBe('');
+  });
+
+  test.each([
+    ['True', 'ok'],
+    ['False', 'waiting'],
+  ])('mark a running pod whose Ready condition is %s as %s', (status, tone) => {
+    const pod = {
+      metadata: { name: 'web' },
+      spec: { containers: [] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status }] },
+    };
+    expect(statusStyle(withReadiness('Running', pod))).toMatchObject({ tone });
+  });
+
+  test('keep Namespace, Ready and Status on a phone', () => {
+    const rows = [{ metadata: { name: 'a', namespace: 'kube-system' }, cells: ['a'.repeat(40), '0/1', 'Running', '0'] }];
+    const all = ['Name', 'Ready', 'Status', 'Restarts'].map((name) => column(name));
+    const shown = placed(all, rows, { availablePx: 300, hasNamespaces: true, isWide: false, chosen: {} }).filter(({ isShown }) => isShown);
+    expect(shown.map(({ name }) => name)).toEqual(['Name', 'Namespace', 'Ready', 'Status']);
   });
 });
 

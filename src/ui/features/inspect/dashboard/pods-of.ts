@@ -1,6 +1,7 @@
 /** The pods that belong to an object: by owner, selector or node. Pure. */
 import { selectorFromLabelSelector, selectorFromMap, type LabelSelector } from '#apimachinery';
 import { podStatusLabel, type PodObject } from '../../../model/objects.ts';
+import { withReadiness } from './table-rows.ts';
 import type { ShownObject } from './context.ts';
 
 /** Pods of one version of their owner. */
@@ -43,7 +44,7 @@ export function versionsOf(pods: readonly PodObject[], sets: readonly string[]):
 export function statusCounts(pods: Iterable<PodObject>): readonly (readonly [status: string, count: number])[] {
   const counts = new Map<string, number>();
   for (const pod of pods) {
-    const status = podStatusLabel(pod);
+    const status = withReadiness(podStatusLabel(pod), pod);
     counts.set(status, (counts.get(status) ?? 0) + 1);
   }
   return [...counts].sort(([, a], [, b]) => b - a);

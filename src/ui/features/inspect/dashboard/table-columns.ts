@@ -21,6 +21,9 @@ interface ColumnOptions {
 const [LETTER_PX, PADDING_PX, LETTERS_MAX] = [7.3, 20, 48];
 /** They give way last; the first column never does. */
 const NEEDED = ['Status', 'Message', 'Object', 'Reason', 'Type', 'Ready', 'Namespace', 'Age'];
+/** A list would mislead without these, so the name gets narrower for them, and then the table scrolls. */
+const ALWAYS = ['Status', 'Ready', 'Namespace'];
+const NAME_MIN_PX = 110;
 /** Of the room at most, so that an event has its message beside them. */
 const SHARES: Readonly<Record<string, number>> = { Object: 0.23, Reason: 0.16 };
 /** Of the wide columns, what is shown wherever there is room. */
@@ -46,8 +49,9 @@ export function placed(columns: readonly Column[], rows: readonly TableRow[], op
     const mostPx = isWide ? Infinity : availablePx * (index === 0 ? 0.6 : (SHARES[name] ?? 0.4));
     column.widthPx = Math.floor(Math.min(letters * LETTER_PX + PADDING_PX, mostPx));
     const fits = (priority === 0 || WELCOME.includes(name)) && column.widthPx <= leftPx;
-    column.isShown = index === 0 || (chosen[name] ?? (isWide || fits));
+    column.isShown = index === 0 || (chosen[name] ?? (isWide || fits || ALWAYS.includes(name)));
     if (column.isShown) leftPx -= column.widthPx;
   }
+  if (all[0] && leftPx < 0 && !isWide) all[0].widthPx = Math.max(Math.min(NAME_MIN_PX, all[0].widthPx), all[0].widthPx + leftPx);
   return all;
 }

@@ -6,7 +6,7 @@
   import SimulatedMark from './simulated-mark.svelte';
   import { getDashboard } from './context.ts';
   import type { PlacedColumn } from './table-columns.ts';
-  import { cellText, idOf, statusStyle, type TableRow } from './table-rows.ts';
+  import { cellText, idOf, statusStyle, withReadiness, type TableRow } from './table-rows.ts';
   import { ROW_PX } from './row-window.svelte.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
@@ -51,8 +51,10 @@
         {@const [kind = '', object = ''] = texts.split('/')}
         <Button variant="link" onclick={() => router.showObject(pluralOf(kind), namespace, object)}>{texts}</Button>
       {:else if column.name === 'Status'}
-        <span class={statusStyle(texts).tone}><Icon name={statusStyle(texts).mark} /> {texts}</span>
-        {#if plural === 'pods'}<SimulatedMark pod={lab.pods.items.get(`${namespace}/${name}`)} />{/if}
+        {@const pod = plural === 'pods' ? lab.pods.items.get(`${namespace}/${name}`) : undefined}
+        {@const { tone, mark } = statusStyle(withReadiness(texts, pod))}
+        <span class={tone}><Icon name={mark} /> {texts}</span>
+        {#if pod}<SimulatedMark {pod} />{/if}
       {:else}{texts}{/if}
     </td>
   {/each}

@@ -2,7 +2,8 @@
 import { parseTimeSpan } from '#stdlib';
 import { ageText } from '../../../model/lab-clock.ts';
 import type { ListForm } from '../../../state/lab/watched-list.svelte.ts';
-import type { KubeObject } from '../../../model/objects.ts';
+import { stateTexts } from '../../../i18n/en/states.ts';
+import { podTone, type KubeObject, type PodObject } from '../../../model/objects.ts';
 import type { IconName } from '../../../components/icons.ts';
 
 /** A column as the server defines it. */
@@ -54,10 +55,14 @@ export function cellText(column: Column, index: number, { cells, metadata, recei
   return text.replace(AGE, (age) => ageText(ageMs(age) + Math.max(0, nowMs - receivedMs)));
 }
 
+/** A running pod that isn't ready gets no traffic, so its status says both. */
+export const withReadiness = (status: string, pod: PodObject | undefined): string =>
+  status === 'Running' && pod && podTone(pod) === 'waiting' ? `${status}, ${stateTexts().words.unready}` : status;
+
 /** Tone and mark of a status, beside its word. */
 export function statusStyle(status: string): { readonly tone: 'ok' | 'waiting' | 'bad' | 'plain'; readonly mark: IconName | '' } {
   if (/BackOff|Err|Fail|NotReady|Unknown|OOMKilled|Evicted|Invalid|Lost/.test(status)) return { tone: 'bad', mark: 'X' };
-  if (/Pending|Creating|Terminating|Init|Released|SchedulingDisabled|Suspended/.test(status))
+  if (/^Running,|Pending|Creating|Terminating|Init|Released|SchedulingDisabled|Suspended/.test(status))
     return { tone: 'waiting', mark: 'CircleDashed' };
   if (/Completed|Succeeded|Complete$/.test(status)) return { tone: 'plain', mark: 'Check' };
   return /Running|Ready|Active|Bound|Available/.test(status) ? { tone: 'ok', mark: 'Check' } : { tone: 'plain', mark: '' };

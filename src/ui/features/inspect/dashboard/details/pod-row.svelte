@@ -9,14 +9,14 @@
   import ObjectLink from '../object-link.svelte';
   import { resourceOf } from '../resources.ts';
   import SimulatedMark from '../simulated-mark.svelte';
-  import { statusStyle } from '../table-rows.ts';
+  import { statusStyle, withReadiness } from '../table-rows.ts';
   import Icon from '../../../../components/icon.svelte';
 
   const { pod }: { pod: PodObject } = $props();
   const { lab, parameters } = getViews();
   const { metadata, spec, status } = $derived(pod);
   const statusText = $derived(podStatusLabel(pod));
-  const style = $derived(statusStyle(statusText));
+  const style = $derived(statusStyle(withReadiness(statusText, pod)));
   const restarts = $derived((status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0));
   const resource = resourceOf('pods');
   let isOpen = $state(false);
