@@ -36,7 +36,6 @@ export const tour = [
     async go(page) {
       await openPanel(page, 'Details');
       await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
-      await page.getByRole('button', { name: 'Back to the cluster' }).click();
       for (const told of ['is elected leader for term', 'The load balancer sends requests to 2 of 3'])
         await page.getByRole('log', { name: 'Failover timeline' }).getByText(told).waitFor();
       await type(page, 'clear; kubectl get nodes');

@@ -100,7 +100,7 @@ describe('in free play', () => {
     await open.page.locator('.switcher').getByRole('radio', { name: 'Cluster' }).click();
   });
 
-  test('Power off the etcd leader opens the election that really took place, on a phone too', async () => {
+  test('Power off the etcd leader offers the election that really took place, on a phone too', async () => {
     const raft = async (): Promise<{ name: string; term: number }> =>
       (await open.page.evaluate(() => lab.machines.list())).flatMap(({ name, components }) =>
         components.flatMap((each) => (each.raft?.role === 'leader' ? { name, term: each.raft.term } : [])),
@@ -108,6 +108,11 @@ describe('in free play', () => {
     const old = await raft();
     await openTab(open.page, 'Details');
     await button(/^Power off the etcd leader/).click();
+    await open.page.getByText('The cluster survived').waitFor();
+    expect(await player().count()).toBe(0);
+    await button(/^Replay the election/)
+      .first()
+      .click();
     await player()
       .getByRole('heading', { name: /^A new leader in/ })
       .waitFor();

@@ -3,6 +3,7 @@ import type { Catalogue } from '../catalogue.ts';
 
 export const home: Catalogue['home'] = {
   path: {
+    stillOpen: 'Eine Lektion ist mit ihrem eigenen Cluster geöffnet. Verlasse sie, um zu deinem Cluster zurückzukehren.',
     loading: 'Die Lektionen werden geladen …',
     allDone: 'Du hast alle Lektionen geschafft.',
     minutes: (minutes) => `${minutes} Min.`,

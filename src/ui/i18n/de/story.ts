@@ -50,7 +50,7 @@ export const story: Catalogue['story'] = {
   heads: {
     noQuorum: 'Kein Quorum',
     waiting: 'Kein Leader',
-    led: 'Neuer Leader',
+    led: 'Der Cluster läuft weiter',
     returning: 'Wiederherstellung läuft',
     over: 'Wiederhergestellt',
   },

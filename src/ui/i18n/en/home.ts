@@ -3,6 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
   path: {
+    stillOpen: 'A lesson is open, with its own cluster. Leave it to return to your cluster.',
     loading: 'Loading the lessons…',
     allDone: 'You’ve finished every lesson.',
     minutes: (minutes: number) => `${minutes} min`,

@@ -49,7 +49,7 @@ export const english = {
   },
   seconds: (ms: number) => `${seconds(ms)} s`,
   sinceLoss: (ms: number) => `${seconds(ms)} s since the failure`,
-  heads: { noQuorum: 'No quorum', waiting: 'No leader', led: 'New leader', returning: 'Recovering', over: 'Recovered' },
+  heads: { noQuorum: 'No quorum', waiting: 'No leader', led: 'The cluster survived', returning: 'Recovering', over: 'Recovered' },
   steps: 'Failover timeline',
   next: 'Next:',
   switchItOn: 'Power it on and watch it catch up.',

@@ -37,8 +37,6 @@ export interface Scene {
 export interface ReplayChoice {
   readonly of: 'election' | 'request';
   readonly traceId?: string;
-  /** Waits for an election that begins after this time on the lab's wall clock. */
-  readonly afterMs?: number;
   /** Runs an example if there's no request yet. */
   readonly mayRunExample?: boolean;
 }

@@ -1,10 +1,9 @@
-<!-- Powers off the machine that leads etcd, and replays the election that follows. -->
+<!-- Powers off the machine that leads etcd. The failover's report then offers a replay of the election. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { invitationTexts } from '../../../i18n/en/invitation.ts';
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import { etcdLeader } from '../../../model/cluster-summary.ts';
-  import { memberMachines } from '../../../model/etcd-reach.ts';
   import Button from '../../../components/button.svelte';
 
   const { isLarge = false }: { isLarge?: boolean } = $props();
@@ -13,7 +12,6 @@
   let isBusy = $state(false);
 
   async function powerOff(machine: string): Promise<void> {
-    const afterMs = lab.clock.exactMs;
     isBusy = true;
     try {
       await lab.undo.run(
@@ -22,7 +20,6 @@
       );
       // Details tells the whole story. A narrow page has its latest line above the map.
       if (layout.hasRoomForPanel) router.open('selected');
-      if (memberMachines(lab.machines).length > 1 && router.reaches('map')) router.openReplay({ of: 'election', afterMs });
     } catch (error) {
       lab.notify(() => `${invitationTexts().kill}: ${reasonOf(error)}`, 'bad');
     }

@@ -19,10 +19,10 @@ export interface Found {
   readonly isSettled: boolean;
 }
 
-function findElection({ afterMs = 0 }: ReplayChoice, { lab, trace }: Sources): Found | undefined {
+function findElection({ lab, trace }: Sources): Found | undefined {
   const nowMs = lab.clock.exactMs;
   const election = latestElection(trace.electionSpans, nowMs);
-  if (!election || election.events[0]!.wallMs < afterMs) return undefined;
+  if (!election) return undefined;
   const machines = [...lab.machines.values()];
   const context = { story: lab.failover.story, machineAt: (at: string) => machines.find(({ address }) => address === at)?.name };
   return { recording: () => electionRecording(election, context), isSettled: isElectionSettled(election, nowMs) };
@@ -41,4 +41,4 @@ function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources, mustCha
 
 /** Returns undefined if nothing like it was recorded. With `mustChange`, a command that only reads doesn't count. */
 export const findRecording = (choice: ReplayChoice, sources: Sources, mustChange = false): Found | undefined =>
-  choice.of === 'election' ? findElection(choice, sources) : findRequest(choice, sources, mustChange);
+  choice.of === 'election' ? findElection(sources) : findRequest(choice, sources, mustChange);

@@ -12,8 +12,6 @@ import { findRecording, type Found } from './find-recording.ts';
 
 /** Real milliseconds between two looks. */
 const LOOK_MS = 250;
-/** Lab milliseconds after which an expected election is given up. */
-const ELECTION_WAIT_MS = 30_000;
 /** Lab milliseconds that a command's span may need to reach the page. */
 const SPAN_WAIT_MS = 2_000;
 
@@ -38,12 +36,11 @@ export class ReplaySearch {
   readonly #choice: ReplayChoice;
   readonly #views: Views;
   /** Until this time on the lab's wall clock, a recording that doesn't exist yet may still come. */
-  #expectedUntilMs: number;
+  #expectedUntilMs = 0;
 
   constructor(choice: ReplayChoice, views: Views) {
     this.#choice = choice;
     this.#views = views;
-    this.#expectedUntilMs = choice.afterMs === undefined ? 0 : choice.afterMs + ELECTION_WAIT_MS;
     if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views, true)) void this.runExample();
   }
 

@@ -3,7 +3,6 @@
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';
   import { homeTexts } from '../../../i18n/en/home.ts';
-  import { learnTexts } from '../../../i18n/en/learn.ts';
   import { isUncounted, platformProgress } from '../../../state/device/platform-progress.ts';
   import TeachLinks from '../teach/teach-links.svelte';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
@@ -32,7 +31,6 @@
     {minutes > 0 ? texts.spent(minutes) : ''}
     {path.problem || isUncounted() ? '' : storage.saved}
   </p>
-  {#if learning.lesson}<Button variant="link" onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>{/if}
   {#if !parameters.readonly && (hasResults || path.problem)}
     <Button variant="link" onclick={() => (isConfirming = true)}>{texts.reset}</Button>
     {#if isConfirming}<Confirm question={storage.resetMeans} action={texts.confirmReset} onAnswer={answer} />{/if}

@@ -15,6 +15,7 @@
   import { PathView } from '../../../state/course/path-view.svelte.ts';
   import TrackCard from './track-card.svelte';
   import TrackPage from './track-page.svelte';
+  import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
   import NotLoaded from '../../../components/not-loaded.svelte';
   import OtherFolders from './other-folders.svelte';
@@ -41,6 +42,10 @@
       {#if path.problem && storage.refusal === undefined}<Notice role="status">
           {learnTexts().notKept(path.problem)}
         </Notice>{/if}
+      {#if learning.lesson}<p class="open-lesson wrapping-row">
+          {texts.stillOpen}
+          <Button onclick={() => learning.course?.close()}>{learnTexts().lesson.leave}</Button>
+        </p>{/if}
       <OtherFolders />
       {#if isLoaded && parameters.assignment}<Lazy load={loadAssignment} props={{ assignment: parameters.assignment }} />{/if}
       {#if isLoaded && hasCourseContent()}<Lazy load={loadAssignment} />{/if}

@@ -101,7 +101,7 @@
         {:else if at === 0}<LessonIntro {lesson} />{/if}
         <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
-        {#if view.hasSummary}<StorageWarning />{/if}
+        {#if view.hasSummary && parameters.embed}<StorageWarning />{/if}
         {#if view.hasSummary}
           <PredictionList />
           <div class="lesson-summary" tabindex="-1">
