@@ -10,8 +10,12 @@ let open: LabPage;
 const rows = () => open.page.locator('.xterm-rows:visible > div').allTextContents();
 const screen = () => expect.poll(async () => (await rows()).join(' ').replace(/\s+/g, ' ').trim(), WAIT);
 const button = (name: string) => open.page.getByRole('button', { name, exact: true });
-/** A write returns once the whole workstation has been saved. */
-const untilSaved = () => open.sh('sleep 0.2; touch /tmp/saved');
+
+/** Keys work during the boot, but machines only save their memory after it. A write then returns once the whole workstation has been saved. */
+async function untilSaved(): Promise<void> {
+  await open.page.evaluate(() => lab.ready);
+  await open.sh('sleep 0.2; touch /tmp/saved');
+}
 
 async function type(keys: string, result: RegExp): Promise<void> {
   await open.page.locator('.xterm:visible').click();
