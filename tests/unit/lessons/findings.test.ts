@@ -52,7 +52,7 @@ test.each([
   ['pods.exists(p, p.metadata.name == "caches")', 'cache (pod/cache, metadata.name)', 'caches'],
   ['pods.filter(p, p.metadata.name == "dns2")[0].status.phase == "Running"', 'no pod/dns2', 'pod/dns2'],
   ['!pods.exists(p, p.metadata.name == "web")', 'pod/web', 'no pod/web'],
-  [ofWeb('p.spec.containers.map(c, c.env).exists(e, e[1].name == "C")'), 'B (pod/web, spec.containers[0].env[1].name)', 'C'],
+  [ofWeb('p.spec.containers.map(c, c.env).exists(e, e[1].value == "C")'), 'not set (pod/web, spec.containers[0].env[1].value)', 'C'],
   [ofWeb('"nginx" in p.spec.containers.map(c, c.image)'), 'redis (pod/web, spec.containers[*].image)', 'nginx'],
   [ofWeb('p.spec.hostNetwork'), 'hostNetwork: not set (pod/web, spec.hostNetwork)', 'hostNetwork: true'],
   [
