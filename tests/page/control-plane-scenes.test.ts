@@ -54,13 +54,13 @@ test('the Service scene breaks the path at a wrong port and at a NetworkPolicy',
   await tab.sh('kubectl expose deployment web --port=81');
   await tab.page.locator('[data-does=more-scenes]').click();
   await tab.page.getByRole('menuitem', { name: 'Service' }).click();
-  await says('.scene-headline').toBe('Nothing listens on port 81: the pod listens on 80');
+  await says('.scene-headline').toMatch(/targets port 81, but \S+ listens on 80\.$/);
   expect(await tab.page.locator('.rows .arrow.broken').count()).toBe(1);
   await tab.sh(
     'kubectl apply -f -',
     'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {} }',
   );
-  await says('.scene-headline').toBe('A NetworkPolicy blocks port 81 (deny)');
+  await says('.scene-headline').toMatch(/^A NetworkPolicy \(deny\) .* no rule allows port 81\.$/);
 });
 
 test('Workloads marks a missing ConfigMap until it exists', async () => {

@@ -115,9 +115,6 @@ describe('the dashboard', () => {
     await region('Pods')
       .getByText(/ErrImagePull|ImagePullBackOff/)
       .waitFor();
-    await region('Why?')
-      .getByText(/isn’t ready: (ErrImagePull|ImagePullBackOff)/)
-      .waitFor();
     await region('Why?').getByText('The registry doesn’t have nginx:1.999').waitFor();
     await region('Revisions').getByRole('button', { name: 'Roll back to 2' }).click();
     await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();

@@ -68,7 +68,7 @@ describe('Practice', () => {
     expect(await seriousViolations(open.page)).toEqual([]);
   });
 
-  test('Try again brings the next variant, and the list has the result', async () => {
+  test('New attempt brings the next variant, and the list has the result', async () => {
     const [seed, text] = [Number(query()['seed']), await part('[data-task-text]').innerText()];
     await column.button('again').click();
     await says('[data-task-text]').not.toContain(text.slice(0, 40));

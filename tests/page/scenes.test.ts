@@ -52,7 +52,7 @@ describe('the scenes', () => {
     await tab.sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false`);
     await page.locator('article[data-machine="worker-1"] .title').click();
     await page.getByRole('button', { name: 'Look inside' }).click();
-    await headline().toBe('The container crash is failing: CrashLoopBackOff');
+    await headline().toMatch(/^The container crash failed with exit code \d+\.$/);
     await page.getByRole('heading', { name: 'crash · container in the pod crash' }).waitFor();
     await page.getByRole('timer').getByText('Next restart').waitFor();
     await page.getByText('Exited → Back-off').first().waitFor();

@@ -26,6 +26,15 @@ const claim = (name: string, storageClassName: string): Fields =>
   });
 const namespace = (name: string, labels?: Fields): Fields => object('v1', 'Namespace', name, {}, labels);
 
+const service = (path: string, app: string, port: Fields = {}): Fields =>
+  object('v1', 'Service', path, { spec: { selector: { app }, ports: [{ port: 80, ...port }] } });
+const ingress = (name: string, backend: string, number = 80, ingressClassName = 'own'): Fields =>
+  object('networking.k8s.io/v1', 'Ingress', name, {
+    spec: { ingressClassName, defaultBackend: { service: { name: backend, port: { number } } } },
+  });
+const binding = (name: string, role: string): Fields =>
+  object('rbac.authorization.k8s.io/v1', 'RoleBinding', name, { roleRef: { kind: 'Role', name: role } });
+
 const script = (text: string): Fields => ({ image: 'busybox:1.36', command: ['sh', '-c', text] });
 const volume = (source: Fields): [Fields, Fields] => [
   { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
@@ -152,5 +161,21 @@ export const FAILURES: readonly Fields[] = [
   object('batch/v1', 'Job', 'gives-up', {
     spec: { backoffLimit: 0, template: { spec: podSpec(script('exit 1'), { restartPolicy: 'Never' }) } },
   }),
-  object('v1', 'Service', 'no-pods', { spec: { selector: { app: 'missing' }, ports: [{ port: 80 }] } }),
+  service('no-pods', 'missing'),
+  service('healthy', 'healthy'),
+  service('full/elsewhere', 'healthy'),
+  service('full/web', 'full'),
+  service('unready', 'readiness'),
+  service('port', 'healthy', { targetPort: 8080 }),
+  service('port-name', 'healthy', { targetPort: 'web' }),
+  service('protocol', 'healthy', { protocol: 'UDP' }),
+  object('networking.k8s.io/v1', 'IngressClass', 'own', { spec: { controller: 'example.com/own' } }),
+  ingress('no-service', 'missing'),
+  ingress('no-port', 'healthy', 81),
+  ingress('no-class', 'healthy', 80, 'missing'),
+  ingress('unready', 'unready'),
+  object('policy/v1', 'PodDisruptionBudget', 'tight', { spec: { minAvailable: 1, selector: { matchLabels: { app: 'healthy' } } } }),
+  binding('no-role', 'missing'),
+  binding('cluster-role', 'view'),
+  binding('elsewhere', 'kube-proxy'),
 ];

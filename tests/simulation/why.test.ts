@@ -1,9 +1,8 @@
-/** The dashboard's "Why?" explains the failures that the cluster really reports, and doesn't repeat their messages. */
+/** "Why?" explains the failures that the cluster really reports, and doesn't repeat their messages. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { AnyObject, ShownObject } from '../../src/ui/features/inspect/dashboard/context.ts';
-import { podsOf } from '../../src/ui/features/inspect/dashboard/pods-of.ts';
-import { resourceOf, watchPath } from '../../src/ui/features/inspect/dashboard/resources.ts';
-import { causesOf } from '../../src/ui/features/inspect/dashboard/why.ts';
+import type { decisions } from '#lab';
+import { diagnoseSubject } from '../../src/ui/model/failures/diagnose.ts';
+import { KIND_PATHS, type Facts } from '../../src/ui/model/failures/diagnosis.ts';
 import type { EventObject, PodObject } from '../../src/ui/model/objects.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from './student.ts';
@@ -12,9 +11,13 @@ describe('“Why?”', () => {
   let student: Student;
   let events: readonly EventObject[];
   let pods: readonly PodObject[];
+  const known = new Map<string, unknown>();
+  let machines: Facts['machines'];
 
   async function advance(ms: number): Promise<void> {
     await student.simulation.run(ms);
+    known.clear();
+    machines = new Map((await student.simulation.settle(student.lab.machines.list())).map((each) => [each.name, each]));
     events = await student.list('/api/v1/events');
     pods = (await student.list('/api/v1/pods')) as readonly PodObject[];
   }
@@ -24,13 +27,23 @@ describe('“Why?”', () => {
 
   /** The explanations for `name`, or for `namespace/name`. */
   async function why(plural: string, path: string): Promise<string> {
-    const resource = resourceOf(plural)!;
-    const [name = '', namespace = plural === 'nodes' ? '' : 'default'] = path.split('/').reverse();
-    const [object] =
-      plural === 'pods' ? pods.filter(({ metadata }) => metadata.name === name) : await student.list(watchPath(resource, namespace, name));
-    const shown: ShownObject = { resource, namespace, name, object: object as AnyObject };
-    const failures = causesOf(shown, events, podsOf(shown, pods)).filter(({ isFailure }) => isFailure);
-    return failures.map(({ sentence }) => sentence('')).join('\n');
+    const [name = '', namespace] = path.split('/').reverse();
+    // As on the page, a fact is unknown until it has been asked for.
+    const asked = new Map<string, () => Promise<unknown>>();
+    const read = <T>(key: string, load: () => Promise<unknown>): T => (known.has(key) || asked.set(key, load), known.get(key) as T);
+    const diagnoses = diagnoseSubject(
+      { kind: plural, name, namespace },
+      {
+        machines,
+        list: (kind) => read(kind, () => student.list(KIND_PATHS[kind])),
+        port: ({ spec, status }, port, protocol) =>
+          read<decisions.PortState[] | undefined>([status?.podIP, port, protocol].join(), () =>
+            student.simulation.settle(student.lab.machines.inspect(spec.nodeName!, 'kernel', [{ address: status?.podIP, port, protocol }])),
+          )?.[0],
+      },
+    );
+    for (const [key, load] of asked) known.set(key, await load());
+    return asked.size > 0 ? why(plural, path) : diagnoses.map(({ cause, advice = '' }) => `${cause} ${advice}`.trim()).join('\n');
   }
 
   beforeAll(async () => {
@@ -72,20 +85,20 @@ describe('“Why?”', () => {
     ['volume-host', /`hostPath` volume/],
     ['volume-node', /volume isn’t accessible from 1 node/],
     ['no-claim', /the PersistentVolumeClaim `missing`/],
-    ['unbound', /claims isn’t bound/],
-    ['readiness', /readiness probe.*HTTP status 404/],
-    ['liveness', /failed its `livenessProbe`\. Nothing is listening/],
-    ['startup', /failed its `startupProbe`\. Nothing is listening/],
+    ['unbound', /^No PersistentVolume matches/],
+    ['readiness', /`readinessProbe`.*`\/missing` returns HTTP status 404/],
+    ['liveness', /`livenessProbe`.*nothing is listening on port 81/],
+    ['startup', /`startupProbe`.*nothing is listening on port 81/],
     ['hook', /`postStart` hook failed/],
     ['evicted', /evicted this pod/],
-    ['cpu', /this pod\. The pod requests more `cpu` than is available on 1 node\. [^.]+\.$/],
-    ['selector', /`nodeSelector` or node affinity excludes 1 node/],
+    ['cpu', /^`cpu` requests 100000m of CPU, but `worker-1` has only \d+m left\./],
+    ['selector', /requires a node with `disk=ssd`/],
     ['host-port', /`hostPort` is already in use/],
     ['affinity', /A pod affinity rule excludes/],
     ['anti-affinity', /A pod anti-affinity rule excludes/],
     ['spread', /topology spread constraint/],
     ['gated', /schedulingGates/],
-    ['no-scheduler', /The scheduler `missing` hasn’t handled/],
+    ['no-scheduler', /`missing`, but no scheduler of that name/],
     ['rejected', /rejected this pod.*OutOfcpu/],
   ];
 
@@ -113,17 +126,33 @@ describe('“Why?”', () => {
   });
 
   test.each([
-    ['deployments', 'full/web', /exceed the ResourceQuota `small`/],
+    ['deployments', 'full/web', /needs `pods=1`, but the ResourceQuota `small` allows `pods=0`/],
     ['deployments', 'metered/web', /ResourceQuota `cpu` requires/],
     ['deployments', 'limited/web', /LimitRange/],
     ['deployments', 'strict/web', /Pod Security level, `restricted`/],
     ['deployments', 'guarded/web', /`no-pods` rejects the pods/],
     ['deployments', 'hooked/web', /can’t call the admission webhook `absent.example.com`/],
     ['deployments', 'no-account', /the ServiceAccount `missing`/],
-    ['deployments', 'typo', /^The rollout hasn’t made progress.*\nThe image `ngnix` doesn’t exist/],
-    ['horizontalpodautoscalers', 'typo', /^The autoscaler can’t get metrics/],
-    ['jobs', 'gives-up', /^[^\n]*`backoffLimit`[^\n]*\n[^\n]*exit code 1/],
-    ['services', 'no-pods', /^The selector doesn’t match any pod/],
+    ['deployments', 'typo', /^The image `ngnix` doesn’t exist.*\nThe rollout hasn’t made progress/],
+    ['horizontalpodautoscalers', 'typo', /the metrics API isn’t available/],
+    ['jobs', 'gives-up', /^.*exit code 1.*\n.*`backoffLimit`/],
+    ['services', 'no-pods', /selects `app=missing`, but no running pod/],
+    ['services', 'healthy', /^$/],
+    ['services', 'full/elsewhere', /the matching pods are in `default`/],
+    ['services', 'full/web', /^A new pod needs/],
+    ['services', 'unready', /^The `readinessProbe`.*$/],
+    ['services', 'port', /targets port 8080, but `healthy` listens on 80\./],
+    ['services', 'port-name', /a port named `web`/],
+    ['services', 'protocol', /uses UDP, but the pod’s port 80 uses TCP/],
+    ['ingresses', 'no-service', /the Service `missing`, which doesn’t exist/],
+    ['ingresses', 'no-port', /port `81`, which the Service `healthy` doesn’t have/],
+    ['ingresses', 'no-class', /the IngressClass `missing`/],
+    ['ingresses', 'unready', /^The `readinessProbe`/],
+    ['poddisruptionbudgets', 'tight', /requires 1 ready pod and has 1/],
+    ['rolebindings', 'no-role', /the Role `missing`, which doesn’t exist/],
+    ['rolebindings', 'cluster-role', /`view` is a ClusterRole/],
+    ['rolebindings', 'elsewhere', /the Role `kube-proxy` is in `kube-system`/],
+    ['rolebindings', 'kube-system/kube-proxy', /^$/],
     ['services', 'kubernetes', /^$/],
     ['persistentvolumeclaims', 'no-class', /^The StorageClass `fast` doesn’t exist/],
     ['persistentvolumeclaims', 'no-volume', /^No PersistentVolume matches/],
@@ -133,8 +162,8 @@ describe('“Why?”', () => {
   });
 
   test.each([
-    ['tainted', 'taint node worker-1 team=a:NoSchedule', 'taint node worker-1 team-', /doesn’t tolerate the taint `team` on 1 node/],
-    ['cordoned', 'cordon worker-1', 'uncordon worker-1', /1 cordoned node/],
+    ['tainted', 'taint node worker-1 team=a:NoSchedule', 'taint node worker-1 team-', /doesn’t tolerate the taint `team=a:NoSchedule` on `worker-1`/],
+    ['cordoned', 'cordon worker-1', 'uncordon worker-1', /`worker-1` is cordoned/],
   ])('explains a pod whose only node is %s, until the pod runs', async (name, change, undo, explanation) => {
     await student.sh(`kubectl ${change} && kubectl run ${name} --image=nginx:1.27`);
     await advance(2_000);
@@ -156,13 +185,13 @@ describe('“Why?”', () => {
     await advance(5_000);
     expect(await why('nodes', 'worker-1')).toMatch(/^The pod network isn’t working/);
     expect(await why('pods', 'bound')).toMatch(/^The pod network isn’t working/);
-    expect(await why('pods', 'late')).toMatch(/1 unhealthy node/);
+    expect(await why('pods', 'late')).toMatch(/`worker-1` is NotReady.*\nThe pod network/);
     await student.powerOff('worker-1');
     await advance(65_000);
-    expect(await why('nodes', 'worker-1')).toMatch(/^The kubelet has stopped reporting/);
-    expect(await why('pods', 'healthy')).toMatch(/^The node `worker-1` is NotReady/);
+    expect(await why('nodes', 'worker-1')).toMatch(/^`worker-1` is powered off/);
+    expect(await why('pods', 'healthy')).toMatch(/^`worker-1` is powered off/);
     await student.sh('kubectl delete node worker-1 && kubectl run alone --image=nginx');
     await advance(2_000);
-    expect(await why('pods', 'alone')).toMatch(/Control plane nodes are tainted/);
+    expect(await why('pods', 'alone')).toMatch(/control-plane:NoSchedule` on `control-plane`/);
   });
 });

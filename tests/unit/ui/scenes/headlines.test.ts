@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { Lesson, OpenLesson } from '#lessons';
 import { clusterHeadline, type ClusterFacts } from '../../../../src/ui/features/cluster/map/cluster-headline.ts';
-import { mustHideFault, mustStayNeutral } from '../../../../src/ui/state/neutral.ts';
+import { mustHideFault, mustStayNeutral, withholdsDiagnoses } from '../../../../src/ui/state/neutral.ts';
 import type { NodeObject, PodObject } from '../../../../src/ui/model/objects.ts';
 
 const machine = (name: string, role: MachineInfo['roles'][number], ...components: ComponentInfo[]): MachineInfo => ({
@@ -79,4 +79,16 @@ test('the fault stays hidden until the step that repairs it, and only in the les
   expect([0, 2, 3, 4].map((step) => at('find-the-fault', step))).toEqual([true, true, false, false]);
   expect(at('lose-quorum', 0)).toBe(false);
   expect(mustHideFault({ lesson: undefined, watch: (part) => part })).toBe(false);
+});
+
+test('diagnoses wait for a prediction, for the grade of a troubleshooting task, and for the end of an exam', () => {
+  const withholds = (open: object): boolean =>
+    withholdsDiagnoses({ lesson: undefined, task: undefined, isOnPassedStep: false, watch: (part) => part, ...open });
+  const lesson = (id: string, answer?: string) => ({
+    lesson: { lesson: { id, steps: [{ guess: {} }] }, session: { state: { step: 0, answer } } },
+  });
+  const task = (domain: string, more = {}) => ({ task: { task: { domain }, isExam: false, ...more } });
+  const hidden = [lesson('pods'), lesson('find-the-fault', 'a'), task('troubleshooting'), task('storage', { isExam: true })];
+  const shown = [{}, lesson('pods', 'a'), task('troubleshooting', { grade: {} }), task('storage')];
+  expect([...hidden, ...shown].filter(withholds)).toEqual(hidden);
 });

@@ -30,11 +30,7 @@
   const rows = $derived(machineRows(lab.drawn.machines.values()));
   const isCrowded = $derived(rows.flatMap(({ machines }) => machines).length > CARDS_MAX);
   const balancer = $derived(machineOfRole(lab.drawn.machines.values(), 'load-balancer'));
-  const cutOff = $derived(
-    partitionGroups([...lab.machines.keys()], lab.faults)
-      .toSorted((a, b) => b.length - a.length)
-      .slice(1),
-  );
+  const cutOff = $derived(partitionGroups([...lab.machines.keys()], lab.faults).slice(1));
   const hasCpu = $derived(lab.drawn.pods.all.some((pod) => !isSystemPod(pod) && requestOf(pod, 'cpu') > 0));
   const ownersOn = (node: string, hasAddOns: boolean): PodOwner[] =>
     (placed.groups.get(node) ?? []).filter(({ isSystem, pods }) => !isSystem || (hasAddOns && pods.some(isTroubled)));

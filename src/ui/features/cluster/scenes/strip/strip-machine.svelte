@@ -57,7 +57,7 @@
   </div>
   {#if notes.includes('tag')}<p class="tag" class:bad={tag.tone === 'fault'} title={tag.label}><Icon name={tag.mark} /> {tag.label}</p>{/if}
   {#if raft && notes.includes('raft')}
-    <p class={raft.role === 'leader' ? 'leader' : 'soft'}>
+    <p class={raft.role === 'leader' ? 'leader' : 'soft'} data-thing="component" data-machine={name} data-component="etcd">
       <Icon name={RAFT_MARKS[raft.role] ?? ''} />
       {name.startsWith('etcd') ? roleLabel(raft.role) : texts.etcdRole(roleLabel(raft.role))}
     </p>

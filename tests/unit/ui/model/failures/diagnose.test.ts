@@ -1,0 +1,62 @@
+/** Diagnoses that need several nodes or a certain moment. `tests/simulation/why.test.ts` has the others. */
+import { expect, test } from 'vitest';
+import { stripDiagnosis } from '../../../../../src/ui/features/cluster/scenes/strip/strip-subject.ts';
+import { diagnoseSubject, latestProblem } from '../../../../../src/ui/model/failures/diagnose.ts';
+import type { Facts, Kind } from '../../../../../src/ui/model/failures/diagnosis.ts';
+
+const PLANE = 'node-role.kubernetes.io/control-plane';
+const factsOf = (lists: Partial<Record<Kind, object[]>>): Facts => ({
+  machines: new Map(),
+  list: (kind) => lists[kind] as never,
+  port: () => undefined,
+});
+const node = (name: string, cpu: string, spec = {}, labels = {}) => ({ metadata: { name, labels }, spec, status: { allocatable: { cpu } } });
+const tainted = (key: string) => ({ taints: [{ key, effect: 'NoSchedule' }] });
+const plane = node('plane', '2', tainted(PLANE), { [PLANE]: '' });
+const message = '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. preemption: none.';
+const pod = (name: string, spec = {}, metadata = {}) => ({
+  metadata: { name, namespace: 'shop', ...metadata },
+  spec: { containers: [{ name, resources: { requests: { cpu: '1500m' } } }], ...spec },
+  status: { conditions: [{ type: 'PodScheduled', status: 'False', message }] },
+});
+const whyPending = (nodes: object[], spec = {}) =>
+  diagnoseSubject(
+    { kind: 'pods', name: 'report', namespace: 'shop' },
+    factsOf({ Node: [plane, ...nodes], Pod: [pod('report', spec), pod('placed', { nodeName: 'a' })] }),
+  )[0];
+
+test('a cause is one sentence with its facts, and its scene names the namespace', () => {
+  expect(whyPending([node('a', '2300m'), node('b', '800m')])).toMatchObject({
+    cause: '`report` requests 1500m of CPU, but each worker has only 800m left.',
+    scene: { show: 'scheduling', pod: 'shop/report' },
+  });
+});
+
+test('each node that the pod selects has its own obstacle', () => {
+  const nodes = [node('a', '2'), node('b', '2', tainted('team'), { disk: 'ssd' })];
+  expect(whyPending(nodes)?.cause).toMatch(/at most 500m left on `a`, and it doesn’t tolerate `team:NoSchedule` on `b`\.$/);
+  expect(whyPending(nodes, { nodeSelector: { disk: 'ssd' } })?.cause).toBe('`report` doesn’t tolerate the taint `team:NoSchedule` on `b`.');
+});
+
+test('an outdated message and a list that hasn’t arrived give no diagnosis', () => {
+  expect(whyPending([node('a', '2'), node('b', '2')])).toBeUndefined();
+  const RoleBinding = [{ metadata: { name: 'read', namespace: 'shop' }, roleRef: { kind: 'Role', name: 'view' } }];
+  expect(latestProblem(factsOf({ RoleBinding, Role: [] }))).toBeUndefined();
+  expect(latestProblem(factsOf({ RoleBinding, Role: [], ClusterRole: [] }))?.scene).toEqual({ show: 'access', binding: 'shop/read' });
+});
+
+test('a pod of an earlier revision isn’t blamed', () => {
+  const revised = (name: string, revision: string) => ({
+    metadata: { name, namespace: 'shop', annotations: { 'deployment.kubernetes.io/revision': revision }, ownerReferences: [{ name: 'web' }] },
+  });
+  const Pod = [pod('web-1-a', {}, { ownerReferences: [{ kind: 'ReplicaSet', name: 'web-1' }] })];
+  const blamedAt = (revision: string) =>
+    latestProblem(factsOf({ Pod, Node: [plane], ReplicaSet: [revised('web-1', '1')], Deployment: [revised('web', revision)] }), ['Pod']);
+  expect([blamedAt('1')?.subject.name, blamedAt('2')]).toEqual(['web-1-a', undefined]);
+});
+
+test('the strip prefers the step’s object to the newest one', () => {
+  const facts = factsOf({ Node: [plane], Pod: ['1', '2'].map((time) => pod(`pod-${time}`, {}, { creationTimestamp: time })) });
+  expect(stripDiagnosis({ show: 'cluster' }, facts)?.subject.name).toBe('pod-2');
+  expect(stripDiagnosis({ show: 'scheduling', pod: 'pod-1' }, facts)?.subject.name).toBe('pod-1');
+});
