@@ -107,29 +107,41 @@ test.each([
   ['namespace', 'kubectl create deployment hello --image=nginx:1.27 -n kube-public', /^kube-public /],
 ])('it names a wrong %s, and each fix that it offers works', async (_what, line, found) => {
   const strict = 'd.metadata.name == "hello" && d.metadata.namespace == "default" && d.status.readyReplicas == 1';
-  const { lab, device, settle, session, typed, after } = await open(1, LESSON.replace('d.metadata.namespace == "default"', strict));
+  const { lab, session, typed, after } = await open(1, LESSON.replace('d.metadata.namespace == "default"', strict));
   expect((await lab.lessons.state()).checks[0]).toEqual({ id: 'made', passed: false });
-  await typed(line);
+  expect(await typed(line)).toMatchObject({ kind: 'slip', effect: { did: 'created', name: 'hello' } });
   const { fix } = (await after(8_000))!;
   expect((await lab.lessons.state()).checks[0]!.found).toMatch(found);
-  await settle(session().play('play' in fix ? [fix.play] : []));
-  expect(await after(3_000)).toBeUndefined();
-  device.nowMs = 30_000;
-  const right = 'kubectl create deployment hello --image=nginx:1.27';
-  expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { do: 'run', line: right } });
-  await typed(right);
+  await typed(fix.do === 'paste' ? fix.line : '');
   expect([await after(10_000), session().state.step]).toEqual([undefined, 1]);
 });
 
-test('it offers no command that would fail, and says when the learner is on another machine', async () => {
+test('cleaning up is no mistake, and a second try that meets the first one gets a fix', async () => {
   const { device, session, typed, after } = await open(1, LESSON.replace('d.metadata.namespace == "default"', 'd.spec.replicas == 9'));
   const line = 'kubectl create deployment hello --image=nginx:1.27';
-  await typed(`${line} --replicas=2`);
+  await typed(`${line} -n kube-public`);
+  expect(await typed('kubectl delete deployment hello -n kube-public')).toBeUndefined();
+  await typed(line.replace('27', '26'));
+  const fix = `kubectl delete deployment hello && ${line}`;
+  expect(await typed(line)).toMatchObject({ kind: 'leftover', fix: { line: fix } });
+  expect(await typed(fix)).toBeUndefined();
   device.nowMs = 30_000;
-  expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { do: 'reset' } });
-  expect(await typed(line.replace('create', 'craete'))).toMatchObject({ kind: 'failed', fix: { do: 'reset' } });
-  session().noteCommand({ line, exitCode: 1, output: 'refused', login: 'ssh worker-1' });
+  expect(await after(1_500)).toBeUndefined();
+  session().noteCommand({ line: 'kubectl get pods', exitCode: 1, output: 'The connection to the server localhost:8080', login: 'ssh worker-1' });
   expect(await after(1_500)).toEqual({ kind: 'elsewhere', login: 'ssh worker-1', fix: { do: 'run', line: 'exit' } });
+});
+
+test('it continues from the state that earlier releases stored, and speaks while a budget blocks a drain', async () => {
+  const { lab, device, settle, session, typed, after } = await open(2);
+  const { namespace: _namespace, path, ...mark } = session().coach.mark();
+  session().coach.restore({ ...mark, path: { ...path, deletable: undefined }, ran: new Set(['kubectl get configmap settings']) });
+  await settle(lab.lessons.guess('a'));
+  device.nowMs = 30_000;
+  expect(await after(1_500)).toMatchObject({ kind: 'idle', fix: { line: 'kubectl scale deployment hello --replicas=2' } });
+  await typed('kubectl rollout status deployment hello && kubectl create pdb all --selector=app=hello --min-available=1');
+  const draining = lab.run('kubectl drain worker-1 worker-2 --pod-selector=app=hello --timeout=15s');
+  expect(await after(8_000)).toMatchObject({ kind: 'blocked' });
+  await settle(draining);
 });
 
 test('a check explains itself only after the prediction', async () => {
@@ -143,13 +155,11 @@ test('a check explains itself only after the prediction', async () => {
 test('it explains failed commands, offers the right one, and waits for 30 seconds of silence', async () => {
   const { device, session, typed, after, lab, settle } = await open(2);
   expect(await typed('kubectl get configmap setings')).toMatchObject({
-    reason: 'not-found',
-    name: 'setings',
-    instead: 'similar',
-    fix: { do: 'run', line: 'kubectl get configmap settings' },
+    headline: { found: 'setings', wanted: 'settings' },
+    fix: { do: 'paste', line: 'kubectl get configmap settings' },
   });
-  expect(await typed('kubctl get configmap settings')).toMatchObject({ reason: 'no-command', name: 'kubctl' });
-  expect(await typed('kubectl get pods --al')).toMatchObject({ reason: 'usage', name: '--al' });
+  expect(await typed('kubctl get configmap settings')).toMatchObject({ headline: { found: 'kubctl' } });
+  expect(await typed('kubectl get pods --every')).toMatchObject({ reason: 'usage', name: '--every' });
   expect(await typed('kubectl get configmap settings')).toBeUndefined();
   device.nowMs = 29_000;
   expect(await after(1_500)).toBeUndefined();

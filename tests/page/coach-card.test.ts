@@ -21,19 +21,21 @@ describe('the coach’s card', () => {
   afterAll(() => open?.close());
 
   test.each([
-    ['light', 'frist', 'Delete frist'],
-    ['dark', 'firts', 'Reset this step'],
-  ] as const)('in the %s theme, points out the name %s, and “%s” removes the object', async (colorScheme, typo, button) => {
-    const card = lesson.part('[data-coach=misnamed]');
+    ['light', 'frist'],
+    ['dark', 'firts'],
+  ] as const)('in the %s theme, points out the name %s, and accepts the cleanup', async (colorScheme, typo) => {
+    const card = lesson.part('[data-coach=slip]');
     await open.page.emulateMedia({ colorScheme });
     await open.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
     await lesson.type(`kubectl create configmap ${typo}`);
-    await card.getByText(`You typed ${typo}. The lesson needs first.`).waitFor();
+    await card.getByText(`You typed ${typo} instead of first`).waitFor();
+    await card.getByText(`That created the ConfigMap ${typo}`).waitFor();
+    expect(await card.locator('mark').allInnerTexts()).toEqual([typo, 'first']);
     expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
-    expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual([`Delete ${typo}`]);
+    expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual(['Paste the fix into the terminal']);
     expect(await seriousViolations(open.page)).toEqual([]);
-    await card.getByRole('button', { name: button }).click();
-    await card.waitFor({ state: 'detached' });
+    await lesson.type(`kubectl delete configmap ${typo}`);
+    await lesson.part('[data-coach]').waitFor({ state: 'detached' });
     await expect.poll(async () => (await open.run('kubectl get configmaps -o name')).stdout).toBe('configmap/kube-root-ca.crt\n');
   });
 
@@ -45,18 +47,20 @@ describe('the coach’s card', () => {
     expect(open.errors).toEqual([]);
   });
 
-  test('names a mistyped image on a phone, and after its fix the right command works', async () => {
+  test('names a mistyped image, and its fix waits for Enter', async () => {
     await open.open('?lesson=who-is-who&step=2');
     await lesson.atStep(2);
     await lesson.predict('worker');
     await lesson.type('kubectl create deployment hello --image=ngnix:1.27');
-    const card = lesson.part('[data-coach=mismatch]');
-    await card.locator('[data-found]', { hasText: 'ngnix:1.27' }).waitFor();
+    const card = lesson.part('[data-coach=slip]');
+    await card.locator('mark', { hasText: 'ngnix:1.27' }).waitFor();
+    await card.getByText('The fix first deletes').waitFor();
     expect(await seriousViolations(open.page)).toEqual([]);
-    await open.page.setViewportSize({ width: 360, height: 740 });
-    await card.getByRole('button', { name: 'Delete hello' }).click();
+    await card.getByRole('button', { name: 'Paste the fix' }).click();
+    await open.page.locator('.xterm:focus-within', { hasText: 'kubectl delete deployment hello &&' }).waitFor();
+    expect((await open.run('kubectl get deployment hello -o wide')).stdout).toContain('ngnix');
+    await open.page.keyboard.press('Enter');
     await lesson.part('[data-coach]').waitFor({ state: 'detached' });
-    await lesson.run(lesson.commands.first());
     await expect.poll(() => open.page.evaluate(async () => (await lab.lessons.state()).step)).toBe(3);
     expect(open.errors).toEqual([]);
   });

@@ -105,11 +105,11 @@ describe('the lesson view', () => {
   });
 
   test('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
-    const advice = lesson.part('[data-coach=failed]');
+    const advice = lesson.part('[data-coach=misspelled]');
     await lesson.type('ssh worker-1');
     await textOf(part('.xterm-rows')).toMatch(/worker-1:\S*[$#]$/);
     await lesson.type('crictll ps');
-    await textOf(advice).toContain('The shell has no command named crictll.');
+    await textOf(advice).toContain('You typed crictll. Did you mean crictl?');
     await lesson.type('exit');
     await textOf(part('.xterm-rows')).toMatch(/Connection to worker-1 closed\. \S+\$$/);
     await textOf(advice).toBe('');

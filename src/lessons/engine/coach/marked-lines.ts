@@ -19,6 +19,9 @@ function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Ran
     sourceOf(other, term).includes(',') ? call.terms.find(({ key }) => key === term.key) : undefined;
   const own = difference.typed ?? listIn(typed, expected, difference.expected!);
   const wanted = difference.expected ?? listIn(expected, typed, difference.typed!);
+  // `run` stands for both words of `create deployment`.
+  const kind = difference.key === 'verb' && typed.verb === 'run' ? expected.terms.find(({ key }) => key === 'kind') : undefined;
+  if (kind && wanted) return [own, { pos: wanted.pos, end: kind.end }];
   if (!own || !wanted || wanted.end - wanted.pos <= WHOLE_MAX) return [own, wanted];
   const [a, b] = [sourceOf(typed, own), sourceOf(expected, wanted)].map((text) => [...text.matchAll(/[\w.-]+/g)]);
   const changed = a!.length === b!.length ? a!.flatMap(([word], at) => (word === b![at]![0] ? [] : at)) : [];
@@ -54,7 +57,7 @@ function piecesOf(line: string, ranges: readonly Range[], shown: Range = { pos: 
 export function typedPieces(slip: Slip<Call>): Piece[] {
   const ranges = slip.differences.map((each) => rangesOf(slip, each));
   // In a login, the line doesn't name its machine, and neither does a line for the workstation.
-  const shown = ranges.filter(([own, wanted]) => own?.end !== 0 || wanted?.end !== 0);
+  const shown = ranges.filter(([own, wanted]) => (own ? own.end > 0 || wanted?.end !== 0 : !ranges.some(([a, b]) => a && b?.end === wanted?.end)));
   return piecesOf(slip.typed.line, shown.map(([own, wanted]) => own ?? gapFor(slip, wanted!)));
 }
 

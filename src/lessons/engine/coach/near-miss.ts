@@ -88,12 +88,15 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   if ((differs('name') || differs('.metadata.name') || differs('.kind')) && deliberate.length > 1) return false;
   const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
   if (words.length > 1) return false;
-  if (hasFailed) return !onlyReads(own) || (words.length === 0 && (deliberate.length < 2 || own.program !== 'kubectl'));
+  const isIncomplete = words.every(({ typed }) => !typed) && /^error/i.test(ending.error);
+  if (hasFailed) return !onlyReads(own) || ((words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl'));
   if (own.program !== wanted.program) return false;
   if (onlyReads(own)) {
     const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');
     return onlyReads(wanted) && !hasOwnFlag && (isDue || foundNothing) && differences.length === 1 && isMisread(differences[0]!, foundNothing);
   }
+  // A dry run that is saved is a step toward a manifest, and packages can be handled one at a time.
+  if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected))) return false;
   const isOtherForm = OTHER_FORMS.some((key) => hasTerm(own, key) && !hasTerm(wanted, key)) || valuesOf(own.terms, '--type')[0] === 'json';
   const namesInstead = hasTerm(wanted, '--selector', '--all', '--filename') && hasTerm(own, 'name') && !hasTerm(wanted, 'name');
   const isRemoval = differences.some(({ typed }) => typed?.value.endsWith('-'));

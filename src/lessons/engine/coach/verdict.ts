@@ -1,7 +1,7 @@
 /** Judges one typed line against a step's plan. Pure. */
 import { callsOf, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import type { Difference } from '../command-lines/compare.ts';
-import { valuesOf } from '../command-lines/terms.ts';
+import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake } from './failures.ts';
 import { normalized, tokensOf } from './footprint.ts';
@@ -42,6 +42,7 @@ export interface Verdict {
 const SIGNALED = 128;
 /** No more of one line's calls are compared. */
 const CALLS_MAX = 12;
+const UNDOES = ['unhold/hold', 'stop/start', 'stop/restart', 'drain/uncordon', 'cordon/uncordon'];
 
 export const isInterrupted = ({ exitCode }: FinishedCommand): boolean => exitCode > SIGNALED && exitCode < 255;
 export const hasRun = ({ id, line }: GivenCall, ran: Progress['ran']): boolean => ran.has(id) || ran.has(normalized(line));
@@ -58,6 +59,7 @@ export const namesOf = ({ terms }: Call): string[] => [
 
 /** Whether a call deletes or changes back what a slip has touched. Repeating the slip's values is no cleanup. */
 function isCleanup({ typed, differences }: Slip<Call>, { strayCalls }: Progress): boolean {
+  if (strayCalls.some(({ host, verb }) => host === typed.host && UNDOES.includes(`${verb}/${typed.verb}`))) return true;
   const isBack = typed.verb === 'delete' || differences.length > 1;
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
 }
@@ -82,7 +84,10 @@ export function wordsOnlyIn(one: string, other: string): string[] {
 /** A solution's own choices, such as the name of a binding, aren't required. What the text names is. */
 function doubtOf(typed: Call, { secret, words }: Plan, ending: Ending): Slip<Call> | undefined {
   if (onlyReads(typed) && !ending.hasFailed) return undefined;
-  const [slip] = nearMisses(typed, secret, ending);
+  const isFree = (call: Call, { key, value }: Term): boolean => key === 'name' && call.verb === 'create' && !words.has(value);
+  const open = secret.map((call) => ({ ...call, terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)) }));
+  if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
+  const [slip] = nearMisses(typed, open, ending);
   const differences = slip?.differences.filter(({ key, typed: own, expected, isTypo }) => {
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|kind|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [wordsOnlyIn(expected.value, own?.value ?? ''), wordsOnlyIn(own?.value ?? '', expected.value)];

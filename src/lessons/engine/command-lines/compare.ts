@@ -51,7 +51,7 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
     ...pair(isMisspelled).map((each) => ({ ...each, isTypo: true })),
     ...pair((a, b) => a.key === b.key),
     ...pair((a, b) => a.key[0] === '.' && b.key[0] === '.' && a.value === b.value && fieldOf(a) === fieldOf(b)),
-    ...pair((a, b) => isFlag(a) && isFlag(b) && a.value !== 'true' && b.value.split(':').at(-1) === a.value.split(':').at(-1)),
+    ...pair((a, b) => (isFlag(a) || isPositional(a)) && isFlag(b) && a.value !== 'true' && b.value.split(':').at(-1) === a.value.split(':').at(-1)),
     ...pair((a, b) => (a.key[0] === '>' && b.key[0] === '>') || (a.key === 'name' && b.key === 'argument' && !b.isInner)),
     ...[...missing].map((term) => ({ key: term.key, expected: term })),
     ...[...extra].map((term) => ({ key: term.key, typed: term })),
@@ -63,13 +63,13 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
 }
 
 /** Whether two lines mean the same. `login` is the line that opened the shell in which the first was typed. */
-export function isSameCommand(typed: string, expected: string, login?: string, namespace?: string): boolean {
+export function isSameCommand(typed: string, expected: string, login?: string): boolean {
   if (typed.trim() === expected.trim()) return true;
   const host = hostOf(login);
   const [own, wanted] = [callsOf(typed, host), callsOf(expected, host)];
   // Calls don't say what a loop goes through.
   const [ownLoop, wantedLoop] = [typed, expected].map((line) => /\bfor \w+ in [^;\n]*/.exec(line)?.[0]);
   const isSame = (call: Call, at: number): boolean =>
-    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!, namespace).length === 0;
+    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!).length === 0;
   return own.length > 0 && own.length === wanted.length && ownLoop === wantedLoop && own.every(isSame);
 }

@@ -1,0 +1,182 @@
+/** What the coach says about typed lines, without a cluster: tables of slips, and rewrites and mutations of every lesson's commands. */
+import { isSameCommand, lessonHeads, lessonOf, lineToPaste, readLesson, type Advice, type Template } from '#lessons';
+import { expect, test } from 'vitest';
+import { planOf, type Plan } from '../../../../src/lessons/engine/coach/plan.ts';
+import { TypedLines } from '../../../../src/lessons/engine/coach/typed-lines.ts';
+import { onlyReads } from '../../../../src/lessons/engine/command-lines/calls.ts';
+import { GRAMMARS } from '../../../../src/lessons/engine/command-lines/programs.ts';
+import { commands } from '../../../../src/tools/kubectl/all-commands.ts';
+import { globalFlags } from '../../../../src/tools/kubectl/common-flags.ts';
+
+const textOf = (template: Template): string => template.map((part) => (typeof part === 'string' ? part : '7')).join('');
+const block = (kind: string, text: string): string => `~~~${kind}\n${text}\n~~~\n`;
+const planFor = (step: string, isAnswered = true): Plan =>
+  planOf(readLesson(`---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n${step}`, 'own.md'), 0, textOf, isAnswered);
+
+/** A line is written as `host$ command ⇒ error`. Both the host and the error are optional. */
+function adviceAfter(plan: Plan, ...lines: string[]): Advice | undefined {
+  const typed = new TypedLines();
+  for (const text of lines) {
+    const [, host, line = '', error] = /^(?:([\w-]+)\$ )?(.*?)(?: ⇒ (.*))?$/s.exec(text)!;
+    typed.noteEnd({ line, exitCode: error === undefined ? 0 : 1, output: error ?? 'done', login: host && `ssh ${host}` }, 0, plan);
+  }
+  return typed.advice;
+}
+
+function summaryOf(advice: Advice | undefined): string {
+  if (advice?.kind === 'slip') return Object.values(advice.headline).filter(Boolean).join(' ');
+  if (advice?.kind === 'skipped') return `skipped ${advice.command}`;
+  return advice && 'wanted' in advice ? `${advice.kind} ${String(advice.wanted)}` : (advice?.kind ?? 'quiet');
+}
+
+const ROLE = 'kubectl -n shop create role reader --verb=get,list --resource=pods';
+const BINDING = 'kubectl -n shop create rolebinding ci-pods --role=reader --serviceaccount=shop:ci';
+const CREATE = 'kubectl create deployment web --image=nginx:1.27';
+const SCALE = 'kubectl scale deployment web --replicas=2';
+const MANIFEST = 'kubectl apply -f - <<EOF\nkind: Service\nmetadata: { name: web }\nspec:\n  ports: [{ port: 80, targetPort: 8080 }]\nEOF';
+const UPGRADE = `ssh worker-1 'apt-mark unhold kubelet && apt-get install -y kubelet=1.36.3-1.1'
+ssh worker-1 systemctl restart kubelet
+kubectl uncordon worker-1`;
+const INSTALL = 'worker-1$ sudo apt install kubelet=1.36.3-1.1 -y';
+
+test.each([
+  [ROLE, 'k create role reader --resource po --verb list --verb "get" --namespace=shop'],
+  ['kubectl set resources deployment a --requests=cpu=500m,memory=1Gi', 'k set resources deploy/a --requests memory=1024Mi,cpu=0.5 -ndefault'],
+  [`kubectl patch service a -p '{"x": 1, "y": 2}'`, `kubectl patch svc a --patch='{"y":2,"x":1}'`],
+  [MANIFEST, MANIFEST.replace('{ name: web }', '\n  name: "web"').replaceAll('EOF', 'END')],
+  ['ssh a systemctl restart kubelet', 'ssh root@a "sudo systemctl restart kubelet.service"'],
+  ['curl -sS web | head -n 3', 'curl http://web/ -S --silent|head -3'],
+])('%s has another spelling', (expected, typed) => expect(isSameCommand(typed, expected)).toBe(true));
+
+test.each([
+  [ROLE, 'missing -n shop', ROLE.replace('-n shop ', '')],
+  [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get roles'],
+  [ROLE, 'quiet', ROLE.replace('-n shop ', ''), 'kubectl delete role reader'],
+  [ROLE, 'quiet', ROLE.replace('-n shop ', ''), ROLE],
+  [ROLE, 'quiet', 'kubectl config set-context --current --namespace shop', ROLE.replace('-n shop ', '')],
+  [ROLE, 'changed --verb=list --verb=get,list', ROLE.replace('get,', '')],
+  [ROLE, 'changed clusterrole role', 'kubectl create clusterrole reader --verb=get,list --resource=pods'],
+  [ROLE, 'changed kubctl kubectl', `${ROLE.replace('kubectl', 'kubctl')} ⇒ bash: kubctl: command not found`],
+  [BINDING, 'changed --user=ci --serviceaccount=shop:ci', BINDING.replace('serviceaccount=shop:', 'user=')],
+  [`${ROLE}\n${BINDING}`, 'quiet', BINDING],
+  [CREATE, 'backslash \\', `${CREATE.replace('--', '\\ --')} ⇒ error: exactly one NAME is required, got 2`],
+  [CREATE, 'changed -image=nginx:1.27 --image=nginx:1.27', `${CREATE.replace('--', '-')} ⇒ error: unknown shorthand flag: 'i'`],
+  [CREATE, 'changed nginx:1.27 --image=nginx:1.27', `${CREATE.replace('--image=', '')} ⇒ error: required flag(s) "image" not set`],
+  [CREATE, 'missing web', `${CREATE.replace('web ', '')} ⇒ error: exactly one NAME is required, got 0`],
+  [CREATE, 'changed run create deployment', 'kubectl run web --image=nginx:1.27'],
+  [CREATE, 'quiet', 'kubectl run test --image=busybox'],
+  [CREATE, 'quiet', `${CREATE} --dry-run=client -o yaml > web.yaml`],
+  [CREATE, 'quiet', `${CREATE} --replicas=1`],
+  [SCALE, 'changed --replica=2 --replicas=2', `${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`],
+  [SCALE, 'missing deployment', `kubectl scale web --replicas=2 ⇒ error: the server doesn't have a resource type "web"`],
+  [SCALE, 'changed api web', SCALE.replace('web', 'api')],
+  [SCALE, 'quiet', SCALE.replace('web', 'api'), 'kubectl scale deployment api --replicas=1'],
+  ['kubectl set image deployment web nginx=nginx:1.27', 'changed nginx=1.27 nginx=nginx:1.27', 'k set image deploy/web nginx=1.27'],
+  ['kubectl label node a disk=ssd', 'quiet', 'kubectl label node a disk=sdd', 'kubectl label node a disk-'],
+  ['kubectl delete pod web-5d8f-x2x4z', 'quiet', 'kubectl delete pod web-5d8f-bq7tw'],
+  ['kubectl exec web -- ls -l /tmp', 'missing --', "kubectl exec web ls -l /tmp ⇒ error: unknown shorthand flag: 'l'"],
+  ['kubectl exec web -- rm /tmp/a', 'quiet', 'kubectl exec -it web -- sh'],
+  ['kubectl exec web -- curl api/hostname', 'quiet', 'kubectl exec web -- curl db ⇒ curl: (6) Could not resolve host: db'],
+  ['kubectl logs job/report', 'missing job', 'kubectl logs report ⇒ Error from server (NotFound): pods "report" not found'],
+  ['kubectl get nodes', 'changed ndoes nodes', `kubectl get ndoes ⇒ error: the server doesn't have a resource type "ndoes"`],
+  ['kubectl get pods -l app=web', 'quiet', 'kubectl get pods'],
+  ['kubectl get pods -o wide', 'quiet', 'kubectl get pods -A'],
+  ['kubectl get pods -o wide', 'missing -o wide', 'kubectl get pods'],
+  ['kubectl describe pod a | grep Taints', 'changed taints Taints', 'kubectl describe pod a | grep taints ⇒ '],
+  ['kubectl describe pod a | grep Taints', 'quiet', 'kubectl describe pod a | grep Events ⇒ '],
+  ['kubectl apply -f web.yaml', 'changed web.yaml -f web.yaml', 'kubectl apply web.yaml ⇒ error: Unexpected args: [web.yaml]'],
+  ['kubectl apply -f web.yaml', 'quiet', 'kubectl create -f ./web.yaml'],
+  ['kubectl apply -k app', 'changed -f app -k app', 'kubectl apply -f app ⇒ error: error validating'],
+  ['helm install site lab/hello', 'order lab/hello site', 'helm install lab/hello site ⇒ Error: INSTALLATION FAILED'],
+  ['etcdctl put color red', 'quiet', 'etcdctl put test 1'],
+  ['ssh a mv /etc/x.yaml /root/', 'quiet', 'ssh a mv /etc/x.yaml /tmp/'],
+  ['ssh a mv /etc/x.yaml /root/', 'quiet', 'a$ cd /etc', 'a$ mv x.yaml ~'],
+  [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
+  [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
+  [UPGRADE, 'not-restarted', INSTALL, 'kubectl get nodes'],
+  [UPGRADE, 'skipped systemctl restart kubelet', INSTALL, 'kubectl uncordon worker-1'],
+  [UPGRADE, 'quiet', INSTALL, 'worker-1$ systemctl restart kubelet', 'kubectl uncordon worker-1'],
+  [UPGRADE, 'machine worker-2 worker-1', 'worker-2$ apt-mark unhold kubelet'],
+  [UPGRADE, 'machine workstation worker-1', 'sudo apt-mark unhold kubelet'],
+  ["ssh a 'apt-mark unhold x y && apt-mark hold x y'", 'quiet', 'a$ apt-mark unhold x', 'a$ apt-mark unhold y'],
+  ["ssh a 'apt-mark unhold x && apt-mark hold x'", 'quiet', 'b$ apt-mark unhold x', 'b$ apt-mark hold x'],
+])('%#: for %j, it says %s', (given, says, ...typed) => {
+  expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
+});
+
+test.each([
+  [BINDING.replace('ci-pods', 'mine'), 'quiet'],
+  [BINDING.replace('-n shop ', ''), 'doubt shop'],
+  [BINDING.replace('-n shop ', '').replace('ci-pods', 'mine'), 'doubt shop'],
+  [BINDING.replace('serviceaccount=shop:', 'user='), 'user'],
+  [SCALE.replace('web', 'api'), 'doubt web'],
+  [SCALE.replace('2', '5'), 'quiet'],
+  [`${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`, 'misspelled --replicas'],
+])('without given commands, %s gets only what the text names', (typed, says) => {
+  const plan = planFor(`Let ci read pods in shop, and double web.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
+  expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
+});
+
+test("it doesn't show a command that a prediction hides", () => {
+  const step = block('guess', 'choices: { a: A, b: B }\ntruth: a\nhides-rest: true') + block('sh', SCALE);
+  expect([false, true].map((isAnswered) => adviceAfter(planFor(step, isAnswered), `${SCALE}0`)?.kind)).toEqual([undefined, 'slip']);
+});
+
+test('a fix fits the shell that the learner is in, and the label that the slip has left', () => {
+  const fixes = (given: string, typed: string): string[] => {
+    const { fix } = adviceAfter(planFor(block('sh', given)), typed)!;
+    return fix.do === 'paste' ? [undefined, 'ssh a', 'ssh b'].map((login) => lineToPaste(fix, login)) : [];
+  };
+  expect(fixes('ssh a crictl pull x', 'b$ crictl pull x')).toEqual(['ssh a crictl pull x', 'crictl pull x', 'exit']);
+  expect(fixes('kubectl label node a x=1', 'kubectl label node a x=2')[0]).toBe('kubectl label node a x=1 --overwrite');
+});
+
+const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
+const plans = lessons.flatMap((lesson) => lesson.steps.map((_, at) => planOf(lesson, at, textOf, true)));
+const linesIn = ({ given }: Plan): string[] => [...new Set(given.map(({ line }) => line))];
+
+const rewritten = (line: string): string =>
+  line
+    .replace(/^kubectl -n (\S+) (\w+)/, 'kubectl $2 --namespace=$1')
+    .replace(/^(kubectl (?:scale|get|patch|delete|expose)) deployment (?=\w)/, '$1 deploy/')
+    .replace(/^kubectl get pods /, 'kubectl get po ')
+    .replace(/ --(image|replicas|port|cacert)=([\w:./-]+)/g, ' --$1 "$2"')
+    .replace(/^ssh (\S+) (?=\w)/, 'ssh root@$1 sudo ')
+    .replace(/^kubectl /, 'k  ');
+
+test("it accepts every lesson's commands in another spelling", () => {
+  expect(plans.flatMap(linesIn).filter((line) => !isSameCommand(rewritten(line), line))).toEqual([]);
+  const objections = plans.flatMap((plan) => linesIn(plan).filter((_, at, all) => adviceAfter(plan, ...all.slice(0, at + 1).map(rewritten))));
+  expect(objections).toEqual([]);
+});
+
+test("it marks a doubled letter in the lessons' commands", () => {
+  const missed = plans.flatMap((plan, index) =>
+    plan.given.flatMap((call) => {
+      const terms = call.terms.filter(({ pos, end, isComputed }) => !isComputed && /[a-z]{3}$/.test(call.line.slice(pos, end)));
+      const term = terms[index % terms.length];
+      if (!term || (call.isPiped && onlyReads(call))) return [];
+      const line = call.line.slice(0, term.end - 1) + call.line.slice(term.end - 2);
+      const advice = adviceAfter(plan, `${line} ⇒ error: refused`);
+      const typo = line.slice(term.end - 3, term.end + 1);
+      const isMarked = advice?.kind === 'slip' && advice.typed.some(({ text, isMarked }) => isMarked && text.includes(typo));
+      return isMarked && !isSameCommand(line, call.line) ? [] : `${line}: ${summaryOf(advice)}`;
+    }),
+  );
+  expect(missed).toEqual([]);
+});
+
+test("the grammar agrees with kubectl's own tables about the lessons' flags", () => {
+  const { flags, flagsAfter } = GRAMMARS.get('kubectl')!;
+  const calls = plans.flatMap(({ known }) => known).filter(({ program }) => program === 'kubectl');
+  const wrong = calls.flatMap(({ verb, terms }) => {
+    const command = commands.find(({ name }) => name === verb.split(' ')[0])!;
+    const real = [...[command, ...(command.commands ?? [])].flatMap((each) => each.flags ?? []), ...globalFlags];
+    const used = real.filter(({ name }) => terms.some(({ key, isInner }) => !isInner && key === `--${name}`));
+    return used.flatMap(({ name, short, type }) => {
+      const own = [...(flagsAfter!.get(command.name) ?? []), ...flags].find((each) => each.name === name);
+      return (own?.type === 'bool') === (type === 'bool') && (!short || short === own?.short) ? [] : `${verb} --${name}`;
+    });
+  });
+  expect(wrong).toEqual([]);
+});
