@@ -85,8 +85,8 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
 
 /** Shares the height between the scene and the terminal when a step starts. A view that the learner has opened stays large. */
 function followHeights({ router, layout, terminals }: Views, view: LessonView): void {
-  const large = $derived(view.mayRun ? stepScene(view.lesson, view.at).large : 'scene');
-  if (view.mayRun) terminals.resetHeight();
+  const large = $derived(view.hasTerminal ? stepScene(view.lesson, view.at).large : 'scene');
+  if (view.hasTerminal) terminals.resetHeight();
   $effect(() => {
     void view.at;
     layout.startStep(large);

@@ -76,7 +76,7 @@
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
       {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
-      {#if advice.fix.do !== 'nothing'}
+      {#if advice.fix.do !== 'nothing' && (advice.fix.do !== 'paste' || view.hasTerminal)}
         <!-- A running program would take a pasted line as its input. -->
         {@const isBlocked = isBusy || (advice.fix.do === 'paste' && tracker?.status === 'running')}
         <div class="fixes flex-wrap">

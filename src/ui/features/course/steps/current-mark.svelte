@@ -27,17 +27,8 @@
     flex: 1;
     gap: var(--s2);
     min-width: 0;
+    min-height: 44px;
     font-size: var(--text-compact);
     overflow-wrap: anywhere;
-  }
-  div + :global(button) {
-    margin-left: auto;
-  }
-  @container page (max-width: 599.98px) {
-    div {
-      flex: 100%;
-      order: 1;
-      min-height: 44px;
-    }
   }
 </style>
