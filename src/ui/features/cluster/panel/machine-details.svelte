@@ -22,7 +22,7 @@
   import { faultVerbs } from '../faults/verb.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
-  import WhyLine from '../../why/why-line.svelte';
+  import WhyLine from '../why/why-line.svelte';
   import { statusTexts } from '../../../i18n/en/status.ts';
   import RuledList from './ruled-list.svelte';
   import { isTemporary } from '../../../state/place.ts';

@@ -21,7 +21,7 @@
   import LogTail from './log-tail.svelte';
   import PodEvents from './pod-events.svelte';
   import PodOwner from './pod-owner.svelte';
-  import WhyLine from '../../why/why-line.svelte';
+  import WhyLine from '../why/why-line.svelte';
   import SimulatedNote from '../../inspect/dashboard/simulated-note.svelte';
   import StateCharts from '../state-chart/state-charts.svelte';
   import DetailsLayout from '../../../components/details-layout.svelte';

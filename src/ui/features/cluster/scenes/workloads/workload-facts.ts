@@ -1,6 +1,5 @@
 /** Puts the facts about workloads and their pods into short lines. It's pure. */
 import { formatLabelSelector } from '#apimachinery';
-import { eventsOf } from '../../../../model/failures/messages.ts';
 import { podTone, type EventObject, type PodObject } from '../../../../model/objects.ts';
 import type { CustomObject, Owner } from './owner-tree.ts';
 
@@ -33,7 +32,8 @@ export const fieldsOf = (object: CustomObject): string[] =>
 export function failingProbeOf(pod: PodObject, probeEvents: readonly EventObject[]): string | undefined {
   if (pod.metadata.deletionTimestamp || podTone(pod) === 'done') return undefined;
   const unready = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])].filter(({ ready }) => !ready);
-  const event = eventsOf(probeEvents, pod.metadata.uid).findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
+  const own = probeEvents.filter(({ involvedObject }) => involvedObject?.uid === pod.metadata.uid);
+  const event = own.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion)).findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
     unready.some(({ name, started, state, lastState }) => {
       const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
       // A readiness probe only matters once a container has started, and the other probes are what stops one.
