@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from './axe.ts';
+import { openView, showTab } from './dock.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -61,7 +62,8 @@ describe('Learn', () => {
     await says('.control.primary').toBe('Run');
     await lesson.run(lesson.commands.first());
     await lesson.passed();
-    await says('[data-output] mark').toMatch(/^control-plane Ready/);
+    await says('.xterm-rows').toContain('control-plane Ready');
+    await part('[data-mark-words]').first().waitFor();
     await says('[data-verdict=wrong]').toContain('Not quite.');
     await says('[data-announcements]').toContain(`Step complete: ${first.steps[0]!.title}`);
     await part('[data-thing=component][data-machine=worker-1][data-component=kubelet]').waitFor();
@@ -83,20 +85,19 @@ describe('Learn', () => {
     await button('Map').click();
   });
 
-  test('on a phone the scene and the output are in the lesson’s column, and the terminal is one button away', async () => {
+  test('on a phone the lesson, the scene and the terminal are tabs, and the views are a menu', async () => {
     await open.page.setViewportSize(PHONE);
-    await says('nav.tabs').toBe('Learn Practice Map Dashboard Files etcd Terminal');
-    await button('Help').click();
-    await button('Learn').click();
-    await lesson.part('.scene-stage [data-machine=worker-1]').first().waitFor();
+    await says('nav.tabs').toBe('Lesson Scene Terminal');
+    await part('.scene-stage [data-machine=worker-1]').first().waitFor();
+    await openView(open.page, 'Help');
+    await openView(open.page, 'Learn');
     await lesson.predict('worker');
     await lesson.run(lesson.commands.first());
-    await says('[data-output]').toContain('created');
     for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
-    await lesson.button('terminal').click();
+    await showTab(open.page, 'terminal');
     await says('.xterm-rows').toContain('created');
     await says('.lesson-back').toContain('Step complete');
-    await button('Back to the lesson').click();
+    await showTab(open.page, 'lesson');
     expect(await seriousViolations(open.page)).toEqual([]);
     // The second command hasn't run, so the verdict waits until the learner asks for it.
     await button('Check answer').click();
@@ -114,13 +115,14 @@ describe('Learn', () => {
     await lesson.button('back').click();
     await lesson.run(lesson.commands.last());
     await rate().toBe(1);
-    await says('[data-output] mark').toContain('hello-');
+    await says('[data-mark-announcement]').toContain('hello-');
   });
 
-  test('another language changes the words and keeps the step and its output', async () => {
+  test('another language changes the words and keeps the step and its marks', async () => {
     await button(/Appearance and language/).click();
     await open.page.getByLabel('Deutsch').click();
-    await says('[data-step="2"]').toMatch(/hello-.*Richtig!/);
+    await says('[data-step="2"]').toMatch(/Richtig!/);
+    await part('[data-mark-words]').first().waitFor();
     await open.page.getByLabel('English').click();
     await open.page.keyboard.press('Escape');
     await atStep(2);

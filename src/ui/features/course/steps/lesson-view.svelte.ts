@@ -23,6 +23,7 @@ import {
 import type { Views } from '../../../state/context.ts';
 import { learnTexts } from '../../../i18n/en/learn.ts';
 import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
+import { StepMarks } from './step-marks.svelte.ts';
 import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { mayDiscard } from '../../../state/course/leave-task.ts';
@@ -37,6 +38,7 @@ export class LessonView {
   readonly #views: Views;
   readonly session: LessonSession;
   readonly runs: CommandRuns;
+  readonly marks: StepMarks;
   /** The lesson in the page's language. */
   readonly lesson: Lesson;
   readonly now: SessionState;
@@ -68,7 +70,8 @@ export class LessonView {
     this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
     this.step = $derived(stepAt(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
-    this.runs = new CommandRuns(views, open.session, () => this.commands);
+    this.runs = new CommandRuns(views, open.session, () => this.commands, () => this.showOutput());
+    this.marks = new StepMarks(views, this);
     this.tasksLeft = $derived(this.#listTasksLeft());
     this.#chosen = open.session.firstStep;
     const { attempt } = learning;
@@ -195,8 +198,23 @@ export class LessonView {
     return this.step?.guess !== undefined && !this.isPassed && (!this.isOpen || this.now.answer === undefined);
   }
 
-  /** Whether the page has a shell that the learner may use. */
+  /** What follows the open question would give its answer away. A read-only lesson can't be answered, so it shows everything. */
+  get hidesRest(): boolean {
+    return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
+  }
+
+  /** A frame without a terminal shows each output below its command. */
+  get isOutputInText(): boolean {
+    const { embed, readonly, panels } = this.#views.parameters;
+    return embed && !readonly && !panels.includes('terminal');
+  }
+
   get mayRun(): boolean {
+    return this.hasTerminal || this.isOutputInText;
+  }
+
+  /** Whether the page has a shell that the learner may use. */
+  get hasTerminal(): boolean {
     const { readonly, panels } = this.#views.parameters;
     return !readonly && panels.includes('terminal');
   }
@@ -209,7 +227,7 @@ export class LessonView {
       (lab.clock.status.rate > 0 || router.replay !== undefined) &&
       !lab.recording.shown &&
       router.stage !== 'compare' &&
-      !this.now.advice
+      (this.now.advice?.fix.do ?? 'nothing') === 'nothing'
     );
   }
 
@@ -276,11 +294,14 @@ export class LessonView {
     await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
-  /** Presses the step's button. */
+  /** Presses the step's button. A compact page shows the scene meanwhile, unless the step is about output. */
   async act(): Promise<void> {
+    const { layout, router } = this.#views;
     await this.#uncover();
     await this.#saveFile();
+    if (layout.isCompact && !layout.isReadingStep) router.showTab('view');
     await this.attempt(() => this.session.act());
+    if (layout.isCompact && this.failure) router.showTab('lesson');
   }
 
   /** Resolves to false if the learner's edits couldn't be saved. */
@@ -306,7 +327,6 @@ export class LessonView {
 
   async run(key: string): Promise<void> {
     if (!(await this.#prepareRun())) return;
-    if (this.step?.scene?.show === 'output') this.#views.router.adjust({ scene: { show: 'output' } });
     this.runs.enqueue(key);
   }
 
@@ -326,7 +346,7 @@ export class LessonView {
   /** This is the file that the step is about, if the learner may work on it. */
   get file(): string | undefined {
     const file = this.step?.scene?.file;
-    return file && this.mayRun ? this.wholeText(file, this.at) : undefined;
+    return file && this.hasTerminal ? this.wholeText(file, this.at) : undefined;
   }
 
   async #editor(): Promise<OpenFiles> {
@@ -346,11 +366,20 @@ export class LessonView {
     if (!path) return;
     await this.attempt(async () => {
       const files = await this.#editor();
-      await files.open(path, layout.isOneColumn);
-      if (layout.isOneColumn) files.reveal();
+      await files.open(path, layout.isCompact);
+      if (layout.isCompact) files.reveal();
       else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
         layout.show({ editor: true });
     });
+  }
+
+  /** Brings the terminal into view for reading, so a phone's keyboard stays closed. */
+  showOutput(): void {
+    const { layout, router, terminals } = this.#views;
+    if (this.isOutputInText) return;
+    if (layout.isCompact && !layout.isTerminalShown) router.showTerminal();
+    if (layout.isReadingStep) layout.enlarge('terminal');
+    terminals.makeRoom();
   }
 
   /** Brings the terminal into view, with the keyboard. */

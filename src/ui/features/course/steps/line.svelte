@@ -38,7 +38,7 @@
       {#if part.kind === 'code'}<code class:flag={String(part.text[0]).startsWith('-')}>{view.text(part.text, at)}</code>{:else}{view.text(
           part.text,
           at,
-        )}{/if}{#if part.command && open?.mayRun}<InlineRun command={part.command} />{/if}
+        )}{/if}{#if part.command && open?.hasTerminal}<InlineRun command={part.command} />{/if}
     {:else if part.kind === 'image'}<LessonImage address={part.address} alt={plain(part.parts)} />
     {:else if part.kind === 'strong'}<strong>{@render line(part.parts)}</strong>
     {:else if part.kind === 'emphasis'}<em>{@render line(part.parts)}</em>

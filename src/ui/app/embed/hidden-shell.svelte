@@ -1,0 +1,25 @@
+<!-- Runs a lesson's commands in a frame that has no terminal. It appears only while one of them is an editor or a pager. -->
+<script lang="ts">
+  import Shell from '../../features/workbench/terminal/shell.svelte';
+  import { getViews } from '../../state/context.ts';
+
+  const { terminals } = getViews();
+  const isNeeded = $derived(terminals.front?.tracker?.current?.isFullScreen === true);
+</script>
+
+<div class="flex-column" inert={!isNeeded}>
+  {#each terminals.tabs as { id, title, line } (id)}<Shell tabId={id} {title} firstLine={line} isShown={id === terminals.shown} />{/each}
+</div>
+
+<style>
+  div {
+    position: fixed;
+    inset: 0;
+    z-index: 10;
+    background: var(--term);
+    color: var(--term-ink);
+  }
+  [inert] {
+    visibility: hidden;
+  }
+</style>
