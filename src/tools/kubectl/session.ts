@@ -53,6 +53,8 @@ export interface Session {
   /** Milliseconds since the epoch. */
   nowMs(): number;
   readonly warningCount: number;
+  /** A request that doesn't go through `send` carries this, so that it belongs to the command. */
+  readonly traceparent: string;
   /** Ends the session, and its span with what the command was and how it ended. */
   close(end?: { readonly command: string; readonly flagNames: readonly string[]; readonly exitCode: number }): void;
 }
@@ -154,6 +156,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
     },
     namespaceGiven: flags.text('namespace') !== '',
     discovery: createDiscovery(() => session),
+    traceparent: span.traceparent,
     cacheDirectory: flags.text('cache-dir'),
     async send(request) {
       const raw = toRaw(request, span.traceparent);

@@ -51,6 +51,7 @@ export async function runRemote(
       ['sec-websocket-protocol', 'v5.channel.k8s.io'],
     ],
     timeoutMs: Infinity,
+    traceparent: session.traceparent,
   });
   if (response.status !== 101) throw await refusalOf(response);
   const { duplex } = response;

@@ -61,6 +61,7 @@ async function carry(session: Session, { podPath, remote }: Forward, connection:
       ['sec-websocket-protocol', 'v4.channel.k8s.io'],
     ],
     timeoutMs: Infinity,
+    traceparent: session.traceparent,
   });
   if (response.status !== 101) throw await refusalOf(response);
   const { duplex } = response;

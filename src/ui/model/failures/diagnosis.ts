@@ -33,6 +33,8 @@ export type Kind = keyof typeof KIND_PATHS;
 /** A fact is undefined while it's unknown, and nothing may be concluded from that. */
 export interface Facts {
   readonly machines: ReadonlyMap<string, MachineInfo>;
+  /** Programs in pods or on the bridge hold these Leases, by `namespace/name`. */
+  readonly foreignLeases?: readonly { readonly key: string }[];
   list<T extends KubeObject>(kind: Kind): readonly T[] | undefined;
   port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined;
 }

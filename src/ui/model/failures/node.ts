@@ -7,8 +7,10 @@ import type { NodeObject } from '../objects.ts';
 import { stateStyle } from '../state-styles.ts';
 import { diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
 
-export const isDownEverywhere = (component: string, { machines }: Facts): boolean =>
-  machines.size > 0 && ![...machines.values()].some((machine) => isServing(machine, component));
+export const isDownEverywhere = (component: string, facts: Facts): boolean =>
+  facts.machines.size > 0 &&
+  ![...facts.machines.values()].some((machine) => isServing(machine, component)) &&
+  !facts.foreignLeases?.some(({ key }) => key === `kube-system/${component}`);
 
 /** Says why a machine can't start or stop pods. */
 export function explainMachine(machine: MachineInfo | undefined): string | undefined {

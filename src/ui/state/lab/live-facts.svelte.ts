@@ -6,6 +6,7 @@ import { ignoreFailure } from '#stdlib';
 import { KIND_PATHS, type Facts, type Kind } from '../../model/failures/diagnosis.ts';
 import { keyOf, type KubeObject, type PodObject } from '../../model/objects.ts';
 import { followList } from './follow-list.svelte.ts';
+import { leasesOfOthers } from './other-actors.ts';
 import type { LabView } from './lab-view.svelte.ts';
 import { WatchedList } from './watched-list.svelte.ts';
 
@@ -21,6 +22,10 @@ export class LiveFacts implements Facts {
 
   constructor(view: LabView) {
     this.#view = view;
+  }
+
+  get foreignLeases(): NonNullable<Facts['foreignLeases']> {
+    return leasesOfOthers(this.#view);
   }
 
   get machines(): Facts['machines'] {
