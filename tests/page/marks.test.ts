@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
+import { terminalMenu } from './dock.ts';
 import { isMarkInView, markProblems } from './evidence.ts';
 import { openLab, PATIENCE_MS, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -13,11 +14,7 @@ const textOf = (selector: string) => expect.poll(async () => (await part(selecto
 const shows = (number: number) => expect.poll(() => isMarkInView(open.page, number), { message: `mark ${number}` }).toBe(true);
 const select = (number: number) => part(`[data-show-mark="${number}"]`).click();
 const clickRun = (at: number) => lesson.commands.nth(at).locator('[data-does=run]').click();
-
-async function chooseOption(name: string): Promise<void> {
-  await open.page.getByRole('button', { name: 'More terminal options' }).click();
-  await open.page.getByRole('menu').getByText(name).click();
-}
+const chooseOption = (name: string) => terminalMenu(open.page, name);
 
 beforeAll(async () => {
   open = await openLab(null, { viewport: { width: 1280, height: 720 } });
@@ -133,9 +130,9 @@ test('marks the screen of watch and a command behind ssh, and brings marks back 
   await shows(3);
 });
 
-test('a frame has the output in its text, until its terminal is opened', async () => {
+test('a frame without a terminal has the output in its text', async () => {
   await open.page.setViewportSize({ width: 560, height: 560 });
-  await open.open('?lesson=marks.md&ephemeral=1&embed&step=1');
+  await open.open('?lesson=marks.md&ephemeral=1&embed&panels=lesson,map&step=1');
   await lesson.atStep(1);
   await lesson.predict('runs');
   for (const [at, count] of [3, 1].entries()) {
@@ -143,9 +140,6 @@ test('a frame has the output in its text, until its terminal is opened', async (
     expect(await markProblems(lesson.commands.nth(at), count)).toEqual([]);
   }
   await textOf('[data-output]').toMatch(/^Name: report .* Volumes: .* Events: /);
-  await open.page.getByRole('button', { name: 'Open the terminal' }).click();
-  await textOf('[data-output]').toBe('');
-  await select(3);
-  await shows(3);
+  expect(await part('.xterm').count()).toBe(0);
   expect(open.errors).toEqual([]);
 });

@@ -24,6 +24,7 @@
   import { showsStrip } from '../shell/terminal-height.ts';
   import { hasBuiltInContent } from '../../state/offered.ts';
 
+  const loadHiddenShell = () => import('./hidden-shell.svelte');
   const loadTask = () => import('../../features/course/practice/task-pane.svelte');
 
   const views = getViews();
@@ -136,6 +137,7 @@
         {#if offersTask && !isLearning && !parameters.readonly}{#key lab.spec}<ErrorBoundary><TaskBar /></ErrorBoundary>{/key}{/if}
       </div>
       {#if hasTerminal}<ErrorBoundary><TerminalPanel isFullHeight={isTabbed || !hasWork} /></ErrorBoundary>{/if}
+      {#if !hasTerminal && hasLesson && learning.lesson && !parameters.readonly}<Lazy load={loadHiddenShell} />{/if}
     </main>
   {/if}
 </div>

@@ -3,7 +3,9 @@
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import CurrentMark from '../steps/current-mark.svelte';
   import Line from '../steps/line.svelte';
+  import Marked from '../../../components/marked.svelte';
   import Icon from '../../../components/icon.svelte';
   import FoundExpected from '../steps/found-expected.svelte';
   import { messageOf } from '../steps/coach-message.ts';
@@ -21,6 +23,8 @@
     view.isOpen && !view.needsGuess ? step?.checks.find((_, index) => !view.now.checks[index]?.passed) : undefined,
   );
   const { advice } = $derived(view.now);
+  const headline = $derived(advice && advice.kind !== 'idle' ? messageOf(advice, coachTexts()).title : undefined);
+  const mark = $derived(layout.isCompact && layout.isTerminalShown ? view.marks.current : undefined);
   const explanation = $derived(
     layout.isCompact && layout.isTerminalShown ? step?.checks.map((check) => view.explain(check)).find(Boolean) : undefined,
   );
@@ -30,14 +34,17 @@
   {#each checks as check (check.id)}<p>{texts.step.checks.passed} <Line parts={check.says} {at} isPlain /></p>{/each}
   {#if passed}<p>{passed}</p>{/if}
 </div>
+<p class="visually-hidden" aria-live="polite" data-mark-announcement>{view.marks.announcement}</p>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
 <div class="lesson-back" tabindex="0">
-  <p>
-    {#if passed}<Icon name="Check" /> {passed}
-    {:else if advice && advice.kind !== 'idle'}<b><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
-    {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
-    {:else if task}<Line parts={task.parts} {at} isPlain />
-    {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
-  </p>
+  {#if mark && !headline}<CurrentMark {mark} />{:else}
+    <p>
+      {#if headline}<b><Icon name="Lightbulb" /> <Marked text={headline} /></b>
+      {:else if passed}<Icon name="Check" /> {passed}
+      {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
+      {:else if task}<Line parts={task.parts} {at} isPlain />
+      {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
+    </p>
+  {/if}
   {#if explanation}<FoundExpected {...explanation} />{/if}
 </div>

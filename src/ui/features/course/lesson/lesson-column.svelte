@@ -109,7 +109,7 @@
         {#if view.isAtEnd && !view.hasSummary}
           <Button class="lesson-skip" data-does="skip" disabled={!view.isPrepared} onclick={skip}>{texts.foot.skip}</Button>
         {/if}
-        {#if view.hasSummary}<StorageWarning />{/if}
+        {#if view.hasSummary && parameters.embed}<StorageWarning />{/if}
         {#if view.hasSummary}
           <PredictionList />
           <div class="lesson-summary" tabindex="-1">

@@ -1,4 +1,4 @@
-<!-- In a frame whose terminal is closed, this shows a command's whole output with its marks. Tables scroll sideways, and messages wrap. -->
+<!-- In a frame without a terminal, this shows a command's whole output with its marks. Tables scroll sideways, and messages wrap. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import MarkNumber from '../../../components/mark-number.svelte';

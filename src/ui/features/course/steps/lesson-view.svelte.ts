@@ -203,13 +203,18 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** A frame whose terminal is closed shows each output below its command. */
+  /** A frame without a terminal shows each output below its command. */
   get isOutputInText(): boolean {
-    return this.#views.parameters.embed && this.#views.terminals.isHidden;
+    const { embed, readonly, panels } = this.#views.parameters;
+    return embed && !readonly && !panels.includes('terminal');
+  }
+
+  get mayRun(): boolean {
+    return this.hasTerminal || this.isOutputInText;
   }
 
   /** Whether the page has a shell that the learner may use. */
-  get mayRun(): boolean {
+  get hasTerminal(): boolean {
     const { readonly, panels } = this.#views.parameters;
     return !readonly && panels.includes('terminal');
   }
@@ -341,7 +346,7 @@ export class LessonView {
   /** This is the file that the step is about, if the learner may work on it. */
   get file(): string | undefined {
     const file = this.step?.scene?.file;
-    return file && this.mayRun ? this.wholeText(file, this.at) : undefined;
+    return file && this.hasTerminal ? this.wholeText(file, this.at) : undefined;
   }
 
   async #editor(): Promise<OpenFiles> {

@@ -21,7 +21,7 @@
   {#if view.isPassed}<h4><Icon name="Check" /> {texts.passed(view.now.yourTurnResult?.hints ?? 0)}</h4>{/if}
   <Checks {step} />
 </div>
-{#if view.isOpen && view.mayRun && layout.isCompact}
+{#if view.isOpen && view.hasTerminal && layout.isCompact}
   <Button variant={view.mayLead && !view.hasSummary && 'primary'} class="lesson-button" onclick={() => view.showTerminal()}
     >{texts.terminal}</Button
   >
