@@ -48,7 +48,7 @@ export function errorOf(output: string): string {
 function spellingsFor(term: Term, { program }: Call, { known, words }: Plan): readonly string[] {
   const grammar = GRAMMARS.get(program);
   const terms = known.flatMap((call) => (call.program === program ? call.terms : []));
-  if (term.key === 'program') return [...GRAMMARS.keys()];
+  if (term.key === 'program') return [...GRAMMARS.keys(), 'ssh', 'scp', 'sudo', 'source'];
   if (term.key === 'verb') return [...(grammar?.verbs ?? []), ...valuesOf(terms, 'verb')];
   return term.key === 'kind' ? KIND_NAMES : [...words];
 }

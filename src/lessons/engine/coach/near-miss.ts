@@ -89,7 +89,10 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
   if (words.length > 1) return false;
   const isIncomplete = words.every(({ typed }) => !typed) && /^error/i.test(ending.error);
-  if (hasFailed) return !onlyReads(own) || ((words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl'));
+  const wantedWords = new Set(wanted.terms.flatMap(({ value }) => value.split(/[^\w-]+/)));
+  const isAboutSame = isDue && words.some(({ typed }) => wantedWords.has(/[\w-]+/.exec(typed?.value ?? '')?.[0] ?? ' '));
+  const isClose = (words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl');
+  if (hasFailed) return !onlyReads(own) || isClose || isAboutSame;
   if (own.program !== wanted.program) return false;
   if (onlyReads(own)) {
     const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');

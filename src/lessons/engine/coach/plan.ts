@@ -3,7 +3,7 @@ import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { commandsIn } from '../file/commands.ts';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
-import { commandsOf, linesOf, tokensOf, waysOf, type TextOf } from './footprint.ts';
+import { commandsOf, linesOf, waysOf, type TextOf } from './footprint.ts';
 
 /** A call in the step's text. */
 export interface GivenCall extends Call {
@@ -21,7 +21,7 @@ export interface Plan {
   /** The solutions of a step that gives no commands. The coach never shows them. */
   readonly secret: readonly Call[];
   readonly meantToFail: readonly Call[];
-  /** The words that the learner can read in the step. */
+  /** The names and numbers that the learner can read in the step. */
   readonly words: ReadonlySet<string>;
 }
 
@@ -45,6 +45,14 @@ function failingLines(step: Step, textOf: TextOf): string[] {
   return templates.flatMap((template) => textOf(template) ?? []);
 }
 
+export const wordsIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
+
+/** An ordinary word of a sentence may equal a solution's value by chance, so only code and words with digits count. */
+function valuesIn(texts: readonly string[]): Set<string> {
+  const parts = texts.flatMap((text) => text.split(/`+/).map((part, at) => wordsIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))));
+  return new Set(parts.flat());
+}
+
 export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered: boolean): Plan {
   const step = { ...stepAt(lesson, index)!, setup: [] };
   const recent = [step, stepAt(lesson, index - 1) ?? []].flat();
@@ -57,6 +65,6 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
     known: read(recent.flatMap((each) => linesOf(each, textOf))),
     secret: isTask ? read(linesOf(step, textOf)) : [],
     meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),
-    words: tokensOf([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
+    words: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
   };
 }

@@ -4,9 +4,9 @@ import type { Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake } from './failures.ts';
-import { normalized, tokensOf } from './footprint.ts';
+import { normalized } from './footprint.ts';
 import { isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
-import type { GivenCall, Plan } from './plan.ts';
+import { wordsIn, type GivenCall, type Plan } from './plan.ts';
 
 /** What the learner has done so far. */
 export interface Progress {
@@ -76,9 +76,8 @@ function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected
 
 /** The words of one side of a difference that the other side lacks. */
 export function wordsOnlyIn(one: string, other: string): string[] {
-  const others = tokensOf([other]);
-  const words = [...tokensOf([one])].filter((word) => !others.has(word));
-  return words.filter((word) => !words.some((longer) => longer !== word && longer.includes(word)));
+  const others = new Set(wordsIn(other));
+  return wordsIn(one).filter((word) => !others.has(word));
 }
 
 /** A solution's own choices, such as the name of a binding, aren't required. What the text names is. */
@@ -131,7 +130,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call)));
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const due = plan.given.slice(plan.given.findLastIndex(isDone) + 1).find(({ isPiped }) => !isPiped);
+  const due = plan.given.slice(plan.given.findLastIndex(isDone) + 1).find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
   const counts = (slip: Slip<Call>): boolean => ending.hasFailed || !isCleanup(slip, progress);
   const [slip] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')

@@ -79,6 +79,7 @@ export const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
       'data,d header,H max-time,m output,o request,X write-out,w',
     ),
     wget: grammar('quiet,q server-response,S spider', 'output-document,O timeout,T'),
+    openssl: grammar(''),
     base64: grammar('decode,d', 'wrap,w'),
     head: grammar('', 'bytes,c lines,n'),
     tail: grammar('follow,f', 'bytes,c lines,n'),

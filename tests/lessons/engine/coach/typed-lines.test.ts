@@ -113,7 +113,7 @@ test.each([
   [SCALE.replace('2', '5'), 'quiet'],
   [`${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`, 'misspelled --replicas'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
-  const plan = planFor(`Let ci read pods in shop, and double web.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
+  const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
 });
 
