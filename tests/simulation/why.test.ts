@@ -13,11 +13,12 @@ describe('“Why?”', () => {
   let pods: readonly PodObject[];
   const known = new Map<string, unknown>();
   let machines: Facts['machines'];
+  const settle = <T>(promise: Promise<T>): Promise<T> => student.settle(promise, 60_000, 'the lab answers');
 
   async function advance(ms: number): Promise<void> {
     await student.simulation.run(ms);
     known.clear();
-    machines = new Map((await student.simulation.settle(student.lab.machines.list())).map((each) => [each.name, each]));
+    machines = new Map((await settle(student.lab.machines.list())).map((each) => [each.name, each]));
     events = await student.list('/api/v1/events');
     pods = (await student.list('/api/v1/pods')) as readonly PodObject[];
   }
@@ -38,7 +39,7 @@ describe('“Why?”', () => {
         list: (kind) => read(kind, () => student.list(KIND_PATHS[kind])),
         port: ({ spec, status }, port, protocol) =>
           read<decisions.PortState[] | undefined>([status?.podIP, port, protocol].join(), () =>
-            student.simulation.settle(student.lab.machines.inspect(spec.nodeName!, 'kernel', [{ address: status?.podIP, port, protocol }])),
+            settle(student.lab.machines.inspect(spec.nodeName!, 'kernel', [{ address: status?.podIP, port, protocol }])),
           )?.[0],
       },
     );

@@ -13,7 +13,7 @@
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
   import FoundExpected from './found-expected.svelte';
-  import { explainPod } from '../../../model/failures/pod.ts';
+  import WhyLine from '../../cluster/why/why-line.svelte';
 
   /** How often the coach wakes while the cluster reports nothing. */
   const LOOK_MS = 2_000;
@@ -72,7 +72,7 @@
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check && !explanation}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if explanation}<FoundExpected {...explanation} />{/if}
-      {#each pod ? explainPod(pod, [], lab.nodes.all) : [] as text (text)}<p><Marked {text} /></p>{/each}
+      {#if pod}<WhyLine subject={{ ...pod.metadata, kind: 'Pod' }} hasAdvice />{/if}
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
       {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
