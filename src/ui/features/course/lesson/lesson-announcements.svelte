@@ -5,7 +5,7 @@
   import { getLesson } from '../steps/lesson-view.svelte.ts';
   import CurrentMark from '../steps/current-mark.svelte';
   import Line from '../steps/line.svelte';
-  import Marked from '../../../components/marked.svelte';
+  import Marked from '../../../i18n/marked.svelte';
   import Icon from '../../../components/icon.svelte';
   import FoundExpected from '../steps/found-expected.svelte';
   import { messageOf } from '../steps/coach-message.ts';
