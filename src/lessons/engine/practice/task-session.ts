@@ -15,6 +15,7 @@ import { damageOf, inventoryOf, kindsIn, type Inventory, type Lists } from './da
 import { gradeOf, type Grade } from './grade.ts';
 import { NOT_PRINTED, runProbe, type Printed } from '../probe.ts';
 import { explainCheck, type CheckDetails } from './explain-check.ts';
+import { TEMPLATE_OWNERS } from '../findings/template-owner.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
 export interface Baseline {
@@ -172,7 +173,10 @@ export class TaskSession {
 
   async #look(task: Task, language: string): Promise<Grade> {
     const { inventory } = this.#demandBaseline();
-    const [state, listed] = await this.#read([...new Set(['pods', ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
+    const [state, listed] = await this.#read(
+      [...new Set(['pods', ...TEMPLATE_OWNERS, ...this.#pluralsIn(task.checks)])],
+      kindsIn(inventory),
+    );
     const values = this.#valuesIn(state);
     const passed = new Set<string>();
     const details: Record<string, CheckDetails> = {};
