@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commandsIn, lessonHeads, lessonOf, lineText, marksOf } from '#lessons';
 import { followLesson, markedCommands } from '../lessons/plays.ts';
 import type { Ran } from '../../src/authoring/check/lessons/run-buttons.ts';
+import { stepScene } from '../../src/ui/features/course/lesson/step-scene.ts';
 import { markProblems } from './evidence.ts';
 import { openLab, type LabPage } from './lab-page.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -49,7 +50,7 @@ for (const lesson of lessons)
     const marked = (await followLesson(lesson)).filter(({ command }) => markedCommands(lesson).includes(command));
     const stepOf = ({ command }: Ran): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
     for (const large of ['terminal', 'scene']) {
-      const runs = marked.filter((ran) => LARGEOF === large);
+      const runs = marked.filter((ran) => stepScene(lesson, stepOf(ran)).large === large);
       if (runs.length > 0) printed.push({ id: lesson.id, large, runs });
     }
   });

@@ -3,7 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from './axe.ts';
 import { openLab, type LabPage } from './lab-page.ts';
-import { openTab } from './dock.ts';
+import { openScene, openTab } from './dock.ts';
 
 describe('in free play', () => {
   let open: LabPage;
@@ -76,8 +76,7 @@ describe('in free play', () => {
     const realRules = async (): Promise<string[]> =>
       (await open.sh("ssh worker-2 iptables-save | grep -o 'default/example -> [0-9.:]*' | cut -d' ' -f3")).trim().split('\n');
     await open.sh('kubectl expose deployment example --port=80');
-    await open.page.locator('[data-does=more-scenes]').click();
-    await open.page.getByRole('menuitem', { name: 'Service' }).click();
+    await openScene(open.page, 'Service');
     await scene.getByLabel('Node').selectOption('worker-2');
     await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
     await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));
@@ -100,7 +99,7 @@ describe('in free play', () => {
     await open.page.locator('.switcher').getByRole('radio', { name: 'Cluster' }).click();
   });
 
-  test('Power off the etcd leader opens the election that really took place, on a phone too', async () => {
+  test('Power off the etcd leader offers the election that really took place, on a phone too', async () => {
     const raft = async (): Promise<{ name: string; term: number }> =>
       (await open.page.evaluate(() => lab.machines.list())).flatMap(({ name, components }) =>
         components.flatMap((each) => (each.raft?.role === 'leader' ? { name, term: each.raft.term } : [])),
@@ -108,6 +107,11 @@ describe('in free play', () => {
     const old = await raft();
     await openTab(open.page, 'Details');
     await button(/^Power off the etcd leader/).click();
+    await open.page.getByText('The cluster survived').waitFor();
+    expect(await player().count()).toBe(0);
+    await button(/^Replay the election/)
+      .first()
+      .click();
     await player()
       .getByRole('heading', { name: /^A new leader in/ })
       .waitFor();

@@ -1,18 +1,17 @@
-<!-- Announces what has just passed, wherever the learner is. While another view has taken the lesson's place, it also shows the way back. -->
+<!-- Announces what has just passed, wherever the learner is. Above a compact page's other tabs, it shows how the step is going. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from '../steps/lesson-view.svelte.ts';
+  import CurrentMark from '../steps/current-mark.svelte';
   import Line from '../steps/line.svelte';
-  import Button from '../../../components/button.svelte';
+  import Marked from '../../../i18n/marked.svelte';
   import Icon from '../../../components/icon.svelte';
-  import { tick } from 'svelte';
-  import { reveal } from '../steps/step-focus.ts';
   import FoundExpected from '../steps/found-expected.svelte';
   import { messageOf } from '../steps/coach-message.ts';
   import { coachTexts } from '../../../i18n/en/coach.ts';
 
-  const { router, layout } = getViews();
+  const { layout } = getViews();
   const view = getLesson();
   const { at, step } = $derived(view);
   const texts = $derived(learnTexts());
@@ -24,29 +23,28 @@
     view.isOpen && !view.needsGuess ? step?.checks.find((_, index) => !view.now.checks[index]?.passed) : undefined,
   );
   const { advice } = $derived(view.now);
+  const headline = $derived(advice && advice.kind !== 'idle' ? messageOf(advice, coachTexts()).title : undefined);
+  const mark = $derived(layout.isCompact && layout.isTerminalShown ? view.marks.current : undefined);
   const explanation = $derived(
-    layout.isPhone && layout.isTerminalShown ? step?.checks.map((check) => view.explain(check)).find(Boolean) : undefined,
+    layout.isCompact && layout.isTerminalShown ? step?.checks.map((check) => view.explain(check)).find(Boolean) : undefined,
   );
-
-  function goBack(): void {
-    router.closeReplay();
-    router.showLesson();
-    void tick().then(() => reveal(document.querySelector('[data-coach]')));
-  }
 </script>
 
 <div class="visually-hidden" aria-live="polite" data-announcements>
   {#each checks as check (check.id)}<p>{texts.step.checks.passed} <Line parts={check.says} {at} isPlain /></p>{/each}
   {#if passed}<p>{passed}</p>{/if}
 </div>
-<div class="lesson-back">
-  <Button variant={view.isPassed && view.mayLead && 'primary'} onclick={goBack}><Icon name="ChevronLeft" /> {texts.lesson.back}</Button>
-  <p>
-    {#if passed}<Icon name="Check" /> {passed}
-    {:else if advice && advice.kind !== 'idle'}<b><Icon name="Lightbulb" /> {messageOf(advice, coachTexts()).title}</b>
-    {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
-    {:else if task}<Line parts={task.parts} {at} isPlain />
-    {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
-  </p>
+<p class="visually-hidden" aria-live="polite" data-mark-announcement>{view.marks.announcement}</p>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+<div class="lesson-back" tabindex="0">
+  {#if mark && !headline}<CurrentMark {mark} />{:else}
+    <p>
+      {#if headline}<b><Icon name="Lightbulb" /> <Marked text={headline} /></b>
+      {:else if passed}<Icon name="Check" /> {passed}
+      {:else if openCheck && !task}<Line parts={openCheck.says} {at} isPlain />
+      {:else if task}<Line parts={task.parts} {at} isPlain />
+      {:else if !view.isAtEnd}{texts.step.of(at + 1, view.lesson.steps.length)}{/if}
+    </p>
+  {/if}
   {#if explanation}<FoundExpected {...explanation} />{/if}
 </div>

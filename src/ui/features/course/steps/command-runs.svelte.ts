@@ -83,8 +83,8 @@ export class CommandRuns {
   }
 
   /** Finds a line among the step's commands. A step may give the same one twice, such as before and after its button. */
-  keyOf(typed: string): string | undefined {
-    const same = this.#commands().filter(({ line }) => line !== undefined && isSameCommand(typed, line));
+  keyOf(typed: string, login?: string): string | undefined {
+    const same = this.#commands().filter(({ line }) => line !== undefined && isSameCommand(typed, line, login));
     return (same.find(({ key }) => !this.#runs.has(key)) ?? same.at(-1))?.key;
   }
 
@@ -160,7 +160,7 @@ export class CommandRuns {
   }
 
   #match(command: ShellCommand): void {
-    const key = this.#isKnown(command) ? undefined : this.keyOf(command.line);
+    const key = this.#isKnown(command) ? undefined : this.keyOf(command.line, command.login);
     if (key !== undefined) this.#keep(key, command);
   }
 

@@ -18,7 +18,7 @@
   /** An output in the text stops growing at about this many lines, and scrolls. */
   const GROWING_LINES = 17;
 
-  /** `scene` is the small scene. It comes before the first command or the step's button. */
+  /** `scene` is the button that opens the scene's file. It comes before the first command or the step's button. */
   const { step, scene }: { step: Step; scene: Snippet } = $props();
   const { parameters } = getViews();
   const view = getLesson();
@@ -88,7 +88,7 @@
     {#if step.act && !parameters.readonly}<ActButton says={step.act.says} />{/if}
     <Blocks blocks={text.slice(before.act)} {at} />
   {:else if sceneAt >= before.guess}{@render scene()}{/if}
-  {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks}<Checks {step} />{/if}
+  {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks && !view.hidesRest}<Checks {step} />{/if}
   {#if view.isOpen}<CoachCard />{/if}
   {#if view.hasResult || view.hasSummary}<StepResult {step} />{/if}
   {#each view.hidesRest || (view.isAtEnd && view.isPassed) ? [] : step.hints as hint, index (index)}

@@ -203,13 +203,18 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** A frame whose terminal is closed shows each output below its command. */
+  /** A frame without a terminal shows each output below its command. */
   get isOutputInText(): boolean {
-    return this.#views.parameters.embed && this.#views.terminals.isHidden;
+    const { embed, readonly, panels } = this.#views.parameters;
+    return embed && !readonly && !panels.includes('terminal');
+  }
+
+  get mayRun(): boolean {
+    return this.hasTerminal || this.isOutputInText;
   }
 
   /** Whether the page has a shell that the learner may use. */
-  get mayRun(): boolean {
+  get hasTerminal(): boolean {
     const { readonly, panels } = this.#views.parameters;
     return !readonly && panels.includes('terminal');
   }
@@ -289,11 +294,14 @@ export class LessonView {
     await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
-  /** Presses the step's button. */
+  /** Presses the step's button. A compact page shows the scene meanwhile, unless the step is about output. */
   async act(): Promise<void> {
+    const { layout, router } = this.#views;
     await this.#uncover();
     await this.#saveFile();
+    if (layout.isCompact && !layout.isReadingStep) router.showTab('view');
     await this.attempt(() => this.session.act());
+    if (layout.isCompact && this.failure) router.showTab('lesson');
   }
 
   /** Resolves to false if the learner's edits couldn't be saved. */
@@ -338,7 +346,7 @@ export class LessonView {
   /** This is the file that the step is about, if the learner may work on it. */
   get file(): string | undefined {
     const file = this.step?.scene?.file;
-    return file && this.mayRun ? this.wholeText(file, this.at) : undefined;
+    return file && this.hasTerminal ? this.wholeText(file, this.at) : undefined;
   }
 
   async #editor(): Promise<OpenFiles> {
@@ -358,8 +366,8 @@ export class LessonView {
     if (!path) return;
     await this.attempt(async () => {
       const files = await this.#editor();
-      await files.open(path, layout.isOneColumn);
-      if (layout.isOneColumn) files.reveal();
+      await files.open(path, layout.isCompact);
+      if (layout.isCompact) files.reveal();
       else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
         layout.show({ editor: true });
     });
@@ -370,7 +378,8 @@ export class LessonView {
     const { layout, router, terminals } = this.#views;
     if (this.isOutputInText) return;
     if (layout.isCompact && !layout.isTerminalShown) router.showTerminal();
-    terminals.uncover();
+    if (layout.isReadingStep) layout.enlarge('terminal');
+    terminals.makeRoom();
   }
 
   /** Brings the terminal into view, with the keyboard. */
