@@ -4,6 +4,9 @@
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from './lesson-view.svelte.ts';
+  import { diagnoseCheck } from '../../../model/failures/check.ts';
+  import { followDiagnoses } from '../../../state/diagnoses.svelte.ts';
+  import WhyLine from '../../cluster/why/why-line.svelte';
   import Line from './line.svelte';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
@@ -25,18 +28,34 @@
   const coached = $derived(view.now.advice?.kind === 'mismatch' && view.now.advice.check);
   const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
   const again = (): Promise<void> => view.attempt(() => view.session.again());
+  const diagnoses = followDiagnoses(getViews());
+  /** Only the first open check gets a cause. If it has found a wrong field, Found and Expected already name that. */
+  const firstOpen = $derived(step.checks[standings.indexOf('open')]);
+  const why = $derived.by(() => {
+    const check = firstOpen;
+    const finding = check && coached !== check.id && view.explain(check) && view.session.findingOf(check.id);
+    if (!check || !finding) return undefined;
+    const { stuck, miss } = finding;
+    const isEffect = /^(printed|endpoint)/.test(miss.source) || miss.field.startsWith('status.');
+    const diagnosis = stuck
+      ? diagnoses.of({ ...stuck.pod.metadata, kind: 'Pod' })[0]
+      : isEffect && diagnoses.from((facts) => diagnoseCheck(check, facts));
+    return diagnosis ? { diagnosis, replacesFound: stuck !== undefined } : undefined;
+  });
 </script>
 
 <ul class="plain-list" aria-label={texts.checks.label} data-checks>
   {#each step.checks as check, index (check.id)}
     {@const standing = standingOf(index)}
     {@const explanation = coached === check.id ? undefined : view.explain(check)}
+    {@const cause = check === firstOpen ? why : undefined}
     <li class={standing}>
       <span class="mark" aria-hidden="true"><Icon name={MARKS[standing]} /></span>
       <div>
         <span class="visually-hidden">{texts.checks[standing]}</span>
         <Line parts={check.says} at={view.at} />
-        {#if explanation}<FoundExpected {...explanation} />{/if}
+        {#if cause}<WhyLine diagnosis={cause.diagnosis} />{/if}
+        {#if explanation && !cause?.replacesFound}<FoundExpected {...explanation} />{/if}
       </div>
     </li>
   {/each}

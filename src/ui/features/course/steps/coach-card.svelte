@@ -129,7 +129,6 @@
     min-height: 36px;
     white-space: normal;
   }
-  }
   .fixes > :global(.control:not(.primary)) {
     background: var(--panel);
   }

@@ -4,7 +4,7 @@
   import { clientOf, requestLineOf } from '../../../../model/trace/clients.ts';
   import { agentOf, text } from '../../../../model/trace/span-fields.ts';
   import { getViews } from '../../../../state/context.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
   import Outcome from '../parts/outcome.svelte';
   import type { AccessRequest } from './access-request.ts';
   import RuleTable from './rule-table.svelte';
@@ -48,7 +48,7 @@
   </ol>
 </div>
 {#if decision.message && authorization?.isAllowed !== false}<p class="tile faulty"><code>{decision.message}</code></p>{/if}
-{#if !awaitsPrediction(learning)}
+{#if !withholdsDiagnoses(learning)}
   {#if Object.keys(decision.changes).length > 0}
     <div class="surface part" data-changes>
       <h3>{texts.changes}</h3>

@@ -4,7 +4,8 @@
   import ScoreTable from './score-table.svelte';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { failureTexts } from '../../../../i18n/en/failures.ts';
+  import { awaitsPrediction, withholdsDiagnoses } from '../../../../state/neutral.ts';
   import { hasLeader } from '../../../../state/lab/other-actors.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
@@ -82,9 +83,9 @@
   chosen={chosen && keyOf(chosen)}
   onChoose={(key) => router.showScene({ show: 'scheduling', ...(key && { pod: key }) })}
 >
-  {#if awaitsPrediction(learning)}
+  {#if withholdsDiagnoses(learning)}
     {@render startingFacts()}
-    <p class="soft">{texts.predictFirst}</p>
+    <p class="soft">{awaitsPrediction(learning) ? texts.predictFirst : failureTexts().withheld}</p>
   {:else if !pod}{@render startingFacts()}
   {:else}
     {@const { nodeName } = pod.spec}

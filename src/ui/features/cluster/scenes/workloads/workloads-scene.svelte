@@ -12,7 +12,7 @@
   import { descendantsOf, hasGap, podsOf, rootsOf, WORKLOAD_PATHS, type CustomObject, type Owner, type Workload } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { awaitsPrediction } from '../../../../state/neutral.ts';
+  import { withholdsDiagnoses } from '../../../../state/neutral.ts';
   import { hasLeader } from '../../../../state/lab/other-actors.ts';
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
@@ -91,7 +91,7 @@
   onChoose={(key) => router.showScene({ show: 'workloads', ...(key && { workload: key }) })}
 >
   {#if owner}
-    {#if !isRunning && !awaitsPrediction(learning)}<Notice>{texts.inactive}</Notice>
+    {#if !isRunning && !withholdsDiagnoses(learning)}<Notice>{texts.inactive}</Notice>
     {:else if subject}<WhyLine {subject} />{/if}
     <div>
       {#if write}<p class="arrow" data-operator><b>{texts.writtenBy}</b> {controlPlaneSceneTexts().actor(clientOf(write), userOf(write))}</p>{/if}
