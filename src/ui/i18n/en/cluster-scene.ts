@@ -46,6 +46,11 @@ export const english = {
     unheard: "The API server isn't responding, so the pods may be out of date.",
     pending: (count: number, names: string): string => `${counted(count, "pod isn't", "pods aren't")} scheduled yet: ${names}`,
   },
+  others: {
+    label: 'Other clients of the API server',
+    holds: (lease: string): string => `holds the Lease ${lease}`,
+    replaces: (component: string, holder: string): string => `The active ${component} is running on ${holder}`,
+  },
   zoom: {
     label: 'Map zoom',
     further: 'Zoom out',
@@ -55,6 +60,18 @@ export const english = {
     isWhole: 'Showing compact cards',
   },
   closedPanels: 'Closed panels',
+  strip: {
+    label: 'Cluster overview',
+    noNode: 'No node yet',
+    notJoined: 'not joined',
+    notReady: 'not ready',
+    readyCount: 'Ready pods out of all pods',
+    morePods: 'More pods',
+    lastKnown: 'Showing the last known pods and nodes',
+    cpuLeft: (amount: string) => `${amount} CPU left`,
+    etcdRole: (role: string) => `etcd ${role}`,
+    taint: (taints: string) => `Taint: ${taints}`,
+  },
 };
 
 export const clusterSceneTexts = defineTexts('clusterScene', english);

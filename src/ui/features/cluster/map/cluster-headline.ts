@@ -5,6 +5,7 @@ import { isSystemPod } from './pod-groups.ts';
 import { etcdLeader, healthyBackends, illParts, illText, offText, type IllPart } from '../../../model/cluster-summary.ts';
 import { etcdReach } from '../../../model/etcd-reach.ts';
 import { faultText, groupFaults } from '../../../model/fault-groups.ts';
+import type { ForeignLease } from '../../../model/leases.ts';
 import { stateStyle } from '../../../model/state-styles.ts';
 import { nodeStatusLabels, podStatusLabel, podTone, type NodeObject, type PodObject } from '../../../model/objects.ts';
 
@@ -15,10 +16,12 @@ export interface ClusterFacts {
   readonly faults: readonly LabFault[];
   readonly nodes: readonly NodeObject[];
   readonly pods: readonly PodObject[];
+  readonly leases?: readonly ForeignLease[];
 }
 
-function illSentence(part: IllPart): string {
-  const { headline } = clusterSceneTexts();
+function illSentence(part: IllPart, lease: ForeignLease | undefined): string {
+  const { headline, others } = clusterSceneTexts();
+  if (lease) return others.replaces(lease.name, lease.holder);
   const { machine, component } = part;
   if (!component) return illText(part);
   const { tone, label } = stateStyle(component.state);
@@ -27,19 +30,27 @@ function illSentence(part: IllPart): string {
     : headline.componentDown(component.name, machine.name);
 }
 
-/** The first thing that is wrong with the machines, starting with what stops the whole API. */
-function machineTrouble({ machines, faults, pods }: ClusterFacts): string | undefined {
+/** Says what stops the whole API. */
+export function outageOf({ machines, faults }: ClusterFacts): string | undefined {
   const { headline } = clusterSceneTexts();
+  const all = [...machines.values()];
+  if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
+  if (all.some(({ roles, power }) => roles.includes('load-balancer') && power === 'off')) return headline.noBalancer;
+  return healthyBackends(all).healthy === 0 ? headline.noApi : undefined;
+}
+
+/** The first thing that is wrong with the machines, starting with an outage. */
+export function machineTrouble(facts: ClusterFacts): string | undefined {
+  const { machines, faults, pods } = facts;
   const all = [...machines.values()];
   const stopped = all.flatMap((machine) =>
     machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
   );
   const ill = [...illParts(all, pods), ...stopped];
-  if (!etcdLeader(all) || !etcdReach(machines, faults).hasQuorum) return headline.noLeader;
-  if (ill.some(({ machine }) => machine.roles.includes('load-balancer') && machine.power === 'off')) return headline.noBalancer;
-  if (healthyBackends(all).healthy === 0) return headline.noApi;
+  const leaseOf = ({ component }: IllPart) => facts.leases?.find(({ key }) => key === `kube-system/${component?.name}`);
+  const part = ill.find((each) => !leaseOf(each)) ?? ill[0];
   const [fault] = groupFaults([...machines.keys()], faults);
-  return offText(all) ?? (ill[0] && illSentence(ill[0])) ?? (fault && faultText(fault));
+  return outageOf(facts) ?? offText(all) ?? (part && illSentence(part, leaseOf(part))) ?? (fault && faultText(fault));
 }
 
 function podNews(pods: readonly PodObject[]): string | undefined {
