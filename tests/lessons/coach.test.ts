@@ -144,6 +144,16 @@ test('it continues from the state that earlier releases stored, and speaks while
   await settle(draining);
 });
 
+test('a misspelling that passes its step is still marked there, and its fix disturbs nothing', async () => {
+  const { session, typed, after } = await open();
+  await typed('kubectl create deployment hello --image=ngnix:1.27');
+  session().coach.hold(0);
+  const { fix } = (await after(1_500))!;
+  expect(await typed(fix.do === 'paste' ? fix.line : '')).toBeUndefined();
+  session().enterStep();
+  expect([await after(1_500), session().state.isDisturbed]).toEqual([undefined, false]);
+});
+
 test('a check explains itself only after the prediction', async () => {
   const { lab, settle } = await open(2);
   await settle(lab.run('kubectl scale deployment hello --replicas=4'));

@@ -77,8 +77,8 @@ type CommandAdvice = { readonly fix: Fix } & (
       readonly hasOtherTarget: boolean;
       readonly deletesFirst: boolean;
     })
-  /** The step gives no command, but its text names `wanted`. */
-  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine'; readonly found: string; readonly wanted: string })
+  /** The step gives no command. `wanted` is empty unless its text names the value. */
+  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine' | 'spelling'; readonly found: string; readonly wanted: string })
   | { readonly kind: 'misspelled'; readonly name: string; readonly wanted: string; readonly typed: readonly Piece[] }
   | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
   | { readonly kind: 'leftover'; readonly error: string }

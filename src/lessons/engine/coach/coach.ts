@@ -97,6 +97,11 @@ export class Coach {
     return stepAt(this.#lesson, this.#path.mark.step);
   }
 
+  /** The step on screen. */
+  get #shown(): number {
+    return this.#held?.step ?? this.#index;
+  }
+
   /** Whether something outside the step has affected its experiment. */
   get isDisturbed(): boolean {
     return this.#known.isDisturbed;
@@ -126,7 +131,7 @@ export class Coach {
 
   #forget(): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
-    this.#typed.forget();
+    this.#typed.forget(this.#index - 1);
     this.noteActivity();
   }
 
@@ -158,15 +163,17 @@ export class Coach {
 
   /** The learner is reading `step`, which has passed. The coach then speaks only about what they type. */
   hold(step = this.#index - 1): void {
-    if (this.#held?.step !== step) this.#clearAdvice();
+    const isNew = this.#held?.step !== step;
     this.#held = { step, hasRun: this.#held?.hasRun ?? false };
+    if (isNew) this.#clearAdvice();
     this.wake();
   }
 
   #clearAdvice(): void {
-    this.#typed.forget();
-    if (!this.advice) return;
-    this.advice = undefined;
+    this.#typed.forget(this.#held?.step);
+    const advice = this.#lesson.isPage ? undefined : this.#typed.adviceIn(this.#shown);
+    if (advice === this.advice) return;
+    this.advice = advice;
     this.#onChange();
   }
 
@@ -200,26 +207,27 @@ export class Coach {
 
   /** A command starts in one of the learner's terminals. */
   noteStart(): void {
-    this.#started = { open: this.#index, shown: this.#held?.step ?? this.#index };
+    this.#started = { open: this.#index, shown: this.#shown };
+    this.#path.noteSpare(this.#typed.leftovers);
     this.#typed.noteStart();
   }
 
   /** `isAnswered` says whether the open step's prediction has been made. */
   noteCommand(command: FinishedCommand, isAnswered: boolean): void {
-    const { open, shown } = this.#started ?? { open: this.#index, shown: this.#held?.step ?? this.#index };
+    const { open, shown } = this.#started ?? { open: this.#index, shown: this.#shown };
     this.#started = undefined;
     this.#held &&= { ...this.#held, hasRun: true };
     if (shown > this.#path.mark.step || !stepAt(this.#lesson, shown)) return;
     const plan = planOf(this.#lesson, shown, (template) => this.textOf(template, shown), isAnswered || shown < this.#index);
     const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan);
-    // A command that has passed its step was right, and nothing is left to correct after "Your turn".
-    if (open !== this.#index || this.#held?.step === this.#lesson.steps.length) this.#typed.forget();
+    // The step has passed while the command was running.
+    if (open !== this.#index) this.#typed.forget(shown);
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
     this.hasImprovised ||= shown === this.#index && matched.length < calls.length;
     if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
     // After the last step, the session no longer consults the coach.
     if (this.#held && !this.#lesson.isPage) {
-      this.advice = this.#typed.advice;
+      this.advice = this.#typed.adviceIn(this.#shown);
       this.#onChange();
     }
     this.noteActivity();
@@ -228,7 +236,7 @@ export class Coach {
 
   /** Hides the current advice until there is something else to say. */
   dismiss(): void {
-    const isTyped = JSON.stringify(this.advice) === JSON.stringify(this.#typed.advice) && this.advice?.kind !== 'blocked';
+    const isTyped = JSON.stringify(this.advice) === JSON.stringify(this.#typed.adviceIn(this.#shown)) && this.advice?.kind !== 'blocked';
     if (isTyped) this.#typed.forget();
     else if (this.advice) this.#dismissed.push(JSON.stringify(this.advice));
     this.advice = undefined;
@@ -304,7 +312,7 @@ export class Coach {
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
       .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
-    const typed = this.#typed.advice;
+    const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
     const all = this.#held ? [typed] : [...serious!, ...spoiled, typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];

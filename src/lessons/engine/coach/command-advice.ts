@@ -60,11 +60,13 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
   const { key, typed, expected } = doubt.differences[0]!;
   const [own, wanted] = [typed?.value ?? namespace, expected!.value];
   const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : 'value';
+  const shown = (one: string, other: string): string => (key === '--image' ? one : wordsOnlyIn(one, other).join(' '));
+  const isNamed = wordsOnlyIn(wanted, own).every((word) => line.plan.words.has(word));
   return {
     kind: 'doubt',
-    about,
-    found: about === 'value' ? wordsOnlyIn(own, wanted).join(' ') : own,
-    wanted: wordsOnlyIn(wanted, own).join(' '),
+    about: isNamed ? about : 'spelling',
+    found: about === 'value' ? shown(own, wanted) : own,
+    wanted: isNamed ? shown(wanted, own) : '',
     typed: typedPieces(doubt),
     effect: effectsOf(line)[0],
     error: line.hasFailed ? errorOf(line.command.output) : '',

@@ -19,6 +19,9 @@ function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Ran
     sourceOf(other, term).includes(',') ? call.terms.find(({ key }) => key === term.key) : undefined;
   const own = difference.typed ?? listIn(typed, expected, difference.expected!);
   const wanted = difference.expected ?? listIn(expected, typed, difference.typed!);
+  // A space in place of a list's comma turns its last item into an argument.
+  const list = own && wanted && own.key !== wanted.key ? listIn(typed, expected, wanted) : undefined;
+  if (list && own && list.end < own.pos) return [{ pos: list.pos, end: own.end }, wanted];
   // `run` stands for both words of `create deployment`.
   const kind = difference.key === 'verb' && typed.verb === 'run' ? expected.terms.find(({ key }) => key === 'kind') : undefined;
   if (kind && wanted) return [own, { pos: wanted.pos, end: kind.end }];

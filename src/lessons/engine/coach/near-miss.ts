@@ -30,6 +30,10 @@ export const TARGETS = ['host', 'kind', 'name', '--namespace'];
 const GENERATED_SUFFIX = /-[b-df-hj-np-tv-z2-9]{5}$/;
 const DIFFERENCES_MAX = 3;
 
+/** Another number may be the learner's own choice, but a wrong letter isn't. */
+export const isMisspelling = ({ isTypo, typed, expected }: Difference): boolean =>
+  isTypo === true && typed?.value.replace(/\d/g, '') !== expected?.value.replace(/\d/g, '');
+
 function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, { hasFailed, error }: Ending): boolean {
   if (typed?.isComputed || (typed && expected?.isComputed && (key !== 'host' || typed.end > 0))) return false;
   const isBlamed = hasFailed && typed !== undefined && (error.includes(typed.key) || /unknown shorthand/.test(error));

@@ -6,6 +6,7 @@ import type { SeenRequest } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { adviceOn, effectsOf, hasOtherTarget, type TypedLine } from './command-advice.ts';
 import type { Leftovers } from './fixes.ts';
+import { isMisspelling } from './near-miss.ts';
 import type { Plan } from './plan.ts';
 import { isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
@@ -36,10 +37,11 @@ export class TypedLines {
   /** The machine with a new kubelet package. It's overdue once the learner has turned to something else. */
   #restart: { readonly machine: string; readonly isOverdue: boolean } | undefined;
 
-  get advice(): Advice | undefined {
+  adviceIn(step: number): Advice | undefined {
     const fix = { do: 'nothing' } as const;
     const [pod] = [...this.#refusals].find(([, count]) => count >= REFUSALS_MIN) ?? [];
     if (pod) return { kind: 'blocked', pod, fix };
+    if (this.#recent[0]?.step !== step) return undefined;
     return this.#advice ?? (this.#restart?.isOverdue ? { kind: 'not-restarted', machine: this.#restart.machine, fix } : undefined);
   }
 
@@ -75,9 +77,12 @@ export class TypedLines {
     this.forget();
   }
 
-  /** Drops the advice, but remembers what has run. */
-  forget(): void {
-    [this.#recent, this.#advice, this.#restart] = [[], undefined, undefined];
+  /** Drops the advice, but remembers what has run. A step can pass in spite of a misspelling, so the advice on one stays for `passed`. */
+  forget(passed?: number): void {
+    const stays = ({ step, slip, hasFailed }: TypedLine): boolean =>
+      step === passed && !!slip && !hasFailed && (onlyReads(slip.typed) || slip.differences.some(isMisspelling));
+    [this.#recent, this.#restart] = [this.#recent.filter(stays), undefined];
+    this.#advise();
     this.#refusals.clear();
   }
 
@@ -107,6 +112,7 @@ export class TypedLines {
     if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
     const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
     const stays = (old: TypedLine): boolean => {
+      if (old.step !== step) return false;
       if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
@@ -151,7 +157,7 @@ export class TypedLines {
   #advise(): void {
     const all = this.#recent.flatMap((line) => adviceOn(line, this.#leftoversIn(line.step)) ?? []);
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
-    const isConsequence = all[0]?.kind === 'skipped';
+    const isConsequence = all[0]?.kind === 'skipped' || (all[0]?.kind === 'failed' && this.#recent[0]!.unknown.length === 0);
     this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0];
   }
 }

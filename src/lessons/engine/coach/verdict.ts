@@ -5,7 +5,7 @@ import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake } from './failures.ts';
 import { normalized } from './footprint.ts';
-import { isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
+import { isMisspelling, isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
 import { wordsIn, type GivenCall, type Plan } from './plan.ts';
 
 /** What the learner has done so far. */
@@ -33,7 +33,7 @@ export interface Verdict {
   /** Its calls that the lesson doesn't have. */
   readonly unknown: readonly Call[];
   readonly slip: Slip | undefined;
-  /** It differs from a secret solution in something that the step's text names. */
+  /** It differs from a secret solution in something that the step's text names, or in its spelling. */
   readonly doubt: Slip<Call> | undefined;
   readonly skipped: readonly GivenCall[];
 }
@@ -87,12 +87,15 @@ function doubtOf(typed: Call, { secret, words }: Plan, ending: Ending): Slip<Cal
   const open = secret.map((call) => ({ ...call, terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)) }));
   if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
   const [slip] = nearMisses(typed, open, ending);
-  const differences = slip?.differences.filter(({ key, typed: own, expected, isTypo }) => {
+  const differences = slip?.differences.filter((difference) => {
+    const { key, typed: own, expected, isTypo } = difference;
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|kind|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [wordsOnlyIn(expected.value, own?.value ?? ''), wordsOnlyIn(own?.value ?? '', expected.value)];
     const isPlace = key === 'host' || key === '--namespace';
     // A successful command may be one that the solution does without, such as a pod for a test.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
+    const isOnlyCase = own?.value.toLowerCase() === expected.value.toLowerCase();
+    if (isMisspelling(difference) && found.length === 1 && (isOnlyCase || ending.error.includes(`"${found[0]!}" not found`))) return true;
     return wanted.length > 0 && wanted.every((word) => words.has(word)) && (isPlace || found.some((word) => !words.has(word)));
   });
   return differences?.length ? { ...slip!, differences } : undefined;

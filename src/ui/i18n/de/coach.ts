@@ -80,6 +80,7 @@ export const coach: Catalogue['coach'] = {
     deleted: (object) => `Dadurch wurde ${object} gelöscht.`,
   },
   doubt: {
+    spelling: (found) => `Prüfe die Schreibweise von \`${found}\`, auch die Groß- und Kleinschreibung`,
     value: (found, wanted) => `Du hast \`${found}\` eingegeben, aber die Aufgabe nennt \`${wanted}\``,
     namespace: (found, wanted) => `Dein Befehl hat den Namespace \`${found}\` verwendet, aber die Aufgabe nennt \`${wanted}\``,
     machine: (found, wanted) => `Dein Befehl ging an \`${found}\`, aber die Aufgabe nennt \`${wanted}\``,

@@ -80,6 +80,7 @@ export const english = {
     deleted: (object: string) => `That deleted the ${object}.`,
   },
   doubt: {
+    spelling: (found: string) => `Check the spelling of \`${found}\`, including its case`,
     value: (found: string, wanted: string) => `You typed \`${found}\`, but the task says \`${wanted}\``,
     namespace: (found: string, wanted: string) => `Your command used the namespace \`${found}\`, but the task says \`${wanted}\``,
     machine: (found: string, wanted: string) => `Your command was for \`${found}\`, but the task says \`${wanted}\``,

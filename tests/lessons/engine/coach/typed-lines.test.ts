@@ -20,7 +20,7 @@ function adviceAfter(plan: Plan, ...lines: string[]): Advice | undefined {
     const [, host, line = '', error] = /^(?:([\w-]+)\$ )?(.*?)(?: ⇒ (.*))?$/s.exec(text)!;
     typed.noteEnd({ line, exitCode: error === undefined ? 0 : 1, output: error ?? 'done', login: host && `ssh ${host}` }, 0, plan);
   }
-  return typed.advice;
+  return typed.adviceIn(0);
 }
 
 function summaryOf(advice: Advice | undefined): string {

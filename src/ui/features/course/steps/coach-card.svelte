@@ -6,6 +6,7 @@
   import Marked from '../../../i18n/marked.svelte';
   import { startTicker } from '../../../state/updates/ticker.ts';
   import { UpdateScheduler } from '../../../state/updates/update-scheduler.ts';
+  import { followDiagnoses } from '../../../state/diagnoses.svelte.ts';
   import CoachLines from './coach-lines.svelte';
   import { fixLabel, messageOf } from './coach-message.ts';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -29,6 +30,11 @@
   const check = $derived(step?.checks.find(({ id }) => id === message?.check));
   const explanation = $derived(check && advice?.kind === 'mismatch' ? view.explain(check) : undefined);
   const pod = $derived(advice?.kind === 'mismatch' ? lab.pods.items.get(advice.pod ?? '') : undefined);
+  const diagnoses = followDiagnoses(getViews());
+  const budget = $derived(advice?.kind === 'blocked' ? diagnoses.latest(['PodDisruptionBudget']) : undefined);
+  const changed = $derived(view.now.yourTurn === 'open' && view.isOpen ? session.coach.changed : undefined);
+  /** A change to a node shows in the pods that wait for one. */
+  const why = $derived(changed && (changed.kind === 'Node' ? diagnoses.latest(['Pod']) : diagnoses.of(changed)[0]));
   const tracker = $derived(terminals.front?.tracker);
   const login = $derived(tracker?.status === 'login' ? tracker.current?.line : undefined);
   const mustLogOut = $derived(advice?.fix.do === 'paste' && lineToPaste(advice.fix, login) === 'exit');
@@ -75,6 +81,7 @@
       {#if pod}<WhyLine subject={{ ...pod.metadata, kind: 'Pod' }} hasAdvice />{/if}
       {#if advice.kind === 'mismatch'}<p>{advice.fix.do === 'delete' ? texts.mismatch.delete : texts.mismatch.reset}</p>{/if}
       {#if advice.fix.do === 'run'}<pre>{advice.fix.line}</pre>{/if}
+      {#if budget?.subject.kind === 'PodDisruptionBudget'}<WhyLine diagnosis={budget} />{/if}
       {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
       {#if advice.fix.do !== 'nothing' && (advice.fix.do !== 'paste' || view.hasTerminal)}
         <!-- A running program would take a pasted line as its input. -->
@@ -90,6 +97,8 @@
       {/if}
       {#if view.isOpen && view.now.isDisturbed}<p class="fine-print">{texts.notGraded}</p>{/if}
     </section>
+  {:else if why && !parameters.readonly}
+    <WhyLine diagnosis={why} />
   {/if}
 </div>
 

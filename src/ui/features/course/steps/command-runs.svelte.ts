@@ -160,6 +160,7 @@ export class CommandRuns {
   }
 
   #match(command: ShellCommand): void {
+    this.#session.coach.noteStart();
     const key = this.#isKnown(command) ? undefined : this.keyOf(command.line, command.login);
     if (key !== undefined) this.#keep(key, command);
   }

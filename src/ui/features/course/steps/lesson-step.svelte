@@ -65,7 +65,7 @@
       waiting,
       view.tasksLeft[0],
       view.hasResult,
-      now.advice?.kind !== 'idle' && now.advice?.kind,
+      now.advice?.kind !== 'idle' && JSON.stringify(now.advice),
     ].join();
   });
   let shownProgress: string | undefined;
@@ -89,7 +89,7 @@
     <Blocks blocks={text.slice(before.act)} {at} />
   {:else if sceneAt >= before.guess}{@render scene()}{/if}
   {#if view.isAtEnd}<YourTurn {step} />{:else if step.checks.length > 0 && showsChecks && !view.hidesRest}<Checks {step} />{/if}
-  {#if view.isOpen}<CoachCard />{/if}
+  {#if view.isOpen || view.isPassed}<CoachCard />{/if}
   {#if view.hasResult || view.hasSummary}<StepResult {step} />{/if}
   {#each view.hidesRest || (view.isAtEnd && view.isPassed) ? [] : step.hints as hint, index (index)}
     <details
