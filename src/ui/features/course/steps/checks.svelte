@@ -42,13 +42,19 @@
       : isEffect && diagnoses.from((facts) => diagnoseCheck(check, facts));
     return diagnosis ? { diagnosis, replacesFound: stuck !== undefined } : undefined;
   });
+  /** In "Your turn", the object that the learner has changed may have the cause. A change to a node shows in the pods that wait for one. */
+  const whyChanged = $derived.by(() => {
+    const changed = view.now.yourTurn === 'open' && !coached ? view.session.coach.changed : undefined;
+    const diagnosis = changed && (changed.kind === 'Node' ? diagnoses.latest(['Pod']) : diagnoses.of(changed)[0]);
+    return diagnosis && { diagnosis, replacesFound: false };
+  });
 </script>
 
 <ul class="plain-list" aria-label={texts.checks.label} data-checks>
   {#each step.checks as check, index (check.id)}
     {@const standing = standingOf(index)}
     {@const explanation = coached === check.id ? undefined : view.explain(check)}
-    {@const cause = check === firstOpen ? why : undefined}
+    {@const cause = check === firstOpen ? (why ?? whyChanged) : undefined}
     <li class={standing}>
       <span class="mark" aria-hidden="true"><Icon name={MARKS[standing]} /></span>
       <div>

@@ -32,9 +32,6 @@
   const pod = $derived(advice?.kind === 'mismatch' ? lab.pods.items.get(advice.pod ?? '') : undefined);
   const diagnoses = followDiagnoses(getViews());
   const budget = $derived(advice?.kind === 'blocked' ? diagnoses.latest(['PodDisruptionBudget']) : undefined);
-  const changed = $derived(view.now.yourTurn === 'open' && view.isOpen ? session.coach.changed : undefined);
-  /** A change to a node shows in the pods that wait for one. */
-  const why = $derived(changed && (changed.kind === 'Node' ? diagnoses.latest(['Pod']) : diagnoses.of(changed)[0]));
   const tracker = $derived(terminals.front?.tracker);
   const login = $derived(tracker?.status === 'login' ? tracker.current?.line : undefined);
   const mustLogOut = $derived(advice?.fix.do === 'paste' && lineToPaste(advice.fix, login) === 'exit');
@@ -97,8 +94,6 @@
       {/if}
       {#if view.isOpen && view.now.isDisturbed}<p class="fine-print">{texts.notGraded}</p>{/if}
     </section>
-  {:else if why && !parameters.readonly}
-    <WhyLine diagnosis={why} />
   {/if}
 </div>
 
