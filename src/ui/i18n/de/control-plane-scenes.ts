@@ -73,7 +73,7 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
       nothing: (binding) => `Das Binding ${binding} vergibt keine Berechtigungen`,
     },
     scope: (namespace) => (namespace ? `Namespace ${namespace}` : 'Ganzer Cluster'),
-    noSubject: 'Noch kein Benutzer, keine Gruppe und kein ServiceAccount',
+    noSubject: 'Noch an keinen Benutzer, keine Gruppe und keinen ServiceAccount gebunden',
     noBinding: 'Noch kein Binding',
     noRole: 'Noch keine Role oder ClusterRole',
     noResources: 'Die Ressourcen, die die Rolle aufführt',

@@ -73,7 +73,7 @@ export const english = {
       nothing: (binding: string) => `The binding ${binding} doesn’t grant anything`,
     },
     scope: (namespace: string) => (namespace ? `Namespace ${namespace}` : 'Whole cluster'),
-    noSubject: 'No user, group or ServiceAccount yet',
+    noSubject: 'No user, group or ServiceAccount is bound yet',
     noBinding: 'No binding yet',
     noRole: 'No Role or ClusterRole yet',
     noResources: 'The resources that the role lists',

@@ -50,6 +50,12 @@ function passedStages(span: Span, { stages, changes, review, authorization, isDr
   ];
 }
 
+/** Returns the key of a binding whose role is missing. If the user has a working binding there too, it may be only a leftover. */
+export function bindingToBlame({ authorization }: AccessRequest): string | undefined {
+  const hasRole = authorization?.rules.some(({ isDefault, misses }) => !isDefault && !misses.includes('namespace'));
+  return hasRole ? undefined : authorization?.dangling[0]?.key;
+}
+
 /** etcd only stores keys. It's the API server that turns etcd's answer into a status. */
 function etcdAnswerOf(span: Span, { stages, message }: decisions.Access): string | undefined {
   const { etcd } = controlPlaneSceneTexts().access;

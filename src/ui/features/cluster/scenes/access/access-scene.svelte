@@ -16,7 +16,7 @@
   import WhyLine from '../../why/why-line.svelte';
   import SceneFrame from '../parts/scene-frame.svelte';
   import { grantHeadline, requestHeadline } from './access-headline.ts';
-  import { accessRequestOf } from './access-request.ts';
+  import { accessRequestOf, bindingToBlame } from './access-request.ts';
   import StartingFacts from './starting-facts.svelte';
   import GrantPicture from './grant-picture.svelte';
   import { GRANT_PATHS, grantOf, kindOf, ownObjects, rbacKey, userFocus, writtenFocus, type Binding, type Role } from './grant.ts';
@@ -44,7 +44,7 @@
   /** A client's repeated request keeps its place in the list. */
   const keyOf = ({ isOwn, root, label }: ApiCall): string => (isOwn ? root.traceId + root.spanId : label);
   const latest = $derived(calls.find(({ isOwn }) => isOwn));
-  const call = $derived(chosen ?? latest ?? (learning.lesson ? undefined : calls[0]));
+  const call = $derived(chosen ?? latest ?? (learning.session ? undefined : calls[0]));
   const span = $derived(call?.request);
   const request = $derived(span && accessRequestOf(span));
   const written = $derived(request && writtenFocus(request));
@@ -75,7 +75,7 @@
   });
   const named = $derived(objects?.bindings.find((each) => rbacKey(each) === router.scene.binding));
   const grant = $derived(objects && grantOf(named ? { binding: rbacKey(named) } : (written ?? (request ? userFocus(request) : {})), objects));
-  const explained = $derived(view === 'request' ? request?.authorization?.dangling[0]?.key : grant?.binding && rbacKey(grant.binding));
+  const explained = $derived(view === 'request' ? request && bindingToBlame(request) : grant?.binding && rbacKey(grant.binding));
 
   const requestFrame = $derived({
     texts: texts.access,

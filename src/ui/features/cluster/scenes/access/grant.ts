@@ -58,7 +58,7 @@ const subjectsOf = ({ metadata, subjects = [] }: Binding): Subject[] =>
 /** Leaves out what Kubernetes, kubeadm and the cluster's add-ons have created. The latest change comes first. */
 export function ownObjects<T extends KubeObject>(objects: readonly T[]): T[] {
   return objects
-    .filter(({ metadata: { name, labels } }) => !labels?.['kubernetes.io/bootstrapping'] && !/^(system:|kubeadm:|kube-proxy$|flannel$|local-path-)/.test(name))
+    .filter(({ metadata: { name, labels } }) => !labels?.['kubernetes.io/bootstrapping'] && !/^(system:|kubeadm:|kube-proxy$|flannel$|node-network|local-path-)/.test(name))
     .sort((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion));
 }
 

@@ -10,6 +10,7 @@
 
   const RULES_SHOWN = 3;
   const VALUES_SHOWN = 5;
+  const RESOURCES_SHOWN = 3;
 
   const { user, asked, isAllowed, rules, dangling }: decisions.Authorization = $props();
   const { layout, router } = getViews();
@@ -28,7 +29,7 @@
 
   function valuesOf({ grants }: decisions.ConsideredRule, part: decisions.RulePart): string {
     const all = grants[part].toSorted((a, b) => Number(b === asked[part]) - Number(a === asked[part])).map((value) => value || empty[part]);
-    return shortList(all, VALUES_SHOWN) || (part === 'group' ? '–' : empty[part]);
+    return shortList(all, part === 'resource' ? RESOURCES_SHOWN : VALUES_SHOWN) || (part === 'group' ? '–' : empty[part]);
   }
 
   function missText({ grants }: decisions.ConsideredRule, part: decisions.RulePart): string {

@@ -23,8 +23,8 @@
       }))
       .sort(byCountedName),
   );
-  const isPlain = ({ taints, labels }: (typeof nodes)[number]): number => Number(taints.length + labels.length === 0);
-  const rows = $derived(nodes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, ROWS_MAX).sort(byCountedName));
+  const factCount = ({ taints, labels }: (typeof nodes)[number]): number => taints.length + labels.length;
+  const rows = $derived(nodes.toSorted((a, b) => factCount(b) - factCount(a)).slice(0, ROWS_MAX).sort(byCountedName));
 </script>
 
 {#snippet requests(node: NodeObject, resource: 'cpu' | 'memory')}
@@ -35,7 +35,7 @@
 
 <div class="surface" data-node-facts>
   <table>
-    <thead><tr><th class="node">{texts.node}</th><th>{texts.plugins['TaintToleration']}</th><th>{texts.labels}</th><th>{texts.requested}</th></tr></thead>
+    <thead><tr><th class="node">{texts.node}</th><th>{texts.plugins['TaintToleration']}</th><th class="labels">{texts.labels}</th><th>{texts.requested}</th></tr></thead>
     <tbody>
       {#each rows as { node, name, taints, labels } (name)}
         <tr>
@@ -53,6 +53,9 @@
 <style>
   .node {
     width: 130px;
+  }
+  .labels {
+    width: 31%;
   }
   tbody tr:last-child {
     border-bottom: 0;

@@ -58,6 +58,8 @@ export function needsOf(pod: PodObject): string[] {
     const list = values.map((value) => `\`${value || '{}'}\``).join(need === 'requires' ? ` ${texts.or} ` : ', ');
     return list ? `${texts.needs[need as keyof typeof needs]} ${list}` : [];
   });
+  const { schedulerName = 'default-scheduler' } = pod.spec;
+  if (schedulerName !== 'default-scheduler') phrases.push(`\`schedulerName: ${schedulerName}\``);
   return [...(needs.requests?.length ? [] : [texts.noRequests]), ...phrases];
 }
 

@@ -98,10 +98,12 @@
         <p>{victims.length > 0 ? texts.victims(victims.join(', ')) : noPreemption}</p>
       </div>{/if}
     <div class="tile" class:good={nodeName} class:absent={!nodeName} data-binding>
+      <div class="spread">
       <p><b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>{#if nodeName}{' · '}<code>spec.nodeName: {nodeName}</code>{/if}</p>
       {#if !nodeName}{texts.notBound}
       {:else if binding}{texts.postedBy(controlPlaneSceneTexts().actor(clientOf(binding), userOf(binding)))}
       {:else if !decision}{isPreassigned(pod) ? texts.preassigned : texts.notRecorded}{/if}
+      </div>
     </div>
   {/if}
 </SceneFrame>

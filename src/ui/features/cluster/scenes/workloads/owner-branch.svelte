@@ -124,4 +124,8 @@
     flex: 1 1 130px;
     max-width: 260px;
   }
+  .pods > :global(:has([data-probe])) {
+    flex-basis: 260px;
+    max-width: 440px;
+  }
 </style>

@@ -17,7 +17,6 @@ const PODS_MAX = 4;
 
 export interface Workload extends KubeObject {
   readonly metadata: KubeObject['metadata'] & {
-    readonly generation?: number;
     readonly managedFields?: readonly { readonly manager?: string; readonly subresource?: string; readonly time?: string; readonly fieldsV1?: object }[];
   };
   readonly spec?: {

@@ -9,8 +9,9 @@ const GENERATED_LABEL = /-hash$|controller-uid$|^pod-template-generation$|^(batc
 
 export const eventText = ({ message = '' }: EventObject): string => message.replace('(combined from similar events): ', '');
 
+/** A generated selector is left out, as its labels are. */
 export function selectorOf({ kind, object: { spec } }: Owner): string | undefined {
-  if (!spec?.selector || kind === 'Job') return undefined;
+  if (!spec?.selector || Object.keys(spec.selector.matchLabels ?? {}).some((key) => GENERATED_LABEL.test(key))) return undefined;
   return formatLabelSelector(kind === 'ReplicationController' ? { matchLabels: spec.selector as Record<string, string> } : spec.selector).replaceAll(',', ', ');
 }
 
