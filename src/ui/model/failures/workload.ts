@@ -7,7 +7,7 @@ import { explainBy, latestEvent, referenceRules } from './messages.ts';
 import { isDownEverywhere } from './node.ts';
 import { diagnosePods, selectedPods } from './pod.ts';
 
-export interface Workload extends KubeObject {
+interface Workload extends KubeObject {
   readonly spec: {
     readonly replicas?: number;
     readonly paused?: boolean;

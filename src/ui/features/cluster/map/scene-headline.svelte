@@ -47,7 +47,8 @@
   /* A cause is never cut off, even if the scene has to move. */
   h2.scene-headline.diagnosis {
     flex-wrap: wrap;
-    gap: 0 var(--s2);
+    gap: var(--s1) var(--s2);
+    padding-block: var(--s0h);
     height: auto;
     min-height: 38px;
     font-size: var(--text-compact);

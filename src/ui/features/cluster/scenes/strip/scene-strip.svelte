@@ -99,7 +99,7 @@
     height: 78px;
     padding: 2px var(--s2h);
     border: 1px solid var(--line);
-    border-radius: var(--radius);
+    border-radius: var(--radius-small);
     background-color: var(--panel);
   }
   .cards > .strip-card.pending {

@@ -3,6 +3,7 @@
   import type { MachineInfo } from '#lab';
   import Icon from '../../../../components/icon.svelte';
   import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
+  import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { componentOf } from '../../../../model/cluster-summary.ts';
   import { isServing, memberMachines } from '../../../../model/etcd-reach.ts';
   import { amountText, leftOn, taintText } from '../../../../model/failures/node-fit.ts';
@@ -74,7 +75,7 @@
   {/if}
   {#if owners.length > 0}
     <StripPods {owners} rows={isLine ? 1 : 2 - notes.length} isStale={machine.state !== 'running' || lab.pods.state === 'broken'} />
-  {/if}
+  {:else if node && notes.length === 0 && lab.nodes.state === 'watching'}<p class="soft">{nodeSceneTexts().ready}</p>{/if}
 </div>
 
 <style>

@@ -29,7 +29,8 @@
       <div class="owner">
         {#if isOwned}<span title={owner.name}>{owner.name}{versionText(owner, false)}</span>{/if}
         {#if pods.length > 2 && podPx < SQUARE_PX}
-          <span class="count soft" title={texts.readyCount}>{pods.filter((pod) => podTone(pod) === 'ready').length}/{pods.length}</span>
+          {@const ready = pods.filter((pod) => podTone(pod) === 'ready').length}
+          <span class="count soft" title={isStale ? texts.lastKnown : texts.readyCount}>{isStale ? '?' : ready}/{pods.length}</span>
         {:else}{#each pods as pod (keyOf(pod))}<PodChip {pod} isSquare={isOwned && podPx < NAMED_PX} {isStale} />{/each}{/if}
         {#if status}<b title={status}>{status === 'Running' ? texts.notReady : status}</b>{/if}
       </div>
