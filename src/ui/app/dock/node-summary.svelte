@@ -71,6 +71,10 @@
     margin: 0;
     font-size: var(--text);
   }
+  /* A cause has its own link, and needs the room. */
+  .head > :global(h2.diagnosis + button) {
+    display: none;
+  }
   ul {
     overflow: auto;
     padding: 0 var(--s3h);

@@ -4,7 +4,7 @@
   import { timeTexts } from '../../i18n/en/time.ts';
   import { clockText } from '../../model/lab-clock.ts';
   import { getViews } from '../../state/context.ts';
-  import { mustHideFault } from '../../state/neutral.ts';
+  import { awaitsGrade, mustHideFault } from '../../state/neutral.ts';
   import { missingFileIn } from '../../components/missing-files.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
@@ -32,7 +32,7 @@
 <p class="status truncated soft" role="status">
   {#if startup.elsewhere}
     <b>{texts.elsewhere}</b>
-  {:else if !mustHideFault(learning)}
+  {:else if !mustHideFault(learning) && !awaitsGrade(learning)}
     <span class="light {status.light}" aria-hidden="true"></span><b
       >{lab.isPast ? timeTexts().at(clockText(lab.nowMs)) : ''}{status.label}</b
     >{#each [...status.more, ...(parameters.readonly ? [texts.readonly] : [])] as part (part)}{` · ${part}`}{/each}
