@@ -66,7 +66,7 @@ test('a reload draws the stored cluster, whose picture is not written while it i
 });
 
 test('a lesson draws its attempt, and leaves the stored picture alone', async () => {
-  await tab.page.evaluate(() => lab.lessons.open('what-is-in-the-store'));
+  await tab.page.evaluate(() => lab.lessons.open('pods-and-manifests'));
   await tab.sh('kubectl run tried --image=nginx && kubectl wait --for=condition=Ready pod/tried');
   await tab.page.locator('[data-pod*=tried].ready').waitFor();
   await tab.page.evaluate(() => lab.files.write('note', 'saved'));
