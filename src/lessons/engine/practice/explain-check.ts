@@ -17,8 +17,6 @@ export interface CheckDetails {
   readonly explanation?: Explanation | undefined;
   /** A field that the learner can set has a wrong value, so the check hasn't failed because of something else. */
   readonly isWrongSetting: boolean;
-  /** The explanation only quotes the status of a pod that can't start, so a diagnosis can replace it. */
-  readonly quotesPod?: boolean;
 }
 
 function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
@@ -38,5 +36,5 @@ export function explainCheck(check: TaskCheck, task: Task, values: Values, langu
   const hasFault = task.domain === 'troubleshooting';
   if (!finding || (hasFault && !isAuthored(check, finding) && !isSymptom(finding, check, task))) return { isWrongSetting: false };
   const explanation = explanationOf({ ...finding, stuck: hasFault ? undefined : finding.stuck }, check, values, language);
-  return { explanation, isWrongSetting: isWrongSetting(finding), quotesPod: !hasFault && finding.stuck !== undefined };
+  return { explanation, isWrongSetting: isWrongSetting(finding) };
 }

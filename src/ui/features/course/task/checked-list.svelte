@@ -37,8 +37,8 @@
         {#if check}<Line parts={check.says} at={0} />{:else}{id === COLLATERAL ? texts.collateral : text}{/if}
       </span>
       <span class="points soft">{of > 0 ? `${points}/${of}` : passed ? '' : `−${-points}`}</span>
-      {#if diagnosis && check === firstFailure(task, grade)}<div><WhyLine {diagnosis} /></div>{/if}
-      {#if found && expected && !(diagnosis && grade.details?.[id]?.quotesPod)}<div><FoundExpected {found} {expected} {...grade.details?.[id]?.explanation} /></div>{/if}
+      {#if diagnosis && check === firstFailure(task, grade)}<div><WhyLine {diagnosis} /></div>
+      {:else if found && expected}<div><FoundExpected {found} {expected} {...grade.details?.[id]?.explanation} /></div>{/if}
       {#if !passed && check?.missed && showsMissed(check, task, grade, diagnosed === grade)}<p><Line parts={check.missed} at={0} /></p>{/if}
       {#if id === COLLATERAL}
         {#each grade.damage as { what, name }, at (at)}<p class="breakable"><Marked text={texts.damage[what](name)} /></p>{/each}
