@@ -68,7 +68,7 @@ export class TypedLines {
   /** Whether the learner has changed something that may have replaced one of the step's commands. */
   hasOwnWayIn(step: number): boolean {
     const replaces = (call: Call): boolean => !onlyReads(call) && call.verb !== 'delete' && call.verb !== 'update';
-    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.unknown.some(replaces));
+    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.calls.filter(replaces).length > line.matched.filter(replaces).length);
   }
 
   restore(step: number, ran: ReadonlySet<string>, namespace: string): void {
@@ -109,6 +109,11 @@ export class TypedLines {
     if (!this.#hasStarted) this.#requests = [];
     this.#hasStarted = false;
     if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
+    else {
+      // The calls before the one that failed have probably run.
+      const failedAt = line.slip ? line.calls.indexOf(line.slip.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
+      for (const { id } of line.matched.slice(0, failedAt)) ran.add(id);
+    }
     if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
     const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
     const stays = (old: TypedLine): boolean => {

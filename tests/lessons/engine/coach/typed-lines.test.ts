@@ -93,6 +93,7 @@ test.each([
   ['ssh a mv /etc/x.yaml /root/', 'quiet', 'a$ cd /etc', 'a$ mv x.yaml ~'],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
+  ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
   [UPGRADE, 'not-restarted', INSTALL, 'kubectl get nodes'],
   [UPGRADE, 'skipped systemctl restart kubelet', INSTALL, 'kubectl uncordon worker-1'],
   [UPGRADE, 'quiet', INSTALL, 'worker-1$ systemctl restart kubelet', 'kubectl uncordon worker-1'],
