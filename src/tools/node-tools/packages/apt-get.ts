@@ -75,8 +75,8 @@ async function install(process: Process, options: GivenOptions, words: readonly 
     return 0;
   }
   if (changed.length > 0 && !(await confirmChanges(process, options))) return 1;
-  for (const { present, version } of changes)
-    await stdout.write(`Get:1 ${offersOf(files, present).get(version)!} ${present.name} ${version}\n`);
+  for (const [at, { present, version }] of changes.entries())
+    await stdout.write(`Get:${at + 1} ${offersOf(files, present).get(version)!} ${present.name} ${version}\n`);
   if (options.has('d')) return stdout.write('Download complete and in download only mode\n').then(() => 0);
   for (const name of added) await unpackFromMirror(process, name);
   for (const { present, version } of changes) {
