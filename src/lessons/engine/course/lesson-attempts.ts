@@ -1,4 +1,5 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
+import { EARLIER_VERSIONS } from '../../content/earlier-fingerprints.ts';
 import { matchesVersion, neededVersion } from './explicit-version.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
@@ -39,7 +40,7 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   from: stored?.head,
   picture: stored?.picture,
   loss,
-  neededVersion: neededVersion(lesson.cluster, lab.spec),
+  neededVersion: EARLIER_VERSIONS[lesson.id] === lab.spec.kubernetesVersion ? undefined : neededVersion(lesson.cluster, lab.spec),
   state: (wallMs) => session.storedMark(wallMs),
   summary() {
     const { step, answer, hasActed, yourTurn, checks } = session.state;
