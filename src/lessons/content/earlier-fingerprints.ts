@@ -4,4 +4,9 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'service-is-a-rule': [1589224114],
   // Setup wrote a script that no step uses now.
   'from-outside-in': [505680397],
+  // The checks named the patch release 1.33.14.
+  'upgrade-a-cluster': [1983492106],
 };
+
+/** The Kubernetes version that a released lesson named, if its text still works there. */
+export const EARLIER_VERSIONS: Readonly<Partial<Record<string, string>>> = { 'upgrade-a-cluster': '1.33' };
