@@ -118,6 +118,8 @@ export class TypedLines {
     const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
     const stays = (old: TypedLine): boolean => {
       if (old.step !== step) return false;
+      // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
+      if (!old.slip && writes(old) && old.command.output.startsWith('No resources found')) return line.calls[0]?.verb !== old.calls[0]?.verb;
       if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;

@@ -247,7 +247,8 @@ export class LessonView {
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
     const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.hasImprovised || this.now.advice?.kind === 'mismatch');
-    return isDue ? this.session.explain(check, activeLanguage()) : undefined;
+    // The coach's comparison already names the cause.
+    return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
 
   /** Shows an ellipsis for a value that isn't known yet. */
