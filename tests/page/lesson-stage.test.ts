@@ -41,6 +41,7 @@ test("saves the file on Run, and shows the next step's output in the editor's pl
   await lesson.predict();
   await lesson.run(lesson.commands.first());
   await says('.xterm-rows').toContain('ben.yaml');
+  await part('[data-strip]').waitFor();
   expect(await seriousViolations(tab.page)).toEqual([]);
 });
 

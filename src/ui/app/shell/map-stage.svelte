@@ -42,7 +42,7 @@
 <style>
   .welcome {
     gap: var(--s2);
-    padding: var(--s2h) var(--s5);
+    padding: var(--s1) var(--s4);
     border-bottom: 1px solid var(--line);
     background: var(--panel);
   }
@@ -60,6 +60,16 @@
   a {
     color: var(--ink-soft);
     line-height: 24px;
+  }
+  /* A compact page has no room for two headlines, and on a low one the welcome scrolls away. */
+  :global(#page .tabbed) .welcome ~ :global(.scene-stage > h2) {
+    display: none;
+  }
+  :global(.tabbed .stage:has(> .welcome)) {
+    overflow: hidden auto;
+  }
+  :global(.tabbed) .welcome ~ :global(.scene-stage) {
+    min-height: min(100%, 290px);
   }
   @container page (max-width: 899.98px) {
     .welcome {

@@ -105,6 +105,7 @@
     .cluster-state:not(:has(:global(.restart))) {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
+      padding-left: var(--s1);
       line-height: 1.35;
     }
     header:has(:global(.restart)) .about {

@@ -101,7 +101,7 @@ const CARD_MAX_PX = 340;
 const ROOMY_PX = 96;
 /** What a card takes of its width beside the names on two parts that share a line. */
 const BESIDE_NAMES_PX = 48;
-/** System pods count as shown if a card has this many lines for pods. The small scene in a lesson's column never has more. */
+/** System pods count as shown if a card has this many lines for pods. */
 const USUAL_POD_LINES = 4;
 
 const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);

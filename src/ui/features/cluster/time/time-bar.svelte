@@ -142,9 +142,14 @@
   @container page (max-width: 599.98px) {
     .time {
       flex-wrap: wrap;
+      row-gap: 0;
+      padding-inline: var(--s2);
     }
     .controls > div {
-      gap: var(--s1);
+      gap: 0;
+    }
+    .time :global(.control) {
+      padding-inline: var(--s1);
     }
     .told {
       flex-basis: auto;

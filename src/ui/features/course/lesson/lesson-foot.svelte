@@ -90,5 +90,13 @@
   :global(.tabbed) .foot {
     margin-top: var(--s4);
     padding: var(--s3) 0 0;
+    flex-wrap: wrap;
+  }
+  :global(.tabbed) .left {
+    order: -1;
+    width: 100%;
+  }
+  :global(.tabbed) .left + :global(*) {
+    margin-left: auto;
   }
 </style>

@@ -96,7 +96,7 @@
     flex: auto;
   }
   :is(.short, .compact) :global(li:not(:last-child)::after) {
-    margin: 0;
+    margin: 0 1px;
   }
   .compact {
     margin: calc(-1 * var(--s3h)) 0 var(--s3);
