@@ -81,7 +81,7 @@ describe('rows of a table', () => {
   test.each([
     ['True', 'ok'],
     ['False', 'waiting'],
-  ])('mark a running pod whose Ready condition is %s as %s', (status, tone) => {
+  ] as const)('mark a running pod whose Ready condition is %s as %s', (status, tone) => {
     const pod = {
       metadata: { name: 'web' },
       spec: { containers: [] },
