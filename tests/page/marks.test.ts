@@ -108,6 +108,16 @@ test('on a phone, Run opens the terminal below the first sentence', async () => 
     await part('[data-does=next-mark]').click();
   }
   await shows(4);
+});
+
+test('a finger scrolls the terminal', async () => {
+  await part('[data-does=next-mark]').click();
+  await shows(1);
+  const browser = await open.page.context().newCDPSession(open.page);
+  for (const y of [250, 300, 400, 500, 600])
+    await browser.send('Input.dispatchTouchEvent', { type: y === 250 ? 'touchStart' : 'touchMove', touchPoints: [{ x: 150, y }] });
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await textOf('[data-mark-pointer="1"]').toContain('Scroll down');
   await lesson.uncover();
   await open.page.setViewportSize({ width: 1280, height: 720 });
 });

@@ -1,6 +1,7 @@
 <!-- While the terminal has taken the lesson's place, this shows a mark's sentence above it, and leads to the next mark. -->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
+  import Icon from '../../../components/icon.svelte';
   import MarkNumber from '../../../components/mark-number.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -16,7 +17,10 @@
 
 <div class="flex-row" data-current-mark>
   <MarkNumber>{mark.number}</MarkNumber>
-  <p><Line parts={mark.says} at={view.at} isPlain /> {view.marks.selection?.isGone ? texts.gone : ''}</p>
+  <p>
+    <Line parts={mark.says} at={view.at} isPlain />
+    {#if view.marks.selection?.isGone}{texts.gone}{:else if view.isPassed && !next}<b><Icon name="Check" /> {learnTexts().step.complete}</b>{/if}
+  </p>
 </div>
 {#if found.length > 1}
   <Button data-does="next-mark" onclick={() => (next ?? found[0])?.select()}>{next ? texts.next : texts.first}</Button>

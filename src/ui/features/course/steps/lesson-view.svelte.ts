@@ -203,10 +203,10 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** A frame without a terminal shows each output below its command. */
+  /** A frame whose terminal is missing or closed shows each output below its command. */
   get isOutputInText(): boolean {
     const { embed, readonly, panels } = this.#views.parameters;
-    return embed && !readonly && !panels.includes('terminal');
+    return embed && !readonly && (!panels.includes('terminal') || this.#views.terminals.isHidden);
   }
 
   get mayRun(): boolean {

@@ -55,7 +55,7 @@
       }}
     >
       <MarkNumber>{mark.number}</MarkNumber><span aria-hidden="true">{ARROWS[direction!]}</span>
-      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? wordsOf(mark.found[0]!))}</span>
+      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${wordsOf(mark.found[0]!)}"`)}</span>
     </button>
   {/each}
   {#if hasBar && view?.earlier}
@@ -121,8 +121,8 @@
     font: 1em var(--mono);
   }
   .earlier {
-    flex-shrink: 8;
-    margin-left: auto;
+    flex: 1;
+    justify-content: end;
   }
   .floating {
     grid-area: 2 / 1;

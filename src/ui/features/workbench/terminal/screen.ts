@@ -14,6 +14,7 @@ import type { EditorDrafts } from './editor-drafts.ts';
 import { useShellWidths } from './cell-widths.ts';
 import { ScreenMarks } from './screen-marks.ts';
 import { ScreenSize } from './screen-size.ts';
+import { scrollByTouch } from './touch-scroll.ts';
 import { splitAtBoundaries } from '../../../state/terminals/command-tracker.svelte.ts';
 
 const SCROLLBACK_LINES = 5_000;
@@ -181,6 +182,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
   const terminal = createTerminal(element);
   const size = new ScreenSize(terminal, element);
   const marks = new ScreenMarks(terminal, element, size);
+  scrollByTouch(terminal, element, () => size.cellPx.height);
   const dropStyles = adoptRefusedStyles(element);
   const program = new ProgramState(terminal.parser, listener.onFullScreen, listener.drafts);
   attachKeys(terminal, program, listener);
@@ -212,6 +214,8 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     showEnd(then) {
       visibility.whenKnown(() => {
         marks.release();
+        // xterm scrolls by its old measurements until the frame after a resize.
+        terminal.scrollToBottom();
         size.widen(0);
         fitNow();
         terminal.scrollToBottom();

@@ -1,0 +1,20 @@
+/** Scrolls a terminal up and down with a finger, which xterm 6 doesn't do. The browser handles sideways swipes and zooming. */
+import type { Terminal } from '@xterm/xterm';
+
+export function scrollByTouch(terminal: Terminal, element: HTMLElement, rowPx: () => number): void {
+  let lastY: number | undefined;
+  // Without a scrollback, a swipe still scrolls the page that embeds the lab.
+  terminal.onRender(() => (element.style.touchAction = terminal.buffer.active.baseY > 0 ? 'pan-x pinch-zoom' : ''));
+  element.addEventListener('pointerdown', ({ pointerType, isPrimary, clientY, target }) => {
+    lastY = pointerType === 'touch' && isPrimary && !(target as Element).closest('.scrollbar') ? clientY : undefined;
+  });
+  element.addEventListener('pointermove', ({ pointerType, pointerId, clientY }) => {
+    if (lastY === undefined || pointerType !== 'touch') return;
+    const rows = Math.trunc((lastY - clientY) / rowPx());
+    if (!rows) return;
+    // The text under the finger is about to be replaced.
+    element.setPointerCapture(pointerId);
+    lastY -= rows * rowPx();
+    terminal.scrollLines(rows);
+  });
+}
