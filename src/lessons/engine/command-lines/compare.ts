@@ -42,7 +42,7 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
     });
   const isMisspelled = (a: Term, b: Term): boolean =>
     a.key === b.key
-      ? isTypo(a.value, b.value) || (a.key === 'kind' && isTypo(sourceOf(typed, a), sourceOf(expected, b)))
+      ? isTypo(a.value, b.value) || (/^(?:kind|program)$/.test(a.key) && isTypo(sourceOf(typed, a), sourceOf(expected, b)))
       : (isFlag(a) && isFlag(b) && a.key.length > 4 && isTypo(a.key, b.key)) || isTypo(sourceOf(typed, a), sourceOf(expected, b));
   pair((a, b) => a.key === b.key && a.value === b.value && a.isInner === b.isInner);
   // A word that is left out changes the role of those after it.
