@@ -55,6 +55,7 @@ const hasPassed = (limitMs: number): Promise<boolean> =>
 async function press(): Promise<void> {
   if (await hasPassed(1)) return;
   await lesson.button('act').click();
+  await lesson.uncover();
   await until('the button has done its work', async () => (await lesson.button('act').locator('.lucide-check').count()) > 0);
 }
 

@@ -50,7 +50,7 @@
 <div
   class:flex-column={!parameters.embed}
   style:height="100%"
-  bind:contentRect={null, (size) => size && views.layout.resize(size.width, size.height)}
+  bind:contentRect={null, (size?: DOMRectReadOnly | null) => size && views.layout.resize(size.width, size.height)}
 >
   {#if startup.isWaitingForStart}
     <Lazy load={loadStill} />

@@ -74,6 +74,8 @@
     white-space: normal;
   }
   .foot :global(.quiet) {
+    flex: 9 1 0;
+    max-width: max-content;
     padding-inline: var(--s1);
     font-size: var(--text-small);
   }
@@ -82,7 +84,7 @@
     text-decoration: underline;
   }
   .left {
-    flex: auto;
+    flex: 1;
     padding-right: var(--s1);
     line-height: 1.2;
     text-align: right;
@@ -92,9 +94,12 @@
     padding: var(--s3) 0 0;
     flex-wrap: wrap;
   }
+  :global(#page .tabbed) .foot :global(.quiet) {
+    min-width: auto;
+  }
   :global(.tabbed) .left {
     order: -1;
-    width: 100%;
+    flex: 100%;
   }
   :global(.tabbed) .left + :global(*) {
     margin-left: auto;
