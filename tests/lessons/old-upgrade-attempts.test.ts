@@ -1,4 +1,4 @@
-/** `upgrade-a-cluster` was released as a patch upgrade on 1.33. Its attempts resume at one step here, and at every step in the long run. */
+/** `upgrade-a-cluster` was released as a patch upgrade on 1.33. Its attempts resume at one point here, and at more in the long run. */
 import { expect, test } from 'vitest';
 import { commandsIn } from '#lessons';
 import type { AttemptHead } from '../../src/lessons/engine/attempts/attempt-store.ts';
@@ -35,10 +35,11 @@ async function run({ lab, settle, advance }: Visit, line: string): Promise<strin
   return stdout;
 }
 
-async function storeReleasedAttempt(storage: FakeDevice, passed: number): Promise<void> {
+async function storeReleasedAttempt(storage: FakeDevice, passed: number, begun: number): Promise<void> {
   const tab = await visit({ storage, keepsAttempts: true, kubernetesVersion: '1.33' }, undefined, false);
   await tab.settle(tab.lab.lessons.open(ID));
   for (const line of RELEASED_STEPS.slice(0, passed).flat()) await run(tab, line);
+  for (const line of RELEASED_STEPS[passed]?.slice(0, begun) ?? []) await run(tab, line);
   await tab.settle(tab.course().save());
   tab.lab.close();
   const body = storage.values.get(`body/lesson/${ID}`) as { head: AttemptHead };
@@ -46,17 +47,27 @@ async function storeReleasedAttempt(storage: FakeDevice, passed: number): Promis
   storage.values.set(`head/lesson/${ID}`, body.head);
 }
 
-test.each(process.env['EVERY_LESSON'] ? [0, 1, 2, 3, 4] : [1])("today's text finishes an attempt with %i passed steps", async (passed) => {
+const POINTS = [
+  { passed: 2, begun: 2 },
+  { passed: 0, begun: 0 },
+  { passed: 1, begun: 0 },
+  { passed: 3, begun: 2 },
+  { passed: 3, begun: 5 },
+  { passed: 4, begun: 0 },
+].slice(0, process.env['EVERY_LESSON'] ? undefined : 1);
+
+test.each(POINTS)("today's text finishes an attempt after $passed steps and $begun commands", async ({ passed, begun }) => {
   const storage = new FakeDevice();
-  await storeReleasedAttempt(storage, passed);
+  await storeReleasedAttempt(storage, passed, begun);
   const tab = await visit({ storage, keepsAttempts: true }, undefined, false);
   await tab.lab.lessons.list();
   await tab.settle(tab.course().resume(ID));
   await tab.advance(PAUSE_MS);
   expect(tab.course().attempts.current).toMatchObject({ status: 'kept', subject: { isResumed: true, neededVersion: undefined } });
 
-  const { session } = tab.course().present!;
-  for (const [at, step] of [...session.lesson.steps.entries()].slice(passed)) {
+  await tab.course().setLanguage('de');
+  const { lesson, session } = tab.course().present!;
+  for (const [at, step] of [...lesson.steps.entries()].slice(passed)) {
     expect(session.state.step).toBe(at);
     for (const { text } of commandsIn(step.text)) await run(tab, session.textOf(text, at)!);
   }
@@ -64,5 +75,8 @@ test.each(process.env['EVERY_LESSON'] ? [0, 1, 2, 3, 4] : [1])("today's text fin
   await tab.settle(session.solve());
   expect(session.state).toMatchObject({ phase: 'finished', yourTurn: 'passed' });
   expect((await run(tab, 'kubectl get nodes')).match(/v1\.\S+/g)).toEqual(['v1.33.14', 'v1.33.14', 'v1.33.14']);
+
+  await tab.settle(tab.course().reset());
+  expect(await run(tab, 'kubectl get nodes')).toContain('v1.35.');
   tab.lab.close();
 });

@@ -3,6 +3,7 @@ import { builtInCluster } from '../engine/file/cluster.ts';
 import type { Lesson, LessonHead } from '../engine/file/lesson.ts';
 import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
 import { translateHead, translateLesson } from '../engine/file/translate.ts';
+import { textForRelease } from './earlier-releases.ts';
 import { PATH } from './path.ts';
 
 /** Languages other than English, and their folders. */
@@ -27,13 +28,13 @@ export async function lessonFileText(id: string, language: string): Promise<stri
   return (await translations[language]?.())?.get(id) ?? (await englishTexts()).get(id) ?? '';
 }
 
-/** A whole lesson, as it is for a seed; undefined where there is none of that name. */
-export async function lessonOf(id: string, language = 'en', seed = 0): Promise<Lesson | undefined> {
+/** A whole lesson, as it is for a seed and a Kubernetes release; undefined where there is none of that name. */
+export async function lessonOf(id: string, language = 'en', seed = 0, release?: string): Promise<Lesson | undefined> {
   const [texts, others] = await Promise.all([englishTexts(), translations[language]?.()]);
   const text = texts.get(id);
   if (text === undefined) return undefined;
-  const written = readLesson(text, fileOf(id), seed);
+  const written = readLesson(textForRelease(text, id, release), fileOf(id), seed);
   const lesson = { ...written, cluster: builtInCluster(written.cluster) };
   const translation = others?.get(id);
-  return translation === undefined ? lesson : translateLesson(lesson, translation, fileOf(id, language));
+  return translation === undefined ? lesson : translateLesson(lesson, textForRelease(translation, id, release), fileOf(id, language));
 }

@@ -79,7 +79,7 @@ export class Course implements Lessons {
       attempts,
       progress,
       keepsAttempts: device.keepsAttempts,
-      lesson: (id, seed) => this.lesson(id, seed),
+      lesson: (id, seed, release) => this.lesson(id, seed, release),
       newSeed: (id) => this.#standby?.seedOf(id) ?? Math.floor(realWallMs()) % 1_000_000,
     });
     this.practice = new Practice(options, {
@@ -123,7 +123,7 @@ export class Course implements Lessons {
     await this.practice.translate();
     const present = this.#present;
     if (!present || (isOwnLesson(present.lesson.id) && !coursePaths(this.#options, 'lesson').includes(present.lesson.id))) return;
-    const lesson = await this.lesson(present.lesson.id, present.seed);
+    const lesson = await this.lesson(present.lesson.id, present.seed, present.lesson.cluster.kubernetesVersion);
     if (present.session !== this.#present?.session || language !== this.#language) return;
     this.#present = { ...present, lesson };
     this.#changed();
@@ -285,9 +285,9 @@ export class Course implements Lessons {
   }
 
   /** A lesson without its cluster. A teacher's own is read anew, and goes by where it comes from: so it shares no other's progress. */
-  async lesson(id: string, seed = 0): Promise<Lesson> {
+  async lesson(id: string, seed = 0, release = this.#options.kubernetesVersion): Promise<Lesson> {
     if (isOwnLesson(id)) return ownLesson(this.#options, id, this.#language, seed);
-    const lesson = hasBuiltIn(this.#options) && (await this.#builtIn(id, this.#language, seed));
+    const lesson = hasBuiltIn(this.#options) && (await this.#builtIn(id, this.#language, seed, release));
     if (!lesson) throw new Error(`there is no lesson "${String(id).slice(0, 80)}"`);
     return lesson;
   }

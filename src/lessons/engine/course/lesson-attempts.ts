@@ -1,6 +1,5 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
-import { EARLIER_VERSIONS } from '../../content/earlier-fingerprints.ts';
-import { matchesVersion, neededVersion } from './explicit-version.ts';
+import { matchesVersion, neededVersion, storedVersion } from './explicit-version.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
@@ -26,7 +25,7 @@ interface LessonSource {
   readonly progress: ProgressStore;
   readonly keepsAttempts: boolean;
   readonly kubernetesVersion: string | undefined;
-  lesson(id: string, seed: number): Promise<Lesson>;
+  lesson(id: string, seed: number, release?: string): Promise<Lesson>;
   newSeed(id: string): number;
 }
 
@@ -40,7 +39,7 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
   from: stored?.head,
   picture: stored?.picture,
   loss,
-  neededVersion: EARLIER_VERSIONS[lesson.id] === lab.spec.kubernetesVersion ? undefined : neededVersion(lesson.cluster, lab.spec),
+  neededVersion: neededVersion(lesson.cluster, lab.spec),
   state: (wallMs) => session.storedMark(wallMs),
   summary() {
     const { step, answer, hasActed, yourTurn, checks } = session.state;
@@ -98,7 +97,7 @@ export class LessonAttempts {
     const { yourTurn } = state;
     const { passed } = further ?? state;
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
-    const lesson = await this.source.lesson(id, head.seed);
+    const lesson = await this.source.lesson(id, head.seed, storedVersion(stored.snapshot));
     if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) {
       const replayed = await this.replay(id, step);
       return (await attempts.mayReplace(stored)) ? replayed : this.resume(id, startsOver, undefined, showsEnd);

@@ -1,4 +1,5 @@
 /** Remembers the lessons that were read last, because parsing one would delay each restart and each move to the next lesson. */
+import { replacementsFor } from '../../content/earlier-releases.ts';
 import { lessonOf } from '../../content/library.ts';
 import type { Lesson } from '../file/lesson.ts';
 
@@ -6,9 +7,10 @@ import type { Lesson } from '../file/lesson.ts';
 const KEPT = 3;
 
 /** Returns a function that works like `lessonOf`. The seed matters only to a lesson with variants. */
-export function recentLessons(): (id: string, language: string, seed: number) => Promise<Lesson | undefined> {
+export function recentLessons(): (id: string, language: string, seed: number, release?: string) => Promise<Lesson | undefined> {
   let recent: readonly { lesson: Lesson; language: string; seed: number }[] = [];
-  return async (id, language, seed) => {
+  return async (id, language, seed, release) => {
+    if (replacementsFor(id, release)) return lessonOf(id, language, seed, release);
     const known = recent.find(
       (each) => each.lesson.id === id && each.language === language && (!each.lesson.variant || each.seed === seed),
     );

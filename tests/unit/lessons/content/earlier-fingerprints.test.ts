@@ -1,11 +1,12 @@
 /** The attempts that the last release stored still fit their lessons and tasks. */
 import { expect, test } from 'vitest';
 import { lessonOf, taskOf } from '#lessons';
+import { UNVERSIONED } from '#releases';
 import { matchesFingerprint } from '../../../../src/lessons/engine/attempts/fingerprint.ts';
 import released from './released-fingerprints.json';
 
 test.each([
-  ['lessons', lessonOf],
+  ['lessons', (id: string) => lessonOf(id, 'en', 0, UNVERSIONED)],
   ['tasks', taskOf],
 ] as const)('no change discards the stored attempts of %s', async (kind, read) => {
   for (const [id, stored] of Object.entries(released[kind])) expect.soft(matchesFingerprint((await read(id))!, stored), id).toBe(true);

@@ -1,0 +1,12 @@
+/** A stored attempt keeps its Kubernetes release, so a lesson that names versions has to name other ones there. */
+type Replacements = Readonly<Record<string, string>>;
+
+const REPLACEMENTS: Readonly<Partial<Record<string, Replacements>>> = {
+  'upgrade-a-cluster on 1.33': { "kubernetesVersion: '1.35'": "kubernetesVersion: '1.33'", '1.36.3': '1.33.14' },
+};
+
+/** Returns undefined if the lesson's files apply as they are. */
+export const replacementsFor = (id: string, release = ''): Replacements | undefined => REPLACEMENTS[`${id} on ${release}`];
+
+export const textForRelease = (text: string, id: string, release: string | undefined): string =>
+  Object.entries(replacementsFor(id, release) ?? {}).reduce((result, [from, to]) => result.replaceAll(from, to), text);
