@@ -1,5 +1,6 @@
 /** The control plane's scenes open from their components, and follow a real cluster. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { openScene } from './dock.ts';
 import { seriousViolations } from './axe.ts';
 import { openLab, SMALL, type LabPage } from './lab-page.ts';
 
@@ -29,11 +30,16 @@ afterEach(async () => {
 });
 afterAll(() => tab?.close());
 
-test('Access names the nearest miss', async () => {
+test('Access names the closest rule, and draws a binding to a missing Role', async () => {
   await lookInside('kube-apiserver');
   await tab.run('kubectl create rolebinding ada --clusterrole=view --user=ada; sleep 1; kubectl delete pod web --as=ada');
   await says('.scene-headline').toBe('The request stopped at authorization');
-  await says('[data-nearest]').toContain('lacks delete');
+  await says('[data-nearest]').toContain('doesn’t include the verb delete');
+  await tab.run('kubectl create rolebinding tester --role=view --user=tester; sleep 1; kubectl get pods --as=tester');
+  await tab.page.locator('[data-dangling] button').click();
+  await says('[data-grant]').toMatch(/User tester.*Role view.*Not found in default.*ClusterRole view/);
+  await tab.sh('kubectl create role view --verb=list --resource=pods');
+  await says('.scene-headline').toBe('The binding tester grants the Role view');
 });
 
 test('Scheduling shows the failed filter, and then a preemption', async () => {
@@ -43,24 +49,24 @@ test('Scheduling shows the failed filter, and then a preemption', async () => {
   await lookInside('kube-scheduler');
   await run('first');
   await run('second');
-  await says('[data-filters] .faulty').toMatch(/untolerated taint.*free ports/);
+  await says('[data-filters] .faulty').toMatch(/control-plane:NoSchedule.*free ports/);
   await tab.sh('kubectl delete pod second');
   await run('urgent', { priorityClassName: 'system-cluster-critical' });
   await says('[data-preemption]').toContain('make room: first');
   await says('.scene-headline').toBe('The scheduler chose worker-1 for urgent');
+  await says('[data-binding]').toContain('Posted by kube-scheduler, as system:kube-scheduler');
 });
 
 test('the Service scene breaks the path at a wrong port and at a NetworkPolicy', async () => {
   await tab.sh('kubectl expose deployment web --port=81');
-  await tab.page.locator('[data-does=more-scenes]').click();
-  await tab.page.getByRole('menuitem', { name: 'Service' }).click();
-  await says('.scene-headline').toBe('Nothing listens on port 81: the pod listens on 80');
+  await openScene(tab.page, 'Service');
+  await says('.scene-headline').toMatch(/targets port 81, but \S+ listens on 80\.$/);
   expect(await tab.page.locator('.rows .arrow.broken').count()).toBe(1);
   await tab.sh(
     'kubectl apply -f -',
     'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {} }',
   );
-  await says('.scene-headline').toBe('A NetworkPolicy blocks port 81 (deny)');
+  await says('.scene-headline').toMatch(/^A NetworkPolicy \(deny\) .* no rule allows port 81\.$/);
 });
 
 test('Workloads marks a missing ConfigMap until it exists', async () => {

@@ -46,6 +46,11 @@ export const clusterScene: Catalogue['clusterScene'] = {
     unheard: 'Der API-Server antwortet nicht. Die Pods sind vielleicht nicht aktuell.',
     pending: (count, names) => `${counted(count, 'Pod hat', 'Pods haben')} noch keinen Node: ${names}`,
   },
+  others: {
+    label: 'Weitere Clients des API-Servers',
+    holds: (lease) => `hält die Lease ${lease}`,
+    replaces: (component, holder) => `Der aktive ${component} läuft auf ${holder}`,
+  },
   zoom: {
     label: 'Zoom der Karte',
     further: 'Verkleinern',
@@ -55,4 +60,16 @@ export const clusterScene: Catalogue['clusterScene'] = {
     isWhole: 'Die Maschinen werden kompakt angezeigt',
   },
   closedPanels: 'Geschlossene Bereiche',
+  strip: {
+    label: 'Cluster-Übersicht',
+    noNode: 'Noch kein Node',
+    notJoined: 'nicht beigetreten',
+    notReady: 'nicht bereit',
+    readyCount: 'Bereite Pods von allen Pods',
+    morePods: 'Weitere Pods',
+    lastKnown: 'Letzter bekannter Stand der Pods und Nodes',
+    cpuLeft: (amount) => `${amount} CPU frei`,
+    etcdRole: (role) => `etcd-${role}`,
+    taint: (taints) => `Taint: ${taints}`,
+  },
 };

@@ -20,7 +20,7 @@ export interface DashboardRoute {
 export const STAGES = ['learn', 'practice', 'task', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
 export type Stage = (typeof STAGES)[number];
 
-export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service', 'output'] as const;
+export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service'] as const;
 
 /** What the map's stage draws. A scene chooses for itself whatever isn't named here. */
 export interface Scene {
@@ -31,14 +31,14 @@ export interface Scene {
   readonly service?: string;
   /** It's `namespace/Kind/name`, or the end of that. */
   readonly workload?: string;
+  /** A RoleBinding as `namespace/name`, or a ClusterRoleBinding as `/name`. */
+  readonly binding?: string;
 }
 
 /** The recording that a replay shows: the latest election or request, or the command with this trace ID. */
 export interface ReplayChoice {
   readonly of: 'election' | 'request';
   readonly traceId?: string;
-  /** Waits for an election that begins after this time on the lab's wall clock. */
-  readonly afterMs?: number;
   /** Runs an example if there's no request yet. */
   readonly mayRunExample?: boolean;
 }
@@ -65,7 +65,7 @@ export interface Route {
   readonly browsing: string;
 }
 
-/** The editor can cover the view. On a narrow page, the terminal can too, and a view can cover the lesson. */
+/** The editor can cover the view. On a compact page, the terminal can too, and a view can cover the lesson. */
 export type Front = 'editor' | 'terminal' | 'view' | undefined;
 
 export const FIRST_ROUTE: Route = {

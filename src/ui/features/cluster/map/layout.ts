@@ -101,7 +101,7 @@ const CARD_MAX_PX = 340;
 const ROOMY_PX = 96;
 /** What a card takes of its width beside the names on two parts that share a line. */
 const BESIDE_NAMES_PX = 48;
-/** System pods count as shown if a card has this many lines for pods. The small scene in a lesson's column never has more. */
+/** System pods count as shown if a card has this many lines for pods. */
 const USUAL_POD_LINES = 4;
 
 const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);
@@ -206,12 +206,6 @@ const denseLayout = (width: number, rows: readonly RowNeeds[]): MapLayout => ({
   ...tryLayout({ width, height: Infinity }, rows, DENSE)!,
   rows: leastRows(innerOf(width), rows, DENSE),
 });
-
-/** The layout of the small scene, which has to leave room for the lesson's command. */
-export function smallLayout(width: number, rows: readonly RowNeeds[]): MapLayout {
-  const layout = tryLayout({ width, height: Infinity }, rows, DENSE)!;
-  return { ...layout, rows: layout.rows.map((row) => ({ ...row, podLines: Math.min(row.podLines, USUAL_POD_LINES) })) };
-}
 
 /** The most that fits, or else the densest cards. `longNamePx` is the width of the longest name on parts that share a line. */
 export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {

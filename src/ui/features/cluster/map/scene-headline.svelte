@@ -1,30 +1,31 @@
 <!-- A scene's headline. It says what's true `now`, or only the `neutral` title while that could answer a lesson's question. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
-  import { mustStayNeutral } from '../../../state/neutral.ts';
+  import { hasNeutralHeadline } from '../../../state/neutral.ts';
+  import Marked from '../../../i18n/marked.svelte';
+  import { namedCause, type Diagnosis } from '../../../model/failures/diagnosis.ts';
+  import WhyLink from '../../inspect/dashboard/why-link.svelte';
 
-  const { now, neutral }: { now: string; neutral: string } = $props();
+  /** A diagnosis takes the place of `now`. */
+  const { now, neutral, diagnosis }: { now: string; neutral: string; diagnosis?: Diagnosis | undefined } = $props();
   const { learning } = getViews();
-  const text = $derived.by(() => {
-    if (!learning.lesson) return now;
-    const { phase, step } = learning.watch(learning.lesson.session).state;
-    return mustStayNeutral(learning.lesson.lesson, { phase, step: learning.isOnPassedStep ? -1 : step }) ? neutral : now;
-  });
+  const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
 </script>
 
-<h2 class="scene-headline" title={text}><span class="breakable">{text}</span></h2>
+<h2 class="scene-headline" class:diagnosis title={text.replaceAll('`', '')}>
+  <span class="breakable"><Marked {text} /></span>{#if diagnosis}<WhyLink {diagnosis} />{/if}
+</h2>
 
 <style>
   h2 {
     grid-area: headline;
     /* The headline never changes the scene's height. */
-    height: 32px;
+    height: 38px;
     display: flex;
     align-items: center;
-    margin: 3px 12px -3px 18px;
-    overflow: hidden;
+    margin: 0 12px -6px 18px;
     font-size: var(--text-read);
-    line-height: 16px;
+    line-height: 1.27;
   }
   span {
     display: -webkit-box;
@@ -33,13 +34,27 @@
     line-clamp: 2;
     overflow: hidden;
   }
-  :global(.scene-stage.headless) > h2 {
-    display: none;
+  :global(.tabbed) h2 {
+    height: 44px;
+    margin-bottom: 0;
   }
   @container page (max-width: 599.98px) {
     h2 {
       margin-inline: 8px 4px;
       font-size: var(--text-small);
     }
+  }
+  /* A cause is never cut off, even if the scene has to move. */
+  h2.scene-headline.diagnosis {
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    padding-block: var(--s0h);
+    height: auto;
+    min-height: 38px;
+    font-size: var(--text-compact);
+  }
+  .diagnosis > span {
+    display: block;
+    flex: 1 1 240px;
   }
 </style>

@@ -22,11 +22,10 @@
     facts: ServiceFacts;
     found: ServicePaths;
     machine: MachineInfo;
-    isSmall: boolean;
     isWide: boolean;
     heightPx: number;
   }
-  const { facts, found, machine, isSmall, isWide, heightPx }: Props = $props();
+  const { facts, found, machine, isWide, heightPx }: Props = $props();
   const { router } = getViews();
   const texts = $derived(serviceSceneTexts());
   const rowsMax = $derived(isWide ? Math.min(ROWS.max, Math.max(ROWS.min, Math.floor((heightPx - FIXED_PX) / ROW_PX))) : ROWS.stacked);
@@ -52,19 +51,17 @@
       <b>{machine.name}</b>{#if isBehind}<p class="soft">{texts.nodeIsBehind}</p>{/if}
     </div>
   {/if}
-  {#if !isSmall}
-    <EndpointList {facts} {found} max={rowsMax} />
-    <div class="update watch" class:broken={isProxyDown}>
-      <i class="arrow down" class:broken={isProxyDown}></i>
-      <span
-        >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
-            .watches}{/if}</span
-      >
-    </div>
-  {/if}
+  <EndpointList {facts} {found} max={rowsMax} />
+  <div class="update watch" class:broken={isProxyDown}>
+    <i class="arrow down" class:broken={isProxyDown}></i>
+    <span
+      >{#if isProxyDown}<Icon name="X" /> {isBehind ? texts.updates.notRead : texts.updates.notWatching}{:else}{texts.updates
+          .watches}{/if}</span
+    >
+  </div>
   <button
     type="button"
-    tabindex={isSmall ? 0 : -1}
+    tabindex="-1"
     class="box proxy"
     class:fault={isProxyDown}
     class:hatched={isProxyDown}

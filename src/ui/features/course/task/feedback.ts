@@ -1,0 +1,20 @@
+/** Decides what a grade says about its failed checks: the first cause, and only those of the author's texts that can apply. Pure. */
+import type { Grade, Task } from '#lessons';
+import { diagnoseCheck } from '../../../model/failures/check.ts';
+import type { Diagnosis, Facts } from '../../../model/failures/diagnosis.ts';
+
+type Check = Task['checks'][number];
+
+export const firstFailure = (task: Task, grade: Grade): Check | undefined =>
+  task.checks.find(({ id, points }) => points > 0 && grade.checks.some((each) => each.id === id && !each.passed));
+
+/** Diagnoses the first failed check. If a field has a wrong value, Found and Expected already name the cause. */
+export function diagnoseGrade(task: Task, grade: Grade, facts: Facts): Diagnosis | undefined {
+  const check = firstFailure(task, grade);
+  if (!check || grade.details?.[check.id]?.isWrongSetting) return undefined;
+  return diagnoseCheck(check, facts);
+}
+
+/** A check that only sees an effect may have failed because of an earlier one, and then its `missed` text would mislead. */
+export const showsMissed = (check: Check, task: Task, grade: Grade, isDiagnosed: boolean): boolean =>
+  check.penalty > 0 || grade.details?.[check.id]?.isWrongSetting === true || (check === firstFailure(task, grade) && !isDiagnosed);
