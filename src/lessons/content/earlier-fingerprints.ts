@@ -4,5 +4,4 @@ export const EARLIER_FINGERPRINTS: Readonly<Partial<Record<string, readonly numb
   'service-is-a-rule': [1589224114],
   // Setup wrote a script that no step uses now.
   'from-outside-in': [505680397],
-  // The checks named the patch release 1.33.14.
 };
