@@ -26,7 +26,7 @@ export { deadlineOf, EXAM_MINUTES, examScore, isExamRecord, PASS_MARK, type Exam
 export { lessonHeads, lessonOf } from './content/library.ts';
 export { searchableCourse, type Searchable } from './content/searchable.ts';
 export { commandsIn } from './engine/file/commands.ts';
-export { findMark, marksOf, type MarkedWords } from './engine/file/marks.ts';
+export { findMark, marksOf, type MarkRange } from './engine/file/marks.ts';
 export { PlayError } from './engine/play.ts';
 export { TaskSession } from './engine/practice/task-session.ts';
 export { allSteps, readsGuess, stepAt, type Play } from './engine/file/lesson.ts';

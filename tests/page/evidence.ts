@@ -11,7 +11,7 @@ export const isMarkInView = (page: Page, number: number): Promise<boolean> =>
       const [box] = highlight.getClientRects();
       if (!box) return false;
       const y = box.top + box.height / 2;
-      const ends = [box.left + 1, Math.min(box.right, box.left + innerWidth / 2) - 1].map((x) => document.elementFromPoint(x, y));
+      const ends = [box.left + 3, Math.min(box.right, box.left + innerWidth / 2) - 3].map((x) => document.elementFromPoint(x, y));
       if (highlight.matches('mark')) return ends.every((end) => end === highlight);
       if (!ends.every((end) => end?.closest('.xterm-screen'))) return false;
       const rows = ends[0]!.closest('.xterm')!.querySelectorAll('.xterm-rows > div');

@@ -29,6 +29,8 @@ async function openQueue() {
     interrupt: () => send('\x03'),
     directory: async () => undefined,
     awaitWorkstation: nothing,
+    revealMark: () => false,
+    paste: send,
   });
   const states = new Map<string, string>();
   const queue = new CommandQueue(terminals, ({ id, state }) => states.set(id, state));

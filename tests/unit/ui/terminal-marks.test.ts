@@ -7,6 +7,7 @@ import { MarkSearch } from '../../../src/ui/features/course/steps/mark-search.ts
 import { cellsOf, OutputRows } from '../../../src/ui/features/workbench/terminal/output-rows.ts';
 import { TableWidth } from '../../../src/ui/features/workbench/terminal/table-width.ts';
 import { splitAtBoundaries } from '../../../src/ui/state/terminals/command-tracker.svelte.ts';
+import { badgeText } from '../../../src/ui/state/terminals/terminal-mark.ts';
 
 const searchFor = (text: string, more: Partial<Mark> = {}) =>
   new MarkSearch({ by: 'pattern', text: [text], isOnEveryLine: false, says: [], ...more });
@@ -102,6 +103,14 @@ it.each([
   const tables = new TableWidth();
   for (const character of output) tables.read(character);
   expect(tables.columns).toBe(columns);
+});
+
+it.each([
+  [[9, 0], '2,1'],
+  [[0, 5, 9], '1–3'],
+  [[0, 9, 5], '1,3,2'],
+])('gives marks at the columns %j the badge %s', (starts, text) => {
+  expect(badgeText(starts.map((start, at) => ({ start, number: at + 1 })))).toBe(text);
 });
 
 it('cuts output where commands and prompts start and end', () => {

@@ -1,5 +1,5 @@
 /** Plays a lesson as a learner who follows its text: clicks each Run button in order, and the step's button where it stands. */
-import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type MarkedWords, type Step } from '#lessons';
+import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type MarkRange, type Step } from '#lessons';
 import { errorMessage } from '#stdlib';
 import { waitFor } from '../cluster.ts';
 import { Failure, type OnFinding } from '../finding.ts';
@@ -22,7 +22,7 @@ export interface Ran {
   readonly line: string;
   readonly output: string;
   /** What each of the command's marks has found. */
-  readonly marked: readonly (readonly MarkedWords[])[];
+  readonly marked: readonly (readonly MarkRange[])[];
 }
 
 interface Options {

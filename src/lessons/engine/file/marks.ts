@@ -8,7 +8,7 @@ import { readLine } from './markdown/inlines.ts';
 import type { Fill } from './plain-text.ts';
 
 /** Marked words: the index of their line, and their offsets in it. */
-export interface MarkedWords {
+export interface MarkRange {
   readonly line: number;
   readonly start: number;
   readonly end: number;
@@ -51,10 +51,10 @@ function patternOf(by: Mark['by'], template: Template, fill: Fill): Pattern | un
 }
 
 /** Finds a mark's words: the pattern's first group, or else the whole match. There are none while one of its values is unknown. */
-export function findMark({ by, text, below, isOnEveryLine }: Mark, lines: readonly string[], fill: Fill): MarkedWords[] {
+export function findMark({ by, text, below, isOnEveryLine }: Mark, lines: readonly string[], fill: Fill): MarkRange[] {
   const pattern = patternOf(by, text, fill);
   const first = below === undefined ? 0 : lines.findIndex((line) => line.includes(below)) + 1 || lines.length;
-  const found: MarkedWords[] = [];
+  const found: MarkRange[] = [];
   for (let line = first; pattern && line < lines.length && (isOnEveryLine || found.length === 0); line++) {
     const match = pattern.find(lines[line]!);
     if (!match) continue;

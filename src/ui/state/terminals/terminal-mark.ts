@@ -1,11 +1,11 @@
 /** A lesson describes its marks to the terminals in this form. */
-import type { MarkedWords } from '#lessons';
+import type { MarkRange } from '#lessons';
 import type { ShellCommand } from './command-tracker.svelte.ts';
 
 const WORDS_MAX = 200;
 
 /** Marked words, with the text of their whole line. */
-export interface PrintedWords extends MarkedWords {
+export interface MarkMatch extends MarkRange {
   readonly text: string;
 }
 
@@ -13,7 +13,7 @@ export interface TerminalMark {
   readonly number: number;
   /** The latest run of its command, if there is one. */
   readonly command: ShellCommand | undefined;
-  readonly found: readonly PrintedWords[];
+  readonly found: readonly MarkMatch[];
   /** The section of the output that it's in, such as `Requests`. */
   readonly heading: string | undefined;
   /** What a screen reader says: its number, words, sentence and line. */
@@ -21,4 +21,11 @@ export interface TerminalMark {
   select(): void;
 }
 
-export const wordsOf = ({ text, start, end }: PrintedWords): string => text.slice(start, Math.min(end, start + WORDS_MAX)).trim();
+export const markedText = ({ text, start, end }: MarkMatch): string => text.slice(start, Math.min(end, start + WORDS_MAX)).trim();
+
+/** Marks on one row share a badge, which lists them from left to right. */
+export function badgeText(marks: readonly { readonly number: number; readonly start: number }[]): string {
+  const numbers = marks.toSorted((a, b) => a.start - b.start).map(({ number }) => number);
+  const isRange = numbers.length > 2 && numbers.every((number, at) => number === numbers[0]! + at);
+  return isRange ? `${numbers[0]}–${numbers.at(-1)}` : numbers.join();
+}

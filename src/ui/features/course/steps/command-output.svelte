@@ -3,6 +3,7 @@
   import { tick } from 'svelte';
   import MarkNumber from '../../../components/mark-number.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { badgeText } from '../../../state/terminals/terminal-mark.ts';
   import { TableWidth } from '../../workbench/terminal/table-width.ts';
   import { getLesson } from './lesson-view.svelte.ts';
   import { reveal } from './step-focus.ts';
@@ -63,7 +64,7 @@
       {@const stretches = byLine[at]}
       {#if stretches}
         <div class="marked">
-          <span class="gutter"><MarkNumber>{stretches.map(({ number }) => number).join()}</MarkNumber></span>
+          <span class="gutter"><MarkNumber>{badgeText(stretches)}</MarkNumber></span>
           <samp
             >{#each piecesOf(line, stretches) as { text, numbers }, index (index)}{#if numbers}<mark
                   data-mark={numbers}

@@ -18,7 +18,7 @@
 <div class="flex-row" data-current-mark>
   <MarkNumber>{mark.number}</MarkNumber>
   <p>
-    <Line parts={mark.says} at={view.at} isPlain />
+    <Line parts={mark.sentence} at={view.at} isPlain />
     {#if view.marks.selection?.isGone}{texts.gone}{:else if view.isPassed && !next}<b><Icon name="Check" /> {learnTexts().step.complete}</b>{/if}
   </p>
 </div>

@@ -1,7 +1,7 @@
 /** Searches a command's growing output for one mark. It reads each finished line once. */
 import { findMark, type Mark, type Template } from '#lessons';
 import { clearsScreen, plainLines, type ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import type { PrintedWords } from '../../../state/terminals/terminal-mark.ts';
+import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';
 
 /** A mark on every line of a watch keeps this many of the newest. */
 const FOUND_MAX = 500;
@@ -14,7 +14,7 @@ export class MarkSearch {
   #read = 0;
   #lines = 0;
   #isBelow = false;
-  #found: readonly PrintedWords[] = [];
+  #found: readonly MarkMatch[] = [];
 
   constructor(mark: Mark) {
     this.#mark = mark;
@@ -24,7 +24,7 @@ export class MarkSearch {
   update(
     { written, writtenLength }: Pick<ShellCommand, 'written' | 'writtenLength'>,
     fill: (template: Template) => string | undefined,
-  ): readonly PrintedWords[] {
+  ): readonly MarkMatch[] {
     const values = fill(this.#mark.text);
     if (values === this.#values && writtenLength === this.#seen) return this.#found;
     const text = values === this.#values ? written.slice(Math.max(0, written.length - (writtenLength - this.#read))) : written;

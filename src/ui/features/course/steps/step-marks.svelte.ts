@@ -1,12 +1,12 @@
 /** Numbers the marks of the step on screen, finds them in its commands' output, and hands them to the terminals. */
 import { tick, untrack } from 'svelte';
-import { commandsIn, lineText, marksOf, type Inline, type Mark, type Template } from '#lessons';
+import { commandsIn, lineText, marksOf, type Inline, type Lesson, type Mark, type Step, type Template } from '#lessons';
 import { learnTexts } from '../../../i18n/en/learn.ts';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import { wordsOf, type PrintedWords, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
-import type { LessonView } from './lesson-view.svelte.ts';
+import { markedText, type MarkMatch, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
+import type { CommandRuns, StepCommand } from './command-runs.svelte.ts';
 import { MarkSearch } from './mark-search.ts';
 
 /** A screen reader gets this many characters on each side of the marked words. */
@@ -15,11 +15,25 @@ const CONTEXT_MAX = 200;
 export interface StepMark extends TerminalMark {
   /** The key of its command. */
   readonly key: string;
-  readonly says: readonly Inline[];
+  readonly sentence: readonly Inline[];
+}
+
+/** What the marks need of the lesson's view. */
+interface ShownStep {
+  readonly lesson: Lesson;
+  readonly step: Step | undefined;
+  readonly at: number;
+  readonly commands: readonly StepCommand[];
+  readonly runs: CommandRuns;
+  readonly hidesRest: boolean;
+  readonly isOutputInText: boolean;
+  text(template: Template, step: number): string;
+  wholeText(template: Template, step: number): string | undefined;
+  showOutput(): void;
 }
 
 export class StepMarks {
-  readonly #view: LessonView;
+  readonly #view: ShownStep;
   /** The searches of each run, by their mark's number. */
   readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
   /** The marks whose words have been printed. */
@@ -29,7 +43,7 @@ export class StepMarks {
   announcement = $state('');
 
   /** It lives as long as the component that creates it. */
-  constructor({ terminals }: Views, view: LessonView) {
+  constructor({ terminals }: Views, view: ShownStep) {
     this.#view = view;
     const all = $derived(this.#list());
     this.found = $derived(all.filter(({ found }) => found.length > 0));
@@ -78,7 +92,7 @@ export class StepMarks {
       key,
       command,
       found,
-      says: mark.says,
+      sentence: mark.says,
       heading: mark.below?.trim().replace(/:$/, ''),
       description: found[0] ? this.#describe(number, mark, found[0]) : '',
       select: () => this.#reveal(result, true),
@@ -86,10 +100,10 @@ export class StepMarks {
     return result;
   }
 
-  #describe(number: number, { says }: Mark, words: PrintedWords): string {
+  #describe(number: number, { says }: Mark, words: MarkMatch): string {
     const sentence = lineText(says, (template) => this.#view.text(template, this.#view.at)).replaceAll('`', '');
     const line = words.text.slice(Math.max(0, words.start - CONTEXT_MAX), words.start + CONTEXT_MAX).trim();
-    return `${terminalTexts().marks.name(number, wordsOf(words))}. ${sentence} ${learnTexts().marks.line(line)}`;
+    return `${terminalTexts().marks.name(number, markedText(words))}. ${sentence} ${learnTexts().marks.line(line)}`;
   }
 
   #reveal(mark: StepMark, isChosen: boolean): void {

@@ -4,7 +4,7 @@
   import MarkNumber from '../../../components/mark-number.svelte';
   import { terminalTexts } from '../../../i18n/en/terminal.ts';
   import { getViews } from '../../../state/context.ts';
-  import { wordsOf } from '../../../state/terminals/terminal-mark.ts';
+  import { badgeText, markedText } from '../../../state/terminals/terminal-mark.ts';
   import type { MarksInView } from './screen-marks.ts';
   import type { ShellSession } from './terminal-session.svelte.ts';
 
@@ -17,12 +17,7 @@
   /** A low terminal has no row to spare, so its pointers float in a corner. */
   const hasBar = $derived(layout.large === 'terminal' && !layout.isCompact && !layout.isShort);
   const pointers = $derived(view?.marks.filter(({ direction }) => direction) ?? []);
-  const rows = $derived([...new Set(view?.words.map(({ row }) => row))]);
-
-  function badgeOf(row: number): string {
-    const numbers = view!.words.filter((each) => each.row === row && each.isFirstRow).map(({ number }) => number);
-    return numbers.length > 2 && numbers.at(-1)! - numbers[0]! < numbers.length ? `${numbers[0]}–${numbers.at(-1)}` : numbers.join();
-  }
+  const rows = $derived([...new Set(view?.highlights.map(({ row }) => row))]);
 
   /** The button is about to disappear, and the focus would go with it. */
   function keepFocus({ currentTarget }: { currentTarget: HTMLElement }): void {
@@ -55,7 +50,7 @@
       }}
     >
       <MarkNumber>{mark.number}</MarkNumber><span aria-hidden="true">{ARROWS[direction!]}</span>
-      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${wordsOf(mark.found[0]!)}"`)}</span>
+      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${markedText(mark.found[0]!)}"`)}</span>
     </button>
   {/each}
   {#if hasBar && view?.earlier}
@@ -74,12 +69,12 @@
 {#if view}
   <div class="layer" aria-hidden="true" style:--column="{view.cellPx.width}px" style:--row="{view.cellPx.height}px">
     {#each rows as row (row)}
-      {@const badge = badgeOf(row)}
+      {@const badge = badgeText(view.highlights.filter((each) => each.row === row && each.isFirstRow))}
       <div class="tint" style:--y={row}></div>
       {#if badge}<div class="badge" style:--y={row} data-mark-badge><MarkNumber>{badge}</MarkNumber></div>{/if}
     {/each}
     <div class="columns">
-      {#each view.words as { row, start, end, number, text }, index (index)}
+      {#each view.highlights as { row, start, end, number, text }, index (index)}
         <div
           class="words"
           style:--y={row}
@@ -176,6 +171,6 @@
     --mark-size: calc(var(--row) - 1px);
     display: flex;
     justify-content: center;
-    width: var(--gutter);
+    min-width: var(--gutter);
   }
 </style>

@@ -3,7 +3,7 @@
  * their white space, because the screen turns tabs into blanks and pads a row before a wide character.
  */
 import type { IMarker, Terminal } from '@xterm/xterm';
-import type { PrintedWords } from '../../../state/terminals/terminal-mark.ts';
+import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';
 import { linesOf } from './prompts.ts';
 
 /** Beyond this many lines, most have left the scrollback, and the rest are read again. */
@@ -25,7 +25,7 @@ export interface Cells {
 const squeeze = (text: string): string => text.replace(/\s+/g, '');
 
 /** Returns the cells of these words, row by row. */
-export function cellsOf({ buffer: { active } }: Terminal, { from, to }: LineRows, { text, start, end }: PrintedWords): Cells[] {
+export function cellsOf({ buffer: { active } }: Terminal, { from, to }: LineRows, { text, start, end }: MarkMatch): Cells[] {
   const first = squeeze(text.slice(0, start)).length;
   const last = Math.max(first + 1, squeeze(text.slice(0, end)).length);
   const all: Cells[] = [];
@@ -116,7 +116,7 @@ export class OutputRows {
   }
 
   /** Returns the rows of the words' line, unless it has been cleared or has left the scrollback. */
-  find({ line, text }: PrintedWords): LineRows | undefined {
+  find({ line, text }: MarkMatch): LineRows | undefined {
     const key = squeeze(text);
     // Output without a final newline shares its line with the next prompt.
     const last = this.#lastLine?.key.startsWith(key) ? this.#lastLine : undefined;

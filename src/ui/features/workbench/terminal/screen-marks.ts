@@ -2,7 +2,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
-import { wordsOf, type PrintedWords, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
+import { markedText, type MarkMatch, type TerminalMark } from '../../../state/terminals/terminal-mark.ts';
 import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import { cellsOf, OutputRows, type Cells, type LineRows } from './output-rows.ts';
 import type { ScreenSize } from './screen-size.ts';
@@ -12,13 +12,13 @@ import type { TableWidth } from './table-width.ts';
 const OUTPUTS_MAX = 50;
 
 type Direction = 'up' | 'down' | 'left' | 'right';
-type MarkedLine = LineRows & { readonly words: PrintedWords };
+type MarkedLine = LineRows & { readonly words: MarkMatch };
 
 /** What to draw. Its rows count from the top of the view. */
 export interface MarksInView {
   readonly cellPx: ScreenSize['cellPx'];
   readonly firstColumn: number;
-  readonly words: readonly (Cells & { readonly number: number; readonly text: string; readonly isFirstRow: boolean })[];
+  readonly highlights: readonly (Cells & { readonly number: number; readonly text: string; readonly isFirstRow: boolean })[];
   /** Each mark in this terminal, with the way to it if it's out of view. */
   readonly marks: readonly { readonly mark: TerminalMark; readonly direction: Direction | undefined }[];
   /** A marked output starts above the view. */
@@ -101,7 +101,7 @@ export class ScreenMarks {
     const notes = new Map<number, string>();
     for (const mark of this.#marks)
       for (const { to, words } of this.#linesOf(mark))
-        notes.set(to - 1, `${notes.get(to - 1) ?? ''}  [${terminalTexts().marks.name(mark.number, wordsOf(words))}]`);
+        notes.set(to - 1, `${notes.get(to - 1) ?? ''}  [${terminalTexts().marks.name(mark.number, markedText(words))}]`);
     return notes;
   }
 
@@ -141,7 +141,7 @@ export class ScreenMarks {
     const terminal = this.#terminal;
     const top = terminal.buffer.active.viewportY;
     const { shownColumns, cellPx } = this.#size;
-    const words: MarksInView['words'][number][] = [];
+    const highlights: MarksInView['highlights'][number][] = [];
     let earlier: MarksInView['earlier'];
     const marks = this.#marks.flatMap((mark) => {
       const lines = this.#linesOf(mark);
@@ -153,26 +153,26 @@ export class ScreenMarks {
             ...cells,
             row: cells.row - top,
             number: mark.number,
-            text: wordsOf(line.words),
+            text: markedText(line.words),
             isFirstRow: at === 0,
           })),
         );
       const shown = near.filter(({ row }) => row >= 0 && row < terminal.rows);
-      words.push(...shown);
+      highlights.push(...shown);
       const { firstRow, lastRow } = this.#outputs.get(mark.command)!.rows;
       if (top - firstRow > 1 && lastRow > top) earlier = { command: mark.command!, rows: top - firstRow };
       const upOrDown = (near[0]?.row ?? lines[0]!.from - top) < 0 ? 'up' : 'down';
       return { mark, direction: shown[0] ? sideOf(shown[0], shownColumns) : upOrDown } as const;
     });
-    this.#describeRows(words);
-    this.#onDraw({ cellPx, firstColumn: shownColumns.start, words, marks, earlier });
+    this.#describeRows(highlights);
+    this.#onDraw({ cellPx, firstColumn: shownColumns.start, highlights, marks, earlier });
   }
 
   /** In screen reader mode, xterm keeps a list with one item for each row in view. */
-  #describeRows(words: MarksInView['words']): void {
+  #describeRows(highlights: MarksInView['highlights']): void {
     if (!this.#terminal.options.screenReaderMode) return;
     this.#terminal.element?.querySelectorAll('[role=listitem]').forEach((item, at) => {
-      const names = words.filter(({ row }) => row === at).map(({ number, text }) => terminalTexts().marks.name(number, text));
+      const names = highlights.filter(({ row }) => row === at).map(({ number, text }) => terminalTexts().marks.name(number, text));
       if (names.length > 0) item.setAttribute('aria-description', names.join(', '));
       else item.removeAttribute('aria-description');
     });
