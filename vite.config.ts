@@ -47,7 +47,7 @@ const compiled = compiledSources();
 /** The lazy modules that every boot loads. A group also takes what they import. */
 const LAB_PARTS = /src[\\/](lab[\\/](index|fetch|file|browser[\\/]prepared-clusters)|os[\\/]host[\\/]browser[\\/]index)\.ts$/;
 const MAP_PARTS =
-  /src[\\/]ui[\\/].*[\\/](cluster-headline|legend|links|pod-lines|undo-verbs|typed-commands|command-tracker)\.svelte(\.ts)?$/;
+  /src[\\/]ui[\\/].*[\\/](cluster-headline|legend|links|other-actors|pod-lines|undo-verbs|typed-commands|command-tracker)\.svelte(\.ts)?$/;
 
 export default defineConfig({
   base: './',

@@ -84,7 +84,7 @@ test('a refusal names each missing role once, and the picture finds a Role in th
   expect((await access('get pods --as=bo')).stderr).toContain(`"default": RBAC: [${clusterRole}, ${role}]\n`);
 
   const focus = writtenFocus(await access('create role lost --verb=get --resource=pods -n kube-public'))!;
-  const objects = { bindings: await student.list(GRANT_PATHS.bindings[0]), roles: await student.list(GRANT_PATHS.roles[0]), accounts: [] };
+  const objects: unknown = { bindings: await student.list(GRANT_PATHS.bindings[0]), roles: await student.list(GRANT_PATHS.roles[0]), accounts: [] };
   expect(grantOf(focus, objects as RbacObjects)).toMatchObject({
     namespace: 'default',
     subjects: [{ name: 'bo' }],

@@ -14,7 +14,7 @@ const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** Under this name stand the writes of all API servers. */
 export const WRITES = 'writes';
 /** These name the latest request of each client on the bridge, and their latest write of each Lease. */
-export const BRIDGE = { clients: 'bridge', leases: 'bridge leases' };
+export const BRIDGE = { clients: 'bridge', leases: 'bridge-leases' };
 
 const isWrite = ({ component, attributes }: Span): boolean =>
   component === 'kube-apiserver' &&

@@ -57,11 +57,11 @@ export function bindingToBlame({ authorization }: AccessRequest): string | undef
 }
 
 /** etcd only stores keys. It's the API server that turns etcd's answer into a status. */
-function etcdAnswerOf(span: Span, { stages, message }: decisions.Access): string | undefined {
+function etcdAnswerOf(span: Span, { stages, message = '' }: decisions.Access): string | undefined {
   const { etcd } = controlPlaneSceneTexts().access;
   if (!stages.at(-1)?.startsWith('etcd ')) return undefined;
-  if (codeOf(span) === 404 && message?.includes(`"${text(span, 'k8s.object.name')}" not found`)) return etcd.noKey;
-  return message?.endsWith('already exists') ? etcd.hasKey : message?.includes('etcdserver') ? etcd.failed : undefined;
+  if (codeOf(span) === 404 && /"([^"]+)" not found$/.exec(message)?.[1] === text(span, 'k8s.object.name')) return etcd.noKey;
+  return /\balready exists$/.test(message) ? etcd.hasKey : message.includes('etcdserver') ? etcd.failed : undefined;
 }
 
 export function accessRequestOf(span: Span): AccessRequest {

@@ -68,7 +68,7 @@
 {#snippet startingFacts()}
   {#if pod}
     <div class="tile">
-      <h3>Pod <code>{pod.metadata.name}</code></h3>
+      <h3>{texts.choose} <code>{pod.metadata.name}</code></h3>
       <p data-needs><Marked text={needsOf(pod).join(' · ')} /></p>
     </div>
   {:else if !router.scene.pod}<p class="tile absent">{texts.none}</p>{/if}

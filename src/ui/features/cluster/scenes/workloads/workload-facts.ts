@@ -4,10 +4,10 @@ import { podTone, type EventObject, type PodObject } from '../../../../model/obj
 import type { CustomObject, Owner } from './owner-tree.ts';
 
 const VALUE_MAX = 60;
-/** Controllers add these labels for their own bookkeeping. */
-const GENERATED_LABEL = /-hash$|controller-uid$|^pod-template-generation$|^(batch|apps|statefulset)\.kubernetes\.io\//;
+/** Controllers and admission add these labels. */
+const GENERATED_LABEL = /-hash$|controller-uid$|^pod-template-generation$|^(batch|apps|topology|statefulset)\.kubernetes\.io\//;
 
-export const eventText = ({ message = '' }: EventObject): string => message.replace('(combined from similar events): ', '');
+export const eventText = ({ message = '' }: EventObject): string => message.replace(/^\(combined from similar events\): /, '');
 
 /** A generated selector is left out, as its labels are. */
 export function selectorOf({ kind, object: { spec } }: Owner): string | undefined {
@@ -38,7 +38,7 @@ export function failingProbeOf(pod: PodObject, probeEvents: readonly EventObject
     unready.some(({ name, started, state, lastState }) => {
       const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
       // A readiness probe only matters once a container has started, and the other probes are what stops one.
-      return involvedObject?.fieldPath?.endsWith(`{${name}}`) && lastTimestamp >= startedAt && message.includes('Readiness probe') === Boolean(started);
+      return involvedObject?.fieldPath?.endsWith(`{${name}}`) && lastTimestamp >= startedAt && /\bReadiness probe/.test(message) === Boolean(started);
     }),
   );
   return event && eventText(event);
