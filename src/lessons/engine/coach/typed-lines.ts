@@ -68,7 +68,7 @@ export class TypedLines {
   /** Whether the learner has changed something that may have replaced one of the step's commands. */
   hasOwnWayIn(step: number): boolean {
     const replaces = (call: Call): boolean => !onlyReads(call) && call.verb !== 'delete' && call.verb !== 'update';
-    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.unknown.some(replaces));
+    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.calls.filter(replaces).length > line.matched.filter(replaces).length);
   }
 
   restore(step: number, ran: ReadonlySet<string>, namespace: string): void {
@@ -109,10 +109,17 @@ export class TypedLines {
     if (!this.#hasStarted) this.#requests = [];
     this.#hasStarted = false;
     if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
+    else {
+      // The calls before the one that failed have probably run.
+      const failedAt = line.slip ? line.calls.indexOf(line.slip.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
+      for (const { id } of line.matched.slice(0, failedAt)) ran.add(id);
+    }
     if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
     const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
     const stays = (old: TypedLine): boolean => {
       if (old.step !== step) return false;
+      // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
+      if (!old.slip && writes(old) && old.command.output.startsWith('No resources found')) return line.calls[0]?.verb !== old.calls[0]?.verb;
       if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;

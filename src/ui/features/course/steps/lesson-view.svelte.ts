@@ -203,10 +203,10 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** A frame without a terminal shows each output below its command. */
+  /** A frame whose terminal is missing or closed shows each output below its command. */
   get isOutputInText(): boolean {
     const { embed, readonly, panels } = this.#views.parameters;
-    return embed && !readonly && !panels.includes('terminal');
+    return embed && !readonly && (!panels.includes('terminal') || this.#views.terminals.isHidden);
   }
 
   get mayRun(): boolean {
@@ -247,7 +247,8 @@ export class LessonView {
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
     const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.hasImprovised || this.now.advice?.kind === 'mismatch');
-    return isDue ? this.session.explain(check, activeLanguage()) : undefined;
+    // The coach's comparison already names the cause.
+    return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
 
   /** Shows an ellipsis for a value that isn't known yet. */
