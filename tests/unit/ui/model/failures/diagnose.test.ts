@@ -59,4 +59,5 @@ test('the strip prefers the step’s object to the newest one', () => {
   const facts = factsOf({ Node: [plane], Pod: ['1', '2'].map((time) => pod(`pod-${time}`, {}, { creationTimestamp: time })) });
   expect(stripDiagnosis({ show: 'cluster' }, facts)?.subject.name).toBe('pod-2');
   expect(stripDiagnosis({ show: 'scheduling', pod: 'pod-1' }, facts)?.subject.name).toBe('pod-1');
+  expect(stripDiagnosis({ show: 'scheduling', pod: 'gone' }, facts)).toBeUndefined();
 });

@@ -8,14 +8,13 @@
   import type { PodOwner } from '../../map/pod-owners.ts';
 
   const { owners, rows, isStale }: { owners: readonly PodOwner[]; rows: number; isStale: boolean } = $props();
-  /** A pod takes about this much room with its name and as a square, and an owner's name takes the third value. */
-  const [NAMED_PX, SQUARE_PX, OWNER_PX] = [54, 17, 60];
+  /** A pod takes about this much room with its name and as a square, and a letter of its owner's name takes the third value. */
+  const [NAMED_PX, SQUARE_PX, LETTER_PX] = [54, 17, 6];
   let widthPx = $state(0);
   const texts = $derived(clusterSceneTexts().strip);
   const columns = $derived(owners.length > rows && widthPx >= 170 ? 2 : 1);
   const sorted = $derived(owners.toSorted((a, b) => Number(b.pods.some(isTroubled)) - Number(a.pods.some(isTroubled))));
   const others = $derived(sorted.slice(rows * columns).flatMap(({ pods }) => pods));
-  const roomPx = $derived(widthPx / columns - OWNER_PX);
 </script>
 
 <div class="pods" bind:clientWidth={widthPx}>
@@ -25,9 +24,10 @@
       {@const isOwned = pods[0]!.metadata.ownerReferences !== undefined}
       {@const troubled = columns === 1 && pods.find(isTroubled)}
       {@const status = troubled && podStatusLabel(troubled)}
-      {@const podPx = (roomPx - (status ? OWNER_PX : 0)) / pods.length}
+      {@const label = owner.name + versionText(owner, false)}
+      {@const podPx = (widthPx / columns - label.length * LETTER_PX - (status && pods.length > 1 ? NAMED_PX : 0)) / pods.length}
       <div class="owner">
-        {#if isOwned}<span title={owner.name}>{owner.name}{versionText(owner, false)}</span>{/if}
+        {#if isOwned}<span title={owner.name}>{label}</span>{/if}
         {#if pods.length > 2 && podPx < SQUARE_PX}
           {@const ready = pods.filter((pod) => podTone(pod) === 'ready').length}
           <span class="count soft" title={isStale ? texts.lastKnown : texts.readyCount}>{isStale ? '?' : ready}/{pods.length}</span>

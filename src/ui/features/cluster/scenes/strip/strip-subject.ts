@@ -1,4 +1,4 @@
-/** Chooses the diagnosis that the strip shows: that of the step's object, or else the learner's latest problem. Pure. */
+/** Chooses the diagnosis that the strip shows: that of the step's object, or the learner's latest problem if it names none. Pure. */
 import { firstProblem, latestProblem, type KindedObject } from '../../../../model/failures/diagnose.ts';
 import type { Diagnosis, Facts, Kind } from '../../../../model/failures/diagnosis.ts';
 import { keyOf, type KubeObject } from '../../../../model/objects.ts';
@@ -26,5 +26,6 @@ export function stripDiagnosis({ pod, service, workload, binding, node }: Scene,
     ...objectsNamed('RoleBinding', binding, facts),
     ...objectsNamed('Node', node, facts),
   ];
-  return firstProblem(named, facts) ?? latestProblem(facts);
+  // Another object's problem may belong to a later step.
+  return pod || service || workload || binding || node ? firstProblem(named, facts) : latestProblem(facts);
 }
