@@ -43,8 +43,8 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   const [events, volumes] = [eventsOf(claim, facts), facts.list<Volume>('PersistentVolume')];
   if (!events || !volumes) return undefined;
   const last = events.at(-1)?.message ?? '';
-  if (last.includes('waiting for first consumer') && usersOf(claim, facts).length === 0) return object.noConsumer;
-  const refusal = events.findLast(({ message }) => message?.startsWith('failed to provision'))?.message;
+  if (/waiting for first consumer/.test(last) && usersOf(claim, facts).length === 0) return object.noConsumer;
+  const refusal = events.findLast(({ message = '' }) => /^failed to provision/.test(message))?.message;
   if (refusal) return texts.refused(claim.metadata.name, refusal.split(/": |desc = /).at(-1)!);
   // A claim that gets a new volume doesn't depend on the existing ones.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;

@@ -13,11 +13,11 @@ const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 /** Only the scheduler evaluates these rules. Each has its words in the scheduler's message, its text and its field. */
 const RULES = [
-  ['free ports', 'hostPort', 'hostPort'],
-  ['anti-affinity', 'antiAffinity', 'podAntiAffinity'],
-  ['pod affinity', 'affinity', 'podAffinity'],
-  ['topology spread', 'spread', 'topologySpreadConstraints'],
-  ["PersistentVolume's node affinity", 'volumeNode', 'PersistentVolume.spec.nodeAffinity'],
+  [/free ports/, 'hostPort', 'hostPort'],
+  [/anti-affinity/, 'antiAffinity', 'podAntiAffinity'],
+  [/pod affinity/, 'affinity', 'podAffinity'],
+  [/topology spread/, 'spread', 'topologySpreadConstraints'],
+  [/PersistentVolume's node affinity/, 'volumeNode', 'PersistentVolume.spec.nodeAffinity'],
 ] as const;
 
 interface Obstacle {
@@ -40,7 +40,7 @@ function obstacleOn(node: NodeObject, { pod, pods, reasons }: Rejection): readon
   const taint = untoleratedTaint(pod, node);
   if (taint) return /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(taint.key) ? ['notReady', ''] : ['taint', taintText(taint)];
   const scarce = reasons
-    .flatMap((reason) => (reason.includes('Too many pods') ? 'pods' : (/Insufficient (\S+?)\.?$/.exec(reason)?.[1] ?? [])))
+    .flatMap((reason) => (/Too many pods/.test(reason) ? 'pods' : (/Insufficient (\S+?)\.?$/.exec(reason)?.[1] ?? [])))
     .find((resource) => requestOf(pod, resource) > leftOn(node, pods, resource));
   return scarce ? ['resource', scarce] : ['rule', ''];
 }
@@ -90,7 +90,7 @@ function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined 
   if (type === 'cordoned' || type === 'notReady') return clauses[type](names, nodes.length);
   if (type === 'taint') return clauses.taint(detail, names);
   if (type === 'rule') {
-    const fields = RULES.filter(([words]) => rejection.reasons.some((reason) => reason.includes(words))).map(([, , field]) => field);
+    const fields = RULES.filter(([words]) => rejection.reasons.some((reason) => words.test(reason))).map(([, , field]) => field);
     return fields.length > 0 ? clauses.rule(codeList(fields), names) : undefined;
   }
   const { request, left } = shortageOf(obstacle, rejection);
@@ -106,7 +106,7 @@ function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection):
   const only = obstacles.length === 1 ? obstacles[0] : undefined;
   if (only?.type === 'taint') return texts.untolerated(name, only.detail, namesOf(only));
   if (only?.type === 'resource' && only.detail !== 'pods') return `${explainShortage(only, rejection)} ${texts.makeRoom}`;
-  const rules = RULES.filter(([words]) => reasons.some((reason) => reason.includes(words)));
+  const rules = RULES.filter(([words]) => reasons.some((reason) => words.test(reason)));
   if (only?.type === 'rule' && rules.length === 1) return texts[rules[0]![1]](only.nodes.length);
   const clauses = obstacles.map((obstacle) => clauseOf(obstacle, rejection));
   if (clauses.includes(undefined)) return undefined;
