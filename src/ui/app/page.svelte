@@ -30,6 +30,9 @@
   // svelte-ignore state_referenced_locally
   keepWork(views);
 
+  let size = $state.raw<DOMRectReadOnly>();
+  $effect(() => size && views.layout.resize(size.width, size.height));
+
   // The address bar writes first, so that the previous entry of the history keeps its title.
   $effect(() => {
     const title = tabTitle(views);
@@ -47,11 +50,7 @@
 <svelte:document onkeydown={(event) => followSearchKey(event, views)} />
 <svelte:window onkeydown={followPaneKeys} onkeydowncapture={({ key = '' }) => views.lab.pace.noteKey(key)} />
 
-<div
-  class:flex-column={!parameters.embed}
-  style:height="100%"
-  bind:contentRect={null, (size?: DOMRectReadOnly | null) => size && views.layout.resize(size.width, size.height)}
->
+<div class:flex-column={!parameters.embed} style:height="100%" bind:contentRect={size}>
   {#if startup.isWaitingForStart}
     <Lazy load={loadStill} />
   {:else if parameters.embed}

@@ -64,7 +64,7 @@ export function pageProblem(): string {
       scene: scene && scene !== (named.get('scene') ?? 'cluster'),
       editor: shown('.stage > .workspace') && named.get('front') !== 'editor',
       replay: shown('.replay') && !named.has('replay'),
-      terminal: Boolean(shown('.terminal-tab[aria-current]')) !== (named.get('front') === 'terminal'),
+      terminal: Boolean(shown('[data-page-tab=terminal][aria-current]')) !== (named.get('front') === 'terminal'),
       lesson: Boolean(document.querySelector('.lesson-column [data-step]')) !== query.has('lesson'),
       task: shown('.task-desk') && !query.has('task') && !query.has('exam'),
       title: !document.title.endsWith(' · Tabernetes'),

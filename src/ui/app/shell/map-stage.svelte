@@ -75,6 +75,9 @@
     .welcome {
       padding-inline: var(--s3);
     }
+    .text {
+      flex: 9 1 320px;
+    }
     .welcome > :global(.large) {
       flex: 1 1 130px;
       white-space: normal;

@@ -151,6 +151,9 @@
     .time :global(.control) {
       padding-inline: var(--s1);
     }
+    .strip {
+      flex-basis: 56px;
+    }
     .told {
       flex-basis: auto;
     }
