@@ -34,6 +34,9 @@
     flex: 1;
     gap: var(--s3);
   }
+  .name {
+    padding-inline: var(--s3);
+  }
   .ways {
     justify-content: end;
   }
@@ -44,7 +47,7 @@
     min-height: 28px;
     font-size: var(--text-small);
   }
-  @container page (max-width: 1099.98px) {
+  @container page (max-width: 899.98px) {
     .name {
       display: none;
     }

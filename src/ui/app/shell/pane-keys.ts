@@ -11,7 +11,7 @@ const TARGETS = [
 ];
 
 /** A compact page's other tabs keep their size while they're hidden. */
-export const isVisible = (element: HTMLElement): boolean => element.offsetHeight > 0 && getComputedStyle(element).visibility === 'visible';
+const isVisible = (element: HTMLElement): boolean => element.offsetHeight > 0 && getComputedStyle(element).visibility === 'visible';
 
 /** Hidden and disabled elements refuse the focus, so this tries one after the other. */
 export function enterPane(pane: HTMLElement): void {
