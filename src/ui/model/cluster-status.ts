@@ -32,6 +32,8 @@ export interface StatusInput {
   /** The boot failed because a file of the lab is missing, so nothing is wrong with etcd. */
   readonly isFileMissing?: boolean;
   readonly isResuming?: boolean;
+  /** The number of nodes and the etcd leader could answer an open prediction. */
+  readonly isNeutral?: boolean;
 }
 
 function nodesText(nodes: readonly NodeObject[], isApiReachable: boolean): string[] {
@@ -57,6 +59,7 @@ export function clusterStatus({
   isInMemory,
   isFileMissing,
   isResuming,
+  isNeutral,
 }: StatusInput): ClusterStatus {
   const texts = statusTexts();
   const all = [...machines.values()];
@@ -74,7 +77,8 @@ export function clusterStatus({
   const leader = etcdLeader(all);
   const reach = etcdReach(machines, faults);
   const kept = isInMemory ? [texts.notKept] : [];
-  const end = [...nodesText(nodes, isApiReachable), ...(leader && reach.hasQuorum ? [texts.leads(leader.machine)] : []), ...kept];
+  const counted = isNeutral ? [] : nodesText(nodes, isApiReachable);
+  const end = [...counted, ...(leader && reach.hasQuorum && !isNeutral ? [texts.leads(leader.machine)] : []), ...kept];
   const statusOf = (light: StatusLight, label: string, ...more: readonly string[]): ClusterStatus => ({
     light,
     label,
@@ -92,7 +96,7 @@ export function clusterStatus({
     return {
       light: 'waits',
       label: texts.starts,
-      more: [...steps, ...nodesText(nodes, isApiReachable), ...kept],
+      more: [...steps, ...counted, ...kept],
       faults: wrong,
     };
   }

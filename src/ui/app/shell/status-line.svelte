@@ -4,7 +4,7 @@
   import { timeTexts } from '../../i18n/en/time.ts';
   import { clockText } from '../../model/lab-clock.ts';
   import { getViews } from '../../state/context.ts';
-  import { awaitsGrade, mustHideFault } from '../../state/neutral.ts';
+  import { awaitsGrade, awaitsPrediction, mustHideFault } from '../../state/neutral.ts';
   import { missingFileIn } from '../../components/missing-files.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import RestartButton from '../../features/cluster/faults/restart-button.svelte';
@@ -18,6 +18,7 @@
       clusterStatus({
         isFileMissing: missingFileIn(lab.problem) !== undefined,
         isResuming: lab.isResuming,
+        isNeutral: awaitsPrediction(learning),
         phase: lab.phase,
         machines: lab.machines,
         faults: lab.faults,

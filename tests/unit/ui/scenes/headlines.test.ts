@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { Lesson, OpenLesson } from '#lessons';
 import { clusterHeadline, type ClusterFacts } from '../../../../src/ui/features/cluster/map/cluster-headline.ts';
+import { clusterStatus } from '../../../../src/ui/model/cluster-status.ts';
 import { mustHideFault, mustStayNeutral, withholdsDiagnoses } from '../../../../src/ui/state/neutral.ts';
 import type { NodeObject, PodObject } from '../../../../src/ui/model/objects.ts';
 
@@ -91,4 +92,10 @@ test('diagnoses wait for a prediction, for the grade of a troubleshooting task, 
   const hidden = [lesson('pods'), lesson('find-the-fault', 'a'), task('troubleshooting'), task('storage', { isExam: true })];
   const shown = [{}, lesson('pods', 'a'), task('troubleshooting', { grade: {} }), task('storage')];
   expect([...hidden, ...shown].filter(withholds)).toEqual(hidden);
+});
+
+test.each(['booting', 'ready'] as const)('the status line of a %s cluster doesn’t count the nodes before a prediction', (phase) => {
+  const cluster = { phase, machines: new Map(), faults: [], nodes: [{ metadata: { name: 'a' } }], pods: [] };
+  const line = (isNeutral: boolean) => clusterStatus({ ...cluster, isApiReachable: true, isInMemory: false, isNeutral }).more.join();
+  expect([line(false), line(true)]).toEqual([expect.stringContaining('0 of 1'), '']);
 });
