@@ -32,7 +32,8 @@ export const awaitsGrade = ({ task: open }: Pick<Learning, 'task'>): boolean =>
 export function withholdsDiagnoses(learning: Pick<Learning, 'lesson' | 'task' | 'watch' | 'isOnPassedStep'>): boolean {
   const open = learning.watch(learning.lesson);
   if (!open) return awaitsGrade(learning);
-  return open.lesson.id === DIAGNOSIS_LESSON || open.session.state.phase === 'preparing' || awaitsPrediction(learning);
+  // A lesson's variant may be the fault to find.
+  return open.lesson.variant !== undefined || open.session.state.phase === 'preparing' || awaitsPrediction(learning);
 }
 
 /** Whether a headline may only name its scene. */

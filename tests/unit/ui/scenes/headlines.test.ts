@@ -85,12 +85,12 @@ test('the fault stays hidden until the step that repairs it, and only in the les
 test('diagnoses wait for a prediction, for the grade of a troubleshooting task, and for the end of an exam', () => {
   const withholds = (open: object): boolean =>
     withholdsDiagnoses({ lesson: undefined, task: undefined, isOnPassedStep: false, watch: (part) => part, ...open });
-  const lesson = (id: string, answer?: string) => ({
-    lesson: { lesson: { id, steps: [{ guess: {} }] }, session: { state: { step: 0, answer } } },
+  const lesson = (answer?: string, variant?: object) => ({
+    lesson: { lesson: { variant, steps: [{ guess: {} }] }, session: { state: { step: 0, answer } } },
   });
   const task = (domain: string, more = {}) => ({ task: { task: { domain }, isExam: false, ...more } });
-  const hidden = [lesson('pods'), lesson('find-the-fault', 'a'), task('troubleshooting'), task('storage', { isExam: true })];
-  const shown = [{}, lesson('pods', 'a'), task('troubleshooting', { grade: {} }), task('storage')];
+  const hidden = [lesson(), lesson('a', {}), task('troubleshooting'), task('storage', { isExam: true })];
+  const shown = [{}, lesson('a'), task('troubleshooting', { grade: {} }), task('storage')];
   expect([...hidden, ...shown].filter(withholds)).toEqual(hidden);
 });
 
