@@ -75,11 +75,16 @@ const isAmount = (value: unknown): value is number => typeof value === 'number' 
 const isListOf = (list: unknown, isValid: (each: Record<string, unknown>) => boolean): boolean =>
   Array.isArray(list) && list.every((each) => isRecord(each) && isValid(each));
 
+const isExplanation = (value: unknown): boolean =>
+  isRecord(value) && [value.found, value.expected, value.where ?? ''].every((text) => typeof text === 'string');
+
 const isGrade = (value: unknown): boolean =>
   isRecord(value) &&
+  isListOf(Object.values(value.details ?? {}), ({ explanation }) => explanation === undefined || isExplanation(explanation)) &&
   isListOf(
     value.checks,
-    ({ id, text, points, of }) => typeof id === 'string' && typeof text === 'string' && [points, of].every(Number.isFinite),
+    ({ id, text, found = '', expected = '', points, of }) =>
+      [id, text, found, expected].every((each) => typeof each === 'string') && [points, of].every(Number.isFinite),
   ) &&
   isListOf(value.damage, ({ what, name }) => ['deleted', 'unavailable', 'stopped'].includes(what as string) && typeof name === 'string');
 

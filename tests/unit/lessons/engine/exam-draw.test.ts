@@ -109,3 +109,13 @@ test('a damaged record is refused', () => {
   for (const change of [{ kind: 'toString' }, { at: 1 }, { at: 0.5 }, { items: [] }, { startedMs: null }, ...items])
     expect(isExamRecord({ ...record, ...change }), JSON.stringify(change)).toBe(false);
 });
+
+test('what a stored grade has found must be text', () => {
+  const item = { id: 'a', group: 'storage', weight: 100, of: 4, seed: 1 };
+  const isValid = (grade: object): boolean =>
+    isExamRecord({ kind: 'short', startedMs: 1, at: 0, items: [{ ...item, grade: { checks: [], damage: [], ...grade } }] });
+  const explained = (change: object) => ({ details: { a: { explanation: { found: '1', expected: '2', ...change } } } });
+  const valid = [{}, { details: { a: { isWrongSetting: false } } }, explained({}), explained({ where: 'spec' })];
+  const damaged = [explained({ found: null }), explained({ where: 1 }), { checks: [{ id: 'a', text: '', points: 0, of: 1, found: {} }] }];
+  expect([...valid, ...damaged].filter(isValid)).toEqual(valid);
+});
