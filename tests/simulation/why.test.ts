@@ -127,7 +127,7 @@ describe('“Why?”', () => {
   });
 
   test.each([
-    ['deployments', 'full/web', /needs `pods=1`, but the ResourceQuota `small` allows `pods=0`/],
+    ['deployments', 'full/web', /needs `pods=1`, but the ResourceQuota `small` allowed `pods=0`.* at the last attempt/],
     ['deployments', 'metered/web', /ResourceQuota `cpu` requires/],
     ['deployments', 'limited/web', /LimitRange/],
     ['deployments', 'strict/web', /Pod Security level, `restricted`/],

@@ -51,9 +51,9 @@ export const failures: Catalogue['failures'] = {
   },
   config: {
     missing: (kind, name) =>
-      `Der Pod braucht ${kind} \`${name}\`, aber dieses Objekt gibt es im Namespace nicht. Erstelle es oder korrigiere den Namen.`,
+      `Der Pod braucht ${kind} \`${name}\`, aber dieses Objekt fehlte beim letzten Versuch im Namespace. Erstelle es und warte auf den nächsten Versuch, oder korrigiere den Namen.`,
     missingKey: (key) =>
-      `Der Pod braucht den Schlüssel \`${key}\`, der in seiner ConfigMap oder seinem Secret fehlt. Ergänze den Schlüssel oder korrigiere den Namen.`,
+      `Der Pod braucht den Schlüssel \`${key}\`, der beim letzten Versuch in seiner ConfigMap oder seinem Secret fehlte. Ergänze ihn und warte auf den nächsten Versuch, oder korrigiere den Namen.`,
     root: (name) =>
       `Der Container \`${name}\` würde als root laufen, was \`runAsNonRoot\` verbietet. Setze \`runAsUser\` oder verwende ein Image mit einem anderen Benutzer.`,
     hostPath: 'Ein `hostPath`-Volume fehlt auf dem Node oder hat den falschen Typ. Prüfe `path` und `type`.',
@@ -131,7 +131,7 @@ export const failures: Catalogue['failures'] = {
     webhookDown: (name) => `Der API-Server erreicht den Admission-Webhook \`${name}\` nicht. Prüfe dessen Service und Pods.`,
     other: 'Der API-Server lehnt die Pods ab. Die Details stehen in seiner Fehlermeldung.',
     overQuota: (name, requested, used, limit) =>
-      `Ein neuer Pod braucht \`${requested}\`, aber die ResourceQuota \`${name}\` erlaubt \`${limit}\`, und \`${used}\` ist belegt. Erhöhe die Quota oder senke Replikas oder Requests.`,
+      `Ein neuer Pod braucht \`${requested}\`, aber die ResourceQuota \`${name}\` erlaubte beim letzten Versuch \`${limit}\`, und \`${used}\` war belegt. Erhöhe die Quota und warte auf den nächsten Versuch, oder senke Replikas oder Requests.`,
   },
   object: {
     noClass: (name) => `Die StorageClass \`${name}\` existiert nicht. Vergleiche den Namen mit \`kubectl get storageclass\`.`,

@@ -53,9 +53,9 @@ export const english = {
   },
   config: {
     missing: (kind: string, name: string) =>
-      `The pod needs the ${kind} \`${name}\`, which doesn’t exist in this namespace. Create it, or correct the name.`,
+      `The pod needs the ${kind} \`${name}\`, which wasn’t in this namespace at the last attempt. Create it and wait for the retry, or correct the name.`,
     missingKey: (key: string) =>
-      `The pod needs the key \`${key}\`, which its ConfigMap or Secret doesn’t have. Add the key, or correct the name.`,
+      `The pod needs the key \`${key}\`, which its ConfigMap or Secret didn’t have at the last attempt. Add the key and wait for the retry, or correct the name.`,
     root: (name: string) =>
       `The container \`${name}\` would run as root, which \`runAsNonRoot\` forbids. Set \`runAsUser\`, or use an image with a non-root user.`,
     hostPath: 'A `hostPath` volume doesn’t exist on the node, or has the wrong type. Check its `path` and `type`.',
@@ -134,7 +134,7 @@ export const english = {
     webhookDown: (name: string) => `The API server can’t call the admission webhook \`${name}\`. Check the webhook’s Service and pods.`,
     other: 'The API server rejects the pods. Its error message has the details.',
     overQuota: (name: string, requested: string, used: string, limit: string) =>
-      `A new pod needs \`${requested}\`, but the ResourceQuota \`${name}\` allows \`${limit}\` and \`${used}\` is in use. Raise the quota, or lower the replicas or requests.`,
+      `A new pod needs \`${requested}\`, but the ResourceQuota \`${name}\` allowed \`${limit}\` with \`${used}\` in use at the last attempt. Raise the quota and wait for the retry, or lower the replicas or requests.`,
   },
   object: {
     noClass: (name: string) => `The StorageClass \`${name}\` doesn’t exist. Compare the name with \`kubectl get storageclass\`.`,
