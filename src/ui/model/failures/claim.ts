@@ -41,13 +41,17 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   const { object, claim: texts } = failureTexts();
   const { volumeName, storageClassName = '' } = claim.spec;
   const [events, volumes] = [eventsOf(claim, facts), facts.list<Volume>('PersistentVolume')];
-  if (!events || !volumes) return undefined;
+  if (!events || !volumes || !facts.list('Pod')) return undefined;
   const last = events.at(-1)?.message ?? '';
-  if (/waiting for first consumer/.test(last) && usersOf(claim, facts).length === 0) return object.noConsumer;
+  const users = usersOf(claim, facts);
+  if (/waiting for first consumer/.test(last) && users.length === 0) return object.noConsumer;
   const refusal = events.findLast(({ message = '' }) => /^failed to provision/.test(message))?.message;
   if (refusal) return texts.refused(claim.metadata.name, refusal.split(/": |desc = /).at(-1)!);
   // A claim that gets a new volume doesn't depend on the existing ones.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;
+  // While the claim waits for its pod, only the scheduler knows whether the volumes are the obstacle.
+  const lacksVolume = users.some(({ status }) => status?.conditions?.some(({ message = '' }) => /available persistent volumes/.test(message)));
+  if (/waiting for (first consumer|pod)/.test(last) && !lacksVolume) return undefined;
   const provisioner = /external provisioner ['"](.+?)['"]/.exec(last)?.[1];
   if (provisioner) return texts.provisioner(claim.metadata.name, provisioner);
   const mismatches = volumes

@@ -113,7 +113,9 @@ function explainRunning(subject: Subject): string | undefined {
   if (isInit && spec.restartPolicy !== 'Always') return pod.initializing(spec.name, logsCommand(subject));
   const awaited = spec.startupProbe && !status.started ? 'startup' : spec.readinessProbe && 'readiness';
   if (!awaited) return undefined;
-  const failure = probeFailure(subject, awaited);
+  // An earlier run of the container may have been unready for another reason.
+  const since = awaited === 'readiness' ? (status.state?.running?.startedAt ?? '') : '';
+  const failure = probeFailure({ ...subject, events: subject.events.filter(({ lastTimestamp = since }) => lastTimestamp >= since) }, awaited);
   return failure ? probe.failing(spec.name, `${awaited}Probe`, failure) : probe.pending(spec.name, `${awaited}Probe`);
 }
 

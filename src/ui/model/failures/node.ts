@@ -7,10 +7,15 @@ import type { NodeObject } from '../objects.ts';
 import { stateStyle } from '../state-styles.ts';
 import { diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
 
-export const isDownEverywhere = (component: string, facts: Facts): boolean =>
-  facts.machines.size > 0 &&
-  ![...facts.machines.values()].some((machine) => isServing(machine, component)) &&
-  !facts.foreignLeases?.some(({ key }) => key === `kube-system/${component}`);
+/** Without a working API server, the component loses its Lease and exits, so it isn't the cause. */
+export function isDownEverywhere(component: string, facts: Facts): boolean {
+  const machines = [...facts.machines.values()];
+  return (
+    machines.some((machine) => isServing(machine, 'kube-apiserver')) &&
+    !machines.some((machine) => isServing(machine, component) || componentOf(machine, component)?.state === 'unready') &&
+    !facts.foreignLeases?.some(({ key }) => key === `kube-system/${component}`)
+  );
+}
 
 /** Says why a machine can't start or stop pods. */
 export function explainMachine(machine: MachineInfo | undefined): string | undefined {

@@ -61,3 +61,39 @@ test('the strip prefers the step’s object to the newest one', () => {
   expect(stripDiagnosis({ show: 'scheduling', pod: 'pod-1' }, facts)?.subject.name).toBe('pod-1');
   expect(stripDiagnosis({ show: 'scheduling', pod: 'gone' }, facts)).toBeUndefined();
 });
+
+const causeOf = (kind: Kind, name: string, facts: Facts) => diagnoseSubject({ kind, name, namespace: 'shop' }, facts)[0]?.cause;
+
+test.each([
+  ['ready', 'exited', true],
+  ['ready', 'unready', false],
+  ['unready', 'exited', false],
+])('with an API server that is %s, a scheduler that is %s is blamed: %s', (server, scheduler, isBlamed) => {
+  const components = Object.entries({ 'kube-apiserver': server, 'kube-scheduler': scheduler }).map(([name, state]) => ({ name, state }));
+  const machines = new Map([['plane', { power: 'on', state: 'running', components } as never]]);
+  const cause = causeOf('Pod', 'report', { ...factsOf({ Node: [plane], Pod: [pod('report')] }), machines });
+  expect(cause?.includes('kube-scheduler isn’t running')).toBe(isBlamed);
+});
+
+test('a claim that waits for its pod blames a released volume only if the scheduler does', () => {
+  const spec = { resources: { requests: { storage: '1Gi' } }, capacity: { storage: '1Gi' } };
+  const user = pod('report', { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] });
+  const lists = {
+    Node: [node('a', '1')],
+    PersistentVolumeClaim: [{ metadata: { name: 'data', namespace: 'shop', uid: '1' }, spec, status: { phase: 'Pending' } }],
+    PersistentVolume: [{ metadata: { name: 'old' }, spec, status: { phase: 'Released' } }],
+    Event: [{ involvedObject: { uid: '1' }, message: 'waiting for pod report to be scheduled' }],
+  };
+  const why = (status: object) => causeOf('PersistentVolumeClaim', 'data', factsOf({ ...lists, Pod: [{ ...user, status }] }));
+  expect(why(user.status)).toContain('requests 1500m of CPU');
+  expect(why({ conditions: [{ message: "1 node(s) didn't find available persistent volumes to bind" }] })).toContain('the volume `old`');
+});
+
+test('a readiness failure from before the container started isn’t its cause', () => {
+  const web = pod('web', { nodeName: 'a', containers: [{ name: 'web', readinessProbe: { tcpSocket: { port: 80 } } }] });
+  const Pod = [{ ...web, status: { containerStatuses: [{ name: 'web', state: { running: { startedAt: '2026-01-02' } } }] } }];
+  const event = { involvedObject: { fieldPath: '{web}' }, reason: 'Unhealthy', message: 'Readiness probe failed: connection refused' };
+  const why = (lastTimestamp: string) => causeOf('Pod', 'web', factsOf({ Pod, Warning: [{ ...event, lastTimestamp }] }));
+  expect(why('2026-01-01')).toContain('hasn’t passed');
+  expect(why('2026-01-03')).toContain('nothing is listening');
+});
