@@ -2,7 +2,7 @@
 import { selectorFromMap } from '#apimachinery';
 import { failureTexts } from '../../i18n/en/failures.ts';
 import { hasEnded, keyOf, podSimulation, podTone, type KubeObject, type PodObject } from '../objects.ts';
-import { codeList, diagnosisOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
+import { codeList, diagnosisOf, findNamed, newestFirst, type Diagnosis, type Facts } from './diagnosis.ts';
 import { diagnosePods, selectedPods } from './pod.ts';
 import { diagnoseWorkload, workloadsSelected } from './workload.ts';
 
@@ -89,7 +89,9 @@ export function diagnoseService(service: Service, facts: Facts): Diagnosis[] {
   }
   const staying = pods.filter((pod) => !pod.metadata.deletionTimestamp);
   const ready = staying.filter((pod) => podTone(pod) === 'ready');
-  const byOwner = new Map((ready.length > 0 ? ready : staying).map((pod) => [(pod.metadata.ownerReferences?.[0] ?? pod.metadata).name, pod]));
+  // The oldest pod of each owner is kept, so that scaling up doesn't change the sample.
+  const candidates = (ready.length > 0 ? ready : staying).toSorted(newestFirst);
+  const byOwner = new Map(candidates.map((pod) => [(pod.metadata.ownerReferences?.[0] ?? pod.metadata).name, pod]));
   const samples = [...byOwner.values()].slice(0, OWNERS_MAX);
   // Clients of a headless Service choose the port themselves.
   const ports = (spec.clusterIP === 'None' ? [] : (spec.ports ?? []))

@@ -1,10 +1,10 @@
-/** Supplies the facts for diagnoses. It starts to follow a list or a port when one asks for it, and stops when none is on screen. */
+/** Supplies the facts for diagnoses. It starts to follow a list or a port when one asks for it, and stops when none does anymore. */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { decisions } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { KIND_PATHS, type Facts, type Kind } from '../../model/failures/diagnosis.ts';
-import { keyOf, type KubeObject, type PodObject } from '../../model/objects.ts';
+import type { KubeObject, PodObject } from '../../model/objects.ts';
 import { followList } from './follow-list.svelte.ts';
 import { leasesOfOthers } from './other-actors.ts';
 import type { LabView } from './lab-view.svelte.ts';
@@ -12,12 +12,17 @@ import { WatchedList } from './watched-list.svelte.ts';
 
 /** No further port is followed once this many lists and ports are. */
 const FOLLOWED_MAX = 100;
+/** A list or a port is dropped after no diagnosis has needed it for this much lab time. */
+const UNUSED_MS = 30_000;
 
 export class LiveFacts implements Facts {
   readonly #view: LabView;
   readonly #lists = new SvelteMap<string, WatchedList<KubeObject>>();
   readonly #ports = new SvelteMap<string, decisions.PortState | undefined>();
   readonly #stops = new Map<string, () => void>();
+  readonly #used = new Set<string>();
+  /** Every reader depends on this, so each sweep makes it ask again for what it needs. */
+  #sweptMs = $state(0);
   #users = 0;
 
   constructor(view: LabView) {
@@ -42,9 +47,18 @@ export class LiveFacts implements Facts {
       });
   }
 
+  /** Call it as the clock advances. */
+  sweep(nowMs: number): void {
+    if (Math.abs(nowMs - this.#sweptMs) < UNUSED_MS) return;
+    for (const key of this.#stops.keys()) if (!this.#used.has(key)) this.#stop(key);
+    this.#used.clear();
+    this.#sweptMs = nowMs;
+  }
+
   list<T extends KubeObject>(kind: Kind): readonly T[] | undefined {
-    const list = this.#view.lists.find(({ path }) => path === KIND_PATHS[kind]) ?? this.#lists.get(kind);
-    if (!list)
+    const shared = this.#view.lists.find(({ path }) => path === KIND_PATHS[kind]);
+    const list = shared ?? this.#lists.get(kind);
+    if (!shared)
       this.#follow(kind, () => {
         const added = new WatchedList(KIND_PATHS[kind], this.#view);
         this.#lists.set(kind, added);
@@ -67,10 +81,9 @@ export class LiveFacts implements Facts {
       );
       isAsking = false;
       const answer = (answers as decisions.PortState[] | undefined)?.[0];
-      if (!this.#stops.has(key) || view.pods.items.get(keyOf(pod))?.metadata.uid !== pod.metadata.uid) this.#stop(key);
-      else if (JSON.stringify(answer) !== JSON.stringify(this.#ports.get(key))) this.#ports.set(key, answer);
+      if (this.#stops.has(key) && JSON.stringify(answer) !== JSON.stringify(this.#ports.get(key))) this.#ports.set(key, answer);
     };
-    if (this.#stops.size < FOLLOWED_MAX)
+    if (this.#stops.has(key) || this.#stops.size < FOLLOWED_MAX)
       this.#follow(key, () => {
         $effect(() => {
           void view.nowMs;
@@ -82,6 +95,9 @@ export class LiveFacts implements Facts {
 
   /** Facts are read inside derived values, which must not change state, so the work starts a moment later. */
   #follow(key: string, start: () => void): void {
+    void this.#sweptMs;
+    this.#used.add(key);
+    if (this.#stops.has(key)) return;
     void Promise.resolve().then(() => {
       if (this.#users > 0 && !this.#stops.has(key)) this.#stops.set(key, $effect.root(start));
     });

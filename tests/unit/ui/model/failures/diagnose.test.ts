@@ -97,3 +97,15 @@ test('a readiness failure from before the container started isn’t its cause', 
   expect(why('2026-01-01')).toContain('hasn’t passed');
   expect(why('2026-01-03')).toContain('nothing is listening');
 });
+
+test('a Service with many replicas asks for the port of its oldest pod only', () => {
+  const labels = { app: 'web' };
+  const Pod = ['1', '2', '3'].map((time) => ({
+    ...pod(`web-${time}`, {}, { labels, creationTimestamp: time, ownerReferences: [{ name: 'web' }] }),
+    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+  }));
+  const Service = [{ metadata: { name: 'web', namespace: 'shop' }, spec: { selector: labels, ports: [{ port: 80 }] } }];
+  const asked: string[] = [];
+  causeOf('Service', 'web', { ...factsOf({ Pod, Service }), port: ({ metadata }) => void asked.push(metadata.name) });
+  expect(asked).toEqual(['web-1']);
+});
