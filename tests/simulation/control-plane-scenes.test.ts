@@ -119,6 +119,13 @@ test.each([
   expect(listed()[0]!.label).toBe(`${client}: DELETE /api/v1/nodes/none (403, student)`);
 });
 
+test('commands on the bridge stay apart, even if they send the same traceparent', async () => {
+  const headers = { 'x-user-agent': 'curl/8', traceparent: `00-${'c'.repeat(32)}-${'d'.repeat(16)}-01` };
+  for (const at of [3, 4]) await student.settle(student.lab.fetch('/version', { headers: { ...headers, 'x-connection': `bridge-${at}` } }));
+  await student.simulation.run(1_500);
+  expect(new Set(listed().flatMap(({ client, root }) => (client === 'curl on the bridge' ? root.traceId : []))).size).toBe(2);
+});
+
 test("a decision keeps the nodes' facts, and a failing probe has its reason", async () => {
   const containers = [{ name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '300m' } }, readinessProbe: { httpGet: { port: 81 } } }];
   await student.sh('kubectl label node worker-1 disk=ssd');

@@ -2,7 +2,7 @@
  * The half of the bridge that stands in Node, beside whatever serves the page: real clients' requests go to the attached tab and its
  * API server, streaming. One tab at a time; the newest wins. Listens on loopback only.
  */
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { credentialOf, isForBridge, isForLab, isOwnPage, requestedProtocols, whyRefused } from './addresses.ts';
@@ -85,7 +85,8 @@ class Bridge implements BridgeServer {
   readonly #identity = createTlsIdentity();
   #tlsListener: ReturnType<typeof listenTls> | undefined;
   readonly #connections = new WeakMap<Duplex, HeaderPair>();
-  #lastConnection = 0;
+  /** A tab tells commands apart by this number, so a restarted bridge must not repeat it. */
+  #lastConnection = randomInt(2 ** 40);
 
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const { url = '/' } = request;

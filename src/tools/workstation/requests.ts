@@ -25,9 +25,11 @@ const PASSED_HEADERS: readonly string[] = [
 
 const isPassedOn = (name: string): boolean => PASSED_HEADERS.includes(name) || name.startsWith('impersonate-');
 
-/** As a proxy does, the workstation names the bridge in a `Via` header. */
-const forwardedHeaders = (headers: HeaderPairs): HeaderPairs =>
-  headers.flatMap(([name, value]): HeaderPairs => (name === CONNECTION_HEADER ? [['via', `1.1 ${value}`]] : isPassedOn(name) ? [[name, value]] : []));
+/** As a proxy does, the workstation names the bridge in a `Via` header. Its clients' traces are dropped, because the page takes a trace for one command. */
+function forwardedHeaders(headers: HeaderPairs): HeaderPairs {
+  const [passed, connection] = [headers.filter(([name]) => isPassedOn(name)), header(headers, CONNECTION_HEADER)];
+  return connection === undefined ? passed : [...passed.filter(([name]) => name !== 'traceparent'), ['via', `1.1 ${connection}`]];
+}
 
 /** The clients that requests go through. */
 export interface RequestClients {
