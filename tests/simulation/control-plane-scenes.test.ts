@@ -126,6 +126,12 @@ test('commands on the bridge stay apart, even if they send the same traceparent'
   expect(new Set(listed().flatMap(({ client, root }) => (client === 'curl on the bridge' ? root.traceId : []))).size).toBe(2);
 });
 
+test("the record of an invalid patch doesn't quote the Secret", async () => {
+  await student.sh('kubectl create secret generic quoted --from-literal=a=password');
+  const { stderr, span } = await access(`patch secret quoted --type=merge -p '{"data":{"b":"!!"}}'`);
+  expect([stderr, JSON.stringify(span)].map((each) => each.includes(btoa('password')))).toEqual([true, false]);
+});
+
 test("a decision keeps the nodes' facts, and a failing probe has its reason", async () => {
   const containers = [{ name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '300m' } }, readinessProbe: { httpGet: { port: 81 } } }];
   await student.sh('kubectl label node worker-1 disk=ssd');

@@ -225,7 +225,9 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       answer = await runChain(core, inFlight, audited?.request ?? request, info, warnings, receivedMs, spanDetails);
     } catch (error) {
       answer = renderError(error, mediaOfError(request.headers, info.query));
-      if (spanDetails.trace) spanDetails.trace.decision.message = errorMessage(error).slice(0, 1_000);
+      // The error for an invalid patch quotes the whole object.
+      const mayQuoteSecret = info.resource === 'secrets' && info.verb === 'patch' && ![403, 404, 409].includes(answer.status);
+      if (spanDetails.trace && !mayQuoteSecret) spanDetails.trace.decision.message = errorMessage(error).slice(0, 1_000);
       if (answer.status === 500) core.log('error', `${request.method} ${request.path}: ${errorMessage(error)}`);
     }
     const impersonated = span && header(request.headers, 'impersonate-user');
