@@ -126,7 +126,7 @@ export const english = {
     cpuOf: (used: string, all: string) => `${used} of ${all} CPU`,
     memoryOf: (used: string, all: string) => `${used} of ${all} memory`,
     free: (cpu: string, memory: string) => `${cpu} CPU and ${memory} free`,
-    counted: (cpu: string, memory: string) => `counts ${cpu}, ${memory}`,
+    counted: (cpu: string, memory: string) => `based on ${cpu}, ${memory}`,
     defaults: 'The Resources score counts a missing request as 100m CPU or 200Mi.',
     filtersFor: 'Filters for the pod',
     fitting: (fit: number, all: number) => `${fit} of ${all} nodes fit`,
