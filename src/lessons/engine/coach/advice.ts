@@ -38,7 +38,46 @@ export type Departure = { readonly fix: Fix } & (
 );
 
 export type FailureReason =
-  'no-command' | 'usage' | 'not-found' | 'exists' | 'unreachable' | 'closed-port' | 'forbidden' | 'invalid' | 'held' | 'other';
+  | 'no-command'
+  | 'usage'
+  | 'not-found'
+  | 'exists'
+  | 'unreachable'
+  | 'closed-port'
+  | 'forbidden'
+  | 'invalid'
+  | 'held'
+  | 'no-kind'
+  | 'no-flag'
+  | 'no-file-flag'
+  | 'no-dashes'
+  | 'no-name'
+  | 'many-names'
+  | 'no-pair'
+  | 'no-effect'
+  | 'no-account'
+  | 'no-container'
+  | 'no-revision'
+  | 'no-namespace'
+  | 'no-folder'
+  | 'no-machine'
+  | 'no-host'
+  | 'outside-pod'
+  | 'on-node'
+  | 'no-certificates'
+  | 'kustomization'
+  | 'yaml'
+  | 'json'
+  | 'no-field'
+  | 'no-version'
+  | 'field-type'
+  | 'required'
+  | 'immutable'
+  | 'conflict'
+  | 'schedule'
+  | 'quantity'
+  | 'value'
+  | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
 export interface Piece {
@@ -48,7 +87,7 @@ export interface Piece {
 
 /** The main difference between two commands. */
 export interface Headline {
-  readonly is: 'missing' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
+  readonly is: 'missing' | 'shorter' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
   readonly found: string;
   readonly wanted: string;
 }
@@ -78,10 +117,12 @@ type CommandAdvice = { readonly fix: Fix } & (
       readonly deletesFirst: boolean;
     })
   /** The step gives no command. `wanted` is empty unless its text names the value. */
-  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine' | 'spelling'; readonly found: string; readonly wanted: string })
+  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind'; readonly found: string; readonly wanted: string })
   | { readonly kind: 'misspelled'; readonly name: string; readonly wanted: string; readonly typed: readonly Piece[] }
   | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
   | { readonly kind: 'leftover'; readonly error: string }
+  /** The command has succeeded, but probably hasn't done what the learner wanted. */
+  | { readonly kind: 'note'; readonly about: 'undo' | 'key' | 'field'; readonly name: string }
   | { readonly kind: 'user'; readonly name: string }
   /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
   | { readonly kind: 'blocked'; readonly pod: string }

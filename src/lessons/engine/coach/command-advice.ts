@@ -7,10 +7,10 @@ import type { SeenRequest } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
 import { fixFor, isHardToUndo, isInTheWay, type Leftovers } from './fixes.ts';
-import { expectedPieces, headlineOf, typedPieces } from './marked-lines.ts';
+import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
 import { TARGETS } from './near-miss.ts';
 import type { Plan } from './plan.ts';
-import { wordsOnlyIn, type Slip, type Verdict } from './verdict.ts';
+import { tokensOnlyIn, type Slip, type Verdict } from './verdict.ts';
 
 /** A line that has ended. Its requests can be reported later than its end, so their list may still grow. */
 export interface TypedLine extends Verdict {
@@ -43,11 +43,15 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   const { typed, expected } = slip;
   const rest = hasFailed ? matched.filter((call) => plan.given.indexOf(call) > plan.given.indexOf(expected)) : [];
   const needsReset = !hasFailed && (isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
+  const shown = merged(slip);
+  const headline = headlineOf(shown);
+  // The learner may only be looking around.
+  const isShorter = headline.is === 'missing' && command.exitCode === 0 && !hasFailed && onlyReads(typed) && command.output.trim() !== '';
   return {
     kind: 'slip',
-    headline: headlineOf(slip),
-    typed: typedPieces(slip),
-    expected: expectedPieces(slip, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
+    headline: isShorter ? { ...headline, is: 'shorter' } : headline,
+    typed: typedPieces(shown),
+    expected: expectedPieces(shown, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
     effect: effectsOf(line)[0],
     hasOtherTarget: hasOtherTarget(slip),
     deletesFirst: leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
@@ -58,10 +62,10 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
 
 function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Advice {
   const { key, typed, expected } = doubt.differences[0]!;
-  const [own, wanted] = [typed?.value ?? namespace, expected!.value];
-  const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : 'value';
-  const shown = (one: string, other: string): string => (key === '--image' ? one : wordsOnlyIn(one, other).join(' '));
-  const isNamed = wordsOnlyIn(wanted, own).every((word) => line.plan.words.has(word));
+  const [own, wanted] = key === 'kind' ? [sourceOf(doubt.typed, typed!), kindOf(expected!.value)] : [typed?.value ?? namespace, expected!.value];
+  const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : key === 'kind' ? key : 'value';
+  const shown = (one: string, other: string): string => (key === '--image' ? one : tokensOnlyIn(one, other).join(' '));
+  const isNamed = key === 'kind' || tokensOnlyIn(wanted, own).every((word) => line.plan.named.has(word));
   return {
     kind: 'doubt',
     about: isNamed ? about : 'spelling',
@@ -79,6 +83,19 @@ function userAdvice({ terms, verb }: Call, { secret }: Plan): Advice | undefined
   const accounts = secret.flatMap((call) => valuesOf(call.terms, '--serviceaccount'));
   const name = valuesOf(terms, '--user').find((user) => accounts.some((account) => account === user || account.endsWith(`:${user}`)));
   return name && verb === 'create' ? { kind: 'user', name, fix: { do: 'nothing' } } : undefined;
+}
+
+/** Says what a command has done if its output doesn't make that clear. */
+function noteOn(call: Call, { command: { output }, plan: { secret } }: TypedLine): Advice | undefined {
+  const note = { kind: 'note', fix: { do: 'nothing' } } as const;
+  const [, field] = /^Warning: unknown field "([^"]*)"/m.exec(output) ?? [];
+  if (field) return { ...note, about: 'field', name: field };
+  const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
+  if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
+  if (same.every((each) => hasTerm(each, '--to-revision'))) return { ...note, about: 'undo', name: '' };
+  const [key = ''] = valuesOf(call.terms, 'argument');
+  const isEmpty = call.program === 'etcdctl' && output.trim() === '' && !call.line.includes('|');
+  return isEmpty && same.some(({ line }) => line.includes('/registry/')) ? { ...note, about: 'key', name: key } : undefined;
 }
 
 /** The right command has failed on what an earlier try has left. */
@@ -105,7 +122,5 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
   if (hasFailed) return failure;
-  return unknown
-    .filter((call) => !onlyReads(call))
-    .flatMap((call) => userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [])[0];
+  return unknown.flatMap((call) => noteOn(call, line) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [])[0];
 }

@@ -1,7 +1,7 @@
 /** Says what a failed command's own error shows, if no command of the step explains it. Pure. */
-import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { hasTerm, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { isFlag, sourceOf } from '../command-lines/compare.ts';
-import { isClusterWide, KIND_NAMES } from '../command-lines/kinds.ts';
+import { isClusterWide, KIND_NAMES, kindOf } from '../command-lines/kinds.ts';
 import { GRAMMARS } from '../command-lines/programs.ts';
 import { corrected } from '../command-lines/spelling.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
@@ -12,7 +12,33 @@ import type { Plan } from './plan.ts';
 /** The first pattern that matches decides. Its first group is the name that the error is about. */
 const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-command', /([^\s:]{1,80}): command not found$/m],
-  ['usage', /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']+)|doesn't have a resource type "([^"]*)"/i],
+  ['usage', /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']+)/i],
+  ['no-kind', /doesn't have a resource type "([^"]*)"/],
+  ['no-flag', /required flag\(s\) "([\w-]+)"|--(overwrite) is false|via --(port) flag|use --(ignore-daemonsets)|must specify --(patch)/],
+  ['no-file-flag', /must specify one of -f and -k|Unexpected args: \[[^\s\]]*\.ya?ml\]/],
+  ['no-dashes', /exec \[POD\] \[COMMAND\] is not supported/],
+  ['no-name', /NAME is required(?:, got 0| for)|no name was specified/],
+  ['many-names', /exactly one NAME is required, got (\d+)/],
+  ['no-pair', /at least one (?:label|annotation) update|expected key=value/],
+  ['no-effect', /at least one taint update|(?:invalid|unknown) taint/],
+  ['no-account', /serviceaccount must be <namespace>/],
+  ['no-container', /unable to find container named "([^"]*)"|container (\S+) is not valid for pod/],
+  ['no-revision', /unable to find specified revision (\d+)/],
+  ['no-namespace', /namespaces "([^"]*)" not found/],
+  ['no-machine', /Could not resolve hostname ([^\s:]+)/],
+  ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
+  ['kustomization', /error validating "[^"]*kustomization\.yaml"|no matches for kind "Kustomization"/],
+  ['json', /invalid character '.+?' (?:looking for|after|in)|unexpected end of JSON|unable to parse "\{|Invalid JSON Patch/],
+  ['yaml', /yaml: line (\d+)/],
+  ['no-field', /(?<!Warning: )unknown field "([^"]*)"/],
+  ['no-version', /no matches for kind "([^"]*)"|no kind "([^"]*)" is registered/],
+  ['field-type', /into Go struct field \w*\.(\S+)/],
+  ['quantity', /quantities must match|unable to parse quantity/],
+  ['immutable', /is immutable|updates may not (?:change|add)|cannot change roleRef/],
+  ['conflict', /the object has been modified/],
+  ['schedule', /spec\.schedule: Invalid value/],
+  ['required', / (\S{1,200}): Required value|\b(apiVersion|kind) not set/],
+  ['value', / (\S{1,200}): (?:Invalid|Unsupported) value/],
   ['held', /^E: Held packages were changed/m],
   ['forbidden', /\bis forbidden\b|Unauthorized/],
   ['not-found', /"([^"\n]*)" not found|([^\s:'"]{1,200})'?: No such file or directory|the path "([^"]*)" does not exist/],
@@ -22,8 +48,15 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['invalid', /\bis invalid\b|error (?:validating|parsing)/],
 ];
 
-/** Another error may be just what the learner is looking for. */
-const TYPING_MISTAKES: readonly FailureReason[] = ['no-command', 'usage', 'held', 'not-found', 'exists', 'invalid', 'closed-port'];
+/** Such an error may be just what the learner is looking for. */
+const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'other'];
+const UNKNOWN_NAMES: readonly FailureReason[] = ['no-command', 'usage', 'no-kind', 'not-found', 'no-namespace', 'no-machine', 'no-host'];
+/** Other programs' words for kubectl's subcommands. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({ list: 'get', ls: 'get', show: 'get', inspect: 'describe', remove: 'delete', rm: 'delete' }),
+  ...Object.entries({ rollback: 'rollout undo', approve: 'certificate approve', 'can-i': 'auth can-i' }),
+  ...['undo', 'restart', 'history', 'pause', 'resume'].map((verb) => [verb, `rollout ${verb}`] as const),
+]);
 /** How much of an output's end is read, and how much of its error is quoted. */
 const READ_MAX = 4_000;
 const QUOTED_MAX = 240;
@@ -36,7 +69,7 @@ export function reasonOf(output: string): { readonly reason: FailureReason; read
   return { reason: 'other', name: '' };
 }
 
-export const isTypingMistake = (output: string): boolean => TYPING_MISTAKES.includes(reasonOf(output).reason);
+export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(reasonOf(output).reason);
 
 /** The line of an output that reports an error, or nothing. */
 export function errorOf(output: string): string {
@@ -45,12 +78,13 @@ export function errorOf(output: string): string {
   return line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line.trim();
 }
 
-function spellingsFor(term: Term, { program }: Call, { known, words }: Plan): readonly string[] {
+function spellingsFor(term: Term, { program }: Call, { known, named }: Plan): readonly string[] {
   const grammar = GRAMMARS.get(program);
   const terms = known.flatMap((call) => (call.program === program ? call.terms : []));
   if (term.key === 'program') return [...GRAMMARS.keys(), 'ssh', 'scp', 'sudo', 'source'];
   if (term.key === 'verb') return [...(grammar?.verbs ?? []), ...valuesOf(terms, 'verb')];
-  return term.key === 'kind' ? KIND_NAMES : [...words];
+  if (term.key === 'host') return known.map(({ host }) => host);
+  return term.key === 'kind' ? KIND_NAMES : [...named];
 }
 
 /** Finds the word that the error names, if it resembles a program, a subcommand, a flag, a kind or a word of the step's text. */
@@ -62,8 +96,11 @@ function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined
     ...plan.known.flatMap(({ verb, terms }) => (verb === call.verb ? terms.filter(isFlag).map(({ key }) => key) : [])),
     ...(GRAMMARS.get(call.program)?.flags ?? []).map((flag) => `--${flag.name}`),
   ];
-  const wanted = corrected(name, term.key === name ? flags : spellingsFor(term, call, plan));
-  if (wanted === name) return undefined;
+  const synonym = call.program === 'kubectl' && call.verb === name ? SYNONYMS.get(name) : undefined;
+  const longer = term.key === name && name.length > 5 && !flags.includes(name) ? flags.find((flag) => flag.endsWith(name.slice(1))) : undefined;
+  const wanted = synonym ?? longer ?? corrected(name, term.key === name ? flags : spellingsFor(term, call, plan));
+  // Another number is no misspelling, and a guess must not delete the lesson's object.
+  if (wanted.replace(/\d/g, '') === name.replace(/\d/g, '') || (call.verb === 'delete' && term.key === 'name')) return undefined;
   const [before, after] = [call.line.slice(0, pos), call.line.slice(pos + name.length)];
   const typed = [{ text: before }, { text: name, isMarked: true }, { text: after }];
   return { kind: 'misspelled', name, wanted, typed, fix: { do: 'paste', line: before + wanted + after } };
@@ -78,18 +115,36 @@ export function noMatchOf(call: Call, output: string, current: string): Advice |
   return { kind: 'no-match', selector, namespace, fix: { do: 'nothing' } };
 }
 
+/** The same error can have several causes, which the command and its machine tell apart. */
+function refined(reason: FailureReason, name: string, { output, login }: FinishedCommand, call: Call, { known }: Plan): FailureReason {
+  if (reason === 'no-host') return /^(?:exec|run)$/.test(call.verb) || (login && !login.startsWith('ssh')) ? reason : 'outside-pod';
+  if (reason === 'unreachable' && call.program === 'etcdctl')
+    return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key)) ? 'no-certificates' : reason;
+  const inner = known.flatMap(({ terms }) => terms.filter(({ key, isInner }) => isInner && key === 'program'));
+  const hasCommand = !hasTerm(call, '--') && inner.some(({ value }) => valuesOf(call.terms, 'name').slice(1).includes(value));
+  if (hasCommand && (reason === 'many-names' || reason === 'usage')) return 'no-dashes';
+  const isOfNode = reason === 'no-command' ? /^(?:crictl|kubeadm|iptables(?:-save)?)$/ : /^\/(?:etc\/kubernetes|var\/lib\/(?:etcd|kubelet))\b/;
+  if (call.host === WORKSTATION && call.program !== 'scp' && call.verb !== 'exec' && isOfNode.test(name)) return 'on-node';
+  return reason === 'not-found' && valuesOf(call.terms, '>').includes(name) ? 'no-folder' : reason;
+}
+
 /** `requests` are those of the command. Returns undefined if the failure is an answer to looking around. */
-export function failureOf({ output, login }: FinishedCommand, calls: readonly Call[], plan: Plan, requests: readonly SeenRequest[]): Advice | undefined {
+export function failureOf(command: FinishedCommand, calls: readonly Call[], plan: Plan, requests: readonly SeenRequest[]): Advice | undefined {
+  const { output, login } = command;
   if (login && output.includes('connection to the server localhost:8080')) return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
-  const { reason, name } = reasonOf(output);
+  const { reason: general, name } = reasonOf(output);
+  const call = calls.findLast(({ isPiped }) => !isPiped);
+  const reason = call ? refined(general, name, command, call, plan) : general;
   const error = errorOf(output);
-  const [misspelling] = name && reason !== 'exists' ? calls.flatMap((call) => misspellingOf(call, name, plan) ?? []) : [];
+  const [misspelling] = UNKNOWN_NAMES.includes(reason) ? calls.flatMap((call) => misspellingOf(call, name, plan) ?? []) : [];
   if (misspelling) return misspelling;
-  const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec');
+  const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec' || hasTerm(call, '--as'));
   const isRemote = login !== undefined || calls.some(({ verb, pos }) => verb === 'exec' || pos > 0);
-  if (!isTypingMistake(output) && (!error || (isLook && !error.startsWith('error:')))) return undefined;
+  const isAnswer = ANSWERS.includes(reason) && !(reason === 'no-host' && plan.secret.length > 0);
+  if (isAnswer && (!error || (isLook && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;
   const missing = requests.find((each) => each.code === 404 && each.name === name && each.resource !== 'namespaces');
   const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';
-  return { kind: 'failed', reason, name, namespace, error, fix: { do: 'nothing' } };
+  const object = missing && namespace ? `${kindOf(missing.resource).toLowerCase()}/${name}` : name;
+  return { kind: 'failed', reason, name: object, namespace, error, fix: { do: 'nothing' } };
 }

@@ -3,6 +3,7 @@ import type { Call } from '../command-lines/calls.ts';
 import { sourceOf, type Difference } from '../command-lines/compare.ts';
 import type { Term } from '../command-lines/terms.ts';
 import type { Headline, Piece } from './advice.ts';
+import { textDifference } from './garbled.ts';
 import type { Slip } from './verdict.ts';
 
 type Range = Pick<Term, 'pos' | 'end'>;
@@ -11,6 +12,22 @@ type Range = Pick<Term, 'pos' | 'end'>;
 const WHOLE_MAX = 32;
 /** Of a command with more lines, only the first and the marked ones are shown. */
 const LINES_MAX = 4;
+
+/** Several differences in this many neighboring words are one mistake. */
+const MERGED_MAX = 4;
+
+/** Shows `job report` for `job/report`, or a missing `kubectl`, as one difference. */
+export function merged(slip: Slip): Slip {
+  const { typed, expected, differences } = slip;
+  const text = textDifference(typed, expected);
+  if (!text || differences.some(({ key }) => key === 'host' || key === 'backslash' || key[0] === '.') || typed.verb === 'run') return slip;
+  const [own = [], wanted = []] = [text.typed, text.expected].map((term) => term?.value.split(' ').sort());
+  const isOne =
+    differences[0]!.key === 'order'
+      ? own.length !== wanted.length
+      : differences.length > 1 && (own.length + wanted.length <= MERGED_MAX || typed.program !== expected.program);
+  return isOne ? { ...slip, differences: [text] } : slip;
+}
 
 /** The ranges of a difference in the typed and the expected line. */
 function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Range | undefined, Range | undefined] {

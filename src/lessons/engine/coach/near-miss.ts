@@ -3,12 +3,14 @@ import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { namesIn } from '../command-lines/programs.ts';
 import { valuesOf } from '../command-lines/terms.ts';
+import type { FailureReason } from './advice.ts';
 
 /** How a typed line has ended, and the namespace of its context. */
 export interface Ending {
   readonly hasFailed: boolean;
   readonly foundNothing: boolean;
   readonly error: string;
+  readonly reason: FailureReason;
   readonly namespace: string;
 }
 
@@ -80,9 +82,21 @@ function isMisread({ key, typed, expected, isTypo }: Difference, foundNothing: b
   return typed ? foundNothing && isTypo === true && key !== 'kind' : isFlag({ key });
 }
 
+/** These slips succeed, and would otherwise pass for another way to do the step. */
+function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
+  if (own.verb === wanted.verb && /^(?:label|annotate)$/.test(own.verb))
+    return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
+  const { key, typed, expected, isTypo } = differences[0]!;
+  if (differences.length > 1) return false;
+  if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
+  if (/^(?:mv|cp|scp)$/.test(own.program)) return [typed, expected].every((term) => term?.value.includes('/etc/') && !term.value.includes('*'));
+  return key === '--decode' || (own.program === 'echo' && isTypo === true);
+}
+
 /** Whether the learner was trying to type `wanted`. `isDue` says that the step asks for it next. */
 export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], ending: Ending, isDue: boolean): boolean {
   const { hasFailed, foundNothing } = ending;
+  if (!hasFailed && isSilentSlip(own, wanted, differences)) return true;
   const deliberate = differences.filter(({ isTypo, key }) => !isTypo && key !== 'backslash');
   const differs = (key: string): boolean => deliberate.some((each) => each.key === key && each.typed && each.expected);
   if (differences.length > DIFFERENCES_MAX + (hasFailed ? 1 : 0) || differs('program') || hasTerm(own, '--help')) return false;

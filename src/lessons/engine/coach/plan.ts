@@ -22,7 +22,7 @@ export interface Plan {
   readonly secret: readonly Call[];
   readonly meantToFail: readonly Call[];
   /** The names and numbers that the learner can read in the step. */
-  readonly words: ReadonlySet<string>;
+  readonly named: ReadonlySet<string>;
 }
 
 function givenCalls(blocks: Step['text'], textOf: TextOf): GivenCall[] {
@@ -45,11 +45,11 @@ function failingLines(step: Step, textOf: TextOf): string[] {
   return templates.flatMap((template) => textOf(template) ?? []);
 }
 
-export const wordsIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
+export const tokensIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
 
 /** An ordinary word of a sentence may equal a solution's value by chance, so only code and words with digits count. */
 function valuesIn(texts: readonly string[]): Set<string> {
-  const parts = texts.flatMap((text) => text.split(/`+/).map((part, at) => wordsIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))));
+  const parts = texts.flatMap((text) => text.split(/`+/).map((part, at) => tokensIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))));
   return new Set(parts.flat());
 }
 
@@ -65,6 +65,6 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
     known: read(recent.flatMap((each) => linesOf(each, textOf))),
     secret: isTask ? read(linesOf(step, textOf)) : [],
     meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),
-    words: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
+    named: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
   };
 }

@@ -103,8 +103,12 @@ export class TypedLines {
 
   noteEnd(command: FinishedCommand, step: number, plan: Plan): TypedLine {
     const ran = this.ranIn(step);
-    const strayCalls = this.#lines.flatMap(({ slip, doubt = slip, hasFailed }) => (doubt && !hasFailed && hasOtherTarget(doubt) ? doubt.typed : []));
-    const verdict = verdictOf(command, plan, { ran, strayCalls, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
+    const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
+    const strayCalls = done.flatMap(({ slip, doubt = slip, unknown }) =>
+      doubt && hasOtherTarget(doubt) ? doubt.typed : unknown.filter(({ verb }) => /^(?:run|create|expose|apply)$/.test(verb)),
+    );
+    const earlier = done.flatMap(({ calls }) => calls);
+    const verdict = verdictOf(command, plan, { ran, strayCalls, earlier, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
     const line = { ...verdict, command, step, plan, requests: this.#requests };
     if (!this.#hasStarted) this.#requests = [];
     this.#hasStarted = false;

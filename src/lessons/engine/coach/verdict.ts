@@ -3,10 +3,11 @@ import { callsOf, hostOf, onlyReads, WORKSTATION, type Call } from '../command-l
 import type { Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
-import { errorOf, isTypingMistake } from './failures.ts';
+import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
+import { isGarbled, textDifference } from './garbled.ts';
 import { isMisspelling, isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
-import { wordsIn, type GivenCall, type Plan } from './plan.ts';
+import { tokensIn, type GivenCall, type Plan } from './plan.ts';
 
 /** What the learner has done so far. */
 export interface Progress {
@@ -14,8 +15,10 @@ export interface Progress {
   readonly ran: ReadonlySet<string>;
   /** The learner has changed something in their own way, which may have replaced a given command. */
   readonly hasOwnWay: boolean;
-  /** The calls that have changed another object than the step's. */
+  /** The calls that have created an object of the learner's own, or changed another object than the step's. */
   readonly strayCalls: readonly Call[];
+  /** The recent calls that have succeeded in changing something, in any step. */
+  readonly earlier: readonly Call[];
   readonly namespace: string;
 }
 
@@ -74,29 +77,50 @@ function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected
     .sort((a, b) => weightOf(a) - weightOf(b));
 }
 
+function garbledOf(typed: Call, among: readonly GivenCall[], ending: Ending): Slip[] {
+  const sizeOf = ({ differences: [only] }: Slip): number => (only!.typed?.value.length ?? 0) + (only!.expected?.value.length ?? 0);
+  return among
+    .filter((expected) => expected.isPiped === typed.isPiped && isGarbled(typed, expected, ending))
+    .map((expected) => ({ typed, expected, differences: [textDifference(typed, expected) ?? []].flat() }))
+    .filter(({ differences }) => differences.length > 0)
+    .sort((a, b) => sizeOf(a) - sizeOf(b));
+}
+
+/** Whether the learner wanted the error: to confirm a deletion, or because the task asks for a refused request. */
+function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Progress, { error, reason }: Ending): boolean {
+  const last = earlier.findLast((each) => namesOf(each).some((name) => error.includes(`"${name}" not found`)));
+  if (onlyReads(call)) return last?.verb === 'delete';
+  const isAskedFor = secret.some(({ line, verb }) => verb === call.verb && meantToFail.some((each) => each.line === line));
+  return isAskedFor && ['forbidden', 'exists', 'value'].includes(reason);
+}
+
 /** The words of one side of a difference that the other side lacks. */
-export function wordsOnlyIn(one: string, other: string): string[] {
-  const others = new Set(wordsIn(other));
-  return wordsIn(one).filter((word) => !others.has(word));
+export function tokensOnlyIn(one: string, other: string): string[] {
+  const plain = (word: string): string => word.replace(/^0+(?=\d)/, '');
+  const others = new Set(tokensIn(other).map(plain));
+  return tokensIn(one).filter((word) => !others.has(plain(word)));
 }
 
 /** A solution's own choices, such as the name of a binding, aren't required. What the text names is. */
-function doubtOf(typed: Call, { secret, words }: Plan, ending: Ending): Slip<Call> | undefined {
+function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Call> | undefined {
   if (onlyReads(typed) && !ending.hasFailed) return undefined;
-  const isFree = (call: Call, { key, value }: Term): boolean => key === 'name' && call.verb === 'create' && !words.has(value);
+  const isFree = (call: Call, { key, value }: Term): boolean => key === 'name' && call.verb === 'create' && !named.has(value);
   const open = secret.map((call) => ({ ...call, terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)) }));
   if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
   const [slip] = nearMisses(typed, open, ending);
   const differences = slip?.differences.filter((difference) => {
     const { key, typed: own, expected, isTypo } = difference;
-    if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|kind|--patch|--filename)$/.test(key)) return false;
-    const [wanted, found] = [wordsOnlyIn(expected.value, own?.value ?? ''), wordsOnlyIn(own?.value ?? '', expected.value)];
+    if (key === 'kind') return !!own && !!expected && ending.reason === 'not-found' && slip.differences.length === 1;
+    if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
+    const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
     const isPlace = key === 'host' || key === '--namespace';
     // A successful command may be one that the solution does without, such as a pod for a test.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
-    const isOnlyCase = own?.value.toLowerCase() === expected.value.toLowerCase();
-    if (isMisspelling(difference) && found.length === 1 && (isOnlyCase || ending.error.includes(`"${found[0]!}" not found`))) return true;
-    return wanted.length > 0 && wanted.every((word) => words.has(word)) && (isPlace || found.some((word) => !words.has(word)));
+    // The text may use the solution's name for another object. If a check needs the name, Found and Expected say so.
+    if (!ending.hasFailed && (key.endsWith('.name') || typed.verb === 'certificate approve')) return false;
+    const mustMatch = typed.verb === 'label' || own?.value.toLowerCase() === expected.value.toLowerCase();
+    if (isMisspelling(difference) && found.length === 1 && (mustMatch || ending.error.includes(`"${found[0]!}" not found`))) return true;
+    return wanted.length > 0 && wanted.every((word) => named.has(word)) && (isPlace || found.some((word) => !named.has(word)));
   });
   return differences?.length ? { ...slip!, differences } : undefined;
 }
@@ -115,7 +139,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
   const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
   const hasFailed = isMasked || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
-  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --)?$/.test(command.output.trim()), error, namespace };
+  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --)?$/.test(command.output.trim()), error, namespace, reason: reasonOf(command.output).reason };
 }
 
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
@@ -131,17 +155,21 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     return !same;
   });
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
-  const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call)));
+  const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
+  const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call))) || isWanted;
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
   const due = plan.given.slice(plan.given.findLastIndex(isDone) + 1).find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
-  const counts = (slip: Slip<Call>): boolean => ending.hasFailed || !isCleanup(slip, progress);
+  const counts = (slip: Slip<Call>): boolean => !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
   const [slip] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
-    .flatMap((call) => nearMisses(call, openFirst(), ending, due).slice(0, 1))
+    .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
     .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
   const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
-  const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, isDone, hasFailed) : [];
+  // Variables last from step to step. Without them, etcdctl tries its default address.
+  const isInEffect = (call: Call): boolean =>
+    call.program === 'source' && progress.earlier.some(isLike(call)) && !command.output.includes('127.0.0.1:2379');
+  const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), hasFailed) : [];
   return { calls, hasFailed, matched, unknown, slip, doubt, skipped };
 }

@@ -47,7 +47,8 @@ function shown(value: unknown, phrases: Phrases): string {
   return text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text;
 }
 
-function expectedText({ relation, isNegated, expected, field }: Miss, phrases: Phrases): string {
+function expectedText({ relation, isNegated, expected, field, refersTo }: Miss, phrases: Phrases): string {
+  if (refersTo) return filled(phrases.existing, kindOf(refersTo));
   if (isNegated && expected === '') return phrases.relations.has[0]!;
   if (isNegated && relation === '==') return field === 'spec.nodeName' ? phrases.otherNode : phrases.relations.matches[0]!;
   if (expected === undefined && relation !== 'has') return phrases.relations.matches[0]!;

@@ -12,6 +12,10 @@ export interface Miss extends Place {
   readonly isNegated: boolean;
   readonly found?: unknown;
   readonly expected?: unknown;
+  /** The expected value comes from this field. */
+  readonly origin?: Place | undefined;
+  /** The field should name an object of this resource, but there's none with that name. */
+  readonly refersTo?: string;
   /** It compares the size of a list. */
   readonly isCount?: boolean;
   /** These comparisons identify the item that doesn't exist. */
@@ -37,6 +41,7 @@ interface Search {
 const KEYS =
   /^(?:metadata\.(?:name|namespace|uid|labels\..*service-name)|spec\.scaleTargetRef\.name|name|type|key|resource|verb|user|method|command|machine)$/;
 const LABELS = /(?:labels|nodeSelector|spec\.selector)\./i;
+const REFERENCE = /(?:Refs?\.name|(?:claim|Class|Account|secret)Name)$/;
 const SELECTS = /(?:^|\.)(?:name|uid|labels)\b/;
 /** A longer list of strings, such as a component's flags, isn't shown. */
 const LISTED_MAX = 8;
@@ -141,7 +146,8 @@ export class MissFinder {
       (scope.place(left)?.source ?? 'before') === 'before' ||
       (scope.place(right)?.source === 'printed' && scope.place(left)?.source !== 'printed');
     const [actual, other] = isMirrored ? [right, left] : [left, right];
-    return this.#compare(actual, isMirrored ? MIRRORED[operator] : (operator as Relation), scope.value(other), scope, wanted);
+    const misses = this.#compare(actual, isMirrored ? MIRRORED[operator] : (operator as Relation), scope.value(other), scope, wanted);
+    return misses.map((miss) => ({ origin: scope.place(other), ...miss }));
   }
 
   #compare(node: CelExpression, relation: Relation, expected: unknown, scope: Scope, wanted: boolean): Miss[] {
@@ -200,6 +206,11 @@ export class MissFinder {
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
     const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
     const { keys, others } = this.#judge(search, scope.with(search.name, search.list, {}, 0), wanted);
+    // A name that another object refers to is the learner's own value, so it can't be shown as the expected one.
+    const isName = ({ field }: Miss): boolean => field === 'metadata.name';
+    const { origin, expected: found } = keys.find(isName) ?? {};
+    if (isTop && origin && REFERENCE.test(origin.field) && judged.every((each) => each.keys.some(isName)))
+      return [{ ...origin, relation: '==', isNegated: false, found, refersTo: list.source }];
     const selectors = [...keys, ...others].filter(({ field, isNegated }) => SELECTS.test(field) && !isNegated);
     const isSelected = (misses: readonly Miss[]): boolean =>
       filter !== undefined || selectors.some(({ field }) => !misses.some((miss) => miss.field.startsWith(field)));

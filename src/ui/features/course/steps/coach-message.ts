@@ -32,6 +32,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   const { slip } = texts;
   const titles = {
     missing: slip.missing(plain(wanted)),
+    shorter: slip.shorter(plain(wanted)),
     extra: slip.extra(plain(found)),
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),
@@ -86,6 +87,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: texts.skipped.title(plain(advice.command)), sentences: [texts.skipped.text] };
     case 'leftover':
       return { title: texts.leftover.title, sentences: [texts.leftover.text] };
+    case 'note':
+      return { title: texts.note[advice.about](plain(advice.name)), sentences: [] };
     case 'user':
       return { title: texts.user.title, sentences: [texts.user.text(plain(advice.name))] };
     case 'blocked':
