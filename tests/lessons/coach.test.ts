@@ -154,6 +154,13 @@ test('a misspelling that passes its step is still marked there, and its fix dist
   expect([await after(1_500), session().state.isDisturbed]).toEqual([undefined, false]);
 });
 
+test('it notices a skipped button, and an added flag makes the checks explain themselves', async () => {
+  const act = '~~~act\nsays: Prepare\ndo: [kubectl create namespace shop]\n~~~\n~~~sh';
+  const { session, typed } = await open(1, LESSON.replace('~~~sh', act).replace('d.metadata.namespace == "default"', 'd.spec.replicas == 1'));
+  expect(await typed('kubectl create deployment hello --image=nginx:1.27 --replicas=0')).toMatchObject({ fix: { do: 'act' } });
+  expect(session().coach.hasImprovised).toBe(true);
+});
+
 test('a check explains itself only after the prediction', async () => {
   const { lab, settle } = await open(2);
   await settle(lab.run('kubectl scale deployment hello --replicas=4'));

@@ -40,6 +40,7 @@ test.each([
   [ofWeb('"Running" == p.status.phase'), 'Pending (pod/web, status.phase)', 'Running'],
   [ofWeb('p.spec.nodeName in ["a", "b"]'), 'worker-1 (pod/web, spec.nodeName)', 'a or b'],
   [ofWeb('p.spec.nodeName != "worker-1"'), 'worker-1 (pod/web, spec.nodeName)', 'another node'],
+  [ofWeb('[p.spec.nodeName, p.spec.hostname].all(n, n == "worker-1")'), 'not set (pod/web, spec.hostname)', 'worker-1'],
   [ofWeb('has(p.spec.affinity)'), 'not set (pod/web, spec.affinity)', 'any value'],
   [ofWeb('p.spec.?priority.orValue(0) > 5'), '0 (pod/web, spec.priority)', 'more than 5'],
   [ofWeb('p.metadata.labels.tier == "front"'), 'tear: front (pod/web, metadata.labels)', 'includes tier: front'],
@@ -139,4 +140,12 @@ test('the last choice of a prediction is right about as often as chance has it',
     ),
   );
   expect(Math.abs(excess.reduce((sum, each) => sum + each) / excess.length)).toBeLessThan(0.04);
+});
+
+test("a reference to a missing object is the found value, not the expected one", () => {
+  const values = { ...VALUES, roles: [], rolebindings: [{ metadata: { name: 'mine', uid: 'mine' }, roleRef: { name: 'edit' } }] };
+  expect(explain({ when: 'rolebindings.all(b, roles.exists(r, r.metadata.name == b.roleRef.name))' }, 'storage', 'en', values)).toEqual({
+    found: 'edit (rolebinding/mine, roleRef.name)',
+    expected: 'the name of an existing role',
+  });
 });

@@ -77,6 +77,12 @@ export type FailureReason =
   | 'schedule'
   | 'quantity'
   | 'value'
+  | 'no-record'
+  | 'refused'
+  | 'other-ca'
+  | 'no-id'
+  | 'no-package'
+  | 'other-name'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */

@@ -9,6 +9,7 @@ import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
 import type { Advice, Effect, FinishedCommand, Fix } from './advice.ts';
 import { onlyReads } from '../command-lines/calls.ts';
+import { differencesOf } from '../command-lines/compare.ts';
 import { requestOf } from '../requests.ts';
 import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
@@ -71,6 +72,8 @@ export class Coach {
   #activeMs = 0;
   /** The step's next command is worked out once while nothing happens. */
   #next: { readonly line: string | undefined } | undefined;
+  /** The last command comes after the step's button in the text. */
+  #isPastButton = false;
   #resetStep: number | undefined;
   /** The steps whose snapshots turned out to hold an earlier step's mistake. */
   readonly #tainted = new Set<number>();
@@ -107,9 +110,9 @@ export class Coach {
     return this.#known.isDisturbed;
   }
 
-  /** The object that the learner has last changed in "Your turn". The page says what's wrong with it, if anything is. */
+  /** The object that the learner has last changed in their own way. The page says what's wrong with it, if anything is. */
   get changed(): Effect | undefined {
-    return this.#typed.changedIn(this.#lesson.steps.length);
+    return this.#typed.changedIn(this.#index);
   }
 
   /** A step opens. `isFresh`: nothing that has happened so far was the learner's doing. */
@@ -131,6 +134,7 @@ export class Coach {
 
   #forget(): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
+    this.#isPastButton = false;
     this.#typed.forget(this.#index - 1);
     this.noteActivity();
   }
@@ -223,7 +227,11 @@ export class Coach {
     // The step has passed while the command was running.
     if (open !== this.#index) this.#typed.forget(shown);
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
-    this.hasImprovised ||= shown === this.#index && matched.length < calls.length;
+    // A command with another flag still counts as the step's, but it may have another result.
+    const isAltered = calls.some((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
+    this.hasImprovised ||= shown === this.#index && (matched.length < calls.length || isAltered);
+    const isPastButton = matched.some((call) => call.followsButton && (command.exitCode !== 0 || !onlyReads(call)));
+    this.#isPastButton = shown === this.#index && (isAnswered || !this.#step?.guess) && isPastButton;
     if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
     // After the last step, the session no longer consults the coach.
     if (this.#held && !this.#lesson.isPage) {
@@ -287,6 +295,12 @@ export class Coach {
       : undefined;
   }
 
+  /** The learner may have done the button's work by hand. */
+  #skippedButton({ hasActed, isActing, checks }: Situation): Advice | undefined {
+    if (!this.#isPastButton || hasActed || isActing || checks.some(({ passed }) => passed)) return undefined;
+    return this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index) ? undefined : { kind: 'idle', fix: { do: 'act' } };
+  }
+
   #idle(step: Step, situation: Situation): Advice | undefined {
     if (situation.isActing) this.noteActivity();
     const isIdle = this.#realNowMs() - this.#activeMs >= IDLE_MS;
@@ -315,7 +329,7 @@ export class Coach {
     const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
-    const all = this.#held ? [typed] : [...serious!, ...spoiled, typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+    const all = this.#held ? [typed] : [...serious!, ...spoiled, this.#skippedButton(situation), typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

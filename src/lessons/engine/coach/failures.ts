@@ -15,11 +15,12 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['usage', /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']+)/i],
   ['no-kind', /doesn't have a resource type "([^"]*)"/],
   ['no-flag', /required flag\(s\) "([\w-]+)"|--(overwrite) is false|via --(port) flag|use --(ignore-daemonsets)|must specify --(patch)/],
+  ['no-flag', /empty string is passed to --(\w+)/],
   ['no-file-flag', /must specify one of -f and -k|Unexpected args: \[[^\s\]]*\.ya?ml\]/],
   ['no-dashes', /exec \[POD\] \[COMMAND\] is not supported/],
   ['no-name', /NAME is required(?:, got 0| for)|no name was specified/],
   ['many-names', /exactly one NAME is required, got (\d+)/],
-  ['no-pair', /at least one (?:label|annotation) update|expected key=value/],
+  ['no-pair', /at least one (?:label|annotation) update|expected (?:key=value|<resource>=<value>)/],
   ['no-effect', /at least one taint update|(?:invalid|unknown) taint/],
   ['no-account', /serviceaccount must be <namespace>/],
   ['no-container', /unable to find container named "([^"]*)"|container (\S+) is not valid for pod/],
@@ -27,34 +28,39 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
+  ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"/],
+  ['no-package', /^E: Version '([^']*)'/m],
+  ['other-name', /name in URL does not match/],
+  ['other-ca', /signed by unknown authority|unknown certificate authority/],
   ['kustomization', /error validating "[^"]*kustomization\.yaml"|no matches for kind "Kustomization"/],
   ['json', /invalid character '.+?' (?:looking for|after|in)|unexpected end of JSON|unable to parse "\{|Invalid JSON Patch/],
   ['yaml', /yaml: line (\d+)/],
   ['no-field', /(?<!Warning: )unknown field "([^"]*)"/],
   ['no-version', /no matches for kind "([^"]*)"|no kind "([^"]*)" is registered/],
-  ['field-type', /into Go struct field \w*\.(\S+)/],
+  ['field-type', /into Go struct field \w*\.(\S+)|(\w{1,80}):[^\s:[\]]*\]+": unrecognized type/],
   ['quantity', /quantities must match|unable to parse quantity/],
   ['immutable', /is immutable|updates may not (?:change|add)|cannot change roleRef/],
   ['conflict', /the object has been modified/],
   ['schedule', /spec\.schedule: Invalid value/],
-  ['required', / (\S{1,200}): Required value|\b(apiVersion|kind) not set/],
-  ['value', / (\S{1,200}): (?:Invalid|Unsupported) value/],
+  ['required', / (\S{1,200}): Required value|\b(apiVersion|kind) not set|declared merge key: (\w+)/],
+  ['value', / (\S{1,200}): (?:Invalid|Unsupported) value|invalid argument "[^"]*" for "(?:-\w, )?([\w-]+)" flag/],
   ['held', /^E: Held packages were changed/m],
   ['forbidden', /\bis forbidden\b|Unauthorized/],
   ['not-found', /"([^"\n]*)" not found|([^\s:'"]{1,200})'?: No such file or directory|the path "([^"]*)" does not exist/],
   ['exists', /"([^"\n]*)" already exists/],
   ['closed-port', /Failed to connect to (?:localhost|127\.0\.0\.1) port (\d+)/],
+  ['refused', /\(7\) Failed to connect to \S+ port (\d+)/],
   ['unreachable', /connection refused|was refused|Unable to connect|no route to host|timed out|deadline exceeded|ServiceUnavailable/i],
   ['invalid', /\bis invalid\b|error (?:validating|parsing)/],
 ];
 
 /** Such an error may be just what the learner is looking for. */
-const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'other'];
+const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'refused', 'other'];
 const UNKNOWN_NAMES: readonly FailureReason[] = ['no-command', 'usage', 'no-kind', 'not-found', 'no-namespace', 'no-machine', 'no-host'];
 /** Other programs' words for kubectl's subcommands. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ list: 'get', ls: 'get', show: 'get', inspect: 'describe', remove: 'delete', rm: 'delete' }),
-  ...Object.entries({ rollback: 'rollout undo', approve: 'certificate approve', 'can-i': 'auth can-i' }),
+  ...Object.entries({ rollback: 'rollout undo', 'can-i': 'auth can-i' }),
   ...['undo', 'restart', 'history', 'pause', 'resume'].map((verb) => [verb, `rollout ${verb}`] as const),
 ]);
 /** How much of an output's end is read, and how much of its error is quoted. */
@@ -116,7 +122,10 @@ export function noMatchOf(call: Call, output: string, current: string): Advice |
 }
 
 /** The same error can have several causes, which the command and its machine tell apart. */
-function refined(reason: FailureReason, name: string, { output, login }: FinishedCommand, call: Call, { known }: Plan): FailureReason {
+function refined(reason: FailureReason, name: string, { output, login }: FinishedCommand, call: Call, { known, named }: Plan): FailureReason {
+  if (reason === 'no-host' && known.some(({ line }) => line.includes('Host: '))) return 'no-record';
+  const isOfLesson = (label: string): boolean => named.has(label) || known.some(({ line }) => line.includes(` ${label}`));
+  if (reason === 'no-host' && !isOfLesson(name.split('.')[0]!)) return 'other';
   if (reason === 'no-host') return /^(?:exec|run)$/.test(call.verb) || (login && !login.startsWith('ssh')) ? reason : 'outside-pod';
   if (reason === 'unreachable' && call.program === 'etcdctl')
     return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key)) ? 'no-certificates' : reason;
@@ -140,11 +149,14 @@ export function failureOf(command: FinishedCommand, calls: readonly Call[], plan
   if (misspelling) return misspelling;
   const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec' || hasTerm(call, '--as'));
   const isRemote = login !== undefined || calls.some(({ verb, pos }) => verb === 'exec' || pos > 0);
-  const isAnswer = ANSWERS.includes(reason) && !(reason === 'no-host' && plan.secret.length > 0);
+  const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
   if (isAnswer && (!error || (isLook && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;
   const missing = requests.find((each) => each.code === 404 && each.name === name && each.resource !== 'namespaces');
   const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';
+  const home = plan.secret.flatMap(({ terms }) => (valuesOf(terms, 'name').includes(name) ? valuesOf(terms, '--namespace') : []))[0];
+  if (namespace && home && home !== namespace && plan.named.has(home))
+    return { kind: 'doubt', about: 'namespace', found: namespace, wanted: home, typed: [], effect: undefined, error, fix: { do: 'nothing' } };
   const object = missing && namespace ? `${kindOf(missing.resource).toLowerCase()}/${name}` : name;
   return { kind: 'failed', reason, name: object, namespace, error, fix: { do: 'nothing' } };
 }

@@ -41,10 +41,11 @@ export function isGarbled(own: Call, wanted: Call, { hasFailed, foundNothing, re
   }
   // Without quotes, the workstation's shell takes the redirection.
   const writesLocally = own.verb === 'exec' && hasTerm(own, '>') && !hasTerm(wanted, '>') && wanted.line.includes('>');
-  if (!writesLocally && (!hasFailed || foundNothing || (reason === 'unreachable' && own.program === wanted.program))) return false;
+  if (!writesLocally && (!hasFailed || foundNothing || (/^(?:unreachable|refused)$/.test(reason) && own.program === wanted.program))) return false;
   const isConfused = own.program.startsWith(wanted.program) || CONFUSED.includes(`${own.program}/${wanted.program}`);
   const [parts, others] = [partsOf(own), partsOf(wanted)];
   const isShared = (part: string): boolean =>
+    (part === 'get' && parts.includes(wanted.verb)) ||
     others.some((other) => plain(other) === plain(part) || (part.length > 2 && part !== 'get' && other.includes(part)));
   const isRejected = reason === 'usage' || reason === 'no-command';
   return parts.length >= Math.max(2, others.length / 4) && parts.slice(isConfused && isRejected ? 1 : 0).every(isShared);

@@ -74,7 +74,7 @@ export const intends = (intent: Intent, outage: Outage): boolean =>
 export function machineDeparture(
   { machine, state, component }: Outage,
   intent: Intent,
-  etcd: { readonly running: number; readonly members: number },
+  etcd: { readonly running: number; readonly members: number } | undefined,
   step: number,
 ): Departure {
   const reset = { do: 'reset', step } as const;
@@ -93,7 +93,7 @@ export function machineDeparture(
     machine,
     state,
     wanted: intent.down,
-    ...(etcd.running >= quorumOf(etcd.members) ? {} : { etcd }),
+    ...(!etcd || etcd.running >= quorumOf(etcd.members) ? {} : { etcd }),
     fix: fixes[state],
   };
 }

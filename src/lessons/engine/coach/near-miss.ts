@@ -2,7 +2,7 @@
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { namesIn } from '../command-lines/programs.ts';
-import { valuesOf } from '../command-lines/terms.ts';
+import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FailureReason } from './advice.ts';
 
 /** How a typed line has ended, and the namespace of its context. */
@@ -24,6 +24,8 @@ const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-empty
 const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
 /** These choose objects or changes in another way, so a command with one can't be compared with a command without it. */
 const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --cpu --server');
+/** Even in a script, these have no other wording. */
+const EXACT = namesIn('host name --i >> --container --subj');
 /** The first may stand for the second. */
 const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/start'];
 /** These work the same on every machine on which they succeed. */
@@ -88,6 +90,7 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
   const { key, typed, expected, isTypo } = differences[0]!;
   if (differences.length > 1) return false;
+  if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
   if (/^(?:mv|cp|scp)$/.test(own.program)) return [typed, expected].every((term) => term?.value.includes('/etc/') && !term.value.includes('*'));
   return key === '--decode' || (own.program === 'echo' && isTypo === true);
@@ -110,7 +113,9 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   const wantedWords = new Set(wanted.terms.flatMap(({ value }) => value.split(/[^\w-]+/)));
   const isAboutSame = isDue && words.some(({ typed }) => wantedWords.has(/[\w-]+/.exec(typed?.value ?? '')?.[0] ?? ' '));
   const isClose = (words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl');
-  if (hasFailed) return !onlyReads(own) || isClose || isAboutSame;
+  const endOf = (term: Term | undefined): string | undefined => term?.value.split('/').at(-1);
+  const isMisnamed = isDue && deliberate.length === 1 && words.some(({ typed, expected }) => expected && (/not found/.test(ending.error) || endOf(typed) === endOf(expected)));
+  if (hasFailed) return !onlyReads(own) || isClose || isAboutSame || isMisnamed;
   if (own.program !== wanted.program) return false;
   if (onlyReads(own)) {
     const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');
@@ -122,6 +127,6 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   const namesInstead = hasTerm(wanted, '--selector', '--all', '--filename') && hasTerm(own, 'name') && !hasTerm(wanted, 'name');
   const isRemoval = differences.some(({ typed }) => typed?.value.endsWith('-'));
   // A script or a file can have the same effect in other words.
-  const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => key !== 'host' && key !== 'name' && key !== '--i' && key !== '>>');
+  const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => !EXACT.includes(key));
   return !isOtherForm && !namesInstead && !isRemoval && !isFreeText && !differs('--filename');
 }

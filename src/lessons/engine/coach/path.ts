@@ -79,6 +79,11 @@ export class Path {
     );
   }
 
+  /** Whether an outage has begun or ended in this step. */
+  get hasOtherOutages(): boolean {
+    return outagesOf(this.#machines, this.lab.faults.list(), this.mark.names).length !== this.mark.baseline.length;
+  }
+
   /** What has left the path stays a departure in the next step. `isFresh`: the cluster is new, so nothing has. */
   begin(index: number, step: Step, isFresh = this.mark === START): void {
     const carried = isFresh ? [] : this.#strayOutages(true).map(({ key }) => key);
@@ -175,12 +180,14 @@ export class Path {
   /** The most serious comes first. */
   departures(): Departure[] {
     const { step, intent, baseline, accepted, strays } = this.mark;
-    const { running } = this.values('etcd') as { running: number };
-    const members = this.lab.topology.etcdMembers;
+    const { running, members } = this.values('etcd') as { running: number; members: readonly { machine: string }[] };
+    const etcd = { running, members: this.lab.topology.etcdMembers };
+    const isMember = (outage: Outage): boolean => members.some(({ machine }) => machine === outage.machine);
+    const outages = this.#strayOutages().sort((a, b) => Number(isMember(b)) - Number(isMember(a)));
     const isRunning = ({ machine }: Outage): boolean => this.#machines.some(({ name, state }) => name === machine && state === 'running');
     const back = intent.bringsBack ? [] : baseline.filter((each) => isDown(each) && isRunning(each) && !accepted.includes(each.key));
     return [
-      ...this.#strayOutages().map((outage) => machineDeparture(outage, intent, { running, members }, step)),
+      ...outages.map((outage) => machineDeparture(outage, intent, isMember(outage) ? etcd : undefined, step)),
       ...back.map(({ machine }): Departure => ({ kind: 'machine-back', machine, fix: { do: 'reset', step } })),
       ...strays.map((stray) => objectDeparture(stray, step)),
     ];

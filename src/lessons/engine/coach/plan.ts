@@ -11,6 +11,7 @@ export interface GivenCall extends Call {
   readonly id: string;
   /** Where the text has the learner type its line. */
   readonly typedOn: string;
+  readonly followsButton: boolean;
 }
 
 export interface Plan {
@@ -25,7 +26,8 @@ export interface Plan {
   readonly named: ReadonlySet<string>;
 }
 
-function givenCalls(blocks: Step['text'], textOf: TextOf): GivenCall[] {
+function givenCalls(blocks: Step['text'], { act, before }: Step, textOf: TextOf): GivenCall[] {
+  const buttonAt = act ? commandsIn(blocks.slice(0, before.act), false).length : Infinity;
   let host = WORKSTATION;
   return commandsIn(blocks, false).flatMap(({ text, placeholders }, index) => {
     const typedOn = host;
@@ -33,7 +35,7 @@ function givenCalls(blocks: Step['text'], textOf: TextOf): GivenCall[] {
     const last = calls.at(-1);
     if (last?.program === 'ssh') host = last.host;
     else if (last?.program === 'exit') host = WORKSTATION;
-    return calls.map((call, at) => ({ ...call, typedOn, id: `#${index}.${at}` }));
+    return calls.map((call, at) => ({ ...call, typedOn, followsButton: index >= buttonAt, id: `#${index}.${at}` }));
   });
 }
 
@@ -61,7 +63,7 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
   const read = (lines: readonly string[]): Call[] => [...new Set(lines)].flatMap((line) => callsOf(line));
   const isTask = commandsIn(step.text, false).length === 0 && !isHidden && !lesson.variant && !step.act;
   return {
-    given: givenCalls(shown, textOf),
+    given: givenCalls(shown, step, textOf),
     known: read(recent.flatMap((each) => linesOf(each, textOf))),
     secret: isTask ? read(linesOf(step, textOf)) : [],
     meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),

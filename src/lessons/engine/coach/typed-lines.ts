@@ -45,10 +45,10 @@ export class TypedLines {
     return this.#advice ?? (this.#restart?.isOverdue ? { kind: 'not-restarted', machine: this.#restart.machine, fix } : undefined);
   }
 
-  /** The object that the learner's last change in a step was about. */
+  /** The object that the learner's last change in a step was about, unless it was a try at a given command. */
   changedIn(step: number): Effect | undefined {
     const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
-    return line?.step === step ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
+    return line?.step === step && line.matched.length === 0 && !line.slip ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
   }
 
   /** The objects that slips have created, and that haven't been deleted or corrected since. */

@@ -1,6 +1,6 @@
 /** Judges one typed line against a step's plan. Pure. */
 import { callsOf, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
-import type { Difference } from '../command-lines/compare.ts';
+import { differencesOf, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
@@ -67,7 +67,7 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls }: Progress)
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
 }
 
-const weightOf = ({ differences }: Slip<Call>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
+const weightOf = ({ differences }: Pick<Slip, 'differences'>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
 
 function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
   return among
@@ -113,7 +113,7 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
     if (key === 'kind') return !!own && !!expected && ending.reason === 'not-found' && slip.differences.length === 1;
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
-    const isPlace = key === 'host' || key === '--namespace';
+    const isPlace = key === 'host' || key === '--namespace' || (key === 'name' && /^(?:taint|drain|cordon)$/.test(typed.verb));
     // A successful command may be one that the solution does without, such as a pod for a test.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
     // The text may use the solution's name for another object. If a check needs the name, Found and Expected say so.
@@ -138,8 +138,10 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   // A pipeline or a list has the exit code of its last command, and `can-i` answers with its own.
   const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
   const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
-  const hasFailed = isMasked || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
-  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --)?$/.test(command.output.trim()), error, namespace, reason: reasonOf(command.output).reason };
+  // curl succeeds whatever the API server answers.
+  const isRefused = calls.some(({ program }) => program === 'curl') && /"status": ?"Failure"/.test(command.output) && !/"code": ?40[13]/.test(command.output);
+  const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
+  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --|CONTAINER .*)?$/.test(command.output.trim()), error, namespace, reason: reasonOf(command.output).reason };
 }
 
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
@@ -150,7 +152,10 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
   const others = calls.filter((call) => {
-    const same = openFirst().find(isLike(call));
+    // With a misspelled flag, a call would pass for a shorter one that has no such flag.
+    const [closest] = openFirst().sort((a, b) => weightOf({ differences: differencesOf(call, a) }) - weightOf({ differences: differencesOf(call, b) }));
+    const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
+    const same = isMistyped ? undefined : openFirst().find(isLike(call));
     if (same) matched.push(same);
     return !same;
   });

@@ -53,6 +53,7 @@ export function plainValues(flag: string, text: string, program: string): string
   if (flag === 'header') return [text.replace(/^([^:]*): */, (_, name: string) => `${name.toLowerCase()}:`)];
   if (flag === 'tcp' && !text.includes(':')) return [`${text}:${text}`];
   if (flag === 'sort-by') return [text.replace(/^\{?\.?|\}$/g, '')];
+  if (flag === 'subj') return [text.split('/').filter(Boolean).sort().join('/')];
   if (flag === 'from') return [text.replace(/^[^/]+/, resourceOf)];
   return (LISTS.test(flag) ? text.split(',') : [text]).map((item) => {
     if (flag === 'resource') return item.replace(/^[^/]+/, resourceOf);

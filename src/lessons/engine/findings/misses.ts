@@ -175,7 +175,8 @@ export class MissFinder {
   }
 
   #itemScopes({ list, name }: Search, scope: Scope): Scope[] {
-    const range = scope.value(list) ?? [];
+    // A list of fields has no value if one of them isn't set.
+    const range = list.type === 'list' ? list.items.map((each) => scope.value(each)) : (scope.value(list) ?? []);
     const items: readonly unknown[] = Array.isArray(range) ? range : Object.keys(range);
     return items.slice(-ITEMS_MAX).map((item, at) => scope.with(name, list, item, at));
   }

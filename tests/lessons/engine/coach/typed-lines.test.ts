@@ -25,6 +25,7 @@ function adviceAfter(plan: Plan, ...lines: string[]): Advice | undefined {
 
 function summaryOf(advice: Advice | undefined): string {
   if (advice?.kind === 'slip') return Object.values(advice.headline).filter(Boolean).join(' ');
+  if (advice?.kind === 'failed') return `${advice.reason} ${advice.name}`.trim();
   if (advice?.kind === 'skipped') return `skipped ${advice.command}`;
   return advice && 'wanted' in advice ? `${advice.kind} ${String(advice.wanted)}` : (advice?.kind ?? 'quiet');
 }
@@ -81,7 +82,7 @@ test.each([
   ['kubectl get nodes', 'changed ndoes nodes', `kubectl get ndoes ⇒ error: the server doesn't have a resource type "ndoes"`],
   ['kubectl get pods -l app=web', 'quiet', 'kubectl get pods'],
   ['kubectl get pods -o wide', 'quiet', 'kubectl get pods -A'],
-  ['kubectl get pods -o wide', 'missing -o wide', 'kubectl get pods'],
+  ['kubectl get pods -o wide', 'shorter -o wide', 'kubectl get pods'],
   ['kubectl describe pod a | grep Taints', 'changed taints Taints', 'kubectl describe pod a | grep taints ⇒ '],
   ['kubectl describe pod a | grep Taints', 'quiet', 'kubectl describe pod a | grep Events ⇒ '],
   ['kubectl apply -f web.yaml', 'changed web.yaml -f web.yaml', 'kubectl apply web.yaml ⇒ error: Unexpected args: [web.yaml]'],
@@ -91,6 +92,14 @@ test.each([
   ['etcdctl put color red', 'quiet', 'etcdctl put test 1'],
   ['ssh a mv /etc/x.yaml /root/', 'quiet', 'ssh a mv /etc/x.yaml /tmp/'],
   ['ssh a mv /etc/x.yaml /root/', 'quiet', 'a$ cd /etc', 'a$ mv x.yaml ~'],
+  [CREATE, 'quiet', CREATE.replace('nginx', 'docker.io/library/nginx')],
+  ['kubectl apply -f a.yaml', 'missing kubectl', 'apply -f a.yaml ⇒ bash: apply: command not found'],
+  ['kubectl logs job/a', 'changed job a job/a', 'kubectl logs job a ⇒ error: pods "job" not found'],
+  ['kubectl exec a -- curl web', 'missing kubectl exec a --', 'curl web ⇒ curl: (6) Could not resolve host: web'],
+  ['kubectl label node a x=1', 'changed pod b node a', 'kubectl label pod b x=1'],
+  ['kubectl delete pod web', 'quiet', 'kubectl run mine --image=nginx', 'kubectl delete pod mine'],
+  ['kubectl get pod web', 'quiet', 'kubectl delete pod wbe', 'kubectl get pod wbe ⇒ Error: pods "wbe" not found'],
+  ['scp a.yaml b:/etc/x/y/', 'changed b:/etc/x/ b:/etc/x/y/', 'scp a.yaml b:/etc/x/'],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
   ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
@@ -112,6 +121,11 @@ test.each([
   [BINDING.replace('serviceaccount=shop:', 'user='), 'user'],
   [SCALE.replace('web', 'api'), 'doubt web'],
   [SCALE.replace('2', '5'), 'quiet'],
+  ['kubectl scale deployment web 2 ⇒ error: required flag(s) "replicas" not set', 'no-flag replicas'],
+  [`${SCALE.replace('deployment', 'sts')} ⇒ Error: statefulsets.apps "web" not found`, 'doubt Deployment'],
+  ['kubectl list pods ⇒ error: unknown command "list" for "kubectl"', 'misspelled get'],
+  ['kubectl delete pod wbe ⇒ Error: pods "wbe" not found', 'not-found wbe'],
+  ['crictl ps ⇒ bash: crictl: command not found', 'on-node crictl'],
   [`${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`, 'misspelled --replicas'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);

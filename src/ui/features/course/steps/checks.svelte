@@ -42,9 +42,9 @@
       : isEffect && diagnoses.from((facts) => diagnoseCheck(check, facts));
     return diagnosis ? { diagnosis, replacesFound: stuck !== undefined } : undefined;
   });
-  /** In "Your turn", the object that the learner has changed may have the cause. A change to a node shows in the pods that wait for one. */
+  /** The object that the learner has changed may have the cause. A change to a node shows in the pods that wait for one. */
   const whyChanged = $derived.by(() => {
-    const changed = view.now.yourTurn === 'open' && !coached ? view.session.coach.changed : undefined;
+    const changed = view.now.phase !== 'preparing' && !coached ? view.session.coach.changed : undefined;
     const diagnosis = changed && (changed.kind === 'Node' ? diagnoses.latest(['Pod']) : diagnoses.of(changed)[0]);
     return diagnosis && { diagnosis, replacesFound: false };
   });
