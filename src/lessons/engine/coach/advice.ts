@@ -83,6 +83,7 @@ export type FailureReason =
   | 'no-id'
   | 'no-package'
   | 'other-name'
+  | 'no-path'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -128,7 +129,7 @@ type CommandAdvice = { readonly fix: Fix } & (
   | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
   | { readonly kind: 'leftover'; readonly error: string }
   /** The command has succeeded, but probably hasn't done what the learner wanted. */
-  | { readonly kind: 'note'; readonly about: 'undo' | 'key' | 'field'; readonly name: string }
+  | { readonly kind: 'note'; readonly about: 'undo' | 'secondUndo' | 'key' | 'field'; readonly name: string }
   | { readonly kind: 'user'; readonly name: string }
   /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
   | { readonly kind: 'blocked'; readonly pod: string }

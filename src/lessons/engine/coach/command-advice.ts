@@ -22,7 +22,7 @@ export interface TypedLine extends Verdict {
 
 /** The writes that a line has made. A background job may write too, so the line's output has to name the object. */
 export function effectsOf({ requests, command }: TypedLine): Effect[] {
-  const reports = command.output.split('\n', 200).filter((line) => !/dry run\)|unchanged|no change|not labeled/.test(line));
+  const reports = command.output.split('\n', 200).filter((line) => !/^[Ee]rror|dry run\)|unchanged|no change|not labeled/.test(line));
   const names = new Set(reports.flatMap((line) => line.split(/[\s/"]/)));
   return requests
     .filter(({ code, name }) => code < 300 && names.has(name))
@@ -122,5 +122,6 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
   if (hasFailed) return failure;
+  if (line.undoesUndo) return { kind: 'note', about: 'secondUndo', name: '', fix: { do: 'nothing' } };
   return unknown.flatMap((call) => noteOn(call, line) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [])[0];
 }

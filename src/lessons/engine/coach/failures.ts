@@ -25,6 +25,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-account', /serviceaccount must be <namespace>/],
   ['no-container', /unable to find container named "([^"]*)"|container (\S+) is not valid for pod/],
   ['no-revision', /unable to find specified revision (\d+)/],
+  ['no-path', /"code": ?404/],
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
@@ -123,7 +124,7 @@ export function noMatchOf(call: Call, output: string, current: string): Advice |
 
 /** The same error can have several causes, which the command and its machine tell apart. */
 function refined(reason: FailureReason, name: string, { output, login }: FinishedCommand, call: Call, { known, named }: Plan): FailureReason {
-  if (reason === 'no-host' && known.some(({ line }) => line.includes('Host: '))) return 'no-record';
+  if (reason === 'no-host' && name.includes('.') && call.verb !== 'exec' && known.some(({ line }) => line.includes('Host: '))) return 'no-record';
   const isOfLesson = (label: string): boolean => named.has(label) || known.some(({ line }) => line.includes(` ${label}`));
   if (reason === 'no-host' && !isOfLesson(name.split('.')[0]!)) return 'other';
   if (reason === 'no-host') return /^(?:exec|run)$/.test(call.verb) || (login && !login.startsWith('ssh')) ? reason : 'outside-pod';

@@ -1,5 +1,5 @@
 /** Judges one typed line against a step's plan. Pure. */
-import { callsOf, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import { callsOf, hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { differencesOf, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
@@ -39,6 +39,7 @@ export interface Verdict {
   /** It differs from a secret solution in something that the step's text names, or in its spelling. */
   readonly doubt: Slip<Call> | undefined;
   readonly skipped: readonly GivenCall[];
+  readonly undoesUndo: boolean;
 }
 
 /** A signal, usually from Ctrl+C, ends a command with a code above this one. ssh's own errors have 255. */
@@ -65,6 +66,12 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls }: Progress)
   if (strayCalls.some(({ host, verb }) => host === typed.host && UNDOES.includes(`${verb}/${typed.verb}`))) return true;
   const isBack = typed.verb === 'delete' || differences.length > 1;
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
+}
+
+function undoesUndo(call: Call, { earlier }: Progress): boolean {
+  const last = earlier.at(-1);
+  const isPlainUndo = call.verb === 'rollout undo' && !onlyReads(call) && !hasTerm(call, '--to-revision');
+  return isPlainUndo && last?.verb === call.verb && namesOf(last)[0] === namesOf(call)[0];
 }
 
 const weightOf = ({ differences }: Pick<Slip, 'differences'>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
@@ -176,5 +183,5 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isInEffect = (call: Call): boolean =>
     call.program === 'source' && progress.earlier.some(isLike(call)) && !command.output.includes('127.0.0.1:2379');
   const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), hasFailed) : [];
-  return { calls, hasFailed, matched, unknown, slip, doubt, skipped };
+  return { calls, hasFailed, matched, unknown, slip, doubt, skipped, undoesUndo: calls.some((call) => undoesUndo(call, progress)) };
 }

@@ -83,6 +83,7 @@ export const coach: Catalogue['coach'] = {
   },
   note: {
     undo: () => 'Ohne `--to-revision` geht `rollout undo` nur eine Revision zurück',
+    secondUndo: () => 'Ein zweites `rollout undo` nimmt das erste zurück. Mit `--to-revision` wählst du eine Revision.',
     key: (key) => `etcd hat keinen Schlüssel \`${key}\`. Die meisten haben die Form \`/registry/PLURAL/NAMESPACE/NAME\`, bei clusterweiten Objekten ohne Namespace.`,
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
@@ -163,6 +164,7 @@ export const coach: Catalogue['coach'] = {
       'no-id': (name) => `\`${name}\` ist keine ID, die dieser Befehl kennt. Er braucht die ID aus der Liste, keinen Namen.`,
       'no-package': (name) => `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,
       'other-name': () => 'Die URL nennt ein anderes Objekt als die Datei.',
+      'no-path': () => 'Unter diesem Pfad hat der API-Server nichts. Prüfe API-Gruppe, Namespace, den Plural des Typs und den Namen.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

@@ -83,6 +83,7 @@ export const english = {
   },
   note: {
     undo: () => 'Without `--to-revision`, `rollout undo` goes back only one revision',
+    secondUndo: () => 'A second `rollout undo` takes back the first. `--to-revision` chooses a revision.',
     key: (key: string) => `etcd has no key \`${key}\`. Most keys have the form \`/registry/PLURAL/NAMESPACE/NAME\`, or no namespace if the object has none.`,
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
@@ -159,6 +160,7 @@ export const english = {
       'no-id': (name: string) => `\`${name}\` isn’t an ID that this command knows. It takes the ID from the list, not a name.`,
       'no-package': (name: string) => `This machine’s package lists have no version \`${name}\`. Each minor version needs its own repository, and then \`apt-get update\`. \`apt-cache madison\` shows the exact versions.`,
       'other-name': () => 'The URL names one object, and the file names another.',
+      'no-path': () => 'The API server has nothing at that path. Check its API group, its namespace, the plural of the type, and the name.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) => `kubectl looked for \`${name}\` in the namespace \`${namespace}\`, and didn’t find it.`,

@@ -100,6 +100,7 @@ test.each([
   ['kubectl delete pod web', 'quiet', 'kubectl run mine --image=nginx', 'kubectl delete pod mine'],
   ['kubectl get pod web', 'quiet', 'kubectl delete pod wbe', 'kubectl get pod wbe ⇒ Error: pods "wbe" not found'],
   ['scp a.yaml b:/etc/x/y/', 'changed b:/etc/x/ b:/etc/x/y/', 'scp a.yaml b:/etc/x/'],
+  ['kubectl rollout undo deployment a', 'note', 'k rollout undo deploy/a --to-revision=1', 'k rollout undo deploy/a'],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
   ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
