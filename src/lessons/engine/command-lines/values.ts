@@ -40,7 +40,7 @@ export function plainArgument(text: string, program: string): string {
   if (program === 'sed' && /^s[/|#]/.test(text)) return text.replaceAll('\\', '').replaceAll(text[1]!, '/').replace(/\/g$/, '/');
   if (program === 'etcdctl') return text;
   const isUrl = program === 'curl' || program === 'wget';
-  const plain = isUrl ? text.replace(/^http:\/\/|:80(?=\/|$)/g, '').replace('127.0.0.1', 'localhost') : text;
+  const plain = isUrl ? text.replace(/^http:\/\/|:80(?=\/|$)/g, '').replace('127.0.0.1', 'localhost') : text.replace(/(?<=^|=)docker\.io\/(?:library\/)?/, '');
   return plain.replace(/^(?:\.|~|\$HOME|\/home\/student)\/(?=.)/, '').replace(/(?<=.)\/$/, '');
 }
 
@@ -53,6 +53,7 @@ export function plainValues(flag: string, text: string, program: string): string
   if (flag === 'header') return [text.replace(/^([^:]*): */, (_, name: string) => `${name.toLowerCase()}:`)];
   if (flag === 'tcp' && !text.includes(':')) return [`${text}:${text}`];
   if (flag === 'sort-by') return [text.replace(/^\{?\.?|\}$/g, '')];
+  if (flag === 'subj') return [text.split('/').filter(Boolean).sort().join('/')];
   if (flag === 'from') return [text.replace(/^[^/]+/, resourceOf)];
   return (LISTS.test(flag) ? text.split(',') : [text]).map((item) => {
     if (flag === 'resource') return item.replace(/^[^/]+/, resourceOf);
