@@ -20,11 +20,17 @@
   const isReady = $derived(view.exam.clusters.readyAt === record?.at);
   /** For a moment after a move, the open task is still the previous one. */
   const taskOf = ({ items, at }: ExamRecord, open: OpenTask | undefined) => (open?.task.id === items[at]!.id ? open.task : undefined);
+  const at = $derived(record?.at);
+
+  function startAtTop(column: HTMLElement): void {
+    void at;
+    column.scrollTop = 0;
+  }
 </script>
 
 {#if record}
   {@const task = taskOf(record, views.learning.task)}
-  <section class="lesson-column" aria-label={examTexts().kinds[record.kind]} data-pane data-phase={isReady ? 'working' : 'preparing'}>
+  <section class="lesson-column" aria-label={examTexts().kinds[record.kind]} data-pane data-phase={isReady ? 'working' : 'preparing'} {@attach startAtTop}>
     <div class="head"><ExamPlaces {record} /></div>
     {#key record.at}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->
@@ -53,5 +59,16 @@
   .rule {
     margin-top: auto;
     padding-top: var(--s4);
+  }
+  /* A fixed header and footer would leave the task only a few lines. */
+  @container page (max-height: 479.98px) {
+    .lesson-column {
+      position: relative;
+      overflow: auto;
+    }
+    .lesson-body {
+      flex: 1 0 auto;
+      overflow: visible;
+    }
   }
 </style>

@@ -53,6 +53,10 @@
     border-radius: var(--radius-cell);
     white-space: nowrap;
   }
+  :global(.tabbed) .places {
+    grid-template-columns: repeat(auto-fill, minmax(44px, 1fr));
+    grid-auto-rows: 44px;
+  }
   .places .begun {
     border-style: solid;
     background: var(--line-soft);

@@ -74,4 +74,10 @@
   .rule {
     margin-top: var(--s3);
   }
+  /* The text needs the room, and the menu of views also leads to Practice. */
+  @container page (max-height: 479.98px) {
+    .head {
+      display: none;
+    }
+  }
 </style>
