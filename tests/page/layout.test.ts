@@ -89,3 +89,21 @@ test('"Your turn" keeps the scene, and has no button where Continue was', async 
   expect(tab.page.url()).toContain('scene=workloads');
   expect(tab.errors).toEqual([]);
 });
+
+test('edit shows the editor when the strip has taken the place of Files', async () => {
+  await click('Files');
+  await click('Taller');
+  await hasLargeTerminal();
+  await lesson.type('edit notes.txt');
+  await part('.cm-editor').waitFor();
+});
+
+test('in a frame with a panel but no view, Taller works, and the panel names its tab', async () => {
+  await tab.open('?embed&ephemeral&lesson=layout-lesson.md&panels=lesson,faults,terminal');
+  await lesson.atStep(1);
+  await hasSixRows();
+  await click('Taller');
+  await terminalBox().toMatchObject({ height: 154 + 144 });
+  await tab.page.setViewportSize({ width: 560, height: 560 });
+  await expect.poll(() => part('[data-page-tab]').allInnerTexts()).toEqual(['Lesson', 'Faults', 'Terminal']);
+});

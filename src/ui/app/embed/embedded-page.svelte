@@ -46,8 +46,7 @@
   const tabs = $derived((['lesson', hasWork && 'view', hasTerminal && 'terminal'] as const).filter((tab) => tab !== false));
   const isTabbed = $derived(hasLesson && layout.isCompact);
   const isSideBySide = $derived(hasLesson && !isTabbed && tabs.length > 1);
-  /** A frame's panels are beside or below its view, so an open one needs the view's height. */
-  const hasStrip = $derived(hasView && !router.panel && showsStrip(views));
+  const hasStrip = $derived(hasView && showsStrip(views));
   const usualTerminalPx = $derived(hasLesson && !learning.task ? WANTED_PX.sixRows : WANTED_PX.terminalBelow);
   const terminalPx = $derived(terminals.heightPx ?? usualTerminalPx);
   /** A panel never covers the view. If they don't fit side by side, it goes below. */
@@ -99,7 +98,7 @@
 >
   <div bind:offsetHeight={px.top}>
     <ErrorBoundary><EmbeddedHead hasPause={!hasTime || learning.hidesTimeBar} /><WorkStrip /><Notices /></ErrorBoundary>
-    {#if isTabbed && !startup.elsewhere}<PageTabs {tabs} />{/if}
+    {#if isTabbed && !startup.elsewhere}<PageTabs {tabs} {hasView} />{/if}
   </div>
   {#if startup.elsewhere}
     <ElsewherePane elsewhere={startup.elsewhere} />

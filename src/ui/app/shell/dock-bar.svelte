@@ -7,6 +7,7 @@
   import PanelTitle from './panel-title.svelte';
   import { focusPanelTab } from './pane-keys.ts';
   import { PANELS } from './panels.ts';
+  import { showsStrip } from './terminal-height.ts';
   import { inActiveLanguage } from '../../i18n/languages.ts';
   import Button from '../../components/button.svelte';
   import Icon from '../../components/icon.svelte';
@@ -22,7 +23,8 @@
     onToggle: () => void;
   }
   const { isDock, isFullHeight, showsPanel, isShut, onResize, onToggle }: Props = $props();
-  const { router, layout, workbench, terminals, parameters } = getViews();
+  const views = getViews();
+  const { router, layout, workbench, terminals, parameters } = views;
   const texts = $derived(terminalTexts());
 
   const panels = $derived(PANELS.filter(({ name }) => isDock && router.reaches(name)));
@@ -67,7 +69,7 @@
       <Button variant="quiet" onclick={() => router.showEditor()}>{texts.editor}</Button>
     {/if}
     {#if !isFullHeight}
-      <Button variant="quiet" aria-disabled={layout.large === 'terminal'} onclick={() => (isShut ? onToggle() : onResize(3))}
+      <Button variant="quiet" aria-disabled={showsStrip(views)} onclick={() => (isShut ? onToggle() : onResize(3))}
         ><Icon name="ChevronUp" /> {isShut ? (parameters.embed ? texts.open : texts.show) : texts.taller}</Button
       >
       <Button variant="quiet" aria-disabled={isShut} onclick={() => isShut || onResize(-3)}

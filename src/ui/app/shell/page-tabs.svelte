@@ -4,8 +4,11 @@
   import { mapTexts } from '../../i18n/en/map.ts';
   import { getViews } from '../../state/context.ts';
   import type { PageTab } from '../../state/layout.svelte.ts';
+  import { inActiveLanguage } from '../../i18n/languages.ts';
+  import { PANELS } from './panels.ts';
 
-  const { tabs }: { tabs: readonly PageTab[] } = $props();
+  /** Without a view, the open panel has the view's tab. */
+  const { tabs, hasView }: { tabs: readonly PageTab[]; hasView: boolean } = $props();
   const { router, layout, learning } = getViews();
   const texts = $derived(frameTexts().views);
   const current = $derived(layout.tabAmong(tabs));
@@ -13,6 +16,8 @@
   function titleOf(tab: PageTab): string {
     if (tab === 'terminal') return texts.terminal;
     if (tab === 'lesson') return learning.task ? texts.task : texts.lesson;
+    const panel = PANELS.find(({ name }) => name === router.panel);
+    if (panel && !hasView) return inActiveLanguage(panel.title);
     if (layout.isEditorInFront || router.stage === 'task') return texts.editor;
     return router.stage === 'map' && tabs.includes('lesson') ? mapTexts().scenes.label : texts[router.stage];
   }

@@ -5,11 +5,17 @@ const STEP_PX = 48;
 /** The header and the lowest scene that is still useful need this much. */
 const ABOVE_TERMINAL_PX = 240;
 
-export const showsStrip = ({ layout, router, comparing }: Views): boolean =>
-  layout.large === 'terminal' && !layout.isCompact && !router.isOnList && !router.replay && !comparing.pair;
+/** The strip can't stand in for the editor, a replay, a comparison, or the panel that a frame has beside its view. */
+export function allowsStrip({ layout, router, comparing, parameters }: Views): boolean {
+  const isTaken = layout.isEditorInFront || router.isOnList || router.replay || comparing.pair || (parameters.embed && router.panel);
+  return layout.large !== undefined && !layout.isCompact && !isTaken;
+}
 
-export function resizeTerminal({ layout, terminals }: Views, heightPx: number, pagePx: number): void {
-  const isLarge = layout.large !== undefined && !layout.isEditorInFront && heightPx > pagePx - ABOVE_TERMINAL_PX;
+export const showsStrip = (views: Views): boolean => views.layout.large === 'terminal' && allowsStrip(views);
+
+export function resizeTerminal(views: Views, heightPx: number, pagePx: number): void {
+  const { layout, terminals } = views;
+  const isLarge = allowsStrip(views) && heightPx > pagePx - ABOVE_TERMINAL_PX;
   layout.enlarge(isLarge ? 'terminal' : 'scene');
   if (isLarge) terminals.resetHeight();
   else terminals.resize(heightPx, pagePx);

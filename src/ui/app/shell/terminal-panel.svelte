@@ -10,7 +10,7 @@
   import Grip from './grip.svelte';
   import Shell from '../../features/workbench/terminal/shell.svelte';
   import Lazy from '../../components/lazy.svelte';
-  import { resizeTerminal, stepTerminal } from './terminal-height.ts';
+  import { allowsStrip, resizeTerminal, stepTerminal } from './terminal-height.ts';
 
   const loadBusy = () => import('./busy-shell.svelte');
 
@@ -36,7 +36,7 @@
   }
 
   function onResize(steps: number): void {
-    if (steps > 0 && layout.isReadingStep && !layout.isEditorInFront) layout.enlarge('terminal');
+    if (steps > 0 && layout.isReadingStep && allowsStrip(views)) layout.enlarge('terminal');
     else stepTerminal(views, steps, heightPx, pagePx());
   }
   const onToggle = (): void => (isShut ? unfold() : resizeTerminal(views, BAR_PX, pagePx()));

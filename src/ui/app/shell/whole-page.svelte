@@ -77,7 +77,7 @@
   {#if startup.elsewhere && isElsewhere}
     <Lazy load={loadElsewhere} props={{ elsewhere: startup.elsewhere }} />
   {:else}
-    {#if layout.isCompact}<PageTabs {tabs} />{/if}
+    {#if layout.isCompact}<PageTabs {tabs} {hasView} />{/if}
     <main id="main">
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       {#if hasLesson && learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if hasLesson}{#key session}<Lazy

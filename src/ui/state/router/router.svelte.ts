@@ -141,6 +141,7 @@ export class Router {
   /** The Files view and a task's desk have the editor in them. */
   showEditor(): void {
     this.#layout.show({ editor: !['files', 'task'].includes(this.#latest.stage), lesson: false, terminal: false });
+    if (this.#latest.stage === 'files') this.#layout.enlarge('scene');
   }
 
   showTerminal(): void {
