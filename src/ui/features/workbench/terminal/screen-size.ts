@@ -12,6 +12,7 @@ const MARGIN_COLUMNS = 2;
 const SETTLED_MS = 250;
 /** Shells and database clients turn one of these modes on at their prompt, and off when they have taken a line. */
 const PROMPT_MODES = ['\x1b[?2004', '\x1b[?1034'];
+const LOCAL_COMMAND = '\x1b]133;C';
 
 export class ScreenSize {
   /** The tables of the latest command. */
@@ -22,6 +23,9 @@ export class ScreenSize {
   #fittedColumns: number;
   #wantedColumns = 0;
   #isAtPrompt = false;
+  #isPromptAfterOutput = false;
+  /** A shell behind ssh or kubectl exec doesn't wait for the screen, so it may draw its next prompt before it learns of a new width. */
+  #isRemote = false;
   /** How many characters have been sent since the last Enter. */
   #typed = 0;
   #followsCursor = false;
@@ -60,11 +64,24 @@ export class ScreenSize {
     return Math.max(this.#fittedColumns, this.#terminal.buffer.active.type === 'normal' ? this.#wantedColumns : 0);
   }
 
+  get #isCursorLineWrapped(): boolean {
+    const { active } = this.#terminal.buffer;
+    return active.getLine(active.baseY + active.cursorY)?.isWrapped === true;
+  }
+
+  /** xterm cuts off the cursor's line instead of rewrapping it. A shell draws its prompt again, but not the output before it. */
+  get #wouldDamageOutput(): boolean {
+    const { type, cursorX } = this.#terminal.buffer.active;
+    const hasOutput = type === 'normal' && (!this.#isAtPrompt || this.#isPromptAfterOutput);
+    return hasOutput && (this.#isCursorLineWrapped || cursorX >= Math.min(this.#columns, this.#terminal.cols));
+  }
+
   fit(): void {
     const fitted = this.#element.clientWidth > 0 && this.#element.clientHeight > 0 ? this.#addon.proposeDimensions() : undefined;
     if (!fitted || Number.isNaN(fitted.cols + fitted.rows)) return;
+    const keepsWidth = fitted.cols === this.#fittedColumns && this.#wouldDamageOutput;
     this.#fittedColumns = fitted.cols;
-    this.#resize(fitted.rows);
+    this.#resize(keepsWidth ? this.#terminal.cols : this.#columns, fitted.rows);
   }
 
   /** Makes room for a table of this width. With 0, the terminal fits its element again. */
@@ -86,8 +103,9 @@ export class ScreenSize {
   afterWrite(piece: string): void {
     if (PROMPT_MODES.includes(piece.slice(-PROMPT_MODES[0]!.length - 1, -1))) {
       this.#isAtPrompt = piece.endsWith('h');
-      if (!this.#isAtPrompt) [this.tables, this.#wantedColumns] = [new TableWidth(), 0];
-    }
+      if (this.#isAtPrompt) this.#isPromptAfterOutput = this.#terminal.buffer.active.cursorX > 0;
+      else [this.tables, this.#wantedColumns, this.#isRemote] = [new TableWidth(), 0, true];
+    } else if (piece.includes(LOCAL_COMMAND)) this.#isRemote = false;
     this.#settle();
     const { cursorX } = this.#terminal.buffer.active;
     if (this.#followsCursor && this.#isAtPrompt) this.showColumns(cursorX, cursorX + 1);
@@ -116,17 +134,23 @@ export class ScreenSize {
 
   #settle(): void {
     clearTimeout(this.#timer);
-    if (this.#columns === this.#terminal.cols) return;
-    const { active } = this.#terminal.buffer;
-    // xterm doesn't rewrap the line that has the cursor.
-    if (this.#typed === 0 && !active.getLine(active.baseY + active.cursorY)?.isWrapped) this.#resize();
+    const { cols, buffer } = this.#terminal;
+    if (this.#columns === cols || this.#wouldDamageOutput) return;
+    const hasPrompt = this.#isAtPrompt && !this.#isPromptAfterOutput && buffer.active.cursorX > 0;
+    const awaitsPrompt = this.#isRemote && this.#columns > cols && !hasPrompt;
+    if (this.#typed === 0 && !this.#isCursorLineWrapped && !awaitsPrompt) this.#resize();
     // eslint-disable-next-line no-restricted-globals -- the echo takes real time, whatever the lab's clock does
     else this.#timer = setTimeout(() => this.#resize(), SETTLED_MS);
   }
 
-  #resize(rows = this.#terminal.rows): void {
+  #resize(columns = this.#columns, rows = this.#terminal.rows): void {
     const terminal = this.#terminal;
-    if (terminal.cols !== this.#columns || terminal.rows !== rows) terminal.resize(this.#columns, rows);
+    const { scrollback = 0 } = terminal.options;
+    const rowsAtMost = terminal.buffer.normal.length * Math.ceil(terminal.cols / (columns - 1));
+    // If rewrapped lines overflow the scrollback, xterm 6 writes the oldest rows over the newest. So it gets room first, and is cut after.
+    if (columns < terminal.cols && rowsAtMost > scrollback) terminal.options.scrollback = rowsAtMost;
+    if (terminal.cols !== columns || terminal.rows !== rows) terminal.resize(columns, rows);
+    terminal.options.scrollback = scrollback;
     this.#element.toggleAttribute('data-wide', this.#isWide);
     if (!this.#isWide) this.#element.scrollLeft = 0;
     this.#placeScrollbar();
