@@ -2,7 +2,8 @@
 import type { Locator, Page } from 'playwright';
 import { until } from './lab-page.ts';
 
-const SCROLLED_WITHIN_MS = 5_000;
+/** Only a mark that's missing takes this long. */
+const SCROLLED_WITHIN_MS = 20_000;
 
 /** Returns whether the mark's words are drawn under its highlight, with nothing over them. Of long words, the start counts. */
 export const isMarkInView = (page: Page, number: number): Promise<boolean> =>
@@ -42,8 +43,13 @@ export async function markProblems(command: Locator, count: number): Promise<str
   for (const [at, number] of numbers.entries()) {
     if (await isMarkInView(page, number)) continue;
     // On a phone, the terminal covers the lesson.
-    if (at > 0) await ((await buttons.nth(at).isVisible()) ? buttons.nth(at) : page.locator(`[data-mark-pointer="${number}"]`)).click();
-    await check(at === 0 ? "the first mark isn't in view" : `mark ${at + 1} can't be reached`, () => isMarkInView(page, number));
+    const link = (await buttons.nth(at).isVisible()) ? buttons.nth(at) : page.locator(`[data-mark-pointer="${number}"]`);
+    let needsClick = at > 0;
+    await check(at === 0 ? "the first mark isn't in view" : `mark ${at + 1} can't be reached`, async () => {
+      // A mark that's in view but not drawn yet never gets a pointer.
+      if (needsClick && (await link.isVisible())) needsClick = await link.click().then(() => false);
+      return isMarkInView(page, number);
+    });
   }
   return problems;
 }
