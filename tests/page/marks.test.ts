@@ -20,7 +20,7 @@ beforeAll(async () => {
   open = await openLab(null, { viewport: { width: 1280, height: 720 } });
   open.page.setDefaultTimeout(PATIENCE_MS);
   await open.page.route(`${open.url}marks.md`, (route) => route.fulfill({ body: readFileSync('tests/page/marks-lesson.md') }));
-  await open.open('?lesson=marks.md&ephemeral=1');
+  await open.open('?lesson=marks.md');
   lesson = new LessonPage(open.page);
   await lesson.atStep(1);
 });
@@ -33,7 +33,9 @@ test('hides the rest until the prediction, and the sentences until their words a
 });
 
 test('marks a command that is typed in other words, and points to a hidden mark', async () => {
-  const before = await part('.xterm').boundingBox();
+  // The marks' bar is loaded later, and the terminal then gives up rows for it.
+  await part('.marked-screen > .bar').waitFor();
+  const before = await part('.screen').boundingBox();
   await lesson.type('kubectl describe po/report');
   await shows(1);
   await shows(2);
@@ -44,7 +46,7 @@ test('marks a command that is typed in other words, and points to a hidden mark'
   await part('[data-mark-pointer]').click();
   await shows(3);
   await textOf('[data-mark-announcement]').toBe('Mark 3: nginx:1.27. This is its image. The line reads: Image: nginx:1.27');
-  expect((await part('.xterm').boundingBox())!.height).toBe(before!.height);
+  expect((await part('.screen').boundingBox())!.height).toBe(before!.height);
 });
 
 test('names the marks in screen reader mode and in the transcript', async () => {
@@ -56,11 +58,19 @@ test('names the marks in screen reader mode and in the transcript', async () => 
   await chooseOption('Transcript');
 });
 
+test('keeps its marks in another theme', async () => {
+  await select(3);
+  await open.page.emulateMedia({ colorScheme: 'dark' });
+  await part('[data-theme=dark]').waitFor();
+  await shows(3);
+});
+
 test('widens for a table until the next command, and again for its mark', async () => {
   await lesson.type('stty size');
   await textOf('.xterm-rows').toMatch(/stty size \d+ 120 /);
   await open.page.setViewportSize({ width: 1000, height: 720 });
   await clickRun(1);
+  await part('[data-wide]').waitFor();
   await shows(4);
   await textOf('.xterm-rows > div:has-text("RESTARTS")').toMatch(/^NAME .* LABELS$/);
   expect(await part('[data-wide]').evaluate(({ scrollLeft }) => scrollLeft)).toBeGreaterThan(0);
@@ -136,8 +146,20 @@ test('marks the screen of watch and a command behind ssh, and brings marks back 
   await lesson.type('hostname; seq 20');
   await shows(2);
   await lesson.button('back').click();
+  await textOf('.xterm-rows').toMatch(/ 20 \S+[$#]$/);
   await select(3);
   await shows(3);
+});
+
+test('a passed step keeps its sentences after a reload, and the open step waits for output', async () => {
+  await open.reload();
+  await part('.lesson-column[data-phase=working]').waitFor();
+  // The reload may come before the click on Back has been stored.
+  if (await lesson.part('[data-step="2"]').isVisible()) await lesson.button('back').click();
+  await textOf('[data-marked]').toMatch(/^Scheduled: The scheduler chose a node\. to worker-1: It chose .* last column\.$/);
+  await lesson.button('continue').click();
+  await lesson.atStep(2);
+  expect(await part('[data-marked]').count()).toBe(0);
 });
 
 test('a frame without a terminal has the output in its text', async () => {

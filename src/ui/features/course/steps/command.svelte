@@ -91,7 +91,7 @@
       <div class="visually-hidden" role="status">{run && !run.isRunning ? note || texts.finished : ''}</div>
     {/if}
   </div>
-  {#if marks.length > 0}<MarkSentences {marks} />{:else if !view.mayRun && !view.needsGuess}<MarkNotes {block} {at} />{/if}
+  {#if marks.length > 0}<MarkSentences {marks} />{:else if view.showsMarkNotes && !run?.isRunning}<MarkNotes {block} {at} />{/if}
 </div>
 
 <style>

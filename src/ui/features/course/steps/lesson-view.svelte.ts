@@ -57,6 +57,8 @@ export class LessonView {
   isTimeBarWanted = $state(false);
   /** The learner has seen this step's result, or has asked for it. */
   #revealedAt = $state(-1);
+  /** How many steps had passed when this view opened. */
+  #passedEarlier = $state(Infinity);
   /** The thing on the map that has the pointer or the focus. */
   pointed = $state.raw<MapTarget>();
   #failure = $state.raw<{ readonly at: number; readonly restores: number; readonly error: unknown }>();
@@ -78,6 +80,7 @@ export class LessonView {
     this.hasSkippedYourTurn = attempt?.head.view.hasSkippedYourTurn === true;
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
+    $effect(() => void (this.isPrepared && (this.#passedEarlier = Math.min(this.#passedEarlier, this.now.step))));
     // An undo or a restart takes the view back for good.
     $effect(() => void (this.#chosen = this.at));
     $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase !== 'working'));
@@ -201,6 +204,11 @@ export class LessonView {
   /** What follows the open question would give its answer away. A read-only lesson can't be answered, so it shows everything. */
   get hidesRest(): boolean {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
+  }
+
+  /** The sentences of marks don't wait for output if commands can't run, or if the step's outputs have been forgotten in a reload. */
+  get showsMarkNotes(): boolean {
+    return this.mayRun ? this.isPassed && this.at < this.#passedEarlier : !this.needsGuess;
   }
 
   /** A frame whose terminal is missing or closed shows each output below its command. */

@@ -1,4 +1,4 @@
-<!-- A command's marks where it can't run: in an answer key or a read-only lesson. Without an output, each quotes its words if it can. -->
+<!-- A command's marks without its output: in an answer key, in a read-only lesson, or after a reload. Each quotes its words if it can. -->
 <script lang="ts">
   import { marksOf, type Command } from '#lessons';
   import Line from './line.svelte';

@@ -71,7 +71,9 @@ export class ScreenMarks {
   show(marks: readonly TerminalMark[], onDraw?: (view: MarksInView) => void): void {
     this.#marks = marks;
     this.#onDraw = onDraw;
-    this.#held = marks.find(({ number, command }) => number === this.#held?.number && command === this.#held.command);
+    const held = marks.find(({ number, command }) => number === this.#held?.number && command === this.#held.command);
+    if (this.#held && !held) this.#terminal.scrollToBottom();
+    this.#held = held;
     if (onDraw) this.redraw();
     else this.#describeRows([]);
   }
