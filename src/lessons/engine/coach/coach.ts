@@ -72,7 +72,7 @@ export class Coach {
   #activeMs = 0;
   /** The step's next command is worked out once while nothing happens. */
   #next: { readonly line: string | undefined } | undefined;
-  /** The last command comes after the step's button in the text. */
+  /** The learner has run a command that comes after the step's button in the text. */
   #isPastButton = false;
   #resetStep: number | undefined;
   /** The steps whose snapshots turned out to hold an earlier step's mistake. */
@@ -200,6 +200,7 @@ export class Coach {
     const machine = 'machine' in play ? this.textOf(play.machine) : undefined;
     const isPower = play.do === 'remove' || ('name' in play && TAKES_DOWN.includes(play.name));
     if (machine !== undefined && isPower) this.#path.accept(machine);
+    if (this.#isPastButton && this.advice?.kind === 'idle') this.#typed.forget();
     this.noteActivity();
   }
 
@@ -230,8 +231,8 @@ export class Coach {
     // A command with another flag still counts as the step's, but it may have another result.
     const isAltered = calls.some((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
     this.hasImprovised ||= shown === this.#index && (matched.length < calls.length || isAltered);
-    const isPastButton = matched.some((call) => call.followsButton && (command.exitCode !== 0 || !onlyReads(call)));
-    this.#isPastButton = shown === this.#index && (isAnswered || !this.#step?.guess) && isPastButton;
+    const isPastButton = matched.some((call) => call.followsButton && (command.exitCode !== 0 || call.verb !== 'get'));
+    this.#isPastButton ||= shown === this.#index && (isAnswered || !this.#step?.guess) && isPastButton;
     if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
     // After the last step, the session no longer consults the coach.
     if (this.#held && !this.#lesson.isPage) {
@@ -329,7 +330,8 @@ export class Coach {
     const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
-    const all = this.#held ? [typed] : [...serious!, ...spoiled, this.#skippedButton(situation), typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+    const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
+    const all = this.#held ? [typed] : [...serious!, ...spoiled, button, typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

@@ -66,10 +66,12 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
 export function isSameCommand(typed: string, expected: string, login?: string): boolean {
   if (typed.trim() === expected.trim()) return true;
   const host = hostOf(login);
-  const [own, wanted] = [callsOf(typed, host), callsOf(expected, host)];
+  const [all, wanted] = [callsOf(typed, host), callsOf(expected, host)];
+  // A second try, such as the coach's fix, may first remove what the first one has left.
+  const own = all.filter(({ verb }, at) => at >= all.length - wanted.length || !/^(?:delete|uninstall)$/.test(verb));
   // Calls don't say what a loop goes through.
   const [ownLoop, wantedLoop] = [typed, expected].map((line) => /\bfor \w+ in [^;\n]*/.exec(line)?.[0]);
   const isSame = (call: Call, at: number): boolean =>
-    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!).length === 0;
+    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!).every((each) => each.key === '--overwrite' && !each.expected);
   return own.length > 0 && own.length === wanted.length && ownLoop === wantedLoop && own.every(isSame);
 }

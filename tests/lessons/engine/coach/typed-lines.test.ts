@@ -46,6 +46,8 @@ test.each([
   [`kubectl patch service a -p '{"x": 1, "y": 2}'`, `kubectl patch svc a --patch='{"y":2,"x":1}'`],
   [MANIFEST, MANIFEST.replace('{ name: web }', '\n  name: "web"').replaceAll('EOF', 'END')],
   ['ssh a systemctl restart kubelet', 'ssh root@a "sudo systemctl restart kubelet.service"'],
+  [CREATE, `kubectl delete deployment web && ${CREATE}`],
+  ['kubectl label node a x=1', 'kubectl label node a x=1 --overwrite'],
   ['curl -sS web | head -n 3', 'curl http://web/ -S --silent|head -3'],
 ])('%s has another spelling', (expected, typed) => expect(isSameCommand(typed, expected)).toBe(true));
 
