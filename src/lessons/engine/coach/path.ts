@@ -180,9 +180,10 @@ export class Path {
   /** The most serious comes first. */
   departures(): Departure[] {
     const { step, intent, baseline, accepted, strays } = this.mark;
-    const { running, members } = this.values('etcd') as { running: number; members: readonly { machine: string }[] };
+    const { running } = this.values('etcd') as { running: number };
     const etcd = { running, members: this.lab.topology.etcdMembers };
-    const isMember = (outage: Outage): boolean => members.some(({ machine }) => machine === outage.machine);
+    const role = this.#machines.some(({ roles }) => roles.includes('etcd')) ? 'etcd' : 'control-plane';
+    const isMember = ({ machine }: Outage): boolean => this.#machines.some(({ name, roles }) => name === machine && roles.includes(role));
     const outages = this.#strayOutages().sort((a, b) => Number(isMember(b)) - Number(isMember(a)));
     const isRunning = ({ machine }: Outage): boolean => this.#machines.some(({ name, state }) => name === machine && state === 'running');
     const back = intent.bringsBack ? [] : baseline.filter((each) => isDown(each) && isRunning(each) && !accepted.includes(each.key));
