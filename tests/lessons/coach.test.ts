@@ -161,6 +161,13 @@ test('it notices a skipped button, and an added flag makes the checks explain th
   expect(session().coach.hasImprovised).toBe(true);
 });
 
+test("it quotes the kubelet's complaint about a static pod until the file is gone", async () => {
+  const { typed, after } = await open();
+  await typed(`ssh worker-1 'echo "kind: [" > /etc/kubernetes/manifests/own.yaml'`);
+  expect(await after(3_000)).toMatchObject({ kind: 'manifest', machine: 'worker-1', file: 'own.yaml' });
+  expect(await typed('ssh worker-1 rm /etc/kubernetes/manifests/own.yaml')).toBeUndefined();
+});
+
 test('a check explains itself only after the prediction', async () => {
   const { lab, settle } = await open(2);
   await settle(lab.run('kubectl scale deployment hello --replicas=4'));

@@ -133,6 +133,7 @@ type CommandAdvice = { readonly fix: Fix } & (
   | { readonly kind: 'user'; readonly name: string }
   /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
   | { readonly kind: 'blocked'; readonly pod: string }
+  | { readonly kind: 'manifest'; readonly machine: string; readonly file: string; readonly error: string }
   | { readonly kind: 'not-restarted'; readonly machine: string }
   /** `name` is what the error names, and `namespace` is where it wasn't found. Both may be empty. */
   | { readonly kind: 'failed'; readonly reason: FailureReason; readonly name: string; readonly namespace: string; readonly error: string }

@@ -13,6 +13,7 @@ import { differencesOf } from '../command-lines/compare.ts';
 import { requestOf } from '../requests.ts';
 import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
+import { rejectionOf, type Rejection } from './manifests.ts';
 import { Path, type PathMark } from './path.ts';
 import { ownObjects, type Finding } from '../findings/finding.ts';
 import { isLessonsImage, mismatchOf } from './mismatch.ts';
@@ -58,7 +59,7 @@ export class Coach {
   /** The open step. After the last one, it's the number of steps. */
   #index = -1;
   /** The steps that were open and on screen when the running command started. */
-  #started: { readonly open: number; readonly shown: number } | undefined;
+  #started: { readonly open: number; readonly shown: number; readonly rejection: Rejection | undefined } | undefined;
   readonly #typed = new TypedLines();
   readonly #lab: Lab;
   readonly #lesson: Lesson;
@@ -68,6 +69,7 @@ export class Coach {
   readonly #unsubscribe: () => void;
   #known: Omit<CoachMark, 'path' | 'ran'> = { isDisturbed: false, beganOffPath: false, improvised: { before: false, ever: false } };
   #mismatch: { readonly advice: Advice | undefined; readonly atMs: number } | undefined;
+  #rejection: Rejection | undefined;
   #dismissed: string[] = [];
   #activeMs = 0;
   /** The step's next command is worked out once while nothing happens. */
@@ -89,11 +91,13 @@ export class Coach {
     [this.#lab, this.#lesson, this.#onChange] = [lab, lesson, onChange];
     this.#realNowMs = realNowMs ?? (() => lab.time.now);
     this.#path = new Path(lab, lesson, values, textOf);
-    this.#unsubscribe = lab.on('span', (span) => {
+    const stopLogs = lab.on('log', (log) => void (this.#rejection = rejectionOf(log) ?? this.#rejection));
+    const stopSpans = lab.on('span', (span) => {
       const request = requestOf(span, 0);
       this.#path.noteSpan(span);
       if (request) this.#typed.noteRequest(request);
     });
+    this.#unsubscribe = () => [stopLogs, stopSpans].forEach((stop) => stop());
   }
 
   get #step(): Step | undefined {
@@ -134,7 +138,7 @@ export class Coach {
 
   #forget(): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
-    this.#isPastButton = false;
+    [this.#isPastButton, this.#rejection] = [false, undefined];
     this.#typed.forget(this.#index - 1);
     this.noteActivity();
   }
@@ -212,19 +216,21 @@ export class Coach {
 
   /** A command starts in one of the learner's terminals. */
   noteStart(): void {
-    this.#started = { open: this.#index, shown: this.#shown };
+    this.#started = { open: this.#index, shown: this.#shown, rejection: this.#rejection };
     this.#path.noteSpare(this.#typed.leftovers);
     this.#typed.noteStart();
   }
 
   /** `isAnswered` says whether the open step's prediction has been made. */
   noteCommand(command: FinishedCommand, isAnswered: boolean): void {
-    const { open, shown } = this.#started ?? { open: this.#index, shown: this.#shown };
+    const { open, shown, rejection } = this.#started ?? { open: this.#index, shown: this.#shown, rejection: undefined };
     this.#started = undefined;
     this.#held &&= { ...this.#held, hasRun: true };
     if (shown > this.#path.mark.step || !stepAt(this.#lesson, shown)) return;
     const plan = planOf(this.#lesson, shown, (template) => this.textOf(template, shown), isAnswered || shown < this.#index);
     const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan);
+    // The command may have repaired the manifest.
+    if (rejection === this.#rejection && !calls.every(onlyReads)) this.#rejection = undefined;
     // The step has passed while the command was running.
     if (open !== this.#index) this.#typed.forget(shown);
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
@@ -330,8 +336,11 @@ export class Coach {
     const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
+    // In a lesson with variants, a broken manifest may be the fault that the learner has to find.
+    const isRejected = this.hasImprovised && !this.#lesson.variant && this.#lab.time.now < (this.#rejection?.untilMs ?? 0);
+    const rejected = isRejected ? this.#rejection?.advice : undefined;
     const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
-    const all = this.#held ? [typed] : [...serious!, ...spoiled, button, typed, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+    const all = this.#held ? [typed] : [...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

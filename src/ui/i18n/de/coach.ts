@@ -43,7 +43,7 @@ export const coach: Catalogue['coach'] = {
   mismatch: {
     title: 'Die Prüfung erwartet etwas anderes',
     pod: 'Das Kubelet kann dieses Image nicht laden',
-    delete: 'Korrigiere das Objekt, oder lösche es und erstelle es neu.',
+    delete: 'Du kannst dein Objekt löschen und es noch einmal versuchen.',
     reset: 'Korrigiere den Wert, oder setze den Schritt zurück.',
   },
   elsewhere: {
@@ -81,6 +81,7 @@ export const coach: Catalogue['coach'] = {
     changed: (object) => `Dadurch wurde ${object} aktualisiert.`,
     deleted: (object) => `Dadurch wurde ${object} gelöscht.`,
   },
+  manifest: (machine, file) => `Das Kubelet auf \`${machine}\` hat \`${file}\` als ungültiges Manifest abgelehnt`,
   note: {
     undo: () => 'Ohne `--to-revision` geht `rollout undo` nur eine Revision zurück',
     secondUndo: () => 'Ein zweites `rollout undo` nimmt das erste zurück. Mit `--to-revision` wählst du eine Revision.',

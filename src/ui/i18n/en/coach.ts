@@ -43,7 +43,7 @@ export const english = {
   mismatch: {
     title: 'The check expects something else',
     pod: 'The kubelet can’t pull that image',
-    delete: 'Correct the object, or delete it and create it again.',
+    delete: 'You can delete your object and try again.',
     reset: 'Correct the value, or reset this step.',
   },
   elsewhere: {
@@ -81,6 +81,7 @@ export const english = {
     changed: (object: string) => `That updated the ${object}.`,
     deleted: (object: string) => `That deleted the ${object}.`,
   },
+  manifest: (machine: string, file: string) => `The kubelet on \`${machine}\` rejected \`${file}\` as an invalid manifest`,
   note: {
     undo: () => 'Without `--to-revision`, `rollout undo` goes back only one revision',
     secondUndo: () => 'A second `rollout undo` takes back the first. `--to-revision` chooses a revision.',

@@ -89,6 +89,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: texts.skipped.title(plain(advice.command)), sentences: [texts.skipped.text] };
     case 'leftover':
       return { title: texts.leftover.title, sentences: [texts.leftover.text] };
+    case 'manifest':
+      return { title: texts.manifest(plain(advice.machine), plain(advice.file)), sentences: [] };
     case 'note':
       return { title: texts.note[advice.about](plain(advice.name)), sentences: [] };
     case 'user':

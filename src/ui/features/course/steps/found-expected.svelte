@@ -11,6 +11,9 @@
     let [start, end] = [0, 0];
     while (start < shorter && found[start] === expected[start]) start++;
     while (start + end < shorter && found.at(-1 - end) === expected.at(-1 - end)) end++;
+    // A number is marked as a whole.
+    while (start > 0 && /\d/.test(found[start - 1]!)) start--;
+    while (end > 0 && /\d/.test(found.at(-end)!)) end--;
     return start + end > Math.max(found.length, expected.length) / 2 ? { start, end } : undefined;
   });
 </script>

@@ -1,0 +1,18 @@
+/** Only the kubelet's log says that it has rejected a static pod's manifest. Pure. */
+import type { LabEvents } from '#lab';
+import type { Advice } from './advice.ts';
+
+/** The kubelet repeats its complaint every 20 seconds while the file is broken. */
+const VALID_MS = 22_000;
+
+export interface Rejection {
+  readonly advice: Advice;
+  readonly untilMs: number;
+}
+
+export function rejectionOf({ component, machine, message, wallMs }: LabEvents['log']): Rejection | undefined {
+  const found = component === 'kubelet' && /^"Could not process manifest file" err=(".*") path=".*\/([^/]*)"$/.exec(message);
+  if (!found) return undefined;
+  const error = found[1]!.slice(1, -1).split('\\n')[0]!.replaceAll('\\"', '"');
+  return { advice: { kind: 'manifest', machine, file: found[2]!, error, fix: { do: 'nothing' } }, untilMs: wallMs + VALID_MS };
+}
