@@ -107,3 +107,10 @@ test('in a frame with a panel but no view, Taller works, and the panel names its
   await tab.page.setViewportSize({ width: 560, height: 560 });
   await expect.poll(() => part('[data-page-tab]').allInnerTexts()).toEqual(['Lesson', 'Faults', 'Terminal']);
 });
+
+test('hiding the editor returns the keyboard to the Terminal tab', async () => {
+  await showTab(tab.page, 'terminal');
+  await lesson.type('edit notes.txt');
+  await part('.stage').getByRole('button', { name: /^Hide/ }).click();
+  await part('.xterm:focus-within').waitFor();
+});

@@ -21,7 +21,7 @@
   let isNaming = $state(false);
 
   function hide(): void {
-    layout.show({ editor: false });
+    layout.show({ editor: false, terminal: layout.isCompact });
     terminals.focus();
   }
 
