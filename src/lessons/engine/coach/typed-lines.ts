@@ -45,10 +45,10 @@ export class TypedLines {
     return this.#advice ?? (this.#restart?.isOverdue ? { kind: 'not-restarted', machine: this.#restart.machine, fix } : undefined);
   }
 
-  /** The object that the learner's last change in a step was about. */
+  /** The object that the learner's last change in a step was about, unless it was a try at a given command. */
   changedIn(step: number): Effect | undefined {
     const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
-    return line?.step === step ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
+    return line?.step === step && line.matched.length === 0 && !line.slip ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
   }
 
   /** The objects that slips have created, and that haven't been deleted or corrected since. */
@@ -103,8 +103,12 @@ export class TypedLines {
 
   noteEnd(command: FinishedCommand, step: number, plan: Plan): TypedLine {
     const ran = this.ranIn(step);
-    const strayCalls = this.#lines.flatMap(({ slip, doubt = slip, hasFailed }) => (doubt && !hasFailed && hasOtherTarget(doubt) ? doubt.typed : []));
-    const verdict = verdictOf(command, plan, { ran, strayCalls, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
+    const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
+    const strayCalls = done.flatMap(({ slip, doubt = slip, unknown }) =>
+      doubt && hasOtherTarget(doubt) ? doubt.typed : unknown.filter(({ verb }) => /^(?:run|create|expose|apply)$/.test(verb)),
+    );
+    const earlier = done.flatMap(({ calls }) => calls);
+    const verdict = verdictOf(command, plan, { ran, strayCalls, earlier, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
     const line = { ...verdict, command, step, plan, requests: this.#requests };
     if (!this.#hasStarted) this.#requests = [];
     this.#hasStarted = false;

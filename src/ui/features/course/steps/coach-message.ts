@@ -32,6 +32,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   const { slip } = texts;
   const titles = {
     missing: slip.missing(plain(wanted)),
+    shorter: slip.shorter(plain(wanted)),
     extra: slip.extra(plain(found)),
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),
@@ -40,7 +41,9 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   };
   const did = advice.hasOtherTarget ? advice.effect?.did : undefined;
   const after = advice.deletesFirst ? slip.deletesFirst : did === 'created' ? slip.spare : did === 'changed' ? slip.staysChanged : [];
-  const text = [effectSentences(advice, texts), after, is === 'backslash' ? slip.backslashWhy : []].flat().join(' ');
+  const isUnquoted = is === 'machine' && advice.typed.map(({ text }) => text).join('').startsWith(`ssh ${wanted} `);
+  const why = is === 'backslash' ? slip.backslashWhy : isUnquoted ? slip.unquoted : [];
+  const text = [effectSentences(advice, texts), after, why].flat().join(' ');
   return { title: titles[is], sentences: text ? [text] : [] };
 }
 
@@ -86,6 +89,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: texts.skipped.title(plain(advice.command)), sentences: [texts.skipped.text] };
     case 'leftover':
       return { title: texts.leftover.title, sentences: [texts.leftover.text] };
+    case 'note':
+      return { title: texts.note[advice.about](plain(advice.name)), sentences: [] };
     case 'user':
       return { title: texts.user.title, sentences: [texts.user.text(plain(advice.name))] };
     case 'blocked':
