@@ -20,11 +20,16 @@ const regions = () => expect.poll(() => Promise.all(['.lesson-column', '.scene-s
 beforeAll(async () => {
   tab = await openLab(null, { viewport: DESK });
   await tab.page.route(`${tab.url}layout-lesson.md`, (route) => route.fulfill({ body: readFileSync('tests/page/layout-lesson.md') }));
-  await tab.open('?lesson=layout-lesson.md#map?scene=output');
+  await tab.open('?ephemeral&lesson=layout-lesson.md#map?scene=output');
   lesson = new LessonPage(tab.page);
   await lesson.atStep(1);
 });
 afterAll(() => tab?.close());
+
+test('the header has room for the whole status', async () => {
+  const status = part('header .status').filter({ hasText: /etcd leader.*not saved/ });
+  expect(await status.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
+});
 
 test('a reading step has a large terminal, until the learner asks for the scene', async () => {
   await hasLargeTerminal();

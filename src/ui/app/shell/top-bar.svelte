@@ -97,16 +97,18 @@
   .about > :global(.link) {
     color: inherit;
   }
-  @container page (max-width: 1199.98px) {
-    header {
-      gap: var(--s0h);
-      padding-right: var(--s2);
-    }
+  @container page (max-width: 1499.98px) {
     .cluster-state:not(:has(:global(.restart))) {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
       padding-left: var(--s1);
       line-height: 1.35;
+    }
+  }
+  @container page (max-width: 1199.98px) {
+    header {
+      gap: var(--s0h);
+      padding-right: var(--s2);
     }
     header:has(:global(.restart)) .about {
       display: none;
