@@ -1,10 +1,19 @@
 <!-- Runs a lesson's commands in a frame that has no terminal. It appears only while one of them is an editor or a pager. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import Shell from '../../features/workbench/terminal/shell.svelte';
   import { getViews } from '../../state/context.ts';
 
   const { terminals } = getViews();
   const isNeeded = $derived(terminals.front?.tracker?.current?.isFullScreen === true);
+
+  // The program covers the whole frame, so it takes the keyboard and gives it back.
+  $effect.pre(() => {
+    if (!isNeeded) return;
+    const before = document.activeElement as HTMLElement | null;
+    untrack(() => terminals.focus());
+    return () => before?.focus();
+  });
 </script>
 
 <div class="flex-column" inert={!isNeeded}>

@@ -115,6 +115,7 @@
     flex: none;
     justify-content: center;
     width: 30px;
+    background: inherit;
     user-select: none;
   }
   mark {
