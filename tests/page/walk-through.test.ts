@@ -54,7 +54,7 @@ test('a page without checks is a walk-through', async () => {
   await lesson.part('summary').click();
   await lesson.button('run').click();
   await page.keyboard.type('shop.yaml\n');
-  await lesson.commands.getByText('namespace/shop-2 created').first().waitFor();
+  await page.locator('.xterm-rows', { hasText: 'namespace/shop-2 created' }).waitFor();
   await page.getByRole('button', { name: 'Run: kubectl get ns -o name' }).click();
   await page.locator('.xterm-rows', { hasText: 'namespace/kube-public' }).waitFor();
   expect(await seriousViolations(page)).toEqual([]);
