@@ -173,5 +173,30 @@ test('a frame without a terminal has the output in its text', async () => {
   }
   await textOf('[data-output]').toMatch(/^Name: report .* Volumes: .* Events: /);
   expect(await part('.xterm').count()).toBe(0);
+});
+
+test('a run gets no marks while a change or the button before it has been skipped', async () => {
+  await lesson.button('continue').click();
+  await lesson.passed();
+  for (const step of [2, 3]) {
+    await lesson.button('continue').click();
+    await lesson.atStep(step);
+  }
+  for (const at of [1, 0, 2]) await lesson.run(lesson.commands.nth(at));
+  expect(await part('[data-marked]').count()).toBe(0);
+  await clickRun(1);
+  await textOf('[data-marked]').toBe("There's a new one.");
+  await lesson.button('act').click();
+  await open.page.locator('[data-does=act] .lucide-check').waitFor({ state: 'attached' });
+  await lesson.uncover();
+  await clickRun(2);
+  await textOf('[data-marked]').toBe("There's a new one. Only this one is left.");
+});
+
+test('an editor covers a frame without a terminal, and gives the keyboard back', async () => {
+  await clickRun(3);
+  await textOf('.xterm.focus .xterm-rows').toContain('"notes"');
+  await open.page.keyboard.type(':q\n');
+  await part('.lesson-column:focus-within').waitFor();
   expect(open.errors).toEqual([]);
 });

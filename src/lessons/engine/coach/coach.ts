@@ -115,6 +115,14 @@ export class Coach {
     return this.#typed.changedIn(this.#index);
   }
 
+  /** Whether the open step's command at this position makes a change that the learner hasn't made yet, in any way. */
+  isChangeMissing(position: number): boolean {
+    const at = this.#index;
+    if (!stepAt(this.#lesson, at) || this.#typed.hasOwnWayIn(at)) return false;
+    const { given } = planOf(this.#lesson, at, this.textOf, true);
+    return given.some((call) => call.id.startsWith(`#${position}.`) && !onlyReads(call) && !hasRun(call, this.#typed.ranIn(at)));
+  }
+
   /** A step opens. `isFresh`: nothing that has happened so far was the learner's doing. */
   begin(index: number, step: Step | undefined, isFresh: boolean): void {
     this.#index = index;

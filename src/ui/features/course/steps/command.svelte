@@ -30,6 +30,7 @@
   const hasFailed = $derived(!!run?.exitCode && !block.output?.fails && !block.output?.runsUntilStopped);
   const isNext = $derived(key !== undefined && view.tasksLeft[0] === key);
   const marks = $derived(view.marks.of(key));
+  const hasNotes = $derived(view.showsMarkNotes || (view.isPassed && key !== undefined && view.marks.isWithheld(key)));
   const output = $derived(view.isOutputInText ? (run?.output ?? '') : '');
   const note = $derived.by(() => {
     if (!run) return '';
@@ -91,7 +92,7 @@
       <div class="visually-hidden" role="status">{run && !run.isRunning ? note || texts.finished : ''}</div>
     {/if}
   </div>
-  {#if marks.length > 0}<MarkSentences {marks} />{:else if view.showsMarkNotes && !run?.isRunning}<MarkNotes {block} {at} />{/if}
+  {#if marks.length > 0}<MarkSentences {marks} />{:else if hasNotes && !run?.isRunning}<MarkNotes {block} {at} />{/if}
 </div>
 
 <style>

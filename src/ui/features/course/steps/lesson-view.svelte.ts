@@ -211,6 +211,19 @@ export class LessonView {
     return this.mayRun ? this.isPassed && this.at < this.#passedEarlier : !this.needsGuess;
   }
 
+  /** Whether the step's button, or a command that changes something, comes before this command and hasn't been done. */
+  isTooEarly(key: string): boolean {
+    const { step, now } = this;
+    if (!step || !this.isOpen || this.lesson.isPage) return false;
+    if (step.act && !now.hasActed && !now.isActing && this.keysIn(step.text.slice(step.before.act)).includes(key)) return true;
+    const keys = this.keysIn(step.text);
+    return keys.some((each, at) => at < keys.indexOf(key) && !this.runs.runOf(each) && this.session.coach.isChangeMissing(at));
+  }
+
+  get isOffPath(): boolean {
+    return this.isOpen && (this.now.isDisturbed || this.now.advice?.kind === 'slip');
+  }
+
   /** A frame whose terminal is missing or closed shows each output below its command. */
   get isOutputInText(): boolean {
     const { embed, readonly, panels } = this.#views.parameters;

@@ -27,6 +27,8 @@ interface ShownStep {
   readonly runs: CommandRuns;
   readonly hidesRest: boolean;
   readonly isOutputInText: boolean;
+  readonly isOffPath: boolean;
+  isTooEarly(key: string): boolean;
   text(template: Template, step: number): string;
   wholeText(template: Template, step: number): string | undefined;
   showOutput(): void;
@@ -36,6 +38,8 @@ export class StepMarks {
   readonly #view: ShownStep;
   /** The searches of each run, by their mark's number. */
   readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
+  /** How things stood when each run began. */
+  readonly #starts = new WeakMap<ShellCommand, { readonly wasTooEarly: boolean; readonly wasOffPath: boolean }>();
   /** The marks whose words have been printed. */
   readonly found: readonly StepMark[];
   /** The mark that was scrolled to last. `isGone` means that the terminal no longer has its line. */
@@ -73,6 +77,17 @@ export class StepMarks {
     return this.found.find((mark) => mark.number === number && mark.command === command);
   }
 
+  /** A sentence describes the step's experiment, so it may be false for a run outside it. A watch also sees what's done later. */
+  isWithheld(key: string): boolean {
+    const view = this.#view;
+    const run = view.runs.runOf(key);
+    if (!run) return false;
+    const start = this.#starts.get(run) ?? { wasTooEarly: view.isTooEarly(key), wasOffPath: view.isOffPath };
+    const wasTooEarly = start.wasTooEarly && (!run.isRunning || view.isTooEarly(key));
+    this.#starts.set(run, { ...start, wasTooEarly });
+    return wasTooEarly || (start.wasOffPath && view.isOffPath);
+  }
+
   #list(): StepMark[] {
     const { commands, step, lesson, runs, hidesRest } = this.#view;
     const inReadingOrder = commandsIn([...lesson.introduction, ...(step?.text ?? []), ...(step?.why ?? [])]);
@@ -80,7 +95,10 @@ export class StepMarks {
     return commands
       .toSorted((a, b) => place(a.block) - place(b.block))
       .flatMap((command) => marksOf(command.block.output).map((mark) => ({ ...command, mark })))
-      .map(({ key, awaits, mark }, at) => this.#search(mark, at + 1, key, hidesRest && awaits === 'guess' ? undefined : runs.runOf(key)));
+      .map(({ key, awaits, mark }, at) => {
+        const isHidden = this.isWithheld(key) || (hidesRest && awaits === 'guess');
+        return this.#search(mark, at + 1, key, isHidden ? undefined : runs.runOf(key));
+      });
   }
 
   #search(mark: Mark, number: number, key: string, command: ShellCommand | undefined): StepMark {
