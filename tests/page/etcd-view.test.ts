@@ -63,7 +63,7 @@ describe('the view of etcd', () => {
   test('a new shell opens the shut terminal and has the keyboard', async () => {
     await part('Terminal').getByRole('button', { name: 'Show' }).waitFor();
     await terminalMenu(open.page, 'New shell');
-    await seen(height).toBe(200);
+    await seen(height).toBe(168);
     await open.page.keyboard.type('seq 4200 4242\n');
     await says('Terminal').toContain('4241');
     await seen(height).toBe(720 * 0.4);
