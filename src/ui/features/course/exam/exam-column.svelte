@@ -61,7 +61,7 @@
     padding-top: var(--s4);
   }
   /* A fixed header and footer would leave the task only a few lines. */
-  @container page (max-height: 479.98px) {
+  @container page (max-width: 899.98px) or (max-height: 479.98px) {
     .lesson-column {
       position: relative;
       overflow: auto;
