@@ -35,6 +35,7 @@ export interface Ingress extends KubeObject {
   readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly object[] } };
 }
 
+const DNS_PORT = 53;
 const VALUES_MAX = 3;
 /** One pod stands for all pods of its owner, for this many owners. */
 const OWNERS_MAX = 3;
@@ -66,6 +67,8 @@ function explainPort(name: string, { port, targetPort = port, protocol = 'TCP' }
     return texts.blocked(name, number, codeList(state.policies.names.map((key) => key.split('/').at(-1)!)));
   // The lab doesn't know which ports an unknown image listens on.
   if (state.listening.includes(number) || podSimulation(pod) === 'unchecked') return undefined;
+  // The lab's CoreDNS answers only over UDP, so the TCP port of kube-dns isn't a fault.
+  if (number === DNS_PORT && facts.port(pod, number, 'UDP')?.listening.includes(number) !== false) return undefined;
   if (protocol !== 'TCP' && facts.port(pod, number, 'TCP')?.listening.includes(number)) return texts.protocol(name, protocol, number, 'TCP');
   return state.listening.length > 0
     ? texts.otherPort(name, number, pod.metadata.name, [...new Set(state.listening)].join(', '))
