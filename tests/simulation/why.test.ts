@@ -155,6 +155,7 @@ describe('“Why?”', () => {
     ['rolebindings', 'elsewhere', /the Role `kube-proxy` is in `kube-system`/],
     ['rolebindings', 'kube-system/kube-proxy', /^$/],
     ['services', 'kubernetes', /^$/],
+    ['services', 'kube-system/kube-dns', /^$/],
     ['persistentvolumeclaims', 'no-class', /^The StorageClass `fast` doesn’t exist/],
     ['persistentvolumeclaims', 'no-volume', /^No PersistentVolume matches/],
     ['persistentvolumeclaims', 'unused', /only when a pod uses the claim/],
