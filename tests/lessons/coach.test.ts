@@ -127,7 +127,12 @@ test('cleaning up is no mistake, and a second try that meets the first one gets 
   expect(await typed(fix)).toBeUndefined();
   device.nowMs = 30_000;
   expect(await after(1_500)).toBeUndefined();
-  session().noteCommand({ line: 'kubectl get pods', exitCode: 1, output: 'The connection to the server localhost:8080', login: 'ssh worker-1' });
+  session().noteCommand({
+    line: 'kubectl get pods',
+    exitCode: 1,
+    output: 'The connection to the server localhost:8080',
+    login: 'ssh worker-1',
+  });
   expect(await after(1_500)).toEqual({ kind: 'elsewhere', login: 'ssh worker-1', fix: { do: 'run', line: 'exit' } });
 });
 
@@ -156,7 +161,10 @@ test('a misspelling that passes its step is still marked there, and its fix dist
 
 test('it notices a skipped button, and an added flag makes the checks explain themselves', async () => {
   const act = '~~~act\nsays: Prepare\ndo: [kubectl create namespace shop]\n~~~\n~~~sh';
-  const { session, typed } = await open(1, LESSON.replace('~~~sh', act).replace('d.metadata.namespace == "default"', 'd.spec.replicas == 1'));
+  const { session, typed } = await open(
+    1,
+    LESSON.replace('~~~sh', act).replace('d.metadata.namespace == "default"', 'd.spec.replicas == 1'),
+  );
   expect(await typed('kubectl create deployment hello --image=nginx:1.27 --replicas=0')).toMatchObject({ fix: { do: 'act' } });
   expect(session().coach.hasImprovised).toBe(true);
 });

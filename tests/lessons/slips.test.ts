@@ -33,8 +33,7 @@ function judge(learner: Visit, { kind, right, wrong }: Mutation) {
   if (advice?.kind === 'misnamed') shown.push({ found: advice.namespace ?? advice.name, missing: '' });
   if (advice?.kind === 'doubt') shown.push({ found: advice.found, missing: advice.wanted });
   if (advice?.kind === 'failed' || advice?.kind === 'misspelled') shown.push({ found: advice.name, missing: advice.name });
-  if (advice?.kind === 'no-match')
-    shown.push({ found: `${advice.selector} ${advice.namespace}`, missing: 'namespace' });
+  if (advice?.kind === 'no-match') shown.push({ found: `${advice.selector} ${advice.namespace}`, missing: 'namespace' });
   const parts =
     kind === 'flag'
       ? right

@@ -37,7 +37,12 @@ function marksFor({ command, output, marked }: Ran): object[] {
     const search = text.every((part) => typeof part === 'string')
       ? { [by === 'text' ? 'mark' : 'pattern']: text.join('') }
       : { pattern: `^${literal(found.slice(0, start))}(${literal(found.slice(start, end))})` };
-    return { ...search, below, every: isOnEveryLine, says: lineText(says, (parts) => parts.filter((part) => typeof part === 'string').join('')) };
+    return {
+      ...search,
+      below,
+      every: isOnEveryLine,
+      says: lineText(says, (parts) => parts.filter((part) => typeof part === 'string').join('')),
+    };
   });
 }
 

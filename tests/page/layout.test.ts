@@ -89,7 +89,9 @@ test('"Your turn" keeps the scene, and has no button where Continue was', async 
   const { x, y } = (await lesson.button('continue').boundingBox())!;
   await lesson.button('continue').click();
   await lesson.button('skip').waitFor();
-  expect(await tab.page.evaluate(([left, top]) => !!document.elementFromPoint(left!, top!)?.closest('button'), [x + 40, y + 18])).toBe(false);
+  expect(await tab.page.evaluate(([left, top]) => !!document.elementFromPoint(left!, top!)?.closest('button'), [x + 40, y + 18])).toBe(
+    false,
+  );
   await hasLargeTerminal();
   expect(tab.page.url()).toContain('scene=workloads');
   expect(tab.errors).toEqual([]);

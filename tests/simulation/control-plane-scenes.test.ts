@@ -78,13 +78,20 @@ test("the learner's own Role comes before a built-in one from another namespace"
 test('a refusal names each missing role once, and the picture finds a Role in the wrong namespace', async () => {
   const [role, clusterRole] = ['role.rbac.authorization.k8s.io "lost" not found', 'clusterrole.rbac.authorization.k8s.io "nope" not found'];
   await student.sh('kubectl create rolebinding a --role=lost --user=bo && kubectl create rolebinding b --role=lost --user=bo');
-  expect(await access('auth can-i list pods --as=bo')).toMatchObject({ stdout: `no - RBAC: ${role}\n`, authorization: { dangling: [{ key: 'default/a' }, { key: 'default/b' }] } });
+  expect(await access('auth can-i list pods --as=bo')).toMatchObject({
+    stdout: `no - RBAC: ${role}\n`,
+    authorization: { dangling: [{ key: 'default/a' }, { key: 'default/b' }] },
+  });
   expect((await access('get nodes --as=bo')).stderr).toMatch(/at the cluster scope\n$/);
   await student.sh('kubectl create clusterrolebinding c --clusterrole=nope --user=bo');
   expect((await access('get pods --as=bo')).stderr).toContain(`"default": RBAC: [${clusterRole}, ${role}]\n`);
 
   const focus = writtenFocus(await access('create role lost --verb=get --resource=pods -n kube-public'))!;
-  const objects: unknown = { bindings: await student.list(GRANT_PATHS.bindings[0]), roles: await student.list(GRANT_PATHS.roles[0]), accounts: [] };
+  const objects: unknown = {
+    bindings: await student.list(GRANT_PATHS.bindings[0]),
+    roles: await student.list(GRANT_PATHS.roles[0]),
+    accounts: [],
+  };
   expect(grantOf(focus, objects as RbacObjects)).toMatchObject({
     namespace: 'default',
     subjects: [{ name: 'bo' }],
@@ -94,7 +101,10 @@ test('a refusal names each missing role once, and the picture finds a Role in th
 });
 
 test("a status is the API server's, and not etcd's", async () => {
-  expect((await access('get configmap none')).stages[3]).toMatchObject({ result: 'No such key', detail: 'The API server responded with 404' });
+  expect((await access('get configmap none')).stages[3]).toMatchObject({
+    result: 'No such key',
+    detail: 'The API server responded with 404',
+  });
 });
 
 test("a pod that polls is listed once and never followed, but the learner's curl in a pod is", async () => {
@@ -114,7 +124,9 @@ test.each([
   [{ 'x-user-agent': 'my-operator/1', 'x-connection': 'bridge-2' }, 'my-operator on the bridge'],
   [{ 'x-user-agent': 'dashboard', traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01` }, 'dashboard'],
 ])('a forbidden request with %j is followed', async (headers, client) => {
-  await student.settle(student.lab.fetch('/api/v1/nodes/none', { method: 'DELETE', headers: { ...headers, 'impersonate-user': 'student' } }));
+  await student.settle(
+    student.lab.fetch('/api/v1/nodes/none', { method: 'DELETE', headers: { ...headers, 'impersonate-user': 'student' } }),
+  );
   await student.simulation.run(1_500);
   expect(listed()[0]!.label).toBe(`${client}: DELETE /api/v1/nodes/none (403, student)`);
 });
@@ -133,18 +145,31 @@ test("the record of an invalid patch doesn't quote the Secret", async () => {
 });
 
 test("a decision keeps the nodes' facts, and a failing probe has its reason", async () => {
-  const containers = [{ name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '300m' } }, readinessProbe: { httpGet: { port: 81 } } }];
+  const containers = [
+    { name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '300m' } }, readinessProbe: { httpGet: { port: 81 } } },
+  ];
   await student.sh('kubectl label node worker-1 disk=ssd');
-  await student.sh(`kubectl run picky --image=x --overrides='${JSON.stringify({ spec: { containers, nodeSelector: { disk: 'ssd' } } })}' && sleep 20`);
+  await student.sh(
+    `kubectl run picky --image=x --overrides='${JSON.stringify({ spec: { containers, nodeSelector: { disk: 'ssd' } } })}' && sleep 20`,
+  );
   const pod = (await student.read('/api/v1/namespaces/default/pods/picky')) as PodObject;
   expect([needsOf(pod), isPreassigned(pod)]).toEqual([['requests `cpu=300m`', 'selects `disk=ssd`'], false]);
-  expect(decisionOn('picky')).toMatchObject({ wanted: [300, 0], nodes: { 'worker-1': { labels: { disk: 'ssd' } }, 'control-plane': { taints: [{ effect: 'NoSchedule' }] } } });
-  expect(failingProbeOf(pod, await student.list('/api/v1/events?fieldSelector=reason%3DUnhealthy'))).toMatch(/^Readiness probe failed.*:81/);
+  expect(decisionOn('picky')).toMatchObject({
+    wanted: [300, 0],
+    nodes: { 'worker-1': { labels: { disk: 'ssd' } }, 'control-plane': { taints: [{ effect: 'NoSchedule' }] } },
+  });
+  expect(failingProbeOf(pod, await student.list('/api/v1/events?fieldSelector=reason%3DUnhealthy'))).toMatch(
+    /^Readiness probe failed.*:81/,
+  );
   await student.sh('kubectl delete pod picky');
 });
 
 test('a tree starts at an owner of any kind, whatever its spec holds', () => {
-  const ownedBy = (kind: string, name: string) => ({ name, uid: name, ownerReferences: [{ apiVersion: 'example.com/v1', kind, name: kind, uid: kind }] });
+  const ownedBy = (kind: string, name: string) => ({
+    name,
+    uid: name,
+    ownerReferences: [{ apiVersion: 'example.com/v1', kind, name: kind, uid: kind }],
+  });
   const shop = { metadata: ownedBy('Mall', 'Shop'), spec: { template: 7 } };
   const roots = rootsOf([['Deployment', [{ metadata: ownedBy('Shop', 'web') }]]], [], [['Shop', [shop]]]);
   expect(roots).toMatchObject([{ kind: 'Mall', children: [{ custom: shop, children: [{ kind: 'Deployment' }] }] }]);

@@ -164,7 +164,12 @@ describe('“Why?”', () => {
   });
 
   test.each([
-    ['tainted', 'taint node worker-1 team=a:NoSchedule', 'taint node worker-1 team-', /doesn’t tolerate the taint `team=a:NoSchedule` on `worker-1`/],
+    [
+      'tainted',
+      'taint node worker-1 team=a:NoSchedule',
+      'taint node worker-1 team-',
+      /doesn’t tolerate the taint `team=a:NoSchedule` on `worker-1`/,
+    ],
     ['cordoned', 'cordon worker-1', 'uncordon worker-1', /`worker-1` is cordoned/],
   ])('explains a pod whose only node is %s, until the pod runs', async (name, change, undo, explanation) => {
     await student.sh(`kubectl ${change} && kubectl run ${name} --image=nginx:1.27`);

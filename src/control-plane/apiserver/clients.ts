@@ -6,7 +6,8 @@ import type { Trace } from './trace.ts';
 const CLUSTER_POD = /^(kube-|local-path-storage\/)/;
 
 /** Returns the name of the client's connection to the bridge. */
-export const bridgeConnectionOf = (headers: HeaderPairs): string | undefined => /^1\.1 (bridge-\d+)$/.exec(header(headers, 'via') ?? '')?.[1];
+export const bridgeConnectionOf = (headers: HeaderPairs): string | undefined =>
+  /^1\.1 (bridge-\d+)$/.exec(header(headers, 'via') ?? '')?.[1];
 
 /** A command on the bridge sends only a few requests, so it can be followed through etcd. A controller may send thousands. */
 export const isBridgeCommand = (headers: HeaderPairs): boolean =>

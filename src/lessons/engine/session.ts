@@ -110,7 +110,9 @@ export class LessonSession {
   /** A command has ended in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
     // A request with curl or from a pod changes nothing, but it may be what a check waits for.
-    this.#run.isAttempted ||= callsOf(command.line).some((call) => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec');
+    this.#run.isAttempted ||= callsOf(command.line).some(
+      (call) => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec',
+    );
     this.coach.noteCommand(command, this.#run.answer !== undefined);
   }
 

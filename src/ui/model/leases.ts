@@ -51,7 +51,12 @@ export interface ForeignLease {
 }
 
 /** Lists the Leases that programs in pods or on the bridge hold now. A client on the bridge has its own clock, so its request's time counts. */
-export function foreignLeases(leases: readonly LeaseObject[], machines: ReadonlyMap<string, unknown>, renewals: readonly Span[], nowMs: number): ForeignLease[] {
+export function foreignLeases(
+  leases: readonly LeaseObject[],
+  machines: ReadonlyMap<string, unknown>,
+  renewals: readonly Span[],
+  nowMs: number,
+): ForeignLease[] {
   return leases.flatMap((lease) => {
     const { name, namespace, uid } = lease.metadata;
     const view = namespace === NODES || name.startsWith('apiserver-') ? undefined : viewOf(lease, nowMs);

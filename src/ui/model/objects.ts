@@ -14,7 +14,12 @@ export interface KubeObject {
     readonly finalizers?: readonly string[];
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
-    readonly ownerReferences?: readonly { readonly apiVersion?: string; readonly kind: string; readonly name: string; readonly uid?: string }[];
+    readonly ownerReferences?: readonly {
+      readonly apiVersion?: string;
+      readonly kind: string;
+      readonly name: string;
+      readonly uid?: string;
+    }[];
   };
 }
 
@@ -97,7 +102,11 @@ export interface PodObject extends KubeObject {
     readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
     readonly restartPolicy?: string;
     readonly resources?: ContainerSpec['resources'];
-    readonly volumes?: readonly { readonly name: string; readonly image?: object; readonly persistentVolumeClaim?: { readonly claimName: string } }[];
+    readonly volumes?: readonly {
+      readonly name: string;
+      readonly image?: object;
+      readonly persistentVolumeClaim?: { readonly claimName: string };
+    }[];
     readonly containers: readonly ContainerSpec[];
     readonly initContainers?: readonly ContainerSpec[];
   };

@@ -142,7 +142,7 @@ test('the last choice of a prediction is right about as often as chance has it',
   expect(Math.abs(excess.reduce((sum, each) => sum + each) / excess.length)).toBeLessThan(0.04);
 });
 
-test("a reference to a missing object is the found value, not the expected one", () => {
+test('a reference to a missing object is the found value, not the expected one', () => {
   const values = { ...VALUES, roles: [], rolebindings: [{ metadata: { name: 'mine', uid: 'mine' }, roleRef: { name: 'edit' } }] };
   expect(explain({ when: 'rolebindings.all(b, roles.exists(r, r.metadata.name == b.roleRef.name))' }, 'storage', 'en', values)).toEqual({
     found: 'edit (rolebinding/mine, roleRef.name)',

@@ -137,7 +137,10 @@ export async function serveRemotely(core: Core, exchange: Exchange): Promise<Htt
   const request: HttpRequest = {
     method: info.method,
     path: info.queryText ? `${info.path}?${info.queryText}` : info.path,
-    headers: [...headers.filter(([name]) => !notSentOn.test(name)), ...(span?.traceparent ? [['traceparent', span.traceparent] as const] : [])],
+    headers: [
+      ...headers.filter(([name]) => !notSentOn.test(name)),
+      ...(span?.traceparent ? [['traceparent', span.traceparent] as const] : []),
+    ],
     ...body,
   };
   try {

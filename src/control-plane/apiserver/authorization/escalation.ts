@@ -77,5 +77,9 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${describePermissions(missing)}`;
   // Kubernetes names the resource that is being written here, whatever the kind of the missing role is.
   const unresolved = missingRolesMessage(core.rules.danglingBindings(user, namespace), kind.plural);
-  throw forbidden({ group: rbacGroup, resource: kind.plural }, object.metadata.name, detail + (unresolved && `; resolution errors: [${unresolved}]`));
+  throw forbidden(
+    { group: rbacGroup, resource: kind.plural },
+    object.metadata.name,
+    detail + (unresolved && `; resolution errors: [${unresolved}]`),
+  );
 }

@@ -91,7 +91,9 @@ function requireKind(name: string): Kind {
 
 /** Reports the missing roles of bindings, each once. It's empty if there are none. */
 export function missingRolesMessage(bindings: readonly Binding[], resource?: string): string {
-  const messages = new Set(bindings.map(({ roleRef }) => `${resource ?? roleRef.kind.toLowerCase()}.${rbacGroup} "${roleRef.name}" not found`));
+  const messages = new Set(
+    bindings.map(({ roleRef }) => `${resource ?? roleRef.kind.toLowerCase()}.${rbacGroup} "${roleRef.name}" not found`),
+  );
   const list = [...messages].join(', ');
   return messages.size > 1 ? `[${list}]` : list;
 }

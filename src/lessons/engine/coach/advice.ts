@@ -124,7 +124,12 @@ type CommandAdvice = { readonly fix: Fix } & (
       readonly deletesFirst: boolean;
     })
   /** The step gives no command. `wanted` is empty unless its text names the value. */
-  | (Evidence & { readonly kind: 'doubt'; readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind'; readonly found: string; readonly wanted: string })
+  | (Evidence & {
+      readonly kind: 'doubt';
+      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind';
+      readonly found: string;
+      readonly wanted: string;
+    })
   | { readonly kind: 'misspelled'; readonly name: string; readonly wanted: string; readonly typed: readonly Piece[] }
   | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
   | { readonly kind: 'leftover'; readonly error: string }

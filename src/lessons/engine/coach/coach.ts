@@ -305,9 +305,7 @@ export class Coach {
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
     if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
     if (step.act && !hasActed) return { do: 'act' };
-    return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1
-      ? { do: 'fast-forward', play: wait }
-      : undefined;
+    return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1 ? { do: 'fast-forward', play: wait } : undefined;
   }
 
   /** The learner may have done the button's work by hand. */
@@ -348,7 +346,9 @@ export class Coach {
     const isRejected = this.hasImprovised && !this.#lesson.variant && this.#lab.time.now < (this.#rejection?.untilMs ?? 0);
     const rejected = isRejected ? this.#rejection?.advice : undefined;
     const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
-    const all = this.#held ? [typed] : [...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+    const all = this.#held
+      ? [typed]
+      : [...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

@@ -62,7 +62,8 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
 
 function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Advice {
   const { key, typed, expected } = doubt.differences[0]!;
-  const [own, wanted] = key === 'kind' ? [sourceOf(doubt.typed, typed!), kindOf(expected!.value)] : [typed?.value ?? namespace, expected!.value];
+  const [own, wanted] =
+    key === 'kind' ? [sourceOf(doubt.typed, typed!), kindOf(expected!.value)] : [typed?.value ?? namespace, expected!.value];
   const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : key === 'kind' ? key : 'value';
   const shown = (one: string, other: string): string => (key === '--image' ? one : tokensOnlyIn(one, other).join(' '));
   const isNamed = key === 'kind' || tokensOnlyIn(wanted, own).every((word) => line.plan.named.has(word));
@@ -115,7 +116,10 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && reason === 'exists')) {
     const again = matched.filter((call) => hasFailed || call.verb === 'restart');
-    const fix = fixFor(plan.given.filter((call) => skipped.includes(call) || again.includes(call)), leftovers);
+    const fix = fixFor(
+      plan.given.filter((call) => skipped.includes(call) || again.includes(call)),
+      leftovers,
+    );
     return { kind: 'skipped', command: sourceOf(first, first), error: hasFailed ? errorOf(command.output) : '', fix };
   }
   const failure = hasFailed ? failureOf(command, calls, plan, line.requests) : undefined;
@@ -123,5 +127,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
   if (hasFailed) return failure;
   if (line.undoesUndo) return { kind: 'note', about: 'secondUndo', name: '', fix: { do: 'nothing' } };
-  return unknown.flatMap((call) => noteOn(call, line) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [])[0];
+  return unknown.flatMap(
+    (call) => noteOn(call, line) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [],
+  )[0];
 }

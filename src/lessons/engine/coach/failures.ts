@@ -104,7 +104,8 @@ function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined
     ...(GRAMMARS.get(call.program)?.flags ?? []).map((flag) => `--${flag.name}`),
   ];
   const synonym = call.program === 'kubectl' && call.verb === name ? SYNONYMS.get(name) : undefined;
-  const longer = term.key === name && name.length > 5 && !flags.includes(name) ? flags.find((flag) => flag.endsWith(name.slice(1))) : undefined;
+  const longer =
+    term.key === name && name.length > 5 && !flags.includes(name) ? flags.find((flag) => flag.endsWith(name.slice(1))) : undefined;
   const wanted = synonym ?? longer ?? corrected(name, term.key === name ? flags : spellingsFor(term, call, plan));
   // Another number is no misspelling, and a guess must not delete the lesson's object.
   if (wanted.replace(/\d/g, '') === name.replace(/\d/g, '') || (call.verb === 'delete' && term.key === 'name')) return undefined;
@@ -123,25 +124,41 @@ export function noMatchOf(call: Call, output: string, current: string): Advice |
 }
 
 /** The same error can have several causes, which the command and its machine tell apart. */
-function refined(reason: FailureReason, name: string, { output, login }: FinishedCommand, call: Call, { known, named }: Plan): FailureReason {
-  if (reason === 'no-host' && name.includes('.') && call.verb !== 'exec' && known.some(({ line }) => line.includes('Host: '))) return 'no-record';
+function refined(
+  reason: FailureReason,
+  name: string,
+  { output, login }: FinishedCommand,
+  call: Call,
+  { known, named }: Plan,
+): FailureReason {
+  if (reason === 'no-host' && name.includes('.') && call.verb !== 'exec' && known.some(({ line }) => line.includes('Host: ')))
+    return 'no-record';
   const isOfLesson = (label: string): boolean => named.has(label) || known.some(({ line }) => line.includes(` ${label}`));
   if (reason === 'no-host' && !isOfLesson(name.split('.')[0]!)) return 'other';
   if (reason === 'no-host') return /^(?:exec|run)$/.test(call.verb) || (login && !login.startsWith('ssh')) ? reason : 'outside-pod';
   if (reason === 'unreachable' && call.program === 'etcdctl')
-    return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key)) ? 'no-certificates' : reason;
+    return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key))
+      ? 'no-certificates'
+      : reason;
   const inner = known.flatMap(({ terms }) => terms.filter(({ key, isInner }) => isInner && key === 'program'));
   const hasCommand = !hasTerm(call, '--') && inner.some(({ value }) => valuesOf(call.terms, 'name').slice(1).includes(value));
   if (hasCommand && (reason === 'many-names' || reason === 'usage')) return 'no-dashes';
-  const isOfNode = reason === 'no-command' ? /^(?:crictl|kubeadm|iptables(?:-save)?)$/ : /^\/(?:etc\/kubernetes|var\/lib\/(?:etcd|kubelet))\b/;
+  const isOfNode =
+    reason === 'no-command' ? /^(?:crictl|kubeadm|iptables(?:-save)?)$/ : /^\/(?:etc\/kubernetes|var\/lib\/(?:etcd|kubelet))\b/;
   if (call.host === WORKSTATION && call.program !== 'scp' && call.verb !== 'exec' && isOfNode.test(name)) return 'on-node';
   return reason === 'not-found' && valuesOf(call.terms, '>').includes(name) ? 'no-folder' : reason;
 }
 
 /** `requests` are those of the command. Returns undefined if the failure is an answer to looking around. */
-export function failureOf(command: FinishedCommand, calls: readonly Call[], plan: Plan, requests: readonly SeenRequest[]): Advice | undefined {
+export function failureOf(
+  command: FinishedCommand,
+  calls: readonly Call[],
+  plan: Plan,
+  requests: readonly SeenRequest[],
+): Advice | undefined {
   const { output, login } = command;
-  if (login && output.includes('connection to the server localhost:8080')) return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
+  if (login && output.includes('connection to the server localhost:8080'))
+    return { kind: 'elsewhere', login, fix: { do: 'run', line: 'exit' } };
   const { reason: general, name } = reasonOf(output);
   const call = calls.findLast(({ isPiped }) => !isPiped);
   const reason = call ? refined(general, name, command, call, plan) : general;
@@ -157,7 +174,16 @@ export function failureOf(command: FinishedCommand, calls: readonly Call[], plan
   const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';
   const home = plan.secret.flatMap(({ terms }) => (valuesOf(terms, 'name').includes(name) ? valuesOf(terms, '--namespace') : []))[0];
   if (namespace && home && home !== namespace && plan.named.has(home))
-    return { kind: 'doubt', about: 'namespace', found: namespace, wanted: home, typed: [], effect: undefined, error, fix: { do: 'nothing' } };
+    return {
+      kind: 'doubt',
+      about: 'namespace',
+      found: namespace,
+      wanted: home,
+      typed: [],
+      effect: undefined,
+      error,
+      fix: { do: 'nothing' },
+    };
   const object = missing && namespace ? `${kindOf(missing.resource).toLowerCase()}/${name}` : name;
   return { kind: 'failed', reason, name: object, namespace, error, fix: { do: 'nothing' } };
 }

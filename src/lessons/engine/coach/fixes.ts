@@ -17,7 +17,12 @@ function deletion({ resource, name, namespace }: Effect, current: string): strin
 /** Whether an object that a slip has created keeps the right command from working. */
 export function isInTheWay({ resource, name, namespace }: Effect, call: Call, current: string): boolean {
   if (resource === 'services' && hasTerm(call, '--node-port')) return true;
-  const kinds = { run: ['pods', 'services'], expose: ['services'], autoscale: ['horizontalpodautoscalers'], create: valuesOf(call.terms, 'kind') };
+  const kinds = {
+    run: ['pods', 'services'],
+    expose: ['services'],
+    autoscale: ['horizontalpodautoscalers'],
+    create: valuesOf(call.terms, 'kind'),
+  };
   const creates = Object.entries(kinds).some(([verb, resources]) => verb === call.verb && resources.includes(resource));
   const isThere = isClusterWide(resource) || namespace === (valuesOf(call.terms, '--namespace')[0] ?? current);
   return (creates || valuesOf(call.terms, '.kind').includes(`"${kindOf(resource)}"`)) && isThere && namesOf(call).includes(name);
@@ -37,7 +42,9 @@ export interface Leftovers {
 
 function preparationsFor(call: GivenCall, { created, misapplied, namespace }: Leftovers): string[] {
   if (call.program === 'helm' && call.verb === 'install' && misapplied.has(call.id))
-    return [['helm uninstall', valuesOf(call.terms, 'argument')[0], ...valuesOf(call.terms, '--namespace').map((each) => `-n ${each}`)].join(' ')];
+    return [
+      ['helm uninstall', valuesOf(call.terms, 'argument')[0], ...valuesOf(call.terms, '--namespace').map((each) => `-n ${each}`)].join(' '),
+    ];
   return created.filter((each) => isInTheWay(each, call, namespace)).map((each) => deletion(each, namespace));
 }
 

@@ -10,7 +10,10 @@ import type { Ending } from './near-miss.ts';
 const CONFUSED = ['docker/crictl', 'kubectl/etcdctl', 'kubectl/kubeadm', 'kubeadm/kubectl', 'kubectl/helm', 'kubectl/crictl'];
 
 const plain = (text: string): string => (KIND_NAMES.includes(text) ? resourceOf(text) : (PROGRAM_ALIASES.get(text) ?? text));
-const partsOf = (call: Call): string[] => sourceOf(call, call).toLowerCase().match(/[a-z\d]+/g) ?? [];
+const partsOf = (call: Call): string[] =>
+  sourceOf(call, call)
+    .toLowerCase()
+    .match(/[a-z\d]+/g) ?? [];
 
 const splitAtSpaces = (call: Call): Term[] =>
   [...sourceOf(call, call).matchAll(/\S+/g)]
@@ -41,7 +44,8 @@ export function isGarbled(own: Call, wanted: Call, { hasFailed, foundNothing, re
   }
   // Without quotes, the workstation's shell takes the redirection.
   const writesLocally = own.verb === 'exec' && hasTerm(own, '>') && !hasTerm(wanted, '>') && wanted.line.includes('>');
-  if (!writesLocally && (!hasFailed || foundNothing || (/^(?:unreachable|refused)$/.test(reason) && own.program === wanted.program))) return false;
+  if (!writesLocally && (!hasFailed || foundNothing || (/^(?:unreachable|refused)$/.test(reason) && own.program === wanted.program)))
+    return false;
   const isConfused = own.program.startsWith(wanted.program) || CONFUSED.includes(`${own.program}/${wanted.program}`);
   const [parts, others] = [partsOf(own), partsOf(wanted)];
   const isShared = (part: string): boolean =>

@@ -77,8 +77,13 @@ function piecesOf(line: string, ranges: readonly Range[], shown: Range = { pos: 
 export function typedPieces(slip: Slip<Call>): Piece[] {
   const ranges = slip.differences.map((each) => rangesOf(slip, each));
   // In a login, the line doesn't name its machine, and neither does a line for the workstation.
-  const shown = ranges.filter(([own, wanted]) => (own ? own.end > 0 || wanted?.end !== 0 : !ranges.some(([a, b]) => a && b?.end === wanted?.end)));
-  return piecesOf(slip.typed.line, shown.map(([own, wanted]) => own ?? gapFor(slip, wanted!)));
+  const shown = ranges.filter(([own, wanted]) =>
+    own ? own.end > 0 || wanted?.end !== 0 : !ranges.some(([a, b]) => a && b?.end === wanted?.end),
+  );
+  return piecesOf(
+    slip.typed.line,
+    shown.map(([own, wanted]) => own ?? gapFor(slip, wanted!)),
+  );
 }
 
 /** A learner who is logged in on the right machine sees the command without its `ssh`. */

@@ -15,7 +15,8 @@ export interface Ending {
 }
 
 /** These change only how a command waits, asks or prints. */
-const COSMETIC = namesIn(`--silent --show-error --quiet --yes --wait --now --timeout --request-timeout --max-time --grace-period --stdin --tty
+const COSMETIC =
+  namesIn(`--silent --show-error --quiet --yes --wait --now --timeout --request-timeout --max-time --grace-period --stdin --tty
   --no-pager --no-headers --lines --tail --head --include --ignore-not-found`);
 /** A command that has succeeded didn't need these. */
 const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-emptydir-data --allow-change-held-packages --cacert --cert --key
@@ -72,7 +73,10 @@ function isOtherVerbMeant(own: Call, wanted: Call, count: number, hasFailed: boo
   if (hasTerm(own, '--image') && hasTerm(wanted, '--image')) return hasSameName;
   const isSameGroup = own.verb.split(' ')[0] === wanted.verb.split(' ')[0];
   if (hasFailed) return count === 1 || (isSameGroup && own.program === 'kubeadm');
-  return count === 1 && ['start/restart', 'cordon/uncordon', 'rollout restart/rollout undo', 'annotate/label'].includes(`${own.verb}/${wanted.verb}`);
+  return (
+    count === 1 &&
+    ['start/restart', 'cordon/uncordon', 'rollout restart/rollout undo', 'annotate/label'].includes(`${own.verb}/${wanted.verb}`)
+  );
 }
 
 /** A command that only reads, and has worked, is a slip only if it's very close to the one that is due. */
@@ -92,7 +96,8 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
   if (differences.length > 1) return false;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
-  if (/^(?:mv|cp|scp)$/.test(own.program)) return [typed, expected].every((term) => term?.value.includes('/etc/') && !term.value.includes('*'));
+  if (/^(?:mv|cp|scp)$/.test(own.program))
+    return [typed, expected].every((term) => term?.value.includes('/etc/') && !term.value.includes('*'));
   return key === '--decode' || (own.program === 'echo' && isTypo === true);
 }
 
@@ -114,15 +119,21 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   const isAboutSame = isDue && words.some(({ typed }) => wantedWords.has(/[\w-]+/.exec(typed?.value ?? '')?.[0] ?? ' '));
   const isClose = (words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl');
   const endOf = (term: Term | undefined): string | undefined => term?.value.split('/').at(-1);
-  const isMisnamed = isDue && deliberate.length === 1 && words.some(({ typed, expected }) => expected && (/not found/.test(ending.error) || endOf(typed) === endOf(expected)));
+  const isMisnamed =
+    isDue &&
+    deliberate.length === 1 &&
+    words.some(({ typed, expected }) => expected && (/not found/.test(ending.error) || endOf(typed) === endOf(expected)));
   if (hasFailed) return !onlyReads(own) || isClose || isAboutSame || isMisnamed;
   if (own.program !== wanted.program) return false;
   if (onlyReads(own)) {
     const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');
-    return onlyReads(wanted) && !hasOwnFlag && (isDue || foundNothing) && differences.length === 1 && isMisread(differences[0]!, foundNothing);
+    return (
+      onlyReads(wanted) && !hasOwnFlag && (isDue || foundNothing) && differences.length === 1 && isMisread(differences[0]!, foundNothing)
+    );
   }
   // A dry run that is saved is a step toward a manifest, and packages can be handled one at a time.
-  if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected))) return false;
+  if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected)))
+    return false;
   const isOtherForm = OTHER_FORMS.some((key) => hasTerm(own, key) && !hasTerm(wanted, key)) || valuesOf(own.terms, '--type')[0] === 'json';
   const namesInstead = hasTerm(wanted, '--selector', '--all', '--filename') && hasTerm(own, 'name') && !hasTerm(wanted, 'name');
   const isRemoval = differences.some(({ typed }) => typed?.value.endsWith('-'));

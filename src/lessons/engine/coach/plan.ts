@@ -51,7 +51,9 @@ export const tokensIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]
 
 /** An ordinary word of a sentence may equal a solution's value by chance, so only code and words with digits count. */
 function valuesIn(texts: readonly string[]): Set<string> {
-  const parts = texts.flatMap((text) => text.split(/`+/).map((part, at) => tokensIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))));
+  const parts = texts.flatMap((text) =>
+    text.split(/`+/).map((part, at) => tokensIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))),
+  );
   return new Set(parts.flat());
 }
 

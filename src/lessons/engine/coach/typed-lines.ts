@@ -48,7 +48,9 @@ export class TypedLines {
   /** The object that the learner's last change in a step was about, unless it was a try at a given command. */
   changedIn(step: number): Effect | undefined {
     const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
-    return line?.step === step && line.matched.length === 0 && !line.slip ? effectsOf(line).find(({ did }) => did !== 'deleted') : undefined;
+    return line?.step === step && line.matched.length === 0 && !line.slip
+      ? effectsOf(line).find(({ did }) => did !== 'deleted')
+      : undefined;
   }
 
   /** The objects that slips have created, and that haven't been deleted or corrected since. */
@@ -68,7 +70,10 @@ export class TypedLines {
   /** Whether the learner has changed something that may have replaced one of the step's commands. */
   hasOwnWayIn(step: number): boolean {
     const replaces = (call: Call): boolean => !onlyReads(call) && call.verb !== 'delete' && call.verb !== 'update';
-    return this.#lines.some((line) => line.step === step && !line.hasFailed && !line.slip && line.calls.filter(replaces).length > line.matched.filter(replaces).length);
+    return this.#lines.some(
+      (line) =>
+        line.step === step && !line.hasFailed && !line.slip && line.calls.filter(replaces).length > line.matched.filter(replaces).length,
+    );
   }
 
   restore(step: number, ran: ReadonlySet<string>, namespace: string): void {
@@ -123,7 +128,8 @@ export class TypedLines {
     const stays = (old: TypedLine): boolean => {
       if (old.step !== step) return false;
       // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
-      if (!old.slip && writes(old) && old.command.output.startsWith('No resources found')) return line.calls[0]?.verb !== old.calls[0]?.verb;
+      if (!old.slip && writes(old) && old.command.output.startsWith('No resources found'))
+        return line.calls[0]?.verb !== old.calls[0]?.verb;
       if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
@@ -143,7 +149,8 @@ export class TypedLines {
       if (verb === 'config set-context' && hasTerm(call, '--namespace')) this.namespace = valuesOf(terms, '--namespace')[0] || 'default';
       if (program === 'apt-get' && verb === 'install' && names(call, 'kubelet')) this.#restart = { machine: host, isOverdue: false };
       else if (host === this.#restart?.machine) {
-        if (program === 'reboot' || program === 'service' || (/^(?:restart|stop)$/.test(verb) && names(call, 'kubelet'))) this.#restart = undefined;
+        if (program === 'reboot' || program === 'service' || (/^(?:restart|stop)$/.test(verb) && names(call, 'kubelet')))
+          this.#restart = undefined;
       } else if (this.#restart && program === 'kubectl') this.#restart = { ...this.#restart, isOverdue: true };
     }
     // What the learner has deleted has to be created again.

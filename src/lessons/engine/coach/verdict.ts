@@ -112,7 +112,10 @@ export function tokensOnlyIn(one: string, other: string): string[] {
 function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Call> | undefined {
   if (onlyReads(typed) && !ending.hasFailed) return undefined;
   const isFree = (call: Call, { key, value }: Term): boolean => key === 'name' && call.verb === 'create' && !named.has(value);
-  const open = secret.map((call) => ({ ...call, terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)) }));
+  const open = secret.map((call) => ({
+    ...call,
+    terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)),
+  }));
   if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
   const [slip] = nearMisses(typed, open, ending);
   const differences = slip?.differences.filter((difference) => {
@@ -132,7 +135,12 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   return differences?.length ? { ...slip!, differences } : undefined;
 }
 
-function skippedBefore(last: GivenCall, { given, meantToFail }: Plan, isDone: (call: GivenCall) => boolean, hasFailed: boolean): GivenCall[] {
+function skippedBefore(
+  last: GivenCall,
+  { given, meantToFail }: Plan,
+  isDone: (call: GivenCall) => boolean,
+  hasFailed: boolean,
+): GivenCall[] {
   const before = given.slice(0, given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
   if (hasFailed) return open;
@@ -146,9 +154,18 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
   const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
   // curl succeeds whatever the API server answers.
-  const isRefused = calls.some(({ program }) => program === 'curl') && /"status": ?"Failure"/.test(command.output) && !/"code": ?40[13]/.test(command.output);
+  const isRefused =
+    calls.some(({ program }) => program === 'curl') &&
+    /"status": ?"Failure"/.test(command.output) &&
+    !/"code": ?40[13]/.test(command.output);
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
-  return { hasFailed, foundNothing: /^(?:No resources found.*|-- No entries --|CONTAINER .*)?$/.test(command.output.trim()), error, namespace, reason: reasonOf(command.output).reason };
+  return {
+    hasFailed,
+    foundNothing: /^(?:No resources found.*|-- No entries --|CONTAINER .*)?$/.test(command.output.trim()),
+    error,
+    namespace,
+    reason: reasonOf(command.output).reason,
+  };
 }
 
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
@@ -160,7 +177,9 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
   const others = calls.filter((call) => {
     // With a misspelled flag, a call would pass for a shorter one that has no such flag.
-    const [closest] = openFirst().sort((a, b) => weightOf({ differences: differencesOf(call, a) }) - weightOf({ differences: differencesOf(call, b) }));
+    const [closest] = openFirst().sort(
+      (a, b) => weightOf({ differences: differencesOf(call, a) }) - weightOf({ differences: differencesOf(call, b) }),
+    );
     const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
     const same = isMistyped ? undefined : openFirst().find(isLike(call));
     if (same) matched.push(same);
@@ -170,8 +189,11 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
   const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call))) || isWanted;
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const due = plan.given.slice(plan.given.findLastIndex(isDone) + 1).find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
-  const counts = (slip: Slip<Call>): boolean => !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
+  const due = plan.given
+    .slice(plan.given.findLastIndex(isDone) + 1)
+    .find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
+  const counts = (slip: Slip<Call>): boolean =>
+    !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
   const [slip] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
     .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))

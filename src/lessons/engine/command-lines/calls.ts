@@ -65,7 +65,8 @@ function callsOfWords(words: readonly Word[], more: readonly Term[], place: Plac
   if (target) {
     const there = { ...place, host: { ...target, value: target.value.split('@').at(-1)! } };
     const [script] = remote;
-    if (script && remote.length === 1 && /^['"]/.test(line[script.pos]!)) return callsOfScript(script.value, { ...there, offset: script.pos + 1 });
+    if (script && remote.length === 1 && /^['"]/.test(line[script.pos]!))
+      return callsOfScript(script.value, { ...there, offset: script.pos + 1 });
     return callsOfWords(script ? remote : [first!], more, there, end);
   }
   if (!first) return [];

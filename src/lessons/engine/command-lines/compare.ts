@@ -51,14 +51,19 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
     ...pair(isMisspelled).map((each) => ({ ...each, isTypo: true })),
     ...pair((a, b) => a.key === b.key),
     ...pair((a, b) => a.key[0] === '.' && b.key[0] === '.' && a.value === b.value && fieldOf(a) === fieldOf(b)),
-    ...pair((a, b) => (isFlag(a) || isPositional(a)) && isFlag(b) && a.value !== 'true' && b.value.split(':').at(-1) === a.value.split(':').at(-1)),
+    ...pair(
+      (a, b) =>
+        (isFlag(a) || isPositional(a)) && isFlag(b) && a.value !== 'true' && b.value.split(':').at(-1) === a.value.split(':').at(-1),
+    ),
     ...pair((a, b) => (a.key[0] === '>' && b.key[0] === '>') || (a.key === 'name' && b.key === 'argument' && !b.isInner)),
     ...[...missing].map((term) => ({ key: term.key, expected: term })),
     ...[...extra].map((term) => ({ key: term.key, typed: term })),
   ];
   if (differences.length > 0) return differences;
   const own = orderedTerms(typed);
-  const swapped = orderedTerms(expected).flatMap((term, at) => (own[at] && own[at].value !== term.value ? { typed: own[at], expected: term } : []));
+  const swapped = orderedTerms(expected).flatMap((term, at) =>
+    own[at] && own[at].value !== term.value ? { typed: own[at], expected: term } : [],
+  );
   return [...moved, ...swapped].map((each) => ({ ...each, key: 'order' }));
 }
 

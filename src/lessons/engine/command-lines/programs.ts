@@ -90,12 +90,15 @@ export const GRAMMARS: ReadonlyMap<string, Grammar> = new Map(
   }),
 );
 
-export const PROGRAM_ALIASES: ReadonlyMap<string, string> = new Map(Object.entries({ k: 'kubectl', apt: 'apt-get', '.': 'source', bash: 'sh' }));
+export const PROGRAM_ALIASES: ReadonlyMap<string, string> = new Map(
+  Object.entries({ k: 'kubectl', apt: 'apt-get', '.': 'source', bash: 'sh' }),
+);
 
 /** These programs and subcommands change nothing. */
 export const READING_PROGRAMS = namesIn(`cat ls pwd cd clear man less more head tail grep awk cut sort uniq wc tr column jq yq base64 echo
   printf find diff which history sleep date hostname whoami id env printenv ps ss ip df free nslookup dig ping wget journalctl iptables-save
   apt-cache dpkg watch seq test [ true exit logout ssh alias`);
-export const READING_VERBS = namesIn(`get describe logs top explain events diff wait kustomize version api-resources api-versions cluster-info
+export const READING_VERBS =
+  namesIn(`get describe logs top explain events diff wait kustomize version api-resources api-versions cluster-info
   history status can-i whoami view get-contexts current-context list show search template lint watch endpoint plan check-expiration ps pods
   images inspect inspectp cat is-active is-enabled showhold`);

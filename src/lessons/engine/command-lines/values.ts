@@ -40,7 +40,9 @@ export function plainArgument(text: string, program: string): string {
   if (program === 'sed' && /^s[/|#]/.test(text)) return text.replaceAll('\\', '').replaceAll(text[1]!, '/').replace(/\/g$/, '/');
   if (program === 'etcdctl') return text;
   const isUrl = program === 'curl' || program === 'wget';
-  const plain = isUrl ? text.replace(/^http:\/\/|:80(?=\/|$)/g, '').replace('127.0.0.1', 'localhost') : text.replace(/(?<=^|=)docker\.io\/(?:library\/)?/, '');
+  const plain = isUrl
+    ? text.replace(/^http:\/\/|:80(?=\/|$)/g, '').replace('127.0.0.1', 'localhost')
+    : text.replace(/(?<=^|=)docker\.io\/(?:library\/)?/, '');
   return plain.replace(/^(?:\.|~|\$HOME|\/home\/student)\/(?=.)/, '').replace(/(?<=.)\/$/, '');
 }
 

@@ -107,7 +107,10 @@
       <h1 class="visually-hidden">{frameTexts().title}</h1>
       <div class="embedded-middle flex-column">
         {#if hasLesson}
-          {#if learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if session}{#key session}<Lazy load={loadLesson} failedClass="lesson-pane" />{/key}{/if}
+          {#if learning.task}<Lazy load={loadTask} failedClass="lesson-pane" />{:else if session}{#key session}<Lazy
+                load={loadLesson}
+                failedClass="lesson-pane"
+              />{/key}{/if}
         {/if}
         {#if hasWork}
           <div class="embedded-work" bind:clientWidth={px.workWidth}>

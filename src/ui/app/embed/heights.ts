@@ -5,7 +5,16 @@ import { FIRST_CLUSTER } from '../../model/first-cluster.ts';
 import { zoomOf } from '../../components/styles/zoom-of.ts';
 
 /** The heights of the parts that scroll by themselves. A lesson's is fixed, so that its footer stays put. */
-export const WANTED_PX = { view: 460, panel: 360, panelBelow: 220, terminal: 320, terminalBelow: 200, sixRows: 154, lesson: 600, elsewhere: 380 } as const;
+export const WANTED_PX = {
+  view: 460,
+  panel: 360,
+  panelBelow: 220,
+  terminal: 320,
+  terminalBelow: 200,
+  sixRows: 154,
+  lesson: 600,
+  elsewhere: 380,
+} as const;
 const MAP = { leastPx: 200, mostPx: 900, stepPx: 4, headlinePx: 32, podLines: 1 };
 
 /** The rows of the map for a cluster of this shape. */

@@ -25,7 +25,8 @@
   /** A button that opens another tab, such as Run, is hidden afterward and would lose the focus. */
   function rescueFocus(button: HTMLElement): void {
     const { activeElement } = document;
-    if (document.hasFocus() && activeElement && getComputedStyle(activeElement).visibility === 'hidden') button.focus({ preventScroll: true });
+    if (document.hasFocus() && activeElement && getComputedStyle(activeElement).visibility === 'hidden')
+      button.focus({ preventScroll: true });
   }
 </script>
 

@@ -33,7 +33,9 @@
       <div class="about flex-row fine-print">
         {#if !learning.session && parameters.cluster !== defaultCluster()}<span class="cluster truncated">{parameters.cluster}</span>{/if}
         {#if layout.isCompact && !startup.elsewhere}<span class="simulated truncated">{simulated}</span>
-        {:else if !startup.elsewhere}<Button variant="link" class="simulated truncated" onclick={() => router.go('help')}>{simulated}</Button>{/if}
+        {:else if !startup.elsewhere}<Button variant="link" class="simulated truncated" onclick={() => router.go('help')}
+            >{simulated}</Button
+          >{/if}
       </div>
     </div>
     <OfflineStatus />
@@ -42,7 +44,8 @@
       class="settings"
       aria-label={texts.settings}
       disabled={startup.elsewhere !== undefined}
-      onclick={() => router.open('cluster')}>{#if layout.isCompact}<Icon name="SlidersHorizontal" />{:else}{texts.settings}{/if}</Button
+      onclick={() => router.open('cluster')}
+      >{#if layout.isCompact}<Icon name="SlidersHorizontal" />{:else}{texts.settings}{/if}</Button
     >
     <AppearanceMenu />
   {/if}

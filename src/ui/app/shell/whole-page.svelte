@@ -100,7 +100,8 @@
       <ErrorBoundary class="time"
         >{#if comparing.pair}{@render comparing.pair.foot()}{:else if !learning.isExam}<TimeBar />{/if}</ErrorBoundary
       >
-      {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} isFullHeight={isTerminalFull} /></ErrorBoundary>{/if}
+      {#if hasTerminal}<ErrorBoundary class="terminal"><TerminalPanel isDock={isDocked} isFullHeight={isTerminalFull} /></ErrorBoundary
+        >{/if}
       {#if router.panel && !learning.isExam && (!isDocked || !hasTerminal)}<ThenOrNow><Panel /></ThenOrNow>{/if}
     </main>
   {/if}

@@ -48,14 +48,13 @@ export const coach: Catalogue['coach'] = {
   },
   elsewhere: {
     title: 'Du bist nicht auf der Workstation',
-    text: (login) => `Du bist mit \`${login}\` angemeldet, und kubectl hat dort keine Kubeconfig gefunden. Melde dich ab, und führe deinen Befehl dann noch einmal aus.`,
+    text: (login) =>
+      `Du bist mit \`${login}\` angemeldet, und kubectl hat dort keine Kubeconfig gefunden. Melde dich ab, und führe deinen Befehl dann noch einmal aus.`,
   },
   noMatch: {
     title: 'Der Befehl hat nichts geändert',
     text: (selector, namespace) =>
-      namespace
-        ? `Im Namespace \`${namespace}\` passt kein Objekt zu \`${selector}\`.`
-        : `Kein Objekt passt zu \`${selector}\`.`,
+      namespace ? `Im Namespace \`${namespace}\` passt kein Objekt zu \`${selector}\`.` : `Kein Objekt passt zu \`${selector}\`.`,
   },
   spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
   slip: {
@@ -85,7 +84,8 @@ export const coach: Catalogue['coach'] = {
   note: {
     undo: () => 'Ohne `--to-revision` geht `rollout undo` nur eine Revision zurück',
     secondUndo: () => 'Ein zweites `rollout undo` nimmt das erste zurück. Mit `--to-revision` wählst du eine Revision.',
-    key: (key) => `etcd hat keinen Schlüssel \`${key}\`. Die meisten haben die Form \`/registry/PLURAL/NAMESPACE/NAME\`, bei clusterweiten Objekten ohne Namespace.`,
+    key: (key) =>
+      `etcd hat keinen Schlüssel \`${key}\`. Die meisten haben die Form \`/registry/PLURAL/NAMESPACE/NAME\`, bei clusterweiten Objekten ohne Namespace.`,
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
   doubt: {
@@ -123,18 +123,21 @@ export const coach: Catalogue['coach'] = {
       'no-command': (name) => `Die Shell kennt keinen Befehl \`${name}\`. Prüfe die Schreibweise und auf welcher Maschine du bist.`,
       usage: (name) => `Dieser Befehl kennt keinen Unterbefehl und kein Flag namens \`${name}\`.`,
       'not-found': (name) => `\`${name}\` wurde nicht gefunden.`,
-      exists: (name) => `\`${name}\` existiert schon, und dieser Befehl ändert kein vorhandenes Objekt. Bearbeite es, oder lösche es zuerst, falls es dein früherer Versuch ist.`,
+      exists: (name) =>
+        `\`${name}\` existiert schon, und dieser Befehl ändert kein vorhandenes Objekt. Bearbeite es, oder lösche es zuerst, falls es dein früherer Versuch ist.`,
       'closed-port': (port) =>
         `Am lokalen Port ${port} lauscht nichts. Prüfe, ob der Server oder Proxy noch läuft und welchen Port er nutzt.`,
       unreachable: () => 'Die Verbindung ist fehlgeschlagen, oder die Zeit ist abgelaufen.',
       forbidden: () => 'Der API-Server hat die Anfrage abgelehnt.',
       invalid: () => 'Das Objekt ist ungültig.',
-      'no-kind': (name) => `kubectl hat \`${name}\` als Ressourcentyp gelesen, und diesen Typ gibt es nicht. Vor einem Namen muss sein Typ stehen, etwa \`TYP/NAME\`.`,
+      'no-kind': (name) =>
+        `kubectl hat \`${name}\` als Ressourcentyp gelesen, und diesen Typ gibt es nicht. Vor einem Namen muss sein Typ stehen, etwa \`TYP/NAME\`.`,
       'no-flag': (name) => `In deinem Befehl fehlt das Flag \`--${name}\`.`,
       'no-file-flag': () => 'Vor dem Dateinamen eines Manifests muss `-f` stehen.',
       'no-dashes': () => 'Vor dem Befehl, den der Container ausführen soll, muss `--` stehen.',
       'no-name': () => 'In deinem Befehl fehlt der Name des Objekts.',
-      'many-names': (name) => `kubectl hat ${name} Wörter als Namen gelesen, erwartet aber nur einen. Jeder Wert braucht sein Flag, und mit Leerzeichen auch Anführungszeichen.`,
+      'many-names': (name) =>
+        `kubectl hat ${name} Wörter als Namen gelesen, erwartet aber nur einen. Jeder Wert braucht sein Flag, und mit Leerzeichen auch Anführungszeichen.`,
       'no-pair': () => 'Schreibe Schlüssel und Wert als `key=value`, ohne Leerzeichen.',
       'no-effect': () => 'Ein Taint hat die Form `key=value:Effekt`. Sein Effekt ist `NoSchedule`, `PreferNoSchedule` oder `NoExecute`.',
       'no-account': () => 'Gib den ServiceAccount mit seinem Namespace an: `--serviceaccount=NAMESPACE:NAME`.',
@@ -145,25 +148,32 @@ export const coach: Catalogue['coach'] = {
       'no-machine': (name) => `Es gibt keine Maschine namens \`${name}\`.`,
       'no-host': (name) => `Der Pod konnte \`${name}\` nicht auflösen. Ein Service in einem anderen Namespace heißt \`SERVICE.NAMESPACE\`.`,
       'outside-pod': (name) => `Diese Maschine konnte \`${name}\` nicht auflösen. Die Namen von Services funktionieren nur in Pods.`,
-      'on-node': (name) => `Du hast das auf der Workstation ausgeführt, aber \`${name}\` gibt es auf den Maschinen des Clusters. Dorthin kommst du mit \`ssh\`.`,
-      'no-certificates': () => 'etcdctl konnte sich nicht verbinden. Es braucht `--endpoints`, `--cacert`, `--cert` und `--key` oder deren Variablen in dieser Shell.',
+      'on-node': (name) =>
+        `Du hast das auf der Workstation ausgeführt, aber \`${name}\` gibt es auf den Maschinen des Clusters. Dorthin kommst du mit \`ssh\`.`,
+      'no-certificates': () =>
+        'etcdctl konnte sich nicht verbinden. Es braucht `--endpoints`, `--cacert`, `--cert` und `--key` oder deren Variablen in dieser Shell.',
       kustomization: () => '`-f` liest einfache Manifeste. Für eine Kustomization brauchst du `-k` mit ihrem Ordner.',
       yaml: (name) => `Das YAML hat bei Zeile ${name} einen Syntaxfehler. Prüfe Einrückung, Doppelpunkte und Klammern.`,
-      json: () => 'Das JSON ist ungültig. Prüfe Klammern und doppelte Anführungszeichen, und setze das Ganze in einfache Anführungszeichen.',
+      json: () =>
+        'Das JSON ist ungültig. Prüfe Klammern und doppelte Anführungszeichen, und setze das Ganze in einfache Anführungszeichen.',
       'no-field': (name) => `Diese Art von Objekt hat kein Feld \`${name}\`. Prüfe die Schreibweise und unter welches Feld es gehört.`,
       'no-version': (name) => `Der Cluster kennt in dieser \`apiVersion\` kein \`${name}\`. \`kubectl api-resources\` zeigt beides.`,
-      'field-type': (name) => `\`${name}\` hat den falschen Typ. Prüfe, ob dort eine Liste, eine Map, eine Zahl oder ein String stehen muss.`,
+      'field-type': (name) =>
+        `\`${name}\` hat den falschen Typ. Prüfe, ob dort eine Liste, eine Map, eine Zahl oder ein String stehen muss.`,
       required: (name) => `Das Objekt braucht das Feld \`${name}\`.`,
       immutable: () => 'Du wolltest ein Feld ändern, das sich nach dem Erstellen des Objekts nicht mehr bearbeiten lässt.',
       conflict: () => 'Das Objekt hat sich geändert, seit deine Kopie gelesen wurde. Deine `resourceVersion` ist veraltet.',
       schedule: () => 'Ein Zeitplan hat fünf Felder in dieser Reihenfolge: Minute, Stunde, Tag, Monat und Wochentag.',
       quantity: () => 'Eine Menge hat eine ungültige Einheit. Schreibe CPU wie `250m` und Speicher wie `64Mi` oder `1Gi`.',
       value: (name) => `Der Wert von \`${name}\` ist nicht erlaubt.`,
-      'no-record': (name) => `Kein DNS-Server kennt \`${name}\`. Sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
+      'no-record': (name) =>
+        `Kein DNS-Server kennt \`${name}\`. Sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
       refused: (name) => `Auf Port ${name} hat nichts die Verbindung angenommen. Vergleiche Adresse und Port mit denen deines Ziels.`,
-      'other-ca': () => 'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
+      'other-ca': () =>
+        'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
       'no-id': (name) => `\`${name}\` ist keine ID, die dieser Befehl kennt. Er braucht die ID aus der Liste, keinen Namen.`,
-      'no-package': (name) => `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,
+      'no-package': (name) =>
+        `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,
       'other-name': () => 'Die URL nennt ein anderes Objekt als die Datei.',
       'no-path': () => 'Unter diesem Pfad hat der API-Server nichts. Prüfe API-Gruppe, Namespace, den Plural des Typs und den Namen.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',

@@ -55,7 +55,11 @@ export const controlPlaneScenes: Catalogue['controlPlaneScenes'] = {
     responds: (code) => `Der API-Server hat mit ${code} geantwortet`,
     sentBy: (client) => `Gesendet von ${client}`,
     views: { label: 'Anzeige', request: 'Anfrage', permissions: 'Berechtigungen' },
-    start: { client: 'kubectl oder ein anderer Client', sends: 'sendet seine Anfragen an', guards: 'regelt den Zugriff auf alle Objekte, etwa auf diese Pods' },
+    start: {
+      client: 'kubectl oder ein anderer Client',
+      sends: 'sendet seine Anfragen an',
+      guards: 'regelt den Zugriff auf alle Objekte, etwa auf diese Pods',
+    },
     onlyDefaults: 'Für diesen Benutzer gelten nur die Standard-Bindings.',
     others: 'Weitere Regeln, auch die Standardregeln',
     clusterWide: 'clusterweit',

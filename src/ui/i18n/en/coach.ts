@@ -48,14 +48,13 @@ export const english = {
   },
   elsewhere: {
     title: 'You aren’t on the workstation',
-    text: (login: string) => `You’re logged in with \`${login}\`, and kubectl found no kubeconfig there. Log out, and then run your command again.`,
+    text: (login: string) =>
+      `You’re logged in with \`${login}\`, and kubectl found no kubeconfig there. Log out, and then run your command again.`,
   },
   noMatch: {
     title: 'That command changed nothing',
     text: (selector: string, namespace: string) =>
-      namespace
-        ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.`
-        : `No object matches \`${selector}\`.`,
+      namespace ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.` : `No object matches \`${selector}\`.`,
   },
   spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
   slip: {
@@ -85,7 +84,8 @@ export const english = {
   note: {
     undo: () => 'Without `--to-revision`, `rollout undo` goes back only one revision',
     secondUndo: () => 'A second `rollout undo` takes back the first. `--to-revision` chooses a revision.',
-    key: (key: string) => `etcd has no key \`${key}\`. Most keys have the form \`/registry/PLURAL/NAMESPACE/NAME\`, or no namespace if the object has none.`,
+    key: (key: string) =>
+      `etcd has no key \`${key}\`. Most keys have the form \`/registry/PLURAL/NAMESPACE/NAME\`, or no namespace if the object has none.`,
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
   doubt: {
@@ -107,7 +107,8 @@ export const english = {
   },
   blocked: {
     title: 'A PodDisruptionBudget is holding up the drain',
-    text: (pod: string) => `The API server refused to evict \`${pod}\`. A drain keeps trying until the budget allows it, or you press Ctrl+C.`,
+    text: (pod: string) =>
+      `The API server refused to evict \`${pod}\`. A drain keeps trying until the budget allows it, or you press Ctrl+C.`,
   },
   notRestarted: {
     title: (machine: string) => `You haven’t restarted the kubelet on \`${machine}\``,
@@ -119,18 +120,21 @@ export const english = {
       'no-command': (name: string) => `The shell has no command named \`${name}\`. Check the spelling, and which machine you’re on.`,
       usage: (name: string) => `This command has no subcommand or flag named \`${name}\`.`,
       'not-found': (name: string) => `\`${name}\` wasn’t found.`,
-      exists: (name: string) => `\`${name}\` already exists, and this command doesn’t change an existing object. Edit that one, or delete it first if it’s your earlier try.`,
+      exists: (name: string) =>
+        `\`${name}\` already exists, and this command doesn’t change an existing object. Edit that one, or delete it first if it’s your earlier try.`,
       'closed-port': (port: string) =>
         `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
       unreachable: () => 'It couldn’t connect, or it ran out of time.',
       forbidden: () => 'The API server refused the request.',
       invalid: () => 'The object isn’t valid.',
-      'no-kind': (name: string) => `kubectl read \`${name}\` as a resource type, and there’s no such type. A name needs its type in front, as in \`TYPE/NAME\`.`,
+      'no-kind': (name: string) =>
+        `kubectl read \`${name}\` as a resource type, and there’s no such type. A name needs its type in front, as in \`TYPE/NAME\`.`,
       'no-flag': (name: string) => `Your command is missing the flag \`--${name}\`.`,
       'no-file-flag': () => 'Put `-f` in front of a manifest’s file name.',
       'no-dashes': () => 'Put `--` in front of the command that the container should run.',
       'no-name': () => 'Your command is missing the object’s name.',
-      'many-names': (name: string) => `kubectl read ${name} words as names, but it takes only one. Each value needs its flag, and quotes if it has spaces.`,
+      'many-names': (name: string) =>
+        `kubectl read ${name} words as names, but it takes only one. Each value needs its flag, and quotes if it has spaces.`,
       'no-pair': () => 'Write the key and its value as `key=value`, without spaces.',
       'no-effect': () => 'A taint has the form `key=value:Effect`. Its effect is `NoSchedule`, `PreferNoSchedule` or `NoExecute`.',
       'no-account': () => 'Write the ServiceAccount with its namespace, as in `--serviceaccount=NAMESPACE:NAME`.',
@@ -139,10 +143,13 @@ export const english = {
       'no-namespace': (name: string) => `The namespace \`${name}\` doesn’t exist. Check its name, or create it first.`,
       'no-folder': (name: string) => `The folder for \`${name}\` doesn’t exist on this machine. \`mkdir -p\` creates a folder.`,
       'no-machine': (name: string) => `There’s no machine named \`${name}\`.`,
-      'no-host': (name: string) => `The pod couldn’t resolve \`${name}\`. A Service in another namespace has the name \`SERVICE.NAMESPACE\`.`,
+      'no-host': (name: string) =>
+        `The pod couldn’t resolve \`${name}\`. A Service in another namespace has the name \`SERVICE.NAMESPACE\`.`,
       'outside-pod': (name: string) => `This machine couldn’t resolve \`${name}\`. The names of Services work only inside pods.`,
-      'on-node': (name: string) => `You ran that on the workstation, but \`${name}\` is on the cluster’s machines. Use \`ssh\` to get there.`,
-      'no-certificates': () => 'etcdctl couldn’t connect. It needs `--endpoints`, `--cacert`, `--cert` and `--key`, or their variables in this shell.',
+      'on-node': (name: string) =>
+        `You ran that on the workstation, but \`${name}\` is on the cluster’s machines. Use \`ssh\` to get there.`,
+      'no-certificates': () =>
+        'etcdctl couldn’t connect. It needs `--endpoints`, `--cacert`, `--cert` and `--key`, or their variables in this shell.',
       kustomization: () => '`-f` reads plain manifests. For a kustomization, use `-k` with its folder.',
       yaml: (name: string) => `The YAML has a syntax error near line ${name}. Check the indentation, colons and brackets.`,
       json: () => 'The JSON isn’t valid. Check its brackets and double quotes, and put single quotes around all of it.',
@@ -155,16 +162,20 @@ export const english = {
       schedule: () => 'A schedule has five fields in this order: minute, hour, day of the month, month and day of the week.',
       quantity: () => 'A quantity has an invalid unit. Write CPU like `250m`, and memory or storage like `64Mi` or `1Gi`.',
       value: (name: string) => `The value of \`${name}\` isn’t allowed.`,
-      'no-record': (name: string) => `No DNS server knows \`${name}\`. Send the request to an address, and put the name in its \`Host\` header.`,
-      refused: (name: string) => `Nothing accepted the connection on port ${name}. Compare the address and the port with those of your target.`,
+      'no-record': (name: string) =>
+        `No DNS server knows \`${name}\`. Send the request to an address, and put the name in its \`Host\` header.`,
+      refused: (name: string) =>
+        `Nothing accepted the connection on port ${name}. Compare the address and the port with those of your target.`,
       'other-ca': () => 'One side doesn’t trust the other’s certificate. The CA file and the certificates have to belong to the same CA.',
       'no-id': (name: string) => `\`${name}\` isn’t an ID that this command knows. It takes the ID from the list, not a name.`,
-      'no-package': (name: string) => `This machine’s package lists have no version \`${name}\`. Each minor version needs its own repository, and then \`apt-get update\`. \`apt-cache madison\` shows the exact versions.`,
+      'no-package': (name: string) =>
+        `This machine’s package lists have no version \`${name}\`. Each minor version needs its own repository, and then \`apt-get update\`. \`apt-cache madison\` shows the exact versions.`,
       'other-name': () => 'The URL names one object, and the file names another.',
       'no-path': () => 'The API server has nothing at that path. Check its API group, its namespace, the plural of the type, and the name.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
-    notInNamespace: (name: string, namespace: string) => `kubectl looked for \`${name}\` in the namespace \`${namespace}\`, and didn’t find it.`,
+    notInNamespace: (name: string, namespace: string) =>
+      `kubectl looked for \`${name}\` in the namespace \`${namespace}\`, and didn’t find it.`,
   },
   idle: {
     title: 'Need a hand?',

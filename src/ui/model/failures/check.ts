@@ -12,7 +12,10 @@ const RUNNING: readonly Kind[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job
 
 /** A check with one of these words depends on the objects of these kinds that it names. */
 const DEPENDENCIES: readonly (readonly [words: readonly string[], kinds: readonly Kind[]])[] = [
-  [['curl', 'wget', 'nc'], ['Ingress', 'Service']],
+  [
+    ['curl', 'wget', 'nc'],
+    ['Ingress', 'Service'],
+  ],
   [['endpoints', 'endpointslices'], ['Service']],
   [['can-i'], ['RoleBinding', 'ClusterRoleBinding']],
   [['pods', 'exec', 'logs'], RUNNING],
@@ -32,7 +35,9 @@ function objectsOf({ when, probe = [] }: Check, facts: Facts): KindedObject[] {
     ...[...words].flatMap((word) => knownKind(word) ?? []),
   ]);
   const named = [...kinds].flatMap((kind) =>
-    (facts.list(kind) ?? []).filter((object) => namesOf(object, kind).some((name) => words.has(name!))).map((object) => ({ ...object, kind })),
+    (facts.list(kind) ?? [])
+      .filter((object) => namesOf(object, kind).some((name) => words.has(name!)))
+      .map((object) => ({ ...object, kind })),
   );
   const namesNamespace = /\s-n\s|namespace/.test(text);
   return named.filter(({ metadata: { namespace } }) => !namespace || !namesNamespace || words.has(namespace));

@@ -34,7 +34,8 @@ function explainMismatch({ metadata: { name }, spec }: Claim, { metadata, spec: 
 
 export const usersOf = ({ metadata: { name, namespace } }: Claim, facts: Facts): PodObject[] =>
   (facts.list<PodObject>('Pod') ?? []).filter(
-    ({ metadata, spec }) => metadata.namespace === namespace && spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name),
+    ({ metadata, spec }) =>
+      metadata.namespace === namespace && spec.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name),
   );
 
 function explainPending(claim: Claim, facts: Facts): string | undefined {
@@ -50,7 +51,9 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   // A claim that gets a new volume doesn't depend on the existing ones.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;
   // While the claim waits for its pod, only the scheduler knows whether the volumes are the obstacle.
-  const lacksVolume = users.some(({ status }) => status?.conditions?.some(({ message = '' }) => /available persistent volumes/.test(message)));
+  const lacksVolume = users.some(({ status }) =>
+    status?.conditions?.some(({ message = '' }) => /available persistent volumes/.test(message)),
+  );
   if (/waiting for (first consumer|pod)/.test(last) && !lacksVolume) return undefined;
   const provisioner = /external provisioner ['"](.+?)['"]/.exec(last)?.[1];
   if (provisioner) return texts.provisioner(claim.metadata.name, provisioner);

@@ -115,7 +115,10 @@ function explainRunning(subject: Subject): string | undefined {
   if (!awaited) return undefined;
   // An earlier run of the container may have been unready for another reason.
   const since = awaited === 'readiness' ? (status.state?.running?.startedAt ?? '') : '';
-  const failure = probeFailure({ ...subject, events: subject.events.filter(({ lastTimestamp = since }) => lastTimestamp >= since) }, awaited);
+  const failure = probeFailure(
+    { ...subject, events: subject.events.filter(({ lastTimestamp = since }) => lastTimestamp >= since) },
+    awaited,
+  );
   return failure ? probe.failing(spec.name, `${awaited}Probe`, failure) : probe.pending(spec.name, `${awaited}Probe`);
 }
 

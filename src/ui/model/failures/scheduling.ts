@@ -110,7 +110,9 @@ function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection):
   if (only?.type === 'rule' && rules.length === 1) return texts[rules[0]![1]](only.nodes.length);
   const clauses = obstacles.map((obstacle) => clauseOf(obstacle, rejection));
   if (clauses.includes(undefined)) return undefined;
-  return texts.noFit(name, clauses.join(texts.clauses.and)) + (obstacles.some(({ type }) => type === 'cordoned') ? ` ${texts.uncordon}` : '');
+  return (
+    texts.noFit(name, clauses.join(texts.clauses.and)) + (obstacles.some(({ type }) => type === 'cordoned') ? ` ${texts.uncordon}` : '')
+  );
 }
 
 function diagnoseClaims({ metadata, spec }: PodObject, facts: Facts): Diagnosis[] {

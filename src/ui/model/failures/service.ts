@@ -54,7 +54,12 @@ function explainSelector({ metadata: { name, namespace = '' }, spec: { selector 
     : texts.noMatch(name, wanted.toString(), namespace);
 }
 
-function explainPort(name: string, { port, targetPort = port, protocol = 'TCP' }: ServicePort, pod: PodObject, facts: Facts): string | undefined {
+function explainPort(
+  name: string,
+  { port, targetPort = port, protocol = 'TCP' }: ServicePort,
+  pod: PodObject,
+  facts: Facts,
+): string | undefined {
   const texts = failureTexts().service;
   const declared = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].flatMap(({ ports = [] }) => ports);
   const named = declared.find((each) => each.name === targetPort);
@@ -69,7 +74,8 @@ function explainPort(name: string, { port, targetPort = port, protocol = 'TCP' }
   if (state.listening.includes(number) || podSimulation(pod) === 'unchecked') return undefined;
   // The lab's CoreDNS answers only over UDP, so the TCP port of kube-dns isn't a fault.
   if (number === DNS_PORT && facts.port(pod, number, 'UDP')?.listening.includes(number) !== false) return undefined;
-  if (protocol !== 'TCP' && facts.port(pod, number, 'TCP')?.listening.includes(number)) return texts.protocol(name, protocol, number, 'TCP');
+  if (protocol !== 'TCP' && facts.port(pod, number, 'TCP')?.listening.includes(number))
+    return texts.protocol(name, protocol, number, 'TCP');
   return state.listening.length > 0
     ? texts.otherPort(name, number, pod.metadata.name, [...new Set(state.listening)].join(', '))
     : texts.closed(name, `${number}/${protocol}`, pod.metadata.name);

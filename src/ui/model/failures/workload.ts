@@ -67,7 +67,8 @@ export function diagnoseWorkload(workload: Workload, facts: Facts, kind: string)
   const wanted = spec.replicas ?? status.desiredNumberScheduled ?? 1;
   const lacksPods = pods.length < wanted;
   const isUnseen = kind !== 'Job' && observedGeneration < (metadata.generation ?? 0);
-  if ((lacksPods || isUnseen) && isDownEverywhere('kube-controller-manager', facts)) return about(texts.workload.noController(metadata.name));
+  if ((lacksPods || isUnseen) && isDownEverywhere('kube-controller-manager', facts))
+    return about(texts.workload.noController(metadata.name));
   // A StatefulSet, a DaemonSet and a Job report rejected pods only as events.
   const events = lacksPods && ['StatefulSet', 'DaemonSet', 'Job'].includes(kind) ? eventsOf(workload, facts) : [];
   const refusal = [...conditions, latestEvent(events ?? [], /^(Failed|Successful)Create$/)].find((each) => each?.reason === 'FailedCreate');
@@ -92,7 +93,8 @@ export function diagnoseAutoscaler(autoscaler: Autoscaler, facts: Facts): Diagno
   if (!failure) return [];
   const kind = /^(Deployment|StatefulSet|ReplicaSet)$/.test(wanted.kind) ? knownKind(wanted.kind) : undefined;
   const target = kind && findNamed(facts.list<Workload>(kind), wanted.name, namespace);
-  const about = (text: string): Diagnosis => diagnosisOf(text, 'HorizontalPodAutoscaler', autoscaler, target && sceneOf(wanted.kind, target));
+  const about = (text: string): Diagnosis =>
+    diagnosisOf(text, 'HorizontalPodAutoscaler', autoscaler, target && sceneOf(wanted.kind, target));
   if (failure.reason === 'FailedGetScale') return target ? [] : [about(texts.noTarget(name, wanted.kind, wanted.name))];
   const rules = [
     [/missing request for (\S+) in container (\S+)/, (resource: string, container: string) => texts.noRequest(name, resource, container)],

@@ -32,7 +32,9 @@ const isDiscovery = (request: Span): boolean =>
 function mainRequestOf(all: readonly Span[]): Span | undefined {
   const own = all.filter((span) => text(span, 'k8s.resource') !== '');
   const writes = own.filter((span) => text(span, 'http.request.method') !== 'GET');
-  return writes.findLast((span) => codeOf(span) >= 400) ?? writes.at(-1) ?? own.find((span) => codeOf(span) === 403) ?? own[0] ?? all.at(-1);
+  return (
+    writes.findLast((span) => codeOf(span) >= 400) ?? writes.at(-1) ?? own.find((span) => codeOf(span) === 403) ?? own[0] ?? all.at(-1)
+  );
 }
 
 function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): Value[] {
@@ -45,7 +47,8 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
 /** Returns the commands and the requests that have none, oldest first. A command on the bridge is known only by its connection. */
 function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCall, 'root' | 'request'>[] {
   const requests = new Map<string, Span[]>();
-  for (const span of spans.filter(hasDecision)) append(requests, span.attributes['client.is_command'] ? text(span, 'client.bridge') : span.traceId, span);
+  for (const span of spans.filter(hasDecision))
+    append(requests, span.attributes['client.is_command'] ? text(span, 'client.bridge') : span.traceId, span);
   const groups = commands.map((root) => {
     const sent = requests.get(root.traceId) ?? [];
     requests.delete(root.traceId);

@@ -105,8 +105,13 @@ function readHop(call: Span, sinceMs: number): Hop {
 
 function firstHop(root: Span): Hop {
   const did = commandOf(root);
-  if (!hasDecision(root)) return hopOf('command', root, root.wallMs, { at: root.machine, title: traceTexts().places.on(root.name, root.machine), did });
-  return { at: text(root, 'client.bridge') && 'bridge', title: clientOf(root), did: `${did} (User-Agent: ${text(root, 'user_agent.original')})` };
+  if (!hasDecision(root))
+    return hopOf('command', root, root.wallMs, { at: root.machine, title: traceTexts().places.on(root.name, root.machine), did });
+  return {
+    at: text(root, 'client.bridge') && 'bridge',
+    title: clientOf(root),
+    did: `${did} (User-Agent: ${text(root, 'user_agent.original')})`,
+  };
 }
 
 /** The hops of the command or the single request whose span is `root`. */
@@ -122,7 +127,8 @@ export function followRequest(spans: readonly Span[], root: Span, loadBalancer: 
   }
   // A pod reaches an API server through the `kubernetes` Service.
   const isDirect = text(main, 'client.pod') !== '' || (main === root && !text(main, 'client.bridge') && agentOf(main) !== 'dashboard');
-  if (loadBalancer && !isDirect) hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
+  if (loadBalancer && !isDirect)
+    hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });
   const stages = below(own, main);
   hops.push(apiserverHop(main, stages, root.wallMs));
   hops.push(...stages.filter(isAggregator).flatMap((stage) => aggregatedHops(own, stage, root.wallMs)));

@@ -11,7 +11,9 @@ const RECENT_COMMAND_MS = 60_000;
 
 /** Returns the latest request of each client that has recently used the bridge. */
 export const bridgeClients = (lab: LabView): Span[] =>
-  (lab.work.spans.get(BRIDGE.clients) ?? []).filter(({ wallMs, attributes }) => lab.nowMs - wallMs < (attributes['client.is_command'] ? RECENT_COMMAND_MS : RECENT_MS));
+  (lab.work.spans.get(BRIDGE.clients) ?? []).filter(
+    ({ wallMs, attributes }) => lab.nowMs - wallMs < (attributes['client.is_command'] ? RECENT_COMMAND_MS : RECENT_MS),
+  );
 
 export const leasesOfOthers = (lab: LabView): ForeignLease[] =>
   lab.phase === 'ready' ? foreignLeases(lab.leases.all, lab.machines, lab.work.spans.get(BRIDGE.leases) ?? [], lab.nowMs) : [];

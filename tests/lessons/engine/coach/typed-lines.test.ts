@@ -42,7 +42,10 @@ const INSTALL = 'worker-1$ sudo apt install kubelet=1.36.3-1.1 -y';
 
 test.each([
   [ROLE, 'k create role reader --resource po --verb list --verb "get" --namespace=shop'],
-  ['kubectl set resources deployment a --requests=cpu=500m,memory=1Gi', 'k set resources deploy/a --requests memory=1024Mi,cpu=0.5 -ndefault'],
+  [
+    'kubectl set resources deployment a --requests=cpu=500m,memory=1Gi',
+    'k set resources deploy/a --requests memory=1024Mi,cpu=0.5 -ndefault',
+  ],
   [`kubectl patch service a -p '{"x": 1, "y": 2}'`, `kubectl patch svc a --patch='{"y":2,"x":1}'`],
   [MANIFEST, MANIFEST.replace('{ name: web }', '\n  name: "web"').replaceAll('EOF', 'END')],
   ['ssh a systemctl restart kubelet', 'ssh root@a "sudo systemctl restart kubelet.service"'],
@@ -164,7 +167,9 @@ const rewritten = (line: string): string =>
 
 test("it accepts every lesson's commands in another spelling", () => {
   expect(plans.flatMap(linesIn).filter((line) => !isSameCommand(rewritten(line), line))).toEqual([]);
-  const objections = plans.flatMap((plan) => linesIn(plan).filter((_, at, all) => adviceAfter(plan, ...all.slice(0, at + 1).map(rewritten))));
+  const objections = plans.flatMap((plan) =>
+    linesIn(plan).filter((_, at, all) => adviceAfter(plan, ...all.slice(0, at + 1).map(rewritten))),
+  );
   expect(objections).toEqual([]);
 });
 

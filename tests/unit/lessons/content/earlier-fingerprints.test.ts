@@ -8,6 +8,10 @@ import released from './released-fingerprints.json';
 test.each([
   ['lessons', (id: string) => lessonOf(id, 'en', 0, UNVERSIONED)],
   ['tasks', taskOf],
-] as const)('no change discards the stored attempts of %s', async (kind, read) => {
-  for (const [id, stored] of Object.entries(released[kind])) expect.soft(matchesFingerprint((await read(id))!, stored), id).toBe(true);
-}, 60_000);
+] as const)(
+  'no change discards the stored attempts of %s',
+  async (kind, read) => {
+    for (const [id, stored] of Object.entries(released[kind])) expect.soft(matchesFingerprint((await read(id))!, stored), id).toBe(true);
+  },
+  60_000,
+);

@@ -40,7 +40,11 @@ it('translates the sentences, and keeps the searches, the layout and the hidden 
   const marks = command('marks: [{ mark: a, says: One. }, { mark: b, below: c, says: Two. }]');
   const lesson = read(fence('scene', 'large: terminal') + fence('guess', 'ask: What?\ntruth: a\nhides-rest: true') + marks);
   const translate = (sentences: string): Lesson =>
-    translateLesson(lesson, `---\ntitle: Eins\n---\n## A\n\nText\n${fence('guess', 'ask: Was?')}${command(`marks: ${sentences}`)}`, 'de.md');
+    translateLesson(
+      lesson,
+      `---\ntitle: Eins\n---\n## A\n\nText\n${fence('guess', 'ask: Was?')}${command(`marks: ${sentences}`)}`,
+      'de.md',
+    );
   const german = translate('[Eins., "**Zwei**."]');
   expect(marksIn(german).map(({ text, below, says }) => [text[0], below, lineText(says)])).toEqual([
     ['a', undefined, 'Eins.'],

@@ -13,7 +13,14 @@
   const { lab, learning } = getViews();
   const diagnoses = followDiagnoses({ lab, learning });
   const leases = $derived.by(steady(() => leasesOfOthers(lab)));
-  const facts = $derived({ phase: lab.phase, machines: lab.machines, faults: lab.faults, nodes: lab.nodes.all, pods: lab.pods.all, leases });
+  const facts = $derived({
+    phase: lab.phase,
+    machines: lab.machines,
+    faults: lab.faults,
+    nodes: lab.nodes.all,
+    pods: lab.pods.all,
+    leases,
+  });
   const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline(facts));
   /** The page always watches the other kinds, so an unused cluster needs no further watch. */
   const services = $derived(facts.pods.every(isSystemPod) ? [] : (['Service'] as const));

@@ -23,7 +23,9 @@
     <ul class="plain-list flex-wrap breakable" aria-label={texts.label}>
       {#each clients as client, at (at)}
         {@const held = heldBy(agentOf(client)).join(', ')}
-        <li title={text(client, 'user_agent.original')}><b>{clientOf(client)}</b> <span class="soft">{held ? texts.holds(held) : userOf(client)}</span></li>
+        <li title={text(client, 'user_agent.original')}>
+          <b>{clientOf(client)}</b> <span class="soft">{held ? texts.holds(held) : userOf(client)}</span>
+        </li>
       {/each}
       {#each remaining.slice(0, LEASES_MAX) as { key, name, holder } (key)}
         <li><b>{holder}</b> <span class="soft">{texts.holds(name)}</span></li>

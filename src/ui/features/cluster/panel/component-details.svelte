@@ -69,7 +69,9 @@
 <DetailsLayout
   {name}
   sentence={componentSentence(name)}
-  why={withholdsDiagnoses(learning) ? '' : whyComponent(name, machine.name, { machines: lab.machines, faults: lab.faults, lease: election })}
+  why={withholdsDiagnoses(learning)
+    ? ''
+    : whyComponent(name, machine.name, { machines: lab.machines, faults: lab.faults, lease: election })}
 >
   {#snippet place()}
     {words.component.on}

@@ -4,14 +4,7 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { podSentence } from '../../../model/explanations.ts';
   import { ageText } from '../../../model/lab-clock.ts';
-  import {
-    tileName,
-    conditionHolds,
-    podStatusLabel,
-    readyText,
-    type ContainerStatus,
-    type PodObject,
-  } from '../../../model/objects.ts';
+  import { tileName, conditionHolds, podStatusLabel, readyText, type ContainerStatus, type PodObject } from '../../../model/objects.ts';
   import { withoutPod } from '../../../model/without.ts';
   import { requestApi } from '../../../state/lab/api.ts';
   import LessonAbout from './lesson-about.svelte';

@@ -48,7 +48,8 @@
       />
       {#if !listsAll}
         <Menu label={texts.label} {items}>
-          {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" {...props}>{texts.more} <Icon name="ChevronDown" /></Button
+          {#snippet trigger(props)}<Button variant="quiet" data-does="more-scenes" {...props}
+              >{texts.more} <Icon name="ChevronDown" /></Button
             >{/snippet}
         </Menu>
       {/if}

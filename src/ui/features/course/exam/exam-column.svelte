@@ -30,7 +30,13 @@
 
 {#if record}
   {@const task = taskOf(record, views.learning.task)}
-  <section class="lesson-column" aria-label={examTexts().kinds[record.kind]} data-pane data-phase={isReady ? 'working' : 'preparing'} {@attach startAtTop}>
+  <section
+    class="lesson-column"
+    aria-label={examTexts().kinds[record.kind]}
+    data-pane
+    data-phase={isReady ? 'working' : 'preparing'}
+    {@attach startAtTop}
+  >
     <div class="head"><ExamPlaces {record} /></div>
     {#key record.at}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard has to scroll a long task) -->

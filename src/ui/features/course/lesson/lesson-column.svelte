@@ -69,8 +69,10 @@
 <svelte:document onpointerover={point} onfocusin={point} />
 
 {#snippet scene()}
-  {#if view.file && (layout.isCompact || !layout.isEditorInFront)}<Button class="lesson-button" data-does="file" onclick={() => view.showFile()}
-      >{texts.lesson.openFile(view.file)}</Button
+  {#if view.file && (layout.isCompact || !layout.isEditorInFront)}<Button
+      class="lesson-button"
+      data-does="file"
+      onclick={() => view.showFile()}>{texts.lesson.openFile(view.file)}</Button
     >
   {/if}
 {/snippet}

@@ -22,7 +22,9 @@
 <div class="head" class:compact={layout.isCompact} class:short={layout.isShort}>
   <div class="row flex-row">
     {#if !parameters.embed}
-      <Button variant="link" data-does="all" onclick={() => router.go('learn')}><Icon name="ChevronLeft" /> {frameTexts().views.learn}</Button>
+      <Button variant="link" data-does="all" onclick={() => router.go('learn')}
+        ><Icon name="ChevronLeft" /> {frameTexts().views.learn}</Button
+      >
     {/if}
     <div class="title flex-wrap">
       <h2 class="truncated" lang={textLanguage(view.lesson)} {title}>{title}</h2>

@@ -71,7 +71,10 @@
           ><Icon name="X" /></button
         >
       </header>
-      {#if 'typed' in advice && advice.typed.some(({ isMarked }) => isMarked)}<CoachLines typed={advice.typed} expected={advice.kind === 'slip' ? advice.expected : undefined} />{/if}
+      {#if 'typed' in advice && advice.typed.some(({ isMarked }) => isMarked)}<CoachLines
+          typed={advice.typed}
+          expected={advice.kind === 'slip' ? advice.expected : undefined}
+        />{/if}
       {#each message.sentences as text (text)}<p><Marked {text} /></p>{/each}
       {#if check && !explanation}<p><b><Line parts={check.says} {at} /></b></p>{/if}
       {#if explanation}<FoundExpected {...explanation} />{/if}

@@ -14,7 +14,8 @@
 
 {#snippet line(pieces: readonly Piece[])}
   {#each pieces as { text, isMarked }, at (at)}
-    {#if !isMarked}{@render words(text)}{:else if text}<mark>{text}</mark>{:else}<span class="gap" role="img" aria-label={texts.gap}></span>{/if}
+    {#if !isMarked}{@render words(text)}{:else if text}<mark>{text}</mark>{:else}<span class="gap" role="img" aria-label={texts.gap}
+      ></span>{/if}
   {/each}
 {/snippet}
 

@@ -41,7 +41,12 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   };
   const did = advice.hasOtherTarget ? advice.effect?.did : undefined;
   const after = advice.deletesFirst ? slip.deletesFirst : did === 'created' ? slip.spare : did === 'changed' ? slip.staysChanged : [];
-  const isUnquoted = is === 'machine' && advice.typed.map(({ text }) => text).join('').startsWith(`ssh ${wanted} `);
+  const isUnquoted =
+    is === 'machine' &&
+    advice.typed
+      .map(({ text }) => text)
+      .join('')
+      .startsWith(`ssh ${wanted} `);
   const why = is === 'backslash' ? slip.backslashWhy : isUnquoted ? slip.unquoted : [];
   const text = [effectSentences(advice, texts), after, why].flat().join(' ');
   return { title: titles[is], sentences: text ? [text] : [] };

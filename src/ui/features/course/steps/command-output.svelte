@@ -51,7 +51,10 @@
       const words = box.querySelector<HTMLElement>(`[data-mark~="${mark?.number}"]`);
       if (!words) return;
       const { offsetLeft, offsetTop, offsetWidth } = words;
-      box.scrollTo(Math.min(offsetLeft - MARGIN_PX, offsetLeft + offsetWidth + MARGIN_PX - box.clientWidth), offsetTop - box.clientHeight / 2);
+      box.scrollTo(
+        Math.min(offsetLeft - MARGIN_PX, offsetLeft + offsetWidth + MARGIN_PX - box.clientWidth),
+        offsetTop - box.clientHeight / 2,
+      );
       if (isChosen) reveal(words);
     });
   }

@@ -72,7 +72,12 @@ export class LessonView {
     this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
     this.step = $derived(stepAt(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
-    this.runs = new CommandRuns(views, open.session, () => this.commands, () => this.showOutput());
+    this.runs = new CommandRuns(
+      views,
+      open.session,
+      () => this.commands,
+      () => this.showOutput(),
+    );
     this.marks = new StepMarks(views, this);
     this.tasksLeft = $derived(this.#listTasksLeft());
     this.#chosen = open.session.firstStep;

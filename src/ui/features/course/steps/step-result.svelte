@@ -31,7 +31,9 @@
       <Icon name="Check" />
       {texts.step.complete}
     </p>{/if}
-  {#if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay({ of: replay })}>{texts.step.replay[replay]}</Button>{/if}
+  {#if replay}<Button class="lesson-button" data-does="replay" onclick={() => router.openReplay({ of: replay })}
+      >{texts.step.replay[replay]}</Button
+    >{/if}
   {#if step.why.length > 0}
     <h4>{texts.guess.why}</h4>
     <Blocks blocks={step.why} {at} />

@@ -28,13 +28,7 @@
   }
 </script>
 
-<section
-  class="lesson-column task-column"
-  aria-label={texts.label}
-  data-pane
-  data-phase={open.phase}
-  {@attach focusTitle}
->
+<section class="lesson-column task-column" aria-label={texts.label} data-pane data-phase={open.phase} {@attach focusTitle}>
   {#if !parameters.embed}
     <div class="head">
       <Button variant="link" data-does="all" onclick={() => router.go('practice')}

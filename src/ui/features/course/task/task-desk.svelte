@@ -18,9 +18,7 @@
     ) {
       --dock: calc(100cqh - var(--head) - var(--time) - 36px);
     }
-    :global(
-      #page:not(:has(.work-notices .notice)) .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) .task-desk .empty
-    ) {
+    :global(#page:not(:has(.work-notices .notice)) .page:has(.task-desk.unused):not(:has(.new-file, .stage .notice)) .task-desk .empty) {
       display: none;
     }
   }

@@ -50,7 +50,8 @@
       }}
     >
       <MarkNumber>{mark.number}</MarkNumber><span aria-hidden="true">{ARROWS[direction!]}</span>
-      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${markedText(mark.found[0]!)}"`)}</span>
+      <span class={hasBar ? 'label' : 'visually-hidden'}>{texts.scroll[direction!](mark.heading ?? `"${markedText(mark.found[0]!)}"`)}</span
+      >
     </button>
   {/each}
   {#if hasBar && view?.earlier}

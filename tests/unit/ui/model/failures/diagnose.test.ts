@@ -10,7 +10,11 @@ const factsOf = (lists: Partial<Record<Kind, object[]>>): Facts => ({
   list: (kind) => lists[kind] as never,
   port: () => undefined,
 });
-const node = (name: string, cpu: string, spec = {}, labels = {}) => ({ metadata: { name, labels }, spec, status: { allocatable: { cpu } } });
+const node = (name: string, cpu: string, spec = {}, labels = {}) => ({
+  metadata: { name, labels },
+  spec,
+  status: { allocatable: { cpu } },
+});
 const tainted = (key: string) => ({ taints: [{ key, effect: 'NoSchedule' }] });
 const plane = node('plane', '2', tainted(PLANE), { [PLANE]: '' });
 const message = '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. preemption: none.';
@@ -47,7 +51,12 @@ test('an outdated message and a list that hasn’t arrived give no diagnosis', (
 
 test('a pod of an earlier revision isn’t blamed', () => {
   const revised = (name: string, revision: string) => ({
-    metadata: { name, namespace: 'shop', annotations: { 'deployment.kubernetes.io/revision': revision }, ownerReferences: [{ name: 'web' }] },
+    metadata: {
+      name,
+      namespace: 'shop',
+      annotations: { 'deployment.kubernetes.io/revision': revision },
+      ownerReferences: [{ name: 'web' }],
+    },
   });
   const Pod = [pod('web-1-a', {}, { ownerReferences: [{ kind: 'ReplicaSet', name: 'web-1' }] })];
   const blamedAt = (revision: string) =>

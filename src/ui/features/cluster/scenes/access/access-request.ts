@@ -73,7 +73,9 @@ export function accessRequestOf(span: Span): AccessRequest {
   const etcdAnswer = stop === 3 && etcdAnswerOf(span, decision);
   const name = review || isByPlugin ? undefined : !refusedAt ? texts.handling : stop === 2 ? texts.validation : undefined;
   const detail = isByPlugin ? plugin : refusedAt === 'authorization' ? texts.noRule : undefined;
-  const refusal: Stage = etcdAnswer ? { state: 'faulty', result: etcdAnswer, detail: texts.responds(codeOf(span)) } : { state: 'faulty', name, result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
+  const refusal: Stage = etcdAnswer
+    ? { state: 'faulty', result: etcdAnswer, detail: texts.responds(codeOf(span)) }
+    : { state: 'faulty', name, result: review ? texts.noRule : texts.refused(codeOf(span)), detail };
   const stages = passedStages(span, decision).map((stage, at): Stage =>
     at < stop ? stage : at === stop ? refusal : { state: 'absent', result: texts.notReached },
   );

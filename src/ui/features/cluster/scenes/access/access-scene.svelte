@@ -68,13 +68,19 @@
     for (const list of lists) followList(lab, () => (view === 'permissions' ? list : undefined));
     return () => (lists.some(({ state }) => state === 'waiting') ? undefined : lists.flatMap(({ all }) => all));
   }
-  const read = { bindings: watch<Binding>(GRANT_PATHS.bindings), roles: watch<Role>(GRANT_PATHS.roles), accounts: watch(GRANT_PATHS.accounts) };
+  const read = {
+    bindings: watch<Binding>(GRANT_PATHS.bindings),
+    roles: watch<Role>(GRANT_PATHS.roles),
+    accounts: watch(GRANT_PATHS.accounts),
+  };
   const objects = $derived.by(() => {
     const [bindings, roles, accounts] = [read.bindings(), read.roles(), read.accounts()];
     return bindings && roles && accounts && { bindings, roles, accounts };
   });
   const named = $derived(objects?.bindings.find((each) => rbacKey(each) === router.scene.binding));
-  const grant = $derived(objects && grantOf(named ? { binding: rbacKey(named) } : (written ?? (request ? userFocus(request) : {})), objects));
+  const grant = $derived(
+    objects && grantOf(named ? { binding: rbacKey(named) } : (written ?? (request ? userFocus(request) : {})), objects),
+  );
   const explained = $derived(view === 'request' ? request && bindingToBlame(request) : grant?.binding && rbacKey(grant.binding));
 
   const requestFrame = $derived({
@@ -101,7 +107,13 @@
 
 <SceneFrame {...view === 'request' ? requestFrame : grantFrame}>
   {#snippet controls()}
-    <ToggleGroup label={texts.access.views.label} items={VIEWS} labelOf={(each) => texts.access.views[each]} chosen={view} onChoose={showView} />
+    <ToggleGroup
+      label={texts.access.views.label}
+      items={VIEWS}
+      labelOf={(each) => texts.access.views[each]}
+      chosen={view}
+      onChoose={showView}
+    />
   {/snippet}
   {#if explained}
     {@const [namespace, name = ''] = explained.split('/')}
@@ -111,7 +123,9 @@
     {#if objects}<GrantPicture {grant} hasVerdict={!withholdsDiagnoses(learning)} />{:else}<p class="soft">{texts.grant.loading}</p>{/if}
   {:else if request}<RequestStages {request} isRemote={call?.client !== ''} />
   {:else}
-    <p class="soft">{#if call}<code>{call.label}</code>{:else}{texts.access.none}{/if}</p>
+    <p class="soft">
+      {#if call}<code>{call.label}</code>{:else}{texts.access.none}{/if}
+    </p>
     {#if !call}<StartingFacts />{/if}
   {/if}
 </SceneFrame>

@@ -24,7 +24,11 @@
   <p><span class="soft">{kindOf(each, 'Role')}</span> <b>{each.metadata.name}</b></p>
   {#each all.slice(0, SHOWN.rules) as { verbs, resources: names, nonResourceURLs, apiGroups, resourceNames }, at (at)}
     {@const groups = apiGroups?.some(Boolean) ? apiGroups.map((group) => group || '""') : []}
-    <p>{[verbs, names ?? nonResourceURLs, groups, resourceNames].flatMap((list) => (list?.length ? shortList(list, SHOWN.values) : [])).join(' · ')}</p>
+    <p>
+      {[verbs, names ?? nonResourceURLs, groups, resourceNames]
+        .flatMap((list) => (list?.length ? shortList(list, SHOWN.values) : []))
+        .join(' · ')}
+    </p>
   {/each}
   {#if all.length > SHOWN.rules}<p class="soft">{more(all.length - SHOWN.rules)}</p>{/if}
 {/snippet}
@@ -44,9 +48,13 @@
     </div>
     <p class="arrow upward soft" class:unused={!binding}>{texts.grantsTo}</p>
     <div class="tile {binding ? 'plain' : 'absent'}">
-      <p>{#if binding}<span class="soft">{kindOf(binding, 'RoleBinding')}</span> <b>{binding.metadata.name}</b>{:else}{texts.noBinding}{/if}</p>
+      <p>
+        {#if binding}<span class="soft">{kindOf(binding, 'RoleBinding')}</span> <b>{binding.metadata.name}</b>{:else}{texts.noBinding}{/if}
+      </p>
     </div>
-    <p class="arrow soft" class:unused={!binding} class:stopped={isDangling}>{isDangling && binding?.roleRef.kind === 'Role' ? texts.looksHere : texts.refersTo}</p>
+    <p class="arrow soft" class:unused={!binding} class:stopped={isDangling}>
+      {isDangling && binding?.roleRef.kind === 'Role' ? texts.looksHere : texts.refersTo}
+    </p>
     <div class="tile {role ? 'plain' : 'absent'}">
       {#if role}{@render roleFacts(role)}
       {:else if binding}

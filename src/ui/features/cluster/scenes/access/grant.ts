@@ -22,7 +22,8 @@ export interface Binding extends KubeObject {
 }
 
 export interface Role extends KubeObject {
-  readonly rules?: readonly Partial<Record<'verbs' | 'resources' | 'apiGroups' | 'resourceNames' | 'nonResourceURLs', readonly string[]>>[] | null;
+  readonly rules?:
+    readonly Partial<Record<'verbs' | 'resources' | 'apiGroups' | 'resourceNames' | 'nonResourceURLs', readonly string[]>>[] | null;
 }
 
 export interface RbacObjects {
@@ -58,7 +59,10 @@ const subjectsOf = ({ metadata, subjects = [] }: Binding): Subject[] =>
 /** Leaves out what Kubernetes, kubeadm and the cluster's add-ons have created. The latest change comes first. */
 export function ownObjects<T extends KubeObject>(objects: readonly T[]): T[] {
   return objects
-    .filter(({ metadata: { name, labels } }) => !labels?.['kubernetes.io/bootstrapping'] && !/^(system:|kubeadm:|kube-proxy$|flannel$|node-network|local-path-)/.test(name))
+    .filter(
+      ({ metadata: { name, labels } }) =>
+        !labels?.['kubernetes.io/bootstrapping'] && !/^(system:|kubeadm:|kube-proxy$|flannel$|node-network|local-path-)/.test(name),
+    )
     .sort((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion));
 }
 
@@ -85,14 +89,19 @@ export function userFocus({ authorization }: AccessRequest): Focus {
 export function grantOf(focus: Focus, { bindings, roles, accounts }: RbacObjects): Grant | undefined {
   const roleAt = new Map(roles.map((role) => [rbacKey(role), role]));
   const accountKeys = new Set(accounts.map(rbacKey));
-  const checked = (each: Subject) => ({ ...each, isMissing: each.kind === 'ServiceAccount' && !accountKeys.has(`${each.namespace}/${each.name}`) });
+  const checked = (each: Subject) => ({
+    ...each,
+    isMissing: each.kind === 'ServiceAccount' && !accountKeys.has(`${each.namespace}/${each.name}`),
+  });
   const own = ownObjects(bindings);
   const { subject } = focus;
-  const isSubject = ({ kind, name, namespace }: Subject): boolean => kind === subject?.kind && name === subject.name && namespace === subject.namespace;
+  const isSubject = ({ kind, name, namespace }: Subject): boolean =>
+    kind === subject?.kind && name === subject.name && namespace === subject.namespace;
   const focused = roleAt.get(focus.role ?? '');
   const binding =
-    [...own, ...bindings].find((each) => rbacKey(each) === focus.binding || roleKeyOf(each) === focus.role || subjectsOf(each).some(isSubject)) ??
-    own.find((each) => (focused ? each.roleRef.name === focused.metadata.name && !roleAt.has(roleKeyOf(each)) : !subject));
+    [...own, ...bindings].find(
+      (each) => rbacKey(each) === focus.binding || roleKeyOf(each) === focus.role || subjectsOf(each).some(isSubject),
+    ) ?? own.find((each) => (focused ? each.roleRef.name === focused.metadata.name && !roleAt.has(roleKeyOf(each)) : !subject));
   if (!binding) {
     if (subject) return { namespace: subject.namespace ?? '', subjects: [checked(subject)] };
     const role = focused ?? ownObjects(roles)[0];
@@ -114,6 +123,8 @@ export function coveredPods<Pod extends KubeObject>({ namespace, role, namesake 
   const has = (list: readonly string[] = [], value: string): boolean => list.includes(value) || list.includes('*');
   const rules = ((role ?? namesake?.role)?.rules ?? []).filter(({ apiGroups, resources }) => has(apiGroups, '') && has(resources, 'pods'));
   return pods.filter(
-    ({ metadata }) => (!namespace || metadata.namespace === namespace) && rules.some(({ resourceNames }) => !resourceNames?.length || resourceNames.includes(metadata.name)),
+    ({ metadata }) =>
+      (!namespace || metadata.namespace === namespace) &&
+      rules.some(({ resourceNames }) => !resourceNames?.length || resourceNames.includes(metadata.name)),
   );
 }

@@ -32,10 +32,8 @@
   {/if}
   <p class="part spread" class:local={!isRemote}>
     <code class="soft">{requestLineOf(span)}</code>
-<span title={text(span, 'user_agent.original')} data-client>{texts.sentBy(isRemote ? clientOf(span) : agentOf(span))}</span>
-<b
-      >{texts.server(span.machine)}</b
-    >
+    <span title={text(span, 'user_agent.original')} data-client>{texts.sentBy(isRemote ? clientOf(span) : agentOf(span))}</span>
+    <b>{texts.server(span.machine)}</b>
   </p>
   <ol class="plain-list">
     {#each request.stages as { state, name, result, detail }, at (at)}

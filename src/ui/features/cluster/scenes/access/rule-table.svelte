@@ -74,7 +74,11 @@
     <p class="soft">{texts.mustMatch}</p>
   </div>
   {#each dangling as each (each.key)}
-    <p class="part faulty" data-dangling>{@render link(each)} <Icon name="ArrowRight" /> <b>{each.role}</b> <Outcome isGood={false} text={texts.notFound(each.role.startsWith('Cluster') ? '' : asked.namespace)} /></p>
+    <p class="part faulty" data-dangling>
+      {@render link(each)}
+      <Icon name="ArrowRight" /> <b>{each.role}</b>
+      <Outcome isGood={false} text={texts.notFound(each.role.startsWith('Cluster') ? '' : asked.namespace)} />
+    </p>
   {/each}
   {#if shown.length > 0}{@render table(shown)}{:else if dangling.length === 0}<p class="part faulty">{texts.onlyDefaults}</p>{/if}
   {#if others.length > 0}<details><summary class="part soft">{texts.others}</summary>{@render table(others)}</details>{/if}

@@ -11,7 +11,8 @@
   const { access, grant } = $derived(controlPlaneSceneTexts());
   const servers = $derived([...lab.machines.values()].filter((machine) => componentOf(machine, 'kube-apiserver')).map(({ name }) => name));
   const namespaces = $derived([...new Set(lab.pods.all.map(({ metadata }) => metadata.namespace!))].sort().slice(0, SHOWN.namespaces));
-  const podsIn = (namespace: string): string[] => lab.pods.all.flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));
+  const podsIn = (namespace: string): string[] =>
+    lab.pods.all.flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []));
 </script>
 
 <div>

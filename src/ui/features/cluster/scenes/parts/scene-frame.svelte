@@ -34,16 +34,16 @@
   {:else}
     {#if lab.pods.state === 'broken'}<Notice>{controlPlaneSceneTexts().outdated}</Notice>{/if}
     {#if (controls || options.length > 0) && !(layout.isShort && learning.lesson)}
-<div class="choices flex-wrap">
-{@render controls?.()}
-{#if options.length > 0}
-      <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
-        <option value="">{controlPlaneSceneTexts().latest}</option>
-        {#if missing}<option value={missing}>{missing}</option>{/if}
-        {#each options as [key, label] (key)}<option value={key}>{label}</option>{/each}
-      </select>
-{/if}
-</div>
+      <div class="choices flex-wrap">
+        {@render controls?.()}
+        {#if options.length > 0}
+          <select class="control" aria-label={texts.choose} value={chosen} onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
+            <option value="">{controlPlaneSceneTexts().latest}</option>
+            {#if missing}<option value={missing}>{missing}</option>{/if}
+            {#each options as [key, label] (key)}<option value={key}>{label}</option>{/each}
+          </select>
+        {/if}
+      </div>
     {/if}
     {#if missing}<p class="tile absent">{controlPlaneSceneTexts().missing(missing)}</p>{/if}
     {@render children()}

@@ -13,7 +13,10 @@ interface FilterRow {
   readonly rejection: decisions.Scheduling['rejected'][string] | undefined;
 }
 
-export function filterTableOf({ filters, rejected, scores = [], nodes: seen }: decisions.Scheduling): { columns: string[]; rows: FilterRow[] } {
+export function filterTableOf({ filters, rejected, scores = [], nodes: seen }: decisions.Scheduling): {
+  columns: string[];
+  rows: FilterRow[];
+} {
   const rejecting = new Set(Object.values(rejected).map(({ plugin }) => plugin));
   const nodes = [...Object.keys(rejected).map((name) => ({ name })), ...scores].sort(byCountedName);
   const rows = new Map<string, FilterRow>();

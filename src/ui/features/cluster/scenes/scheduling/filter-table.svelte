@@ -24,7 +24,8 @@
     const { taints = [], labels, allocatable, requested } = decision.nodes[name]!;
     if (plugin === 'NodeResourcesFit')
       return [texts.free(amountText('cpu', allocatable[0] - requested[0]), amountText('memory', allocatable[1] - requested[1]))];
-    if (plugin !== 'TaintToleration') return (labelKeys[plugin] ?? []).map((key) => (Object.hasOwn(labels, key) ? `${key}=${labels[key]}` : texts.noLabel(key)));
+    if (plugin !== 'TaintToleration')
+      return (labelKeys[plugin] ?? []).map((key) => (Object.hasOwn(labels, key) ? `${key}=${labels[key]}` : texts.noLabel(key)));
     const untolerated = untoleratedTaint(pod, { metadata: { name }, spec: { taints } });
     return taints.length === 0 ? [texts.noTaints] : (untolerated ? [untolerated] : taints).map(taintText);
   }

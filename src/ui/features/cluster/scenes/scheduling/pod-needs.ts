@@ -28,10 +28,13 @@ interface Placement {
 const AUTOMATIC_TOLERATION = /^node\.kubernetes\.io\//;
 
 const nodeTermText = ({ matchExpressions = [], matchFields = [] }: NodeTerm): string =>
-  [...matchExpressions, ...matchFields].map(({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`).join(', ');
+  [...matchExpressions, ...matchFields]
+    .map(({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`)
+    .join(', ');
 const podTermText = ({ labelSelector, topologyKey }: PodTerm): string => `${formatLabelSelector(labelSelector)} (${topologyKey})`;
 const required = (rules: PodRules = {}) => rules.requiredDuringSchedulingIgnoredDuringExecution?.map(podTermText);
-const preferred = (rules: PodRules = {}) => rules.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podTermText(podAffinityTerm));
+const preferred = (rules: PodRules = {}) =>
+  rules.preferredDuringSchedulingIgnoredDuringExecution?.map(({ podAffinityTerm }) => podTermText(podAffinityTerm));
 
 /** Returns phrases such as "selects `disk=ssd`". */
 export function needsOf(pod: PodObject): string[] {
@@ -73,11 +76,16 @@ export function labelKeysOf(pod: PodObject): Readonly<Record<string, readonly st
   ];
   const topologyKeys = (all: readonly PodTerm[]): string[] => [...new Set(all.map(({ topologyKey }) => topologyKey))];
   return {
-    NodeAffinity: [...new Set([...Object.keys(nodeSelector), ...terms.flatMap(({ matchExpressions = [] }) => matchExpressions.map(({ key }) => key))])],
+    NodeAffinity: [
+      ...new Set([...Object.keys(nodeSelector), ...terms.flatMap(({ matchExpressions = [] }) => matchExpressions.map(({ key }) => key))]),
+    ],
     PodTopologySpread: topologyKeys(topologySpreadConstraints),
-    InterPodAffinity: topologyKeys([podAffinity, podAntiAffinity].flatMap((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [])),
+    InterPodAffinity: topologyKeys(
+      [podAffinity, podAntiAffinity].flatMap((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+    ),
   };
 }
 
 /** A Binding sets `spec.nodeName` without a field manager, so a manager means that the pod was created with it. */
-export const isPreassigned = ({ metadata }: PodObject): boolean => 'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');
+export const isPreassigned = ({ metadata }: PodObject): boolean =>
+  'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');

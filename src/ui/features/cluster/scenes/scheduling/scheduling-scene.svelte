@@ -41,7 +41,11 @@
       ? (lab.pods.items.get(name) ?? lab.pods.items.get(`default/${name}`) ?? pods.find(({ metadata }) => metadata.name.startsWith(name)))
       : undefined;
   });
-  const pod = $derived(router.scene.pod ? chosen : pods.find(({ metadata, spec }) => !spec.nodeName || !/^(kube-|local-path-storage$)/.test(metadata.namespace!)));
+  const pod = $derived(
+    router.scene.pod
+      ? chosen
+      : pods.find(({ metadata, spec }) => !spec.nodeName || !/^(kube-|local-path-storage$)/.test(metadata.namespace!)),
+  );
   const scheduler = $derived(pod?.spec.schedulerName ?? 'default-scheduler');
   const binding = $derived(lab.work.bindings.get(pod?.metadata.uid ?? ''));
   const span = $derived(spanOf(pod));
@@ -99,10 +103,13 @@
       </div>{/if}
     <div class="tile" class:good={nodeName} class:absent={!nodeName} data-binding>
       <div class="spread">
-      <p><b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>{#if nodeName}{' · '}<code>spec.nodeName: {nodeName}</code>{/if}</p>
-      {#if !nodeName}{texts.notBound}
-      {:else if binding}{texts.postedBy(controlPlaneSceneTexts().actor(clientOf(binding), userOf(binding)))}
-      {:else if !decision}{isPreassigned(pod) ? texts.preassigned : texts.notRecorded}{/if}
+        <p>
+          <b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>{#if nodeName}{' · '}<code>spec.nodeName: {nodeName}</code
+            >{/if}
+        </p>
+        {#if !nodeName}{texts.notBound}
+        {:else if binding}{texts.postedBy(controlPlaneSceneTexts().actor(clientOf(binding), userOf(binding)))}
+        {:else if !decision}{isPreassigned(pod) ? texts.preassigned : texts.notRecorded}{/if}
       </div>
     </div>
   {/if}

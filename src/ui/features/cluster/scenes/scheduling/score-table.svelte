@@ -24,7 +24,10 @@
     <table>
       <thead
         ><tr
-          >{#each [texts.node, texts.withPod, ...labels, texts.total] as label, at (at)}<th class:requests={at === 1} class:wide={columns[at - 2] === 'NodeResourcesFit'}>{label}</th>{/each}</tr
+          >{#each [texts.node, texts.withPod, ...labels, texts.total] as label, at (at)}<th
+              class:requests={at === 1}
+              class:wide={columns[at - 2] === 'NodeResourcesFit'}>{label}</th
+            >{/each}</tr
         ></thead
       >
       <tbody>
@@ -36,7 +39,11 @@
               <span class="line">{texts.cpuOf(amountText('cpu', withPod(name, 0)), amountText('cpu', allocatable[0]))}</span>
               {texts.memoryOf(amountText('memory', withPod(name, 1)), amountText('memory', allocatable[1]))}
             </td>
-            {#each [...points, other] as value, at (at)}<td data-label={labels[at]}>{value}{#if columns[at] === 'NodeResourcesFit' && countsDefaults(name)}<span class="line soft">{texts.counted(amountText('cpu', scored[0]), amountText('memory', scored[1]))}</span>{/if}</td>{/each}
+            {#each [...points, other] as value, at (at)}<td data-label={labels[at]}
+                >{value}{#if columns[at] === 'NodeResourcesFit' && countsDefaults(name)}<span class="line soft"
+                    >{texts.counted(amountText('cpu', scored[0]), amountText('memory', scored[1]))}</span
+                  >{/if}</td
+              >{/each}
             <td data-label={texts.total}
               ><b>{total}</b>
               {#if name === decision.node}<Outcome isGood text={texts.chosen} />{/if}</td
@@ -47,7 +54,10 @@
     </table>
   {/if}
   {#if hidden > 0}<p class="part">{controlPlaneSceneTexts().more(hidden)}</p>{/if}
-  <p class="part soft">{rows.length > 1 ? texts.highestWins : texts.onlyOne} {#if rows.some(({ name }) => countsDefaults(name))}{texts.defaults}{/if}</p>
+  <p class="part soft">
+    {rows.length > 1 ? texts.highestWins : texts.onlyOne}
+    {#if rows.some(({ name }) => countsDefaults(name))}{texts.defaults}{/if}
+  </p>
 </details>
 
 <style>

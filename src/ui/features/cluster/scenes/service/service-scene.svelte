@@ -75,13 +75,7 @@
   {#if !isLoaded || !machine}
     <p class="soft">{lab.isPast ? timeTexts().notRecorded : texts.loading}</p>
   {:else}
-    <ServiceChoices
-        keys={feed.services.all.map(keyOf)}
-        {nodes}
-        {entries}
-        {facts}
-        chooseEntry={(id) => (chosenEntry = id)}
-      />
+    <ServiceChoices keys={feed.services.all.map(keyOf)} {nodes} {entries} {facts} chooseEntry={(id) => (chosenEntry = id)} />
     {#if feed.services.state === 'broken'}<p class="warning">{texts.outdated}</p>{/if}
     {#if feed.error !== undefined}<p class="warning">{reasonOf(feed.error)}</p>{/if}
     <ServiceDrawing {facts} {found} {machine} isWide={px.width >= WIDE_PX} heightPx={px.height} />

@@ -74,7 +74,11 @@
     <p class="soft" title={taints.join(', ')}>{texts.taint(taints.join(', ').replace('node-role.kubernetes.io/', ''))}</p>
   {/if}
   {#if owners.length > 0}
-    <StripPods {owners} rows={isLine ? 1 : 2 - notes.length} isStale={isOutside || machine.state !== 'running' || lab.pods.state === 'broken'} />
+    <StripPods
+      {owners}
+      rows={isLine ? 1 : 2 - notes.length}
+      isStale={isOutside || machine.state !== 'running' || lab.pods.state === 'broken'}
+    />
   {:else if node && notes.length === 0 && lab.nodes.state === 'watching'}<p class="soft">{nodeSceneTexts().ready}</p>{/if}
 </div>
 

@@ -10,7 +10,9 @@ function objectsNamed(kind: Kind, wanted: string | undefined, facts: Facts): Kin
   if (!wanted) return [];
   const isNamed = (object: KubeObject): boolean => {
     const { name, namespace = '' } = object.metadata;
-    return keyOf(object) === wanted || `/${namespace}/${kind}/${name}`.endsWith(`/${wanted}`) || (kind === 'Pod' && name.startsWith(wanted));
+    return (
+      keyOf(object) === wanted || `/${namespace}/${kind}/${name}`.endsWith(`/${wanted}`) || (kind === 'Pod' && name.startsWith(wanted))
+    );
   };
   return (facts.list(kind) ?? [])
     .filter(isNamed)

@@ -10,7 +10,9 @@
   import type { CustomObject } from './owner-tree.ts';
 
   const KINDS_MAX = 12;
-  type Definition = KubeObject & { spec: { group: string; names: { kind: string; plural: string }; versions: { name: string; served: boolean }[] } };
+  type Definition = KubeObject & {
+    spec: { group: string; names: { kind: string; plural: string }; versions: { name: string; served: boolean }[] };
+  };
 
   interface Props {
     kinds: readonly string[];

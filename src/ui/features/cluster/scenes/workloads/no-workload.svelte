@@ -10,7 +10,10 @@
 
 <div>
   {#if !isNamed}<p class="tile absent">{texts.none}</p>{/if}
-  <p class="arrow unused"><b>kube-controller-manager</b> <Outcome isGood={isRunning} text={isRunning ? texts.watching : texts.notRunning} /></p>
+  <p class="arrow unused">
+    <b>kube-controller-manager</b>
+    <Outcome isGood={isRunning} text={isRunning ? texts.watching : texts.notRunning} />
+  </p>
   <p class="tile absent">{texts.noPods}</p>
   <p class="arrow unused soft">{texts.runOn}</p>
   <NodeFacts />

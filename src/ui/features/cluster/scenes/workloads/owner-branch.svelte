@@ -29,7 +29,9 @@
   const { metadata, spec = {} } = $derived(owner.object);
   const counts = $derived(countsOf(owner));
   const children = $derived(
-    owner.custom ? owner.children.slice(-CHILDREN.ofCustom) : owner.children.filter(({ pods }, at, all) => pods.length > 0 || at >= all.length - CHILDREN.min).slice(-CHILDREN.max),
+    owner.custom
+      ? owner.children.slice(-CHILDREN.ofCustom)
+      : owner.children.filter(({ pods }, at, all) => pods.length > 0 || at >= all.length - CHILDREN.min).slice(-CHILDREN.max),
   );
   const missing = $derived(counts.current === undefined ? 0 : counts.desired! - counts.current);
   const selector = $derived(selectorOf(owner));
@@ -52,7 +54,8 @@
     {#if owner.custom && child}
       {@const write = lab.work.writers.get(child.metadata.uid ?? '')}
       {@const manager = linkerOf(child)}
-      <span data-operator>{write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}</span>
+      <span data-operator>{write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}</span
+      >
     {/if}
     {#if isStopped}<Outcome isGood={false} text={texts.notRunning} />
     {:else if event?.type === 'Warning'}<Outcome isGood={false} text={eventText(event)} />
@@ -64,7 +67,9 @@
   <div class="surface part spread owner" data-owner={owner.kind}>
     <div>
       <h3>{owner.kind} <code>{metadata.name}</code></h3>
-      <p class="soft">{facts}{#if selector}{` · ${texts.selects} `}<code>{selector}</code>{/if}</p>
+      <p class="soft">
+        {facts}{#if selector}{` · ${texts.selects} `}<code>{selector}</code>{/if}
+      </p>
     </div>
     <p class="flex-wrap counts">
       {#each Object.entries(counts) as [name, count] (name)}<span class:off={counts.current !== undefined && count !== counts.desired}
@@ -82,7 +87,9 @@
     {/each}
   </div>
   {#if owner.children.length > children.length}<p class="soft">
-      {owner.custom ? controlPlaneSceneTexts().more(owner.children.length - children.length) : texts.older(owner.children.length - children.length, children[0]!.kind)}
+      {owner.custom
+        ? controlPlaneSceneTexts().more(owner.children.length - children.length)
+        : texts.older(owner.children.length - children.length, children[0]!.kind)}
     </p>{/if}
 {/if}
 {#if owner.pods.length > 0 || (children.length === 0 && !owner.custom && counts.desired !== 0)}

@@ -17,7 +17,12 @@ const PODS_MAX = 4;
 
 export interface Workload extends KubeObject {
   readonly metadata: KubeObject['metadata'] & {
-    readonly managedFields?: readonly { readonly manager?: string; readonly subresource?: string; readonly time?: string; readonly fieldsV1?: object }[];
+    readonly managedFields?: readonly {
+      readonly manager?: string;
+      readonly subresource?: string;
+      readonly time?: string;
+      readonly fieldsV1?: object;
+    }[];
   };
   readonly spec?: {
     readonly selector?: LabelSelector;
@@ -72,7 +77,9 @@ export const descendantsOf = (owner: Owner): Owner[] => [owner, ...owner.childre
 
 /** Returns an object's references to owners that aren't built-in workloads. A Node owns the mirrors of its static pods. */
 const customReferences = ({ metadata }: KubeObject): NonNullable<KubeObject['metadata']['ownerReferences']> =>
-  (metadata.ownerReferences ?? []).filter(({ apiVersion, kind }) => apiVersion?.includes('.') || !(kind in WORKLOAD_PATHS || kind === 'Node'));
+  (metadata.ownerReferences ?? []).filter(
+    ({ apiVersion, kind }) => apiVersion?.includes('.') || !(kind in WORKLOAD_PATHS || kind === 'Node'),
+  );
 
 /** Returns the field manager that set an object's owner references. */
 export const linkerOf = ({ metadata }: Pick<Workload, 'metadata'>): string | undefined =>

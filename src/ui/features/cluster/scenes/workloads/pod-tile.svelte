@@ -22,7 +22,13 @@
   const isFaulty = $derived(tone === 'bad' || isUnready);
 </script>
 
-<button type="button" class="tile" class:good={tone === 'ready'} class:faulty={isFaulty} onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}>
+<button
+  type="button"
+  class="tile"
+  class:good={tone === 'ready'}
+  class:faulty={isFaulty}
+  onclick={() => router.select({ kind: 'pod', key: keyOf(pod) })}
+>
   {#if pods.length > 1}<b>{texts.pods(pods.length)}</b>
   {:else}
     <code>{pod.metadata.name}</code>

@@ -12,7 +12,9 @@ export const eventText = ({ message = '' }: EventObject): string => message.repl
 /** A generated selector is left out, as its labels are. */
 export function selectorOf({ kind, object: { spec } }: Owner): string | undefined {
   if (!spec?.selector || Object.keys(spec.selector.matchLabels ?? {}).some((key) => GENERATED_LABEL.test(key))) return undefined;
-  return formatLabelSelector(kind === 'ReplicationController' ? { matchLabels: spec.selector as Record<string, string> } : spec.selector).replaceAll(',', ', ');
+  return formatLabelSelector(
+    kind === 'ReplicationController' ? { matchLabels: spec.selector as Record<string, string> } : spec.selector,
+  ).replaceAll(',', ', ');
 }
 
 /** Returns the labels that all of these pods have. */
@@ -34,12 +36,18 @@ export function failingProbeOf(pod: PodObject, probeEvents: readonly EventObject
   if (pod.metadata.deletionTimestamp || podTone(pod) === 'done') return undefined;
   const unready = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])].filter(({ ready }) => !ready);
   const own = probeEvents.filter(({ involvedObject }) => involvedObject?.uid === pod.metadata.uid);
-  const event = own.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion)).findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
-    unready.some(({ name, started, state, lastState }) => {
-      const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
-      // A readiness probe only matters once a container has started, and the other probes are what stops one.
-      return involvedObject?.fieldPath?.endsWith(`{${name}}`) && lastTimestamp >= startedAt && /\bReadiness probe/.test(message) === Boolean(started);
-    }),
-  );
+  const event = own
+    .sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
+    .findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
+      unready.some(({ name, started, state, lastState }) => {
+        const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
+        // A readiness probe only matters once a container has started, and the other probes are what stops one.
+        return (
+          involvedObject?.fieldPath?.endsWith(`{${name}}`) &&
+          lastTimestamp >= startedAt &&
+          /\bReadiness probe/.test(message) === Boolean(started)
+        );
+      }),
+    );
   return event && eventText(event);
 }

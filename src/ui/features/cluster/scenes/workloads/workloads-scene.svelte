@@ -49,12 +49,15 @@
     if (kinds.some((kind) => !known.includes(kind))) customKinds = [...new Set([...known, ...kinds])];
   });
   const hasWorkload = ({ custom, children, pods }: Owner): boolean => !custom || children.length + pods.length > 0;
-  const matching = $derived(roots.filter((root) => router.scene.workload && descendantsOf(root).some(({ key }) => `/${key}`.endsWith(`/${router.scene.workload}`))));
+  const matching = $derived(
+    roots.filter((root) => router.scene.workload && descendantsOf(root).some(({ key }) => `/${key}`.endsWith(`/${router.scene.workload}`))),
+  );
   const chosen = $derived(matching.find(hasWorkload) ?? matching[0]);
   const owner = $derived(router.scene.workload ? chosen : roots.find(({ key }) => !/^(kube-|local-path-storage\/)/.test(key)));
   const subject = $derived.by(() => {
     const builtIn = owner ? descendantsOf(owner).filter(({ custom }) => !custom) : [];
-    const { kind, object } = builtIn.find(hasGap) ?? builtIn[0] ?? { kind: 'Pod', object: owner?.pods.find((pod) => podTone(pod) !== 'ready') };
+    const { kind, object } = builtIn.find(hasGap) ??
+      builtIn[0] ?? { kind: 'Pod', object: owner?.pods.find((pod) => podTone(pod) !== 'ready') };
     return object && { kind, name: object.metadata.name, namespace: object.metadata.namespace! };
   });
   const write = $derived(lab.work.writers.get(owner?.object.metadata.uid ?? ''));
@@ -62,11 +65,7 @@
   const pods = $derived(owner ? podsOf(owner) : []);
   const attachments = $derived(attachmentsOf(pods));
   const isRunning = $derived(hasLeader(lab, 'kube-controller-manager'));
-  const options = $derived(
-    [...new Set(roots.map(({ key }) => key))]
-      .sort()
-      .map((key) => [key, key] as const),
-  );
+  const options = $derived([...new Set(roots.map(({ key }) => key))].sort().map((key) => [key, key] as const));
   const headline = $derived.by(() => {
     if (!owner) return undefined;
     if (owner.kind === 'Pod') return texts.unowned;
@@ -94,7 +93,10 @@
     {#if !isRunning && !withholdsDiagnoses(learning)}<Notice>{texts.inactive}</Notice>
     {:else if subject}<WhyLine {subject} />{/if}
     <div>
-      {#if write}<p class="arrow" data-operator><b>{texts.writtenBy}</b> {controlPlaneSceneTexts().actor(clientOf(write), userOf(write))}</p>{/if}
+      {#if write}<p class="arrow" data-operator>
+          <b>{texts.writtenBy}</b>
+          {controlPlaneSceneTexts().actor(clientOf(write), userOf(write))}
+        </p>{/if}
       {@render branch(owner)}
     </div>
     {#if attachments.length > 0 || owner.object.spec?.volumeClaimTemplates}{#key owner.key}<AttachedObjects
