@@ -154,6 +154,8 @@ describe('“Why?”', () => {
     ['rolebindings', 'cluster-role', /`view` is a ClusterRole/],
     ['rolebindings', 'elsewhere', /the Role `kube-proxy` is in `kube-system`/],
     ['rolebindings', 'kube-system/kube-proxy', /^$/],
+    ['rolebindings', 'kube-system/system::leader-locking-kube-scheduler', /^$/],
+    ['clusterrolebindings', 'system:kube-dns', /^$/],
     ['services', 'kubernetes', /^$/],
     ['services', 'kube-system/kube-dns', /^$/],
     ['persistentvolumeclaims', 'no-class', /^The StorageClass `fast` doesn’t exist/],

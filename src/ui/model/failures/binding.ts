@@ -21,9 +21,11 @@ function explainRole({ metadata: { name, namespace }, roleRef }: Binding, facts:
 }
 
 export function diagnoseBinding(binding: Binding, facts: Facts, kind: string): Diagnosis[] {
-  const { name, namespace = '' } = binding.metadata;
+  const { name, namespace = '', labels } = binding.metadata;
+  // Kubernetes' default bindings also name accounts that a healthy cluster doesn't have.
+  const isDefault = labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults';
   const accounts = (binding.subjects ?? []).map((subject) => {
-    const known = subject.kind === 'ServiceAccount' && facts.list('ServiceAccount');
+    const known = !isDefault && subject.kind === 'ServiceAccount' && facts.list('ServiceAccount');
     const place = subject.namespace ?? namespace;
     return known && !findNamed(known, subject.name, place) && failureTexts().binding.noAccount(name, subject.name, place);
   });
