@@ -88,7 +88,7 @@ describe('“Why?”', () => {
     ['no-claim', /the PersistentVolumeClaim `missing`/],
     ['unbound', /^No PersistentVolume matches/],
     ['readiness', /`readinessProbe`.*`\/missing` returns HTTP status 404/],
-    ['liveness', /`livenessProbe`.*nothing is listening on port 81/],
+    ['liveness', /`livenessProbe`(.*nothing is listening on port 81|\.$)/],
     ['startup', /`startupProbe`.*nothing is listening on port 81/],
     ['hook', /`postStart` hook failed/],
     ['evicted', /evicted this pod/],

@@ -69,6 +69,12 @@ function probeFailure({ spec, events }: Subject, probe: string): string | undefi
   return explainBy(rules, failure.message) ?? texts.other(port);
 }
 
+/** Leaves out the events of the container's earlier runs. */
+function inCurrentRun(subject: Subject): Subject {
+  const since = subject.status.state?.running?.startedAt ?? '';
+  return { ...subject, events: subject.events.filter(({ lastTimestamp = since }) => lastTimestamp >= since) };
+}
+
 /** Explains an exit that the kubelet caused. The exit code doesn't show that, because a process may exit with 0 on SIGTERM. */
 function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): string | undefined {
   const { probe: texts, exit } = failureTexts();
@@ -79,7 +85,8 @@ function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): stri
   if ((kill.lastTimestamp ?? '') < startedAt && ![0, SIGKILL, SIGTERM].includes(exitCode)) return undefined;
   const probe = /failed (\w+) probe/.exec(kill.message ?? '')?.[1];
   if (!probe) return exit.hook(name);
-  const failure = probeFailure(subject, probe);
+  // A ready container has passed its startup probe, and the restart may have fixed its liveness probe.
+  const failure = subject.status.ready ? probe === 'liveness' && probeFailure(inCurrentRun(subject), probe) : probeFailure(subject, probe);
   return failure ? texts.failing(name, `${probe}Probe`, failure) : texts.killed(name, `${probe}Probe`);
 }
 
@@ -114,11 +121,7 @@ function explainRunning(subject: Subject): string | undefined {
   const awaited = spec.startupProbe && !status.started ? 'startup' : spec.readinessProbe && 'readiness';
   if (!awaited) return undefined;
   // An earlier run of the container may have been unready for another reason.
-  const since = awaited === 'readiness' ? (status.state?.running?.startedAt ?? '') : '';
-  const failure = probeFailure(
-    { ...subject, events: subject.events.filter(({ lastTimestamp = since }) => lastTimestamp >= since) },
-    awaited,
-  );
+  const failure = probeFailure(awaited === 'readiness' ? inCurrentRun(subject) : subject, awaited);
   return failure ? probe.failing(spec.name, `${awaited}Probe`, failure) : probe.pending(spec.name, `${awaited}Probe`);
 }
 

@@ -107,6 +107,18 @@ test('a readiness failure from before the container started isn’t its cause', 
   expect(why('2026-01-03')).toContain('nothing is listening');
 });
 
+test('a probe that caused a restart is said to fail only if it has failed since', () => {
+  const web = pod('web', { nodeName: 'a', containers: [{ name: 'web', livenessProbe: { tcpSocket: { port: 80 } } }] });
+  const runs = { state: { running: { startedAt: '2026-01-02' } }, lastState: { terminated: { exitCode: 137 } } };
+  const Pod = [{ ...web, status: { containerStatuses: [{ name: 'web', ready: true, ...runs }] } }];
+  const involvedObject = { fieldPath: '{web}' };
+  const kill = { involvedObject, reason: 'Killing', message: 'Container web failed liveness probe', lastTimestamp: '2026-01-01' };
+  const failure = { involvedObject, reason: 'Unhealthy', message: 'Liveness probe failed: connection refused' };
+  const why = (lastTimestamp: string) => causeOf('Pod', 'web', factsOf({ Pod, Event: [kill, { ...failure, lastTimestamp }] }));
+  expect(why('2026-01-01')).toBe('The kubelet stopped the container `web` because it failed its `livenessProbe`.');
+  expect(why('2026-01-03')).toContain('fails because nothing is listening');
+});
+
 test('a Service with many replicas asks for the port of its oldest pod only', () => {
   const labels = { app: 'web' };
   const Pod = ['1', '2', '3'].map((time) => ({
