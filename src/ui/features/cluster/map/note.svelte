@@ -1,9 +1,13 @@
-<!-- A note in the margin of the map: what a row of parts is for. -->
+<!-- A note in the margin of the map: what a row of parts is for. It could answer a prediction, so it waits for that. -->
 <script lang="ts">
+  import { getViews } from '../../../state/context.ts';
+  import { awaitsPrediction } from '../../../state/neutral.ts';
+
   const { text, isShown }: { text: string; isShown: boolean } = $props();
+  const { learning } = getViews();
 </script>
 
-{#if isShown}<span aria-hidden="true">{text}</span>{/if}
+{#if isShown && !awaitsPrediction(learning)}<span aria-hidden="true">{text}</span>{/if}
 
 <style>
   span {
