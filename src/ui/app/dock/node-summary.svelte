@@ -29,7 +29,8 @@
 </script>
 
 <section class="flex-column" aria-label={texts.title}>
-  <div class="head flex-row">
+  <!-- A panel that was open before the terminal would cover the scene that a cause links to. -->
+  <div class="head flex-row" onclickcapture={() => router.adjust({ panel: undefined })}>
     <ClusterHeadline />
     <Button variant="quiet" onclick={openMap}>{texts.openMap} <Icon name="ChevronRight" /></Button>
   </div>
