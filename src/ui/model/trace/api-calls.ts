@@ -112,5 +112,5 @@ export function listedCalls(calls: readonly ApiCall[]): ApiCall[] {
     labels.add(call.label);
     return append(byClient, call.client, call).length <= LISTED_MAX.perClient;
   });
-  return [...own, ...others.slice(0, LISTED_MAX.others).sort((a, b) => a.label.localeCompare(b.label))];
+  return [...own, ...others.slice(0, LISTED_MAX.others).sort((a, b) => (a.label < b.label ? -1 : 1))];
 }

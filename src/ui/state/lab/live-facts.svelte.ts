@@ -19,7 +19,9 @@ export class LiveFacts implements Facts {
   readonly #view: LabView;
   readonly #lists = new SvelteMap<string, WatchedList<KubeObject>>();
   readonly #ports = new SvelteMap<string, decisions.PortState | undefined>();
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no view reads it
   readonly #stops = new Map<string, () => void>();
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no view reads it
   readonly #used = new Set<string>();
   /** Every reader depends on this, so each sweep makes it ask again for what it needs. */
   #sweptMs = $state(0);

@@ -123,6 +123,7 @@ export class RequestTrace {
     const typed = this.spans.filter((span) => span.machine === 'workstation' && !isLessonCheck(span));
     const sent = this.spans.filter((span) => hasDecision(span) && (span.attributes['client.is_command'] || agentOf(span) === 'dashboard'));
     const roots = [typed, sent, this.#fetches].flatMap((each) => each.slice(-KEPT.commands));
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no view reads it
     const kept = new Set([this.#chosen, ...roots.map(({ traceId }) => traceId)]);
     const oldest = this.spans.splice(0, SPANS_DROPPED);
     this.spans.unshift(...oldest.filter(({ traceId }) => kept.has(traceId)).slice(-KEPT.spans));

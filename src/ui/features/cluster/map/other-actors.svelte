@@ -11,7 +11,7 @@
 
   const { lab } = getViews();
   const texts = $derived(clusterSceneTexts().others);
-  const clients = $derived(bridgeClients(lab).sort((a, b) => agentOf(a).localeCompare(agentOf(b))));
+  const clients = $derived(bridgeClients(lab).sort((a, b) => (agentOf(a) < agentOf(b) ? -1 : 1)));
   const leases = $derived(leasesOfOthers(lab));
   const heldBy = (agent: string) => leases.filter(({ renewal }) => renewal && agentOf(renewal) === agent).map(({ name }) => name);
   const remaining = $derived(leases.filter(({ renewal }) => !renewal || !clients.some((each) => agentOf(each) === agentOf(renewal))));

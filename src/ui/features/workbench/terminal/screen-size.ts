@@ -129,10 +129,12 @@ export class ScreenSize {
   }
 
   close(): void {
+    // eslint-disable-next-line no-restricted-globals -- the timer runs in real time
     clearTimeout(this.#timer);
   }
 
   #settle(): void {
+    // eslint-disable-next-line no-restricted-globals -- the timer runs in real time
     clearTimeout(this.#timer);
     const { cols, buffer } = this.#terminal;
     if (this.#columns === cols || this.#wouldDamageOutput) return;

@@ -104,8 +104,8 @@
     <div class="tile" class:good={nodeName} class:absent={!nodeName} data-binding>
       <div class="spread">
         <p>
-          <b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>{#if nodeName}{' · '}<code>spec.nodeName: {nodeName}</code
-            >{/if}
+          <b>{texts.binding}</b> · <code>spec.schedulerName: {scheduler}</code>
+          {#if nodeName}· <code>spec.nodeName: {nodeName}</code>{/if}
         </p>
         {#if !nodeName}{texts.notBound}
         {:else if binding}{texts.postedBy(controlPlaneSceneTexts().actor(clientOf(binding), userOf(binding)))}
