@@ -44,4 +44,4 @@ export type { QuizResult, QuizSitting } from './engine/progress/quizzes.ts';
 export type { Answer } from './engine/outcomes.ts';
 export type { SessionState } from './engine/session-state.ts';
 export type { Block, Check, Command, Guess, Inline, LessonHead, Mark, Output, Part, Scene, Step, Template } from './engine/file/lesson.ts';
-export { isSameCommand } from './engine/command-lines/compare.ts';
+export { chainedIn, isSameCommand } from './engine/command-lines/compare.ts';

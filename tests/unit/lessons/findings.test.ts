@@ -1,8 +1,9 @@
 /** Found and Expected are derived from expressions whose authors have done nothing for them. */
-import { lessonHeads, lessonOf, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
+import { lessonHeads, lessonOf, readLesson, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { allSteps } from '../../../src/lessons/engine/file/lesson.ts';
 import { asStrings } from '../../../src/lessons/engine/findings/explanation.ts';
+import { findingOf } from '../../../src/lessons/engine/findings/finding.ts';
 import { explainCheck } from '../../../src/lessons/engine/practice/explain-check.ts';
 
 const pod = (name: string, namespace = 'default') => ({
@@ -140,6 +141,18 @@ test('the last choice of a prediction is right about as often as chance has it',
     ),
   );
   expect(Math.abs(excess.reduce((sum, each) => sum + each) / excess.length)).toBeLessThan(0.04);
+});
+
+test('of two tries with a wrong key, the last is quoted', () => {
+  const values: typeof VALUES = { ...VALUES, etcdctl: [{ key: 'colr' }, { key: 'paint' }] };
+  const step = `~~~checks\nown: { says: Read it, when: 'etcdctl.exists(c, c.key == "color")' }\n~~~\n~~~solution\n- ls\n~~~\n`;
+  const { checks } = readLesson(`---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n${step}`, 'own.md').steps[0]!;
+  expect(findingOf(checks[0]!, (name) => values[name], [])?.miss.found).toBe('paint');
+});
+
+test("a list that the check has filtered isn't called empty", () => {
+  const when = ofWeb('"C" in p.spec.containers[0].env.map(e, e.name).filter(n, n > "B")');
+  expect(explain({ when })?.found).toMatch(/^doesn't include C /);
 });
 
 test('a reference to a missing object is the found value, not the expected one', () => {

@@ -84,6 +84,24 @@ export type FailureReason =
   | 'no-package'
   | 'other-name'
   | 'no-path'
+  | 'no-type'
+  | 'no-selector'
+  | 'no-objects'
+  | 'kind-as-name'
+  | 'base64'
+  | 'no-manifest'
+  | 'run-file'
+  | 'number'
+  | 'port-range'
+  | 'port-taken'
+  | 'node-port'
+  | 'choice'
+  | 'compacted'
+  | 'future'
+  | 'no-admin'
+  | 'no-token'
+  | 'paused'
+  | 'no-program'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -94,7 +112,7 @@ export interface Piece {
 
 /** The main difference between two commands. */
 export interface Headline {
-  readonly is: 'missing' | 'shorter' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
+  readonly is: 'missing' | 'shorter' | 'varied' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
   readonly found: string;
   readonly wanted: string;
 }
@@ -115,6 +133,15 @@ interface Evidence {
   readonly error: string;
 }
 
+/** The command probably hasn't done what the learner wanted, and its output doesn't say why. */
+export interface Note {
+  readonly kind: 'note';
+  readonly about:
+    'undo' | 'secondUndo' | 'key' | 'revision' | 'field' | 'repeated' | 'quoted' | 'expanded' | 'annotation' | 'format' | 'lateFlag';
+  readonly name: string;
+  readonly fix: Fix;
+}
+
 type CommandAdvice = { readonly fix: Fix } & (
   | (Evidence & {
       readonly kind: 'slip';
@@ -126,15 +153,14 @@ type CommandAdvice = { readonly fix: Fix } & (
   /** The step gives no command. `wanted` is empty unless its text names the value. */
   | (Evidence & {
       readonly kind: 'doubt';
-      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind';
+      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped';
       readonly found: string;
       readonly wanted: string;
     })
   | { readonly kind: 'misspelled'; readonly name: string; readonly wanted: string; readonly typed: readonly Piece[] }
   | { readonly kind: 'skipped'; readonly command: string; readonly error: string }
   | { readonly kind: 'leftover'; readonly error: string }
-  /** The command has succeeded, but probably hasn't done what the learner wanted. */
-  | { readonly kind: 'note'; readonly about: 'undo' | 'secondUndo' | 'key' | 'field'; readonly name: string }
+  | Note
   | { readonly kind: 'user'; readonly name: string }
   /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
   | { readonly kind: 'blocked'; readonly pod: string }

@@ -8,9 +8,10 @@ import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
 import { fixFor, isHardToUndo, isInTheWay, type Leftovers } from './fixes.ts';
 import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
-import { TARGETS } from './near-miss.ts';
+import { areSwapped, isMisspelling, TARGETS } from './near-miss.ts';
+import { misreadingOf, note, noteOn } from './notes.ts';
 import type { Plan } from './plan.ts';
-import { tokensOnlyIn, type Slip, type Verdict } from './verdict.ts';
+import { isEmpty, tokensOnlyIn, type Slip, type Verdict } from './verdict.ts';
 
 /** A line that has ended. Its requests can be reported later than its end, so their list may still grow. */
 export interface TypedLine extends Verdict {
@@ -18,6 +19,8 @@ export interface TypedLine extends Verdict {
   readonly step: number;
   readonly plan: Plan;
   readonly requests: readonly SeenRequest[];
+  /** Its step has passed since. */
+  readonly hasPassed?: boolean;
 }
 
 /** The writes that a line has made. A background job may write too, so the line's output has to name the object. */
@@ -45,11 +48,13 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   const needsReset = !hasFailed && (isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
   const shown = merged(slip);
   const headline = headlineOf(shown);
-  // The learner may only be looking around.
-  const isShorter = headline.is === 'missing' && command.exitCode === 0 && !hasFailed && onlyReads(typed) && command.output.trim() !== '';
+  // The learner may only be looking around, or may have chosen a value that the checks accept.
+  const isLook = onlyReads(typed) && typed.program !== 'sed' && command.exitCode === 0 && !isEmpty(command.output);
+  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) ? isLook : line.hasPassed);
+  const milder = headline.is === 'missing' ? 'shorter' : headline.is === 'changed' ? 'varied' : headline.is;
   return {
     kind: 'slip',
-    headline: isShorter ? { ...headline, is: 'shorter' } : headline,
+    headline: works ? { ...headline, is: milder } : headline,
     typed: typedPieces(shown),
     expected: expectedPieces(shown, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
     effect: effectsOf(line)[0],
@@ -67,11 +72,15 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
   const about = key === 'host' ? 'machine' : key === '--namespace' ? 'namespace' : key === 'kind' ? key : 'value';
   const shown = (one: string, other: string): string => (key === '--image' ? one : tokensOnlyIn(one, other).join(' '));
   const isNamed = key === 'kind' || tokensOnlyIn(wanted, own).every((word) => line.plan.named.has(word));
+  const [first = '', second = ''] = areSwapped(doubt.differences)
+    ? doubt.differences.map((each) => sourceOf(doubt.typed, each.typed!))
+    : [];
   return {
     kind: 'doubt',
     about: isNamed ? about : 'spelling',
     found: about === 'value' ? shown(own, wanted) : own,
     wanted: isNamed ? shown(wanted, own) : '',
+    ...(first ? { about: 'swapped' as const, found: first, wanted: second } : {}),
     typed: typedPieces(doubt),
     effect: effectsOf(line)[0],
     error: line.hasFailed ? errorOf(line.command.output) : '',
@@ -86,19 +95,6 @@ function userAdvice({ terms, verb }: Call, { secret }: Plan): Advice | undefined
   return name && verb === 'create' ? { kind: 'user', name, fix: { do: 'nothing' } } : undefined;
 }
 
-/** Says what a command has done if its output doesn't make that clear. */
-function noteOn(call: Call, { command: { output }, plan: { secret } }: TypedLine): Advice | undefined {
-  const note = { kind: 'note', fix: { do: 'nothing' } } as const;
-  const [, field] = /^Warning: unknown field "([^"]*)"/m.exec(output) ?? [];
-  if (field) return { ...note, about: 'field', name: field };
-  const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
-  if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
-  if (same.every((each) => hasTerm(each, '--to-revision'))) return { ...note, about: 'undo', name: '' };
-  const [key = ''] = valuesOf(call.terms, 'argument');
-  const isEmpty = call.program === 'etcdctl' && output.trim() === '' && !call.line.includes('|');
-  return isEmpty && same.some(({ line }) => line.includes('/registry/')) ? { ...note, about: 'key', name: key } : undefined;
-}
-
 /** The right command has failed on what an earlier try has left. */
 function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): Advice | undefined {
   const { created, misapplied, namespace } = leftovers;
@@ -109,7 +105,10 @@ function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): 
 
 export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
   const { command, plan, calls, unknown, matched, skipped, slip, doubt, hasFailed } = line;
-  if (slip) return slipAdvice(line, slip, leftovers);
+  const onSlip = slip && slipAdvice(line, slip, leftovers);
+  const [misreading] = unknown.flatMap((call) => misreadingOf(call, plan) ?? []);
+  if (misreading) return { ...misreading, fix: onSlip?.fix ?? misreading.fix };
+  if (onSlip) return onSlip;
   const leftover = hasFailed && leftoverAdvice(line, leftovers);
   if (leftover) return leftover;
   const { reason } = reasonOf(command.output);
@@ -126,8 +125,10 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
   if (hasFailed) return failure;
-  if (line.undoesUndo) return { kind: 'note', about: 'secondUndo', name: '', fix: { do: 'nothing' } };
-  return unknown.flatMap(
-    (call) => noteOn(call, line) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [],
+  if (line.undoesUndo) return note('secondUndo');
+  // A computed value passes for the solution's, whatever it is.
+  const own = calls.filter((call) => unknown.includes(call) || hasTerm(call, '--rev'));
+  return own.flatMap(
+    (call) => noteOn(call, command.output, plan) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [],
   )[0];
 }

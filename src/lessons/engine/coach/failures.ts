@@ -12,6 +12,7 @@ import type { Plan } from './plan.ts';
 /** The first pattern that matches decides. Its first group is the name that the error is about. */
 const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-command', /([^\s:]{1,80}): command not found$/m],
+  ['no-type', /unknown flag: --(?:from-|tcp|node-port).*\s+See 'kubectl create (secret|service) --help'/],
   ['usage', /unknown (?:shorthand )?(?:flag|command|option):? ["']?([^\s"']+)/i],
   ['no-kind', /doesn't have a resource type "([^"]*)"/],
   ['no-flag', /required flag\(s\) "([\w-]+)"|--(overwrite) is false|via --(port) flag|use --(ignore-daemonsets)|must specify --(patch)/],
@@ -25,6 +26,20 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-account', /serviceaccount must be <namespace>/],
   ['no-container', /unable to find container named "([^"]*)"|container (\S+) is not valid for pod/],
   ['no-revision', /unable to find specified revision (\d+)/],
+  ['no-selector', /"([\w./-]{1,80}=[^"\n]*)" not found/],
+  ['kind-as-name', /(?:pods|nodes) "(pods?|nodes?|deploy|deployment|job)" not found/],
+  ['base64', /illegal base64 data/],
+  ['no-manifest', /invalid object to validate|no objects passed to/],
+  ['number', /invalid argument "[^"]*" for "(?:-\w, )?([\w-]+)" flag: strconv\.Parse(?:Int|Uint)/],
+  ['port-range', /Invalid value: (\d+): provided port is not in the valid range/],
+  ['port-taken', /Invalid value: (\d+): provided port is already allocated/],
+  ['choice', /Unsupported value: "([^"]+)": supported values/],
+  ['compacted', /required revision has been compacted/],
+  ['future', /required revision is a future revision/],
+  ['no-admin', /failed to load admin kubeconfig/],
+  ['no-token', /is missing token of form|given token didn't match/],
+  ['paused', /(?:rollback a|restart) paused deployment/],
+  ['no-program', /exec: \\?"([^"\\]+)\\?": executable file not found/],
   ['no-path', /"code": ?404/],
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
@@ -58,10 +73,11 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 /** Such an error may be just what the learner is looking for. */
 const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'refused', 'other'];
 const UNKNOWN_NAMES: readonly FailureReason[] = ['no-command', 'usage', 'no-kind', 'not-found', 'no-namespace', 'no-machine', 'no-host'];
-/** Other programs' words for kubectl's subcommands. */
+/** Other programs' words for the subcommands of kubectl and etcdctl. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ list: 'get', ls: 'get', show: 'get', inspect: 'describe', remove: 'delete', rm: 'delete' }),
   ...Object.entries({ rollback: 'rollout undo', 'can-i': 'auth can-i' }),
+  ...Object.entries({ 'etcdctl set': 'put', 'etcdctl delete': 'del', 'etcdctl rm': 'del', 'etcdctl compact': 'compaction' }),
   ...['undo', 'restart', 'history', 'pause', 'resume'].map((verb) => [verb, `rollout ${verb}`] as const),
 ]);
 /** How much of an output's end is read, and how much of its error is quoted. */
@@ -103,7 +119,7 @@ function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined
     ...plan.known.flatMap(({ verb, terms }) => (verb === call.verb ? terms.filter(isFlag).map(({ key }) => key) : [])),
     ...(GRAMMARS.get(call.program)?.flags ?? []).map((flag) => `--${flag.name}`),
   ];
-  const synonym = call.program === 'kubectl' && call.verb === name ? SYNONYMS.get(name) : undefined;
+  const synonym = call.verb === name ? SYNONYMS.get(call.program === 'kubectl' ? name : `${call.program} ${name}`) : undefined;
   const longer =
     term.key === name && name.length > 5 && !flags.includes(name) ? flags.find((flag) => flag.endsWith(name.slice(1))) : undefined;
   const wanted = synonym ?? longer ?? corrected(name, term.key === name ? flags : spellingsFor(term, call, plan));
@@ -140,6 +156,9 @@ function refined(
     return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key))
       ? 'no-certificates'
       : reason;
+  if (reason === 'closed-port' && /^3[0-2]\d{3}$/.test(name) && call.host === WORKSTATION && call.verb !== 'exec') return 'node-port';
+  if (call.verb === 'run' && hasTerm(call, '--filename')) return 'run-file';
+  if (reason === 'no-name' && /^(?:label|annotate|delete)$/.test(call.verb)) return 'no-objects';
   const inner = known.flatMap(({ terms }) => terms.filter(({ key, isInner }) => isInner && key === 'program'));
   const hasCommand = !hasTerm(call, '--') && inner.some(({ value }) => valuesOf(call.terms, 'name').slice(1).includes(value));
   if (hasCommand && (reason === 'many-names' || reason === 'usage')) return 'no-dashes';
@@ -167,6 +186,10 @@ export function failureOf(
   if (misspelling) return misspelling;
   const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec' || hasTerm(call, '--as'));
   const isRemote = login !== undefined || calls.some(({ verb, pos }) => verb === 'exec' || pos > 0);
+  const port = /(?:curl|wget) .*:(\d+)/.exec(call?.line ?? '')?.[1];
+  const isOtherPort = port && port !== '80' && plan.secret.length > 0 && !plan.named.has(port);
+  if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
+    return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
   const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
   if (isAnswer && (!error || (isLook && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;

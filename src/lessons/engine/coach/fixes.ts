@@ -62,8 +62,8 @@ const joined = (lines: readonly string[]): string => lines.reduce((all, line) =>
 export function fixFor(calls: readonly GivenCall[], leftovers: Leftovers): PasteFix {
   const lines = calls.flatMap((call) => [...preparationsFor(call, leftovers), wholeLine(call, leftovers)]);
   const { host } = calls[0]!;
-  // Input and substitutions in an ssh line come from the workstation.
-  const isForLogin = calls.every((call) => call.host === host && !call.isPiped && !/<|"\$/.test(call.line));
+  // Input, pipes and substitutions in an ssh line belong to the workstation.
+  const isForLogin = calls.every((call) => call.host === host && !call.isPiped && !/<|"\$| \| /.test(call.line));
   const there = host !== WORKSTATION && isForLogin ? { [host]: joined(calls.map((call) => sourceOf(call, call))) } : {};
   return { do: 'paste', line: joined([...new Set(lines)]), inLogin: there };
 }

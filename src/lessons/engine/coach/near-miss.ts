@@ -9,6 +9,7 @@ import type { FailureReason } from './advice.ts';
 export interface Ending {
   readonly hasFailed: boolean;
   readonly foundNothing: boolean;
+  readonly output: string;
   readonly error: string;
   readonly reason: FailureReason;
   readonly namespace: string;
@@ -26,7 +27,7 @@ const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
 /** These choose objects or changes in another way, so a command with one can't be compared with a command without it. */
 const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --cpu --server');
 /** Even in a script, these have no other wording. */
-const EXACT = namesIn('host name --i >> --container --subj');
+const EXACT = namesIn('host name --i > >> --out --container --subj');
 /** The first may stand for the second. */
 const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/start'];
 /** These work the same on every machine on which they succeed. */
@@ -39,7 +40,20 @@ const DIFFERENCES_MAX = 3;
 export const isMisspelling = ({ isTypo, typed, expected }: Difference): boolean =>
   isTypo === true && typed?.value.replace(/\d/g, '') !== expected?.value.replace(/\d/g, '');
 
-function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, { hasFailed, error }: Ending): boolean {
+/** Whether each of two places has the other's value. */
+export const areSwapped = ([one, other, more]: readonly Difference[]): boolean =>
+  !!one?.typed && !!other?.typed && !more && one.typed.value === other.expected?.value && other.typed.value === one.expected?.value;
+
+/** Whether a script is the wanted one with words left out or swapped, or with one word changed. */
+function isAlteredScript(typed: Term, expected: Term): boolean {
+  const [own = [], wanted = []] = [typed, expected].map(({ value }): string[] => value.match(/\w+/g) ?? []);
+  const added = own.filter((word) => !wanted.includes(word));
+  return own.length > 1 && String(own) !== String(wanted) && added.length <= Number(own.length === wanted.length);
+}
+
+function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, { hasFailed, error, output }: Ending): boolean {
+  if (typed && (typed.value === `$${expected?.value}` || (isFlag(typed) && error.includes(`argument "${typed.value}"`)))) return true;
+  if (key === '--container' && !typed && output.startsWith(`Defaulted container "${expected!.value}"`)) return false;
   if (typed?.isComputed || (typed && expected?.isComputed && (key !== 'host' || typed.end > 0))) return false;
   const isBlamed = hasFailed && typed !== undefined && (error.includes(typed.key) || /unknown shorthand/.test(error));
   if (isBlamed || (isTypo && hasFailed)) return true;
@@ -67,7 +81,8 @@ export function relevantDifferences(own: Call, wanted: Call, ending: Ending): Di
   return all.filter((each, at) => !all.slice(0, at).some((earlier) => repeats(each, earlier)));
 }
 
-function isOtherVerbMeant(own: Call, wanted: Call, count: number, hasFailed: boolean): boolean {
+function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, reason }: Ending): boolean {
+  if (reason === 'usage' && count === 1 && !onlyReads(wanted) && hasTerm(wanted, 'argument')) return true;
   if (onlyReads(own) || onlyReads(wanted)) return false;
   const hasSameName = valuesOf(own.terms, 'name').some((name) => valuesOf(wanted.terms, 'name').includes(name));
   if (hasTerm(own, '--image') && hasTerm(wanted, '--image')) return hasSameName;
@@ -80,20 +95,33 @@ function isOtherVerbMeant(own: Call, wanted: Call, count: number, hasFailed: boo
 }
 
 /** A command that only reads, and has worked, is a slip only if it's very close to the one that is due. */
-function isMisread({ key, typed, expected, isTypo }: Difference, foundNothing: boolean): boolean {
+function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foundNothing: boolean, isDue: boolean): boolean {
   if (key === '--namespace') return foundNothing || !typed;
   if (key === '--selector' || key === '--field-selector') return foundNothing && !!typed && !!expected;
   if (key === 'host') return foundNothing || typed?.end === 0;
   if (key === '--as') return expected !== undefined;
+  if (typed && expected && key !== 'kind') {
+    if (foundNothing && (own.program === 'jq' || (isDue && isFlag({ key })))) return true;
+    // A test's result depends on where it runs, and on what it asks for.
+    const isTest = own.verb === 'exec' || own.program === 'curl';
+    const isClose = isTypo === true || (own.line.includes('curl ') && expected.value.startsWith(`${typed.value}/`));
+    if (isDue && (key[0] === '$' || (isTest && (isClose || /^(?:name|--container|--header)$/.test(key))))) return true;
+  }
   return typed ? foundNothing && isTypo === true && key !== 'kind' : isFlag({ key });
 }
 
 /** These slips succeed, and would otherwise pass for another way to do the step. */
-function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
+function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[], isDue: boolean): boolean {
   if (own.verb === wanted.verb && /^(?:label|annotate)$/.test(own.verb))
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
   const { key, typed, expected, isTypo } = differences[0]!;
   if (differences.length > 1) return false;
+  if (!typed && !onlyReads(wanted)) {
+    if (key === '--i' || key === '--out' || (key === '>' && isDue)) return true;
+    if (key === 'argument' && expected!.isInner) return isDue;
+  }
+  const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo)$/.test(own.program));
+  if (isScript && typed && expected && isAlteredScript(typed, expected)) return true;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
   if (/^(?:mv|cp|scp)$/.test(own.program))
@@ -104,12 +132,12 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
 /** Whether the learner was trying to type `wanted`. `isDue` says that the step asks for it next. */
 export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], ending: Ending, isDue: boolean): boolean {
   const { hasFailed, foundNothing } = ending;
-  if (!hasFailed && isSilentSlip(own, wanted, differences)) return true;
+  if (!hasFailed && isSilentSlip(own, wanted, differences, isDue)) return true;
   const deliberate = differences.filter(({ isTypo, key }) => !isTypo && key !== 'backslash');
   const differs = (key: string): boolean => deliberate.some((each) => each.key === key && each.typed && each.expected);
   if (differences.length > DIFFERENCES_MAX + (hasFailed ? 1 : 0) || differs('program') || hasTerm(own, '--help')) return false;
   if (differs('verb') || (!hasFailed && own.verb !== wanted.verb && differences.some(({ key }) => key === 'verb')))
-    return isOtherVerbMeant(own, wanted, differences.length, hasFailed);
+    return isOtherVerbMeant(own, wanted, differences.length, ending);
   if (differs('kind') && (differs('name') || !hasTerm(own, 'name') || !hasTerm(wanted, 'name') || onlyReads(own))) return false;
   if ((differs('name') || differs('.metadata.name') || differs('.kind')) && deliberate.length > 1) return false;
   const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
@@ -128,7 +156,11 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   if (onlyReads(own)) {
     const hasOwnFlag = own.terms.some((term) => isFlag(term) && !hasTerm(wanted, term.key) && term.key !== '--namespace');
     return (
-      onlyReads(wanted) && !hasOwnFlag && (isDue || foundNothing) && differences.length === 1 && isMisread(differences[0]!, foundNothing)
+      onlyReads(wanted) &&
+      !hasOwnFlag &&
+      (isDue || foundNothing) &&
+      differences.length === 1 &&
+      isMisread(differences[0]!, own, foundNothing, isDue)
     );
   }
   // A dry run that is saved is a step toward a manifest, and packages can be handled one at a time.

@@ -1,5 +1,6 @@
 /** Follows the lines that the learner types, and keeps the advice on a slip until it has been corrected or cleaned up. */
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { isFlag } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
@@ -7,6 +8,7 @@ import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { adviceOn, effectsOf, hasOtherTarget, type TypedLine } from './command-advice.ts';
 import type { Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
+import { misreadingOf } from './notes.ts';
 import type { Plan } from './plan.ts';
 import { isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
@@ -19,6 +21,17 @@ const REFUSALS_MIN = 2;
 const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;
 const writes = ({ calls }: TypedLine): boolean => !calls.every(onlyReads);
 const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argument').some((each) => each.split('=')[0] === name);
+
+/** A step can pass in spite of a misspelling or a forgotten flag, and its text may then describe another result. */
+function outlastsStep({ slip, hasFailed, unknown, plan }: TypedLine): boolean {
+  if (hasFailed) return false;
+  if (unknown.some((call) => misreadingOf(call, plan))) return true;
+  if (!slip) return false;
+  const { typed, expected, differences } = slip;
+  const hasOwnFlag = typed.terms.some((term) => isFlag(term) && !hasTerm(expected, term.key));
+  const isPlain = !hasOwnFlag && differences.every(({ key }) => key === 'text' || (isFlag({ key }) && key !== '--patch'));
+  return onlyReads(typed) || isPlain || differences.some(isMisspelling);
+}
 
 export class TypedLines {
   /** The namespace of the learner's context. */
@@ -82,11 +95,10 @@ export class TypedLines {
     this.forget();
   }
 
-  /** Drops the advice, but remembers what has run. A step can pass in spite of a misspelling, so the advice on one stays for `passed`. */
+  /** Drops the advice, but remembers what has run. Some advice stays for the step that has `passed`. */
   forget(passed?: number): void {
-    const stays = ({ step, slip, hasFailed }: TypedLine): boolean =>
-      step === passed && !!slip && !hasFailed && (onlyReads(slip.typed) || slip.differences.some(isMisspelling));
-    [this.#recent, this.#restart] = [this.#recent.filter(stays), undefined];
+    const kept = this.#recent.filter((line) => line.step === passed && outlastsStep(line));
+    [this.#recent, this.#restart] = [kept.map((line) => ({ ...line, hasPassed: true })), undefined];
     this.#advise();
     this.#refusals.clear();
   }
@@ -121,7 +133,7 @@ export class TypedLines {
     else {
       // The calls before the one that failed have probably run.
       const failedAt = line.slip ? line.calls.indexOf(line.slip.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
-      for (const { id } of line.matched.slice(0, failedAt)) ran.add(id);
+      for (const { id } of line.matched.slice(0, Math.max(0, failedAt))) ran.add(id);
     }
     if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
     const isLogout = line.calls.every(({ program }) => /^(?:exit|logout|ssh|clear)$/.test(program));
@@ -142,7 +154,8 @@ export class TypedLines {
   }
 
   #noteSuccess(line: TypedLine, ran: Set<string>): void {
-    for (const { id } of line.matched) ran.add(id);
+    // The other stages of a pipeline with a slip have to run again.
+    for (const { id, isPiped } of line.matched) if (!line.slip || !isPiped) ran.add(id);
     if (writes(line)) this.#refusals.clear();
     for (const call of line.calls) {
       const { verb, host, program, terms } = call;

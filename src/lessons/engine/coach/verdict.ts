@@ -6,7 +6,8 @@ import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
 import { isGarbled, textDifference } from './garbled.ts';
-import { isMisspelling, isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
+import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending } from './near-miss.ts';
+import { droppedStageOf } from './pipelines.ts';
 import { tokensIn, type GivenCall, type Plan } from './plan.ts';
 
 /** What the learner has done so far. */
@@ -49,6 +50,7 @@ const CALLS_MAX = 12;
 const UNDOES = ['unhold/hold', 'stop/start', 'stop/restart', 'drain/uncordon', 'cordon/uncordon'];
 
 export const isInterrupted = ({ exitCode }: FinishedCommand): boolean => exitCode > SIGNALED && exitCode < 255;
+export const isEmpty = (output: string): boolean => /^(?:No resources found.*|-- No entries --|CONTAINER .*|null)?$/.test(output.trim());
 export const hasRun = ({ id, line }: GivenCall, ran: Progress['ran']): boolean => ran.has(id) || ran.has(normalized(line));
 
 /** If a later command succeeds without one of these, it wasn't needed. */
@@ -74,7 +76,8 @@ function undoesUndo(call: Call, { earlier }: Progress): boolean {
   return isPlainUndo && last?.verb === call.verb && namesOf(last)[0] === namesOf(call)[0];
 }
 
-const weightOf = ({ differences }: Pick<Slip, 'differences'>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
+const weightOf = ({ differences }: Pick<Slip, 'differences'>): number =>
+  differences.reduce((sum, { isTypo, key }) => sum + (key === 'order' ? 0.25 : isTypo ? 1 : 2), 0);
 
 function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
   return among
@@ -98,7 +101,7 @@ function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Pr
   const last = earlier.findLast((each) => namesOf(each).some((name) => error.includes(`"${name}" not found`)));
   if (onlyReads(call)) return last?.verb === 'delete';
   const isAskedFor = secret.some(({ line, verb }) => verb === call.verb && meantToFail.some((each) => each.line === line));
-  return isAskedFor && ['forbidden', 'exists', 'value'].includes(reason);
+  return isAskedFor && ['forbidden', 'exists', 'value', 'choice'].includes(reason);
 }
 
 /** The words of one side of a difference that the other side lacks. */
@@ -118,9 +121,16 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   }));
   if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
   const [slip] = nearMisses(typed, open, ending);
+  if (slip && areSwapped(slip.differences) && slip.differences.every((each) => named.has(each.expected!.value))) return slip;
   const differences = slip?.differences.filter((difference) => {
     const { key, typed: own, expected, isTypo } = difference;
-    if (key === 'kind') return !!own && !!expected && ending.reason === 'not-found' && slip.differences.length === 1;
+    if (key === 'kind')
+      return (
+        !!own &&
+        !!expected &&
+        ending.reason === 'not-found' &&
+        slip.differences.every((each) => each === difference || !TARGETS.includes(each.key))
+      );
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
     const isPlace = key === 'host' || key === '--namespace' || (key === 'name' && /^(?:taint|drain|cordon)$/.test(typed.verb));
@@ -153,15 +163,16 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   // A pipeline or a list has the exit code of its last command, and `can-i` answers with its own.
   const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
   const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
-  // curl succeeds whatever the API server answers.
+  // curl succeeds whatever the server answers.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
-    /"status": ?"Failure"/.test(command.output) &&
+    /"status": ?"Failure"|<title>40[04] /.test(command.output) &&
     !/"code": ?40[13]/.test(command.output);
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
   return {
     hasFailed,
-    foundNothing: /^(?:No resources found.*|-- No entries --|CONTAINER .*)?$/.test(command.output.trim()),
+    foundNothing: isEmpty(command.output),
+    output: command.output,
     error,
     namespace,
     reason: reasonOf(command.output).reason,
@@ -194,11 +205,12 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     .find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
   const counts = (slip: Slip<Call>): boolean =>
     !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
-  const [slip] = (hasFailed ? others : unknown)
+  const [nearMiss] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
     .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
     .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
+  const slip = (command.login ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
   const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
   // Variables last from step to step. Without them, etcdctl tries its default address.

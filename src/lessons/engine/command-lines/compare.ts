@@ -67,16 +67,33 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
   return [...moved, ...swapped].map((each) => ({ ...each, key: 'order' }));
 }
 
+/** A second try, such as the coach's fix, may first remove what the first one has left. */
+const isRemoval = ({ verb }: Call): boolean => verb === 'delete' || verb === 'uninstall';
+/** Calls don't say what a loop goes through. */
+const loopOf = ({ line }: Call): string | undefined => /\bfor \w+ in [^;\n]*/.exec(line)?.[0];
+
+function startsWith(calls: readonly Call[], wanted: readonly Call[]): boolean {
+  const isSame = (own: Call | undefined, call: Call): boolean =>
+    own?.isPiped === call.isPiped &&
+    loopOf(own) === loopOf(call) &&
+    differencesOf(own, call).every((each) => each.key === '--overwrite' && !each.expected);
+  return wanted.length > 0 && !calls[wanted.length]?.isPiped && wanted.every((call, at) => isSame(calls[at], call));
+}
+
 /** Whether two lines mean the same. `login` is the line that opened the shell in which the first was typed. */
-export function isSameCommand(typed: string, expected: string, login?: string): boolean {
-  if (typed.trim() === expected.trim()) return true;
+export const isSameCommand = (typed: string, expected: string, login?: string): boolean =>
+  typed.trim() === expected.trim() || chainedIn(typed, [expected], login).length > 0;
+
+/** Returns the positions of the `lines` that a chain such as `a && b` consists of, or none if it does anything else. */
+export function chainedIn(typed: string, lines: readonly string[], login?: string): number[] {
   const host = hostOf(login);
-  const [all, wanted] = [callsOf(typed, host), callsOf(expected, host)];
-  // A second try, such as the coach's fix, may first remove what the first one has left.
-  const own = all.filter(({ verb }, at) => at >= all.length - wanted.length || !/^(?:delete|uninstall)$/.test(verb));
-  // Calls don't say what a loop goes through.
-  const [ownLoop, wantedLoop] = [typed, expected].map((line) => /\bfor \w+ in [^;\n]*/.exec(line)?.[0]);
-  const isSame = (call: Call, at: number): boolean =>
-    call.isPiped === wanted[at]!.isPiped && differencesOf(call, wanted[at]!).every((each) => each.key === '--overwrite' && !each.expected);
-  return own.length > 0 && own.length === wanted.length && ownLoop === wantedLoop && own.every(isSame);
+  const [calls, wanted] = [callsOf(typed, host), lines.map((line) => callsOf(line, host))];
+  const found: number[] = [];
+  while (calls[0]) {
+    const next = wanted.findIndex((each, at) => !found.includes(at) && startsWith(calls, each));
+    if (next >= 0) found.push(next);
+    else if (!isRemoval(calls[0]) || calls.length === 1) return [];
+    calls.splice(0, wanted[next]?.length ?? 1);
+  }
+  return found;
 }

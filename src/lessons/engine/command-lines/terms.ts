@@ -16,7 +16,7 @@ export interface Word {
 
 /** Two terms mean the same if their keys and values are equal. */
 export interface Term extends Word {
-  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
+  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
   readonly key: string;
   /** It's part of the command after `--`. */
   readonly isInner?: boolean;
@@ -25,6 +25,8 @@ export interface Term extends Word {
 const TAKES_KIND = /^(?:get|describe|create|delete|edit|patch|expose|scale|autoscale|label|annotate|taint|top|wait|set|rollout)$/;
 const TAKES_POD = /^(?:run|logs|exec|attach|port-forward)$/;
 const TAKES_NODE = /^(?:drain|cordon|uncordon)$/;
+/** These take a list, but kubectl keeps only the last of two such flags. */
+const LAST_WINS = /^--(?:selector|field-selector|labels|requests|limits)$/;
 /** It stands for the next word, to find out whether a flag takes that word. */
 const NEXT = '\0';
 
@@ -102,7 +104,10 @@ export function termsOf([first, ...words]: readonly Word[], isInner = false): Te
       others.push(...plainValues(flag, text, program).map((value) => ({ ...last, pos: word.pos, key: `--${flag}`, value })));
     }
   }
-  const terms = [{ ...first, key: 'program', value: name }, ...positionalTerms(positional, program, grammar), ...others];
+  const isOverridden = ({ key, pos }: Term): boolean =>
+    program === 'kubectl' && LAST_WINS.test(key) && others.some((later) => later.key === key && later.pos > pos && !later.isInner);
+  const flags = others.map((term) => (isOverridden(term) ? { ...term, key: 'overridden' } : term));
+  const terms = [{ ...first, key: 'program', value: name }, ...positionalTerms(positional, program, grammar), ...flags];
   const kinds = TAKES_NODE.test(positional[0]?.value ?? '') ? ['nodes'] : valuesOf(terms, 'kind');
   return kinds.length > 0 && kinds.every(isClusterWide) ? terms.filter(({ key }) => key !== '--namespace') : terms;
 }

@@ -92,6 +92,11 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
     const isCordoned = fieldAt(miss.item, miss.path) === true;
     return { found: phrases.cordon[Number(isCordoned)]!, expected: phrases.cordon[Number(!isCordoned)]! };
   }
+  if (miss.source === 'fetches' && field === 'code' && Number(miss.found) === 0)
+    return { found: phrases.noResponse, expected: expectedText(miss, phrases) };
+  // The check may have filtered the list, so it would be false to call it empty.
+  if (miss.relation === 'contains' && !isNegated && Array.isArray(miss.found) && miss.found.length === 0)
+    return { found: expectedText({ ...miss, isNegated: true }, phrases), expected: expectedText(miss, phrases) };
   // Kubernetes leaves a count of zero out of a status, and a component's inner states are the lab's own.
   const value = field.startsWith('parts.') ? (miss.found as string | undefined)?.split('.')[0] : miss.found;
   const found = shown(value ?? (field.startsWith('status.') && typeof expected === 'number' ? 0 : undefined), phrases);

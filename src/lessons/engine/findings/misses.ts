@@ -220,7 +220,9 @@ export class MissFinder {
         ? this.mayBeMeant({ ...each, ...(each.place ?? list), isSelected: isSelected([...each.keys, ...each.others]) })
         : each.keys.length === 0,
     );
-    const best = cheapest(meant.reverse(), (each) => KEY_COST * costOf(each.keys) + costOf(each.others));
+    const nearest = cheapest(meant.reverse(), (each) => KEY_COST * costOf(each.keys) + costOf(each.others));
+    // Of several tries with a wrong key, the learner is looking at the last.
+    const best = list?.source === 'etcdctl' && nearest?.keys.length ? meant[0] : nearest;
     if (best) return [...best.keys, ...best.others].map((miss) => inWholeList(miss, list, scope.value(search.list)));
     // It would be false to call the item missing.
     if (isTop && judged.some((each) => each.keys.length === 0)) return [{ ...list, relation: 'exists', isNegated: false }];

@@ -1,6 +1,7 @@
 /** These are the words of Found and Expected. They're in the engine because scripts get them too. In each, `%` stands for a value. */
 const ENGLISH = {
   nothing: 'nothing',
+  noResponse: 'no response',
   notSet: 'not set',
   otherNode: 'another node',
   existing: 'the name of an existing %',
@@ -41,6 +42,7 @@ export type Phrases = typeof ENGLISH;
 
 const GERMAN: Phrases = {
   nothing: 'nichts',
+  noResponse: 'keine Antwort',
   notSet: 'nicht gesetzt',
   otherNode: 'ein anderer Node',
   existing: 'der Name eines vorhandenen Objekts vom Typ %',

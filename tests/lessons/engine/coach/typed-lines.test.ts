@@ -1,5 +1,5 @@
 /** What the coach says about typed lines, without a cluster: tables of slips, and rewrites and mutations of every lesson's commands. */
-import { isSameCommand, lessonHeads, lessonOf, lineToPaste, readLesson, type Advice, type Template } from '#lessons';
+import { chainedIn, isSameCommand, lessonHeads, lessonOf, lineToPaste, readLesson, type Advice, type Template } from '#lessons';
 import { expect, test } from 'vitest';
 import { planOf, type Plan } from '../../../../src/lessons/engine/coach/plan.ts';
 import { TypedLines } from '../../../../src/lessons/engine/coach/typed-lines.ts';
@@ -26,6 +26,7 @@ function adviceAfter(plan: Plan, ...lines: string[]): Advice | undefined {
 function summaryOf(advice: Advice | undefined): string {
   if (advice?.kind === 'slip') return Object.values(advice.headline).filter(Boolean).join(' ');
   if (advice?.kind === 'failed') return `${advice.reason} ${advice.name}`.trim();
+  if (advice?.kind === 'note') return advice.about;
   if (advice?.kind === 'skipped') return `skipped ${advice.command}`;
   return advice && 'wanted' in advice ? `${advice.kind} ${String(advice.wanted)}` : (advice?.kind ?? 'quiet');
 }
@@ -105,7 +106,21 @@ test.each([
   ['kubectl delete pod web', 'quiet', 'kubectl run mine --image=nginx', 'kubectl delete pod mine'],
   ['kubectl get pod web', 'quiet', 'kubectl delete pod wbe', 'kubectl get pod wbe ⇒ Error: pods "wbe" not found'],
   ['scp a.yaml b:/etc/x/y/', 'changed b:/etc/x/ b:/etc/x/y/', 'scp a.yaml b:/etc/x/'],
-  ['kubectl rollout undo deployment a', 'note', 'k rollout undo deploy/a --to-revision=1', 'k rollout undo deploy/a'],
+  ['kubectl rollout undo deployment a', 'secondUndo', 'k rollout undo deploy/a --to-revision=1', 'k rollout undo deploy/a'],
+  ['kubectl get pods -l a=1,b=2', 'repeated', 'kubectl get pods -l a=1 -l b=2'],
+  ['kubectl exec a -- printenv COLOR', 'expanded', 'kubectl exec a -- printenv $COLOR'],
+  ['kubectl exec a -- printenv COLOR', 'quiet', `kubectl exec a -- sh -c 'echo $COLOR'`],
+  ['kubectl exec a -- touch b c', 'missing c', 'kubectl exec a -- touch b'],
+  ['kubectl exec a -c b -- ls', 'varied -c x -c b', 'kubectl exec a -c x -- ls'],
+  ['kubectl get csr a | base64 -d > a.crt', 'missing | base64 -d', 'kubectl get csr a > a.crt'],
+  ['etcdctl put a 1 | jq .b | tee c', 'missing | tee c', 'etcdctl put a 1 | jq .b'],
+  ['etcdctl put a 1 | tee c', 'quiet', 'etcdctl put a 1 > c'],
+  ['etcdctl put color green\netcdctl put color blue', 'order green color', 'etcdctl put green color'],
+  ['etcdctl put a 1', 'changed set put', 'etcdctl set a 1 ⇒ Error: unknown command "set"'],
+  ['etcdctl get a --rev=$(cat b)', 'changed --rev=b --rev=$(cat b)', 'etcdctl get a --rev=b ⇒ Error: invalid argument "b" for "--rev"'],
+  ['sed -i s/old/new/ a', 'missing -i', 'sed s/old/new/ a'],
+  ['sed -i s/old/new/ a', 'changed s/new/old/ s/old/new/', 'sed -i s/new/old/ a'],
+  ["kubectl exec a -- sh -c 'touch b; kill 1'", "changed 'touch b' 'touch b; kill 1'", "kubectl exec a -- sh -c 'touch b'"],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
   ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
@@ -131,11 +146,35 @@ test.each([
   [`${SCALE.replace('deployment', 'sts')} ⇒ Error: statefulsets.apps "web" not found`, 'doubt Deployment'],
   ['kubectl list pods ⇒ error: unknown command "list" for "kubectl"', 'misspelled get'],
   ['kubectl delete pod wbe ⇒ Error: pods "wbe" not found', 'not-found wbe'],
+  ['kubectl delete pod a=b ⇒ Error: pods "a=b" not found', 'no-selector a=b'],
+  ['kubectl logs pod web ⇒ error: pods "pod" not found', 'kind-as-name pod'],
+  ['curl localhost:30090 ⇒ curl: (7) Failed to connect to localhost port 30090', 'node-port 30090'],
+  ['kubectl run a --image=b -- "echo hi"', 'quoted'],
+  ['kubectl run a --image=b -- date --restart=Never', 'lateFlag'],
+  ['kubectl get pod a > a.yaml', 'format'],
   ['crictl ps ⇒ bash: crictl: command not found', 'on-node crictl'],
   [`${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`, 'misspelled --replicas'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
+});
+
+test('it names two swapped values of a task', () => {
+  const plan = planFor(`Use 2 to 6 replicas.\n${block('solution', '- kubectl autoscale deployment a --min=2 --max=6')}`);
+  expect(adviceAfter(plan, 'k autoscale deploy/a --min=6 --max=2 ⇒ error: no')).toMatchObject({ about: 'swapped', found: '--min=6' });
+});
+
+test('a forgotten flag is still named after its step has passed', () => {
+  const typed = new TypedLines();
+  typed.noteEnd({ line: CREATE, exitCode: 0, output: '' }, 0, planFor(block('sh', `${CREATE} --port=80`)));
+  typed.forget(0);
+  expect(summaryOf(typed.adviceIn(0))).toBe('shorter --port=80');
+});
+
+test("a chain counts as each of the step's commands in it", () => {
+  const lines = [SCALE, ROLE, CREATE];
+  expect(chainedIn(`kubectl delete deploy web && ${CREATE} && ${SCALE}`, lines)).toEqual([2, 0]);
+  expect(chainedIn(`${CREATE} && ${SCALE} | wc`, lines)).toEqual([]);
 });
 
 test("it doesn't show a command that a prediction hides", () => {

@@ -33,6 +33,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   const titles = {
     missing: slip.missing(plain(wanted)),
     shorter: slip.shorter(plain(wanted)),
+    varied: slip.varied(plain(found), plain(wanted)),
     extra: slip.extra(plain(found)),
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),

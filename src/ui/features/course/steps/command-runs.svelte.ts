@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import { isSameCommand, type Command, type LessonSession } from '#lessons';
+import { chainedIn, isSameCommand, type Command, type LessonSession } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
@@ -161,8 +161,12 @@ export class CommandRuns {
 
   #match(command: ShellCommand): void {
     this.#session.coach.noteStart();
-    const key = this.#isKnown(command) ? undefined : this.keyOf(command.line, command.login);
-    if (key !== undefined) this.#keep(key, command);
+    if (this.#isKnown(command)) return;
+    const openFirst = this.#commands().toSorted((a, b) => Number(this.#runs.has(a.key)) - Number(this.#runs.has(b.key)));
+    const lines = openFirst.map(({ line }) => line ?? '');
+    const chained = chainedIn(command.line, lines, command.login).map((at) => openFirst[at]!.key);
+    for (const key of chained.length > 1 ? chained : [this.keyOf(command.line, command.login)])
+      if (key !== undefined) this.#keep(key, command);
   }
 
   #report({ line, exitCode, output, passesOnExitCode, login }: ShellCommand): void {

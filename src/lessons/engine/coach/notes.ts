@@ -1,0 +1,40 @@
+/** Says what a command has done if its output doesn't make that clear. Pure. */
+import { hasTerm, type Call } from '../command-lines/calls.ts';
+import { sourceOf } from '../command-lines/compare.ts';
+import { valuesOf } from '../command-lines/terms.ts';
+import type { Note } from './advice.ts';
+import type { Plan } from './plan.ts';
+
+export const note = (about: Note['about'], name = ''): Note => ({ kind: 'note', about, name, fix: { do: 'nothing' } });
+
+/** The shell or kubectl reads the call in another way than it looks. */
+export function misreadingOf(call: Call, { named, known }: Plan): Note | undefined {
+  const overridden = call.terms.find(({ key }) => key === 'overridden');
+  if (overridden) return note('repeated', sourceOf(call, overridden));
+  const [program, ...rest] = call.terms.filter(({ isInner }) => isInner);
+  if (program?.value.includes(' ')) return note('quoted', program.value);
+  if (call.verb !== 'exec') return undefined;
+  const variable = rest
+    .flatMap(({ value, isComputed }) => (isComputed && /\$\{?([A-Z]\w*)/.exec(value)?.[1]) || [])
+    .find((name) => named.has(name) || known.some(({ terms }) => terms.some(({ value }) => value === name)));
+  return variable && !call.line.includes('\\$') ? note('expanded', variable) : undefined;
+}
+
+/** The call has succeeded, and the lesson doesn't have it. */
+export function noteOn(call: Call, output: string, { secret, named }: Plan): Note | undefined {
+  const [, field] = /^Warning: unknown field "([^"]*)"/m.exec(output) ?? [];
+  if (field) return note('field', field);
+  const [key = ''] = valuesOf(call.terms, 'argument');
+  if (call.verb === 'annotate' && secret.some(({ verb, terms }) => verb === 'label' && valuesOf(terms, 'argument').includes(key)))
+    return note('annotation', key);
+  const isSaved = call.program === 'kubectl' && valuesOf(call.terms, '>').some((file) => /\.ya?ml$/.test(file));
+  if (isSaved && /^(?:get|run|create|expose)$/.test(call.verb) && !hasTerm(call, '--output', '--raw')) return note('format');
+  const late = call.terms.find((term) => term.isInner && /^--(?:dry-run|restart|schedule|image)$/.test(term.key));
+  if (late && call.verb !== 'exec') return note('lateFlag', late.key);
+  const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
+  if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
+  if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
+  if (call.program !== 'etcdctl' || call.verb !== 'get' || output.trim() !== '' || call.line.includes('|')) return undefined;
+  if (hasTerm(call, '--rev')) return note('revision', key);
+  return !named.has(key) && same.some(({ line }) => line.includes('/registry/')) ? note('key', key) : undefined;
+}
