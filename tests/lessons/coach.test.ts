@@ -165,7 +165,8 @@ test('it notices a skipped button, and an added flag makes the checks explain th
     1,
     LESSON.replace('~~~sh', act).replace('d.metadata.namespace == "default"', 'd.spec.replicas == 1'),
   );
-  expect(await typed('kubectl create deployment hello --image=nginx:1.27 --replicas=0')).toMatchObject({ fix: { do: 'act' } });
+  expect(await typed('kubectl create deployment hello --image=nginx:1.27 --replicas=0')).toMatchObject({ fix: { do: 'reset' } });
+  expect(await typed('kubectl delete deployment hello')).toMatchObject({ fix: { do: 'act' } });
   expect(session().coach.hasImprovised).toBe(true);
 });
 

@@ -102,6 +102,13 @@ export type FailureReason =
   | 'no-token'
   | 'paused'
   | 'no-program'
+  | 'no-unit'
+  | 'no-user'
+  | 'no-member'
+  | 'plain-http'
+  | 'no-port'
+  | 'other-key'
+  | 'no-scale'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -137,7 +144,20 @@ interface Evidence {
 export interface Note {
   readonly kind: 'note';
   readonly about:
-    'undo' | 'secondUndo' | 'key' | 'revision' | 'field' | 'repeated' | 'quoted' | 'expanded' | 'annotation' | 'format' | 'lateFlag';
+    | 'undo'
+    | 'secondUndo'
+    | 'key'
+    | 'revision'
+    | 'field'
+    | 'repeated'
+    | 'quoted'
+    | 'expanded'
+    | 'annotation'
+    | 'format'
+    | 'lateFlag'
+    | 'folder'
+    | 'help'
+    | 'anonymous';
   readonly name: string;
   readonly fix: Fix;
 }
@@ -153,7 +173,7 @@ type CommandAdvice = { readonly fix: Fix } & (
   /** The step gives no command. `wanted` is empty unless its text names the value. */
   | (Evidence & {
       readonly kind: 'doubt';
-      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped';
+      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped' | 'file';
       readonly found: string;
       readonly wanted: string;
     })

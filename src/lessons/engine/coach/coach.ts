@@ -245,7 +245,9 @@ export class Coach {
     // A command with another flag still counts as the step's, but it may have another result.
     const isAltered = calls.some((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
     this.hasImprovised ||= shown === this.#index && (matched.length < calls.length || isAltered);
-    const isPastButton = matched.some((call) => call.followsButton && (command.exitCode !== 0 || call.verb !== 'get'));
+    const isPastButton = matched.some(
+      (call) => call.followsButton && (command.exitCode !== 0 || (call.verb !== 'get' && !/^(?:source|export|cat)$/.test(call.program))),
+    );
     this.#isPastButton ||= shown === this.#index && (isAnswered || !this.#step?.guess) && isPastButton;
     if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
     // After the last step, the session no longer consults the coach.
@@ -311,7 +313,9 @@ export class Coach {
   /** The learner may have done the button's work by hand. */
   #skippedButton({ hasActed, isActing, checks }: Situation): Advice | undefined {
     if (!this.#isPastButton || hasActed || isActing || checks.some(({ passed }) => passed)) return undefined;
-    return this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index) ? undefined : { kind: 'idle', fix: { do: 'act' } };
+    if (this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index)) return undefined;
+    // An object that was created too early has missed what the button does.
+    return { kind: 'idle', fix: ownObjects(this.values).length > 0 ? { do: 'reset', step: this.#index } : { do: 'act' } };
   }
 
   #idle(step: Step, situation: Situation): Advice | undefined {

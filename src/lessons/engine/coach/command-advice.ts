@@ -80,6 +80,7 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
     about: isNamed ? about : 'spelling',
     found: about === 'value' ? shown(own, wanted) : own,
     wanted: isNamed ? shown(wanted, own) : '',
+    ...(key === 'file' ? { about: 'file' as const, found: own, wanted } : {}),
     ...(first ? { about: 'swapped' as const, found: first, wanted: second } : {}),
     typed: typedPieces(doubt),
     effect: effectsOf(line)[0],
@@ -114,7 +115,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const { reason } = reasonOf(command.output);
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && reason === 'exists')) {
-    const again = matched.filter((call) => hasFailed || call.verb === 'restart');
+    const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));
     const fix = fixFor(
       plan.given.filter((call) => skipped.includes(call) || again.includes(call)),
       leftovers,

@@ -40,6 +40,12 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-token', /is missing token of form|given token didn't match/],
   ['paused', /(?:rollback a|restart) paused deployment/],
   ['no-program', /exec: \\?"([^"\\]+)\\?": executable file not found/],
+  ['no-unit', /Unit (kube-(?:apiserver|scheduler|controller-manager)|etcd)\.service (?:not|could not)/],
+  ['no-user', /auth info "([^"]*)" does not exist/],
+  ['no-member', /etcdserver: member not found/],
+  ['plain-http', /HTTP request to an HTTPS server/],
+  ['no-port', /connection to the server ([\w.-]+) was refused/],
+  ['other-key', /tls: (?:error decrypting message|private key does not match)/],
   ['no-path', /"code": ?404/],
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
@@ -157,6 +163,7 @@ function refined(
       ? 'no-certificates'
       : reason;
   if (reason === 'closed-port' && /^3[0-2]\d{3}$/.test(name) && call.host === WORKSTATION && call.verb !== 'exec') return 'node-port';
+  if (call.verb === 'scale' && output.includes('could not find the requested resource')) return 'no-scale';
   if (call.verb === 'run' && hasTerm(call, '--filename')) return 'run-file';
   if (reason === 'no-name' && /^(?:label|annotate|delete)$/.test(call.verb)) return 'no-objects';
   const inner = known.flatMap(({ terms }) => terms.filter(({ key, isInner }) => isInner && key === 'program'));
@@ -207,6 +214,12 @@ export function failureOf(
       error,
       fix: { do: 'nothing' },
     };
-  const object = missing && namespace ? `${kindOf(missing.resource).toLowerCase()}/${name}` : name;
+  const isRemoteFile = call && reason === 'not-found' && call.host !== WORKSTATION && name.startsWith('/');
+  const object =
+    missing && namespace
+      ? `${kindOf(missing.resource.split('/')[0]!).toLowerCase()}/${name}`
+      : isRemoteFile
+        ? `${call.host}:${name}`
+        : name;
   return { kind: 'failed', reason, name: object, namespace, error, fix: { do: 'nothing' } };
 }

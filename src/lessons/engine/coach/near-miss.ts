@@ -105,7 +105,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
     // A test's result depends on where it runs, and on what it asks for.
     const isTest = own.verb === 'exec' || own.program === 'curl';
     const isClose = isTypo === true || (own.line.includes('curl ') && expected.value.startsWith(`${typed.value}/`));
-    if (isDue && (key[0] === '$' || (isTest && (isClose || /^(?:name|--container|--header)$/.test(key))))) return true;
+    if (isDue && ((key[0] === '$' && isTypo) || (isTest && (isClose || /^(?:name|--container|--header)$/.test(key))))) return true;
   }
   return typed ? foundNothing && isTypo === true && key !== 'kind' : isFlag({ key });
 }
@@ -120,7 +120,7 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
     if (key === '--i' || key === '--out' || (key === '>' && isDue)) return true;
     if (key === 'argument' && expected!.isInner) return isDue;
   }
-  const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo)$/.test(own.program));
+  const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo|export)$/.test(own.program));
   if (isScript && typed && expected && isAlteredScript(typed, expected)) return true;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
@@ -158,7 +158,7 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
     return (
       onlyReads(wanted) &&
       !hasOwnFlag &&
-      (isDue || foundNothing) &&
+      (isDue || foundNothing || own.isPiped) &&
       differences.length === 1 &&
       isMisread(differences[0]!, own, foundNothing, isDue)
     );

@@ -5,6 +5,8 @@ import { valuesOf } from '../command-lines/terms.ts';
 import type { Note } from './advice.ts';
 import type { Plan } from './plan.ts';
 
+const MANIFESTS = '/etc/kubernetes/manifests';
+
 export const note = (about: Note['about'], name = ''): Note => ({ kind: 'note', about, name, fix: { do: 'nothing' } });
 
 /** The shell or kubectl reads the call in another way than it looks. */
@@ -31,9 +33,15 @@ export function noteOn(call: Call, output: string, { secret, named }: Plan): Not
   if (isSaved && /^(?:get|run|create|expose)$/.test(call.verb) && !hasTerm(call, '--output', '--raw')) return note('format');
   const late = call.terms.find((term) => term.isInner && /^--(?:dry-run|restart|schedule|image)$/.test(term.key));
   if (late && call.verb !== 'exec') return note('lateFlag', late.key);
+  if (call.program === 'etcdctl' && output.includes('<subcommand>') && call.verb.includes(' ') && !hasTerm(call, '--help'))
+    return note('help', call.verb);
   const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
   if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
+  if (call.program === 'curl' && output.includes('system:anonymous')) return note('anonymous');
+  const [, target = ''] = valuesOf(call.terms, 'argument');
+  const isMisplaced = /^(?:mv|cp|scp)$/.test(call.program) && target.includes('/etc/') && !call.line.includes(MANIFESTS);
+  if (isMisplaced && same.some(({ line }) => line.includes(key) && line.includes(MANIFESTS))) return note('folder', target);
   if (call.program !== 'etcdctl' || call.verb !== 'get' || output.trim() !== '' || call.line.includes('|')) return undefined;
   if (hasTerm(call, '--rev')) return note('revision', key);
   return !named.has(key) && same.some(({ line }) => line.includes('/registry/')) ? note('key', key) : undefined;

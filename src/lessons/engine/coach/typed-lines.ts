@@ -186,7 +186,12 @@ export class TypedLines {
   }
 
   #advise(): void {
-    const all = this.#recent.flatMap((line) => adviceOn(line, this.#leftoversIn(line.step)) ?? []);
+    const all = this.#recent.flatMap((line) => {
+      const leftovers = this.#leftoversIn(line.step);
+      // A command that has run with another value is enough for a test after it.
+      const skipped = line.skipped.filter(({ id }) => line.hasFailed || writes(line) || !leftovers.misapplied.has(id));
+      return adviceOn({ ...line, skipped }, leftovers) ?? [];
+    });
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
     const isConsequence = all[0]?.kind === 'skipped' || (all[0]?.kind === 'failed' && this.#recent[0]!.unknown.length === 0);
     this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0];

@@ -1,6 +1,6 @@
 /** Judges one typed line against a step's plan. Pure. */
 import { callsOf, hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
-import { differencesOf, type Difference } from '../command-lines/compare.ts';
+import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
@@ -145,17 +145,49 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   return differences?.length ? { ...slip!, differences } : undefined;
 }
 
+const filesWrittenBy = (call: Call): string[] =>
+  ['>', '>>', '--out', ...(hasTerm(call, '--i') ? ['argument'] : [])].flatMap((key) => valuesOf(call.terms, key));
+
+/** The learner has created the file that the solution passes to a flag, but has passed another. */
+function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: Ending): Slip<Call> | undefined {
+  const files = earlier.flatMap(filesWrittenBy);
+  const isInput = (key: string): boolean => isFlag({ key }) && key !== '--out' && (hasFailed || key !== '--filename');
+  const isMixedUp = ({ key, typed: own, expected }: Difference): boolean =>
+    own?.key === key && isInput(key) && !!expected && files.includes(expected.value);
+  const same = secret.filter(({ program, verb }) => program === typed.program && verb === typed.verb);
+  const slips = same.map((expected) => ({ typed, expected, differences: differencesOf(typed, expected) }));
+  const [closest] = slips.sort((a, b) => weightOf(a) - weightOf(b));
+  const difference = onlyReads(typed) ? undefined : closest?.differences.find(isMixedUp);
+  return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
+}
+
+/** Whether a call that has succeeded would have had another result after `earlier`. */
+function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
+  if (onlyReads(call)) {
+    const isTest = call.program === 'curl' || call.verb === 'exec' || call.verb === 'auth can-i';
+    // A deletion has many forms, which don't count as the learner's own way.
+    return (
+      (isTest && earlier.verb !== 'delete') ||
+      (foundNothing && namesOf(call).some((name) => earlier.terms.some(({ value }) => value === name)))
+    );
+  }
+  const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
+  // Objects can be created in any order, but the work on a machine can't be done in any order.
+  return usesFile || earlier.host !== WORKSTATION || earlier.verb === 'drain';
+}
+
 function skippedBefore(
   last: GivenCall,
   { given, meantToFail }: Plan,
   isDone: (call: GivenCall) => boolean,
-  hasFailed: boolean,
+  { hasFailed, foundNothing }: Ending,
 ): GivenCall[] {
   const before = given.slice(0, given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
   if (hasFailed) return open;
-  // Objects can be created in any order, but the work on a machine can't be done in any order.
-  return onlyReads(last) ? [] : open.filter((call) => !onlyPrepares(call) && (call.host !== WORKSTATION || call.verb === 'drain'));
+  // A step may give the same test before and after its change.
+  if (onlyReads(last) && before.some(({ line }) => line === last.line)) return [];
+  return open.filter((call) => !onlyPrepares(call) && dependsOn(last, call, foundNothing));
 }
 
 function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: string): Ending {
@@ -210,12 +242,15 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
     .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
-  const slip = (command.login ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
-  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? []).find(counts);
+  const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
+  const slip =
+    (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
+  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
   // Variables last from step to step. Without them, etcdctl tries its default address.
   const isInEffect = (call: Call): boolean =>
     call.program === 'source' && progress.earlier.some(isLike(call)) && !command.output.includes('127.0.0.1:2379');
-  const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), hasFailed) : [];
+  const skipped =
+    last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];
   return { calls, hasFailed, matched, unknown, slip, doubt, skipped, undoesUndo: calls.some((call) => undoesUndo(call, progress)) };
 }

@@ -97,11 +97,15 @@ export const coach: Catalogue['coach'] = {
     annotation: (pair) => `Du hast \`${pair}\` als Annotation gesetzt, nicht als Label`,
     format: () => 'Ohne `-o yaml` landet in der Datei die normale Ausgabe von kubectl statt eines Manifests',
     lateFlag: (flag) => `\`${flag}\` steht hinter \`--\` und ging deshalb an den Container statt an kubectl`,
+    folder: (path) => `Die Datei ging nach \`${path}\`, aber das Kubelet liest \`/etc/kubernetes/manifests\``,
+    help: (verb) => `etcdctl kennt keinen Befehl \`${verb}\` und hat nur seine Hilfe ausgegeben`,
+    anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
   doubt: {
     kind: (found, wanted) => `Du hast \`${found}\` eingegeben, aber das Objekt der Aufgabe hat den Typ \`${wanted}\``,
     swapped: (one, other) => `Die Werte in \`${one}\` und \`${other}\` sind vertauscht`,
+    file: (found, wanted) => `Du hast \`${found}\` verwendet. Meintest du deine Datei \`${wanted}\`?`,
     spelling: (found) => `Prüfe die Schreibweise von \`${found}\`, auch die Groß- und Kleinschreibung`,
     value: (found, wanted) => `Du hast \`${found}\` eingegeben, aber die Aufgabe nennt \`${wanted}\``,
     namespace: (found, wanted) => `Dein Befehl hat den Namespace \`${found}\` verwendet, aber die Aufgabe nennt \`${wanted}\``,
@@ -111,6 +115,10 @@ export const coach: Catalogue['coach'] = {
   skipped: {
     title: (command) => `\`${command}\` kommt zuerst`,
     text: 'Dieser Befehl ist in diesem Schritt noch nicht erfolgreich gelaufen.',
+  },
+  tooEarly: {
+    title: 'Der Button dieses Schritts kommt vor diesem Befehl',
+    text: 'Setze den Schritt zurück, und klicke zuerst auf den Button.',
   },
   leftover: {
     title: 'Dein früherer Versuch ist im Weg',
@@ -208,6 +216,15 @@ export const coach: Catalogue['coach'] = {
       'no-token': () => 'Dieser Befehl erwartet ein Token oder seine ID. `kubeadm token list` zeigt sie.',
       paused: () => 'Das Deployment ist pausiert. Zuerst kommt `kubectl rollout resume`.',
       'no-program': (name) => `Der Container hat kein Programm namens \`${name}\`.`,
+      'no-unit': (name) =>
+        `\`${name}\` ist ein statischer Pod, kein systemd-Dienst. Das Kubelet führt ihn aus, solange sein Manifest in \`/etc/kubernetes/manifests\` liegt.`,
+      'no-user': (name) => `\`--user\` erwartet einen Eintrag deiner Kubeconfig, und dort heißt keiner \`${name}\`.`,
+      'no-member': () => 'Kein Member hat diese ID. `etcdctl member list` zeigt die IDs in der ersten Spalte.',
+      'plain-http': () => 'Dieser Server verwendet TLS, also muss seine URL mit `https://` beginnen.',
+      'no-port': (host) => `In der Adresse \`${host}\` fehlt der Port. Der API-Server lauscht auf 6443.`,
+      'other-key': () => 'Der private Schlüssel gehört nicht zum Client-Zertifikat.',
+      'no-scale': () =>
+        '`kubectl scale` funktioniert nicht mit dieser Art von Objekt, sondern mit Deployments, ReplicaSets und StatefulSets.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

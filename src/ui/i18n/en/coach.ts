@@ -95,11 +95,15 @@ export const english = {
     annotation: (pair: string) => `You added \`${pair}\` as an annotation, which isn’t a label`,
     format: () => 'Without `-o yaml`, the file gets kubectl’s usual output instead of a manifest',
     lateFlag: (flag: string) => `\`${flag}\` comes after \`--\`, so it went to the container instead of kubectl`,
+    folder: (path: string) => `The file went to \`${path}\`, but the kubelet reads \`/etc/kubernetes/manifests\``,
+    help: (verb: string) => `etcdctl has no command \`${verb}\`, so it only printed its help`,
+    anonymous: () => 'Your request had no credentials, so the API server treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
   doubt: {
     kind: (found: string, wanted: string) => `You typed \`${found}\`, but the task’s object has the type \`${wanted}\``,
     swapped: (one: string, other: string) => `The values in \`${one}\` and \`${other}\` are swapped`,
+    file: (found: string, wanted: string) => `You used \`${found}\`. Did you mean your file \`${wanted}\`?`,
     spelling: (found: string) => `Check the spelling of \`${found}\`, including its case`,
     value: (found: string, wanted: string) => `You typed \`${found}\`, but the task says \`${wanted}\``,
     namespace: (found: string, wanted: string) => `Your command used the namespace \`${found}\`, but the task says \`${wanted}\``,
@@ -110,6 +114,7 @@ export const english = {
     title: (command: string) => `\`${command}\` comes first`,
     text: 'That command hasn’t succeeded in this step yet.',
   },
+  tooEarly: { title: 'This step’s button comes before that command', text: 'Reset the step, and click the button first.' },
   leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
   user: {
     title: '`--user` names a user, not a ServiceAccount',
@@ -202,6 +207,14 @@ export const english = {
       'no-token': () => 'This command takes a token or its ID. `kubeadm token list` shows them.',
       paused: () => 'The Deployment is paused. `kubectl rollout resume` comes first.',
       'no-program': (name: string) => `The container has no program named \`${name}\`.`,
+      'no-unit': (name: string) =>
+        `\`${name}\` is a static pod, not a systemd service. The kubelet runs it while its manifest is in \`/etc/kubernetes/manifests\`.`,
+      'no-user': (name: string) => `\`--user\` takes an entry in your kubeconfig, which has none named \`${name}\`.`,
+      'no-member': () => 'No member has that ID. `etcdctl member list` shows the IDs in its first column.',
+      'plain-http': () => 'That server uses TLS, so its URL has to start with `https://`.',
+      'no-port': (host: string) => `The address \`${host}\` has no port. The API server listens on 6443.`,
+      'other-key': () => 'The private key doesn’t belong to the client certificate.',
+      'no-scale': () => '`kubectl scale` doesn’t work on that kind of object. It’s for Deployments, ReplicaSets and StatefulSets.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>

@@ -121,6 +121,12 @@ test.each([
   ['sed -i s/old/new/ a', 'missing -i', 'sed s/old/new/ a'],
   ['sed -i s/old/new/ a', 'changed s/new/old/ s/old/new/', 'sed -i s/new/old/ a'],
   ["kubectl exec a -- sh -c 'touch b; kill 1'", "changed 'touch b' 'touch b; kill 1'", "kubectl exec a -- sh -c 'touch b'"],
+  ['time etcdctl put a 1', 'missing 1', 'time etcdctl put a ⇒ Error: put command needs 2 arguments'],
+  ['ls | uniq -c', 'shorter -c', 'ls | uniq'],
+  ['sed -i s/a/b/ x.yaml\nkubectl apply -f x.yaml', 'skipped sed -i s/a/b/ x.yaml', 'kubectl apply -f x.yaml'],
+  [`${SCALE}\ncurl web`, `skipped ${SCALE}`, 'curl web'],
+  [`curl web\n${SCALE}\ncurl web`, 'quiet', 'curl web', 'curl web'],
+  [`${SCALE}\nkubectl get deployment web`, 'quiet', 'kubectl get deployment web'],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
   ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
@@ -162,6 +168,19 @@ test.each([
 test('it names two swapped values of a task', () => {
   const plan = planFor(`Use 2 to 6 replicas.\n${block('solution', '- kubectl autoscale deployment a --min=2 --max=6')}`);
   expect(adviceAfter(plan, 'k autoscale deploy/a --min=6 --max=2 ⇒ error: no')).toMatchObject({ about: 'swapped', found: '--min=6' });
+});
+
+test("it names the solution's file only if the learner has created it", () => {
+  const [key, use] = ['openssl genrsa -out new.key', 'kubectl config set-credentials a --client-key='];
+  const plan = planFor(`Add a user.\n${block('solution', `- ${key}\n- ${use}new.key`)}`);
+  expect([[key], []].map((before) => summaryOf(adviceAfter(plan, ...before, `${use}old.key`)))).toEqual(['doubt new.key', 'quiet']);
+});
+
+test('an empty result is traced to the skipped command, and the fix runs both', () => {
+  const lines = ['kubectl certificate approve a', 'kubectl get csr a | base64 -d > a.crt'];
+  const typed = new TypedLines();
+  typed.noteEnd({ line: lines[1]!, exitCode: 0, output: '' }, 0, planFor(block('sh', lines.join('\n'))));
+  expect(typed.adviceIn(0)).toMatchObject({ kind: 'skipped', fix: { line: lines.join(' && ') } });
 });
 
 test('a forgotten flag is still named after its step has passed', () => {

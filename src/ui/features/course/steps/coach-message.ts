@@ -108,6 +108,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'failed':
       return { title: texts.failed.title, sentences: failureSentences(advice, texts) };
     case 'idle':
+      if (fix.do === 'reset') return { title: texts.tooEarly.title, sentences: [texts.tooEarly.text] };
       return fix.do === 'resume' || fix.do === 'predict' || fix.do === 'run' || fix.do === 'act' || fix.do === 'fast-forward'
         ? { title: texts.idle.title, sentences: [texts.idle[fix.do]] }
         : { title: texts.idle.title, sentences: [] };
