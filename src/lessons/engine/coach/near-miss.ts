@@ -97,8 +97,8 @@ function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, r
 /** A command that only reads, and has worked, is a slip only if it's very close to the one that is due. */
 function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foundNothing: boolean, isDue: boolean): boolean {
   if (key === '--namespace') return foundNothing || !typed;
-  if (key === '--selector' || key === '--field-selector') return foundNothing && !!typed && !!expected;
-  if (key === 'host') return foundNothing || typed?.end === 0;
+  if (key === '--selector' || key === '--field-selector') return !!expected && (typed ? foundNothing : hasTerm(own, key));
+  if (key === 'host') return foundNothing || isDue;
   if (key === '--as') return expected !== undefined;
   if (typed && expected && key !== 'kind') {
     if (foundNothing && (own.program === 'jq' || (isDue && isFlag({ key })))) return true;

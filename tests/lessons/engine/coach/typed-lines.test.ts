@@ -127,6 +127,8 @@ test.each([
   [`${SCALE}\ncurl web`, `skipped ${SCALE}`, 'curl web'],
   [`curl web\n${SCALE}\ncurl web`, 'quiet', 'curl web', 'curl web'],
   [`${SCALE}\nkubectl get deployment web`, 'quiet', 'kubectl get deployment web'],
+  ['ssh a journalctl -u containerd', 'varied control-plane a', 'ssh control-plane journalctl -u containerd'],
+  ['kubectl get pods -l a=1,b=2', 'varied -l a=1 -l a=1,b=2', 'kubectl get pods -l a=1'],
   [MANIFEST, 'changed targetPort: 80 targetPort: 8080', MANIFEST.replace('8080', '80')],
   [UPGRADE, 'skipped apt-mark unhold kubelet', `${INSTALL} ⇒ E: Held packages were changed`],
   ["ssh a 'swapoff -a && kubeadm init'", 'quiet', 'a$ swapoff -a && kubeadm inti ⇒ unknown command', 'a$ kubeadm init'],
