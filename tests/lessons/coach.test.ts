@@ -177,6 +177,15 @@ test("it quotes the kubelet's complaint about a static pod until the file is gon
   expect(await typed('ssh worker-1 rm /etc/kubernetes/manifests/own.yaml')).toBeUndefined();
 });
 
+test("Found quotes neither an earlier command's request nor kubectl's own, and waits while the learner follows the text", async () => {
+  const read = 'requests.exists(r, r.resource == "secrets" && r.verb == "get" && r.code == 200)';
+  const { lab, session, typed } = await open(1, LESSON.replace('deployments.exists(d, d.metadata.namespace == "default")', read));
+  const after = async (line: string) => (await typed(line), [(await lab.lessons.state()).checks[0]!.found, session().coach.isOffText]);
+  expect(await after('touch a; kubectl get secret a')).toEqual([expect.stringMatching(/^404/), true]);
+  expect(await after('kubectl create deployment hello --image=nginx:1.27')).toEqual([undefined, false]);
+  expect(await after('kubectl create secret generic b && kubectl delete secret b')).toEqual([undefined, true]);
+});
+
 test('a check explains itself only after the prediction', async () => {
   const { lab, settle } = await open(2);
   await settle(lab.run('kubectl scale deployment hello --replicas=4'));

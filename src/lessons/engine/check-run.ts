@@ -32,6 +32,8 @@ export interface CheckMark {
 /** A check of the open step. */
 export class CheckRun {
   readonly check: Check;
+  /** The second of the step at which the last finished probe began. */
+  printedAt = Number.NEGATIVE_INFINITY;
   readonly #lab: Lab;
   #state: CheckState;
   #passedAt: number | undefined;
@@ -103,6 +105,7 @@ export class CheckRun {
 
   async #print(line: string): Promise<void> {
     this.#printed = await runProbe(this.#lab, this.check.id, line);
+    this.printedAt = this.#probedAt;
     this.#isProbing = false;
   }
 }

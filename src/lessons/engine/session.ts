@@ -23,7 +23,7 @@ import { History } from './history.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
-import { callsOf, onlyReads } from './command-lines/calls.ts';
+import { callsOf, isAttempt } from './command-lines/calls.ts';
 
 /** One learner's way through one lesson. */
 export class LessonSession {
@@ -109,10 +109,8 @@ export class LessonSession {
 
   /** A command has ended in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
-    // A request with curl or from a pod changes nothing, but it may be what a check waits for.
-    this.#run.isAttempted ||= callsOf(command.line).some(
-      (call) => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec',
-    );
+    if (callsOf(command.line).some(isAttempt))
+      this.#run.noteAttempt(this.life.isStepOpen && !this.life.isRestoring ? this.#observer.seconds : 0);
     this.coach.noteCommand(command, this.#run.answer !== undefined);
   }
 

@@ -23,6 +23,8 @@ export class StepRun {
   checks: readonly CheckRun[];
   /** Whether the learner has done more than look around. */
   isAttempted: boolean;
+  /** The seconds of the step at which the learner's last two tries ended. */
+  #attempts = { previous: -Infinity, last: -Infinity };
 
   constructor(
     private readonly step: Step | undefined,
@@ -80,7 +82,16 @@ export class StepRun {
     if (!this.step || !known || !this.isAttempted) return undefined;
     const finding = findingOf(run.check, known, this.step.checks);
     const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
-    return finding && mayBeShown ? { ...finding, values: known } : undefined;
+    // An earlier command's request, or a probe from before the last command, says nothing about that command.
+    const { seconds = Infinity } = (finding?.miss.item ?? {}) as { seconds?: number };
+    const isOutdated =
+      finding?.miss.source === 'printed' && !finding.stuck ? run.printedAt < this.#attempts.last : seconds <= this.#attempts.previous;
+    return finding && mayBeShown && !isOutdated ? { ...finding, values: known } : undefined;
+  }
+
+  noteAttempt(seconds: number): void {
+    this.isAttempted = true;
+    this.#attempts = { previous: this.#attempts.last, last: seconds };
   }
 
   /** The checks that haven't passed, with their values. */

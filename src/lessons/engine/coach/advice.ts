@@ -137,6 +137,8 @@ export interface Effect {
 interface Evidence {
   readonly typed: readonly Piece[];
   readonly effect: Effect | undefined;
+  /** How many objects it has affected. */
+  readonly count?: number;
   readonly error: string;
 }
 

@@ -8,8 +8,8 @@ import { readsGuess, stepAt, type Lesson, type Play, type Step, type Template } 
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
 import type { Advice, Effect, FinishedCommand, Fix } from './advice.ts';
-import { onlyReads } from '../command-lines/calls.ts';
-import { differencesOf } from '../command-lines/compare.ts';
+import { isAttempt, onlyReads } from '../command-lines/calls.ts';
+import { differencesOf, isSameCommand } from '../command-lines/compare.ts';
 import { requestOf } from '../requests.ts';
 import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
@@ -54,6 +54,8 @@ export class Coach {
   advice: Advice | undefined;
   /** Whether the learner has run a command in this step that its text doesn't give. */
   hasImprovised = false;
+  /** Whether the learner's last try was in their own words. One of the step's commands brings them back to the text. */
+  isOffText = false;
   /** It's set while the learner is still reading a step that has passed. */
   #held: { readonly step: number; readonly hasRun: boolean } | undefined;
   /** The open step. After the last one, it's the number of steps. */
@@ -146,7 +148,7 @@ export class Coach {
 
   #forget(): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
-    [this.#isPastButton, this.#rejection] = [false, undefined];
+    [this.#isPastButton, this.isOffText, this.#rejection] = [false, false, undefined];
     this.#typed.forget(this.#index - 1);
     this.noteActivity();
   }
@@ -243,8 +245,11 @@ export class Coach {
     if (open !== this.#index) this.#typed.forget(shown);
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
     // A command with another flag still counts as the step's, but it may have another result.
-    const isAltered = calls.some((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
-    this.hasImprovised ||= shown === this.#index && (matched.length < calls.length || isAltered);
+    const altered = calls.filter((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
+    if (shown === this.#index && matched.length > 0)
+      this.isOffText = altered.length > 0 && !isSameCommand(command.line, matched.at(-1)!.line, command.login);
+    else if (shown === this.#index) this.isOffText ||= calls.some(isAttempt);
+    this.hasImprovised ||= shown === this.#index && (matched.length < calls.length || altered.length > 0);
     const isPastButton = matched.some(
       (call) => call.followsButton && (command.exitCode !== 0 || (call.verb !== 'get' && !/^(?:source|export|cat)$/.test(call.program))),
     );

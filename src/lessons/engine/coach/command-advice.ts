@@ -10,6 +10,7 @@ import { fixFor, isHardToUndo, isInTheWay, type Leftovers } from './fixes.ts';
 import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
 import { areSwapped, isMisspelling, TARGETS } from './near-miss.ts';
 import { misreadingOf, note, noteOn } from './notes.ts';
+import { objectKey } from './objects.ts';
 import type { Plan } from './plan.ts';
 import { isEmpty, tokensOnlyIn, type Slip, type Verdict } from './verdict.ts';
 
@@ -58,6 +59,7 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
     typed: typedPieces(shown),
     expected: expectedPieces(shown, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
     effect: effectsOf(line)[0],
+    count: new Set(effectsOf(line).map(objectKey)).size,
     hasOtherTarget: hasOtherTarget(slip),
     deletesFirst: leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
     error: hasFailed ? errorOf(command.output) : '',
@@ -84,6 +86,7 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
     ...(first ? { about: 'swapped' as const, found: first, wanted: second } : {}),
     typed: typedPieces(doubt),
     effect: effectsOf(line)[0],
+    count: new Set(effectsOf(line).map(objectKey)).size,
     error: line.hasFailed ? errorOf(line.command.output) : '',
     fix: { do: 'nothing' },
   };

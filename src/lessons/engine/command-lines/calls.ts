@@ -125,6 +125,9 @@ export function hostOf(login: string | undefined): string {
 
 export const hasTerm = ({ terms }: Call, ...keys: string[]): boolean => terms.some(({ key }) => keys.includes(key));
 
+/** A request with curl or from a pod changes nothing, but it may be what a check waits for. */
+export const isAttempt = (call: Call): boolean => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec';
+
 /** Whether a call is known to change nothing. */
 export function onlyReads(call: Call): boolean {
   if (hasTerm(call, '>', '>>')) return false;

@@ -82,12 +82,18 @@ export const ownObjects = (values: Values): SeenRequest[] =>
 const earlierOf = ({ metadata }: ApiObject, plural: string, values: Values): ApiObject | undefined =>
   (values('before') as Record<string, ApiObject[] | undefined> | undefined)?.[plural]?.find((each) => each.metadata.uid === metadata.uid);
 
-function isPlain({ source, item, field, relation, keys = [] }: Miss): boolean {
+function isPlain({ source, item, field, relation, origin, keys = [] }: Miss): boolean {
+  // What the learner has sent is never the expected value of an object's field.
+  if (origin?.source === 'fetches') return false;
   if ([...INTERNAL_SOURCES, 'commands', 'faults', 'events'].includes(source) || field.includes('managedFields')) return false;
   // Without a name, "no pod" would be false, or would only repeat the check.
   const isNamed = relation !== 'exists' || item !== undefined || keys.some((key) => key.field.endsWith('name') && !key.isNegated);
   return PLAIN_FIELDS[source]?.test(field) ?? isNamed;
 }
+
+/** kubectl looks for an object before it creates it, and after it has deleted it. */
+const isLookup = ({ verb, code, resource, name }: SeenRequest, values: Values): boolean =>
+  verb === 'get' && code === 404 && ownWrites(values).some((each) => each.resource === resource && each.name === name);
 
 function mayBeMeant(
   { source, item, keys, others, isSelected }: Candidate,
@@ -96,7 +102,10 @@ function mayBeMeant(
   siblings: readonly Explained[],
 ): boolean {
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
-  if (source === 'requests') return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb');
+  // It happened before the check began to count.
+  if (others.some(({ field, origin }) => field === 'seconds' && origin?.source === 'since')) return false;
+  if (source === 'requests')
+    return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb') && !isLookup(item as SeenRequest, values);
   const object = objectOf(item);
   if (!object) return ['etcdctl', 'fetches'].includes(source) ? !lacks('method') : keys.length === 0 && isSelected;
   if (others.some((miss) => !inTemplate(miss, values))) return false;

@@ -77,6 +77,7 @@ export const coach: Catalogue['coach'] = {
   },
   effect: {
     inNamespace: (object, namespace) => `${object} im Namespace \`${namespace}\``,
+    inAll: (count) => `Insgesamt waren ${count} Objekte betroffen.`,
     created: (object) => `Dadurch wurde ${object} erstellt.`,
     changed: (object) => `Dadurch wurde ${object} aktualisiert.`,
     deleted: (object) => `Dadurch wurde ${object} gelöscht.`,

@@ -77,6 +77,7 @@ export const english = {
   },
   effect: {
     inNamespace: (object: string, namespace: string) => `${object} in the namespace \`${namespace}\``,
+    inAll: (count: string) => `It affected ${count} objects in all.`,
     created: (object: string) => `That created the ${object}.`,
     changed: (object: string) => `That updated the ${object}.`,
     deleted: (object: string) => `That deleted the ${object}.`,

@@ -21,10 +21,13 @@ function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>
   return etcd ? [why, machine.noQuorum(etcd.running, etcd.members, quorumOf(etcd.members))] : [why];
 }
 
-function effectSentences({ effect }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
+function effectSentences({ effect, count = 1 }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
   if (!effect) return [];
   const object = `${effect.kind} \`${plain(effect.name)}\``;
-  return [texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object)];
+  return [
+    texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object),
+    ...(count > 1 ? [texts.effect.inAll(`${count}`)] : []),
+  ];
 }
 
 function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): CoachMessage {

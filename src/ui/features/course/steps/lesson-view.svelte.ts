@@ -272,7 +272,7 @@ export class LessonView {
   /** Says why a check is open. A learner who follows the text hasn't made an attempt until they have done all that it says. */
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
-    const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.hasImprovised || this.now.advice?.kind === 'mismatch');
+    const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
     // The coach's comparison already names the cause.
     return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
