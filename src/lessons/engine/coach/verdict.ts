@@ -1,12 +1,13 @@
 /** Judges one typed line against a step's plan. Pure. */
 import { callsOf, hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
-import { differencesOf, type Difference } from '../command-lines/compare.ts';
+import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
 import { isGarbled, textDifference } from './garbled.ts';
-import { isMisspelling, isNearMiss, relevantDifferences, type Ending } from './near-miss.ts';
+import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending } from './near-miss.ts';
+import { droppedStageOf } from './pipelines.ts';
 import { tokensIn, type GivenCall, type Plan } from './plan.ts';
 
 /** What the learner has done so far. */
@@ -49,6 +50,7 @@ const CALLS_MAX = 12;
 const UNDOES = ['unhold/hold', 'stop/start', 'stop/restart', 'drain/uncordon', 'cordon/uncordon'];
 
 export const isInterrupted = ({ exitCode }: FinishedCommand): boolean => exitCode > SIGNALED && exitCode < 255;
+export const isEmpty = (output: string): boolean => /^(?:No resources found.*|-- No entries --|CONTAINER .*|null)?$/.test(output.trim());
 export const hasRun = ({ id, line }: GivenCall, ran: Progress['ran']): boolean => ran.has(id) || ran.has(normalized(line));
 
 /** If a later command succeeds without one of these, it wasn't needed. */
@@ -74,7 +76,8 @@ function undoesUndo(call: Call, { earlier }: Progress): boolean {
   return isPlainUndo && last?.verb === call.verb && namesOf(last)[0] === namesOf(call)[0];
 }
 
-const weightOf = ({ differences }: Pick<Slip, 'differences'>): number => differences.reduce((sum, { isTypo }) => sum + (isTypo ? 1 : 2), 0);
+const weightOf = ({ differences }: Pick<Slip, 'differences'>): number =>
+  differences.reduce((sum, { isTypo, key }) => sum + (key === 'order' ? 0.25 : isTypo ? 1 : 2), 0);
 
 function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
   return among
@@ -98,7 +101,7 @@ function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Pr
   const last = earlier.findLast((each) => namesOf(each).some((name) => error.includes(`"${name}" not found`)));
   if (onlyReads(call)) return last?.verb === 'delete';
   const isAskedFor = secret.some(({ line, verb }) => verb === call.verb && meantToFail.some((each) => each.line === line));
-  return isAskedFor && ['forbidden', 'exists', 'value'].includes(reason);
+  return isAskedFor && ['forbidden', 'exists', 'value', 'choice'].includes(reason);
 }
 
 /** The words of one side of a difference that the other side lacks. */
@@ -118,9 +121,16 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   }));
   if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
   const [slip] = nearMisses(typed, open, ending);
+  if (slip && areSwapped(slip.differences) && slip.differences.every((each) => named.has(each.expected!.value))) return slip;
   const differences = slip?.differences.filter((difference) => {
     const { key, typed: own, expected, isTypo } = difference;
-    if (key === 'kind') return !!own && !!expected && ending.reason === 'not-found' && slip.differences.length === 1;
+    if (key === 'kind')
+      return (
+        !!own &&
+        !!expected &&
+        ending.reason === 'not-found' &&
+        slip.differences.every((each) => each === difference || !TARGETS.includes(each.key))
+      );
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
     const isPlace = key === 'host' || key === '--namespace' || (key === 'name' && /^(?:taint|drain|cordon)$/.test(typed.verb));
@@ -135,17 +145,49 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   return differences?.length ? { ...slip!, differences } : undefined;
 }
 
+const filesWrittenBy = (call: Call): string[] =>
+  ['>', '>>', '--out', ...(hasTerm(call, '--i') ? ['argument'] : [])].flatMap((key) => valuesOf(call.terms, key));
+
+/** The learner has created the file that the solution passes to a flag, but has passed another. */
+function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: Ending): Slip<Call> | undefined {
+  const files = earlier.flatMap(filesWrittenBy);
+  const isInput = (key: string): boolean => isFlag({ key }) && key !== '--out' && (hasFailed || key !== '--filename');
+  const isMixedUp = ({ key, typed: own, expected }: Difference): boolean =>
+    own?.key === key && isInput(key) && !!expected && files.includes(expected.value);
+  const same = secret.filter(({ program, verb }) => program === typed.program && verb === typed.verb);
+  const slips = same.map((expected) => ({ typed, expected, differences: differencesOf(typed, expected) }));
+  const [closest] = slips.sort((a, b) => weightOf(a) - weightOf(b));
+  const difference = onlyReads(typed) ? undefined : closest?.differences.find(isMixedUp);
+  return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
+}
+
+/** Whether a call that has succeeded would have had another result after `earlier`. */
+function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
+  if (onlyReads(call)) {
+    const isTest = call.program === 'curl' || call.verb === 'exec' || call.verb === 'auth can-i';
+    // A deletion has many forms, which don't count as the learner's own way.
+    return (
+      (isTest && earlier.verb !== 'delete') ||
+      (foundNothing && namesOf(call).some((name) => earlier.terms.some(({ value }) => value === name)))
+    );
+  }
+  const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
+  // Objects can be created in any order, but the work on a machine can't be done in any order.
+  return usesFile || earlier.host !== WORKSTATION || earlier.verb === 'drain';
+}
+
 function skippedBefore(
   last: GivenCall,
   { given, meantToFail }: Plan,
   isDone: (call: GivenCall) => boolean,
-  hasFailed: boolean,
+  { hasFailed, foundNothing }: Ending,
 ): GivenCall[] {
   const before = given.slice(0, given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
   if (hasFailed) return open;
-  // Objects can be created in any order, but the work on a machine can't be done in any order.
-  return onlyReads(last) ? [] : open.filter((call) => !onlyPrepares(call) && (call.host !== WORKSTATION || call.verb === 'drain'));
+  // A step may give the same test before and after its change.
+  if (onlyReads(last) && before.some(({ line }) => line === last.line)) return [];
+  return open.filter((call) => !onlyPrepares(call) && dependsOn(last, call, foundNothing));
 }
 
 function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: string): Ending {
@@ -153,15 +195,16 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   // A pipeline or a list has the exit code of its last command, and `can-i` answers with its own.
   const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
   const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
-  // curl succeeds whatever the API server answers.
+  // curl succeeds whatever the server answers.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
-    /"status": ?"Failure"/.test(command.output) &&
+    /"status": ?"Failure"|<title>40[04] /.test(command.output) &&
     !/"code": ?40[13]/.test(command.output);
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
   return {
     hasFailed,
-    foundNothing: /^(?:No resources found.*|-- No entries --|CONTAINER .*)?$/.test(command.output.trim()),
+    foundNothing: isEmpty(command.output),
+    output: command.output,
     error,
     namespace,
     reason: reasonOf(command.output).reason,
@@ -194,16 +237,20 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     .find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
   const counts = (slip: Slip<Call>): boolean =>
     !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
-  const [slip] = (hasFailed ? others : unknown)
+  const [nearMiss] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
     .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
     .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
-  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? []).find(counts);
+  const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
+  const slip =
+    (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
+  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
   // Variables last from step to step. Without them, etcdctl tries its default address.
   const isInEffect = (call: Call): boolean =>
     call.program === 'source' && progress.earlier.some(isLike(call)) && !command.output.includes('127.0.0.1:2379');
-  const skipped = last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), hasFailed) : [];
+  const skipped =
+    last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];
   return { calls, hasFailed, matched, unknown, slip, doubt, skipped, undoesUndo: calls.some((call) => undoesUndo(call, progress)) };
 }

@@ -103,6 +103,7 @@ function callsOfNode(node: SyntaxNode, place: Place): Call[] {
   if (node.type === 'Statement' || node.type === 'Redirected') return callsOfNode(node.command, place);
   if (node.type === 'Script' || node.type === 'AndOr' || node.type === 'CompoundList')
     return node.commands.flatMap((each) => callsOfNode(each, place));
+  if (node.type === 'Time') return node.command ? callsOfNode(node.command, place) : [];
   if (node.type === 'While') return [node.clause, node.body].flatMap((each) => callsOfNode(each, place));
   return node.type === 'For' || node.type === 'Subshell' || node.type === 'BraceGroup' ? callsOfNode(node.body, place) : [];
 }
@@ -123,6 +124,9 @@ export function hostOf(login: string | undefined): string {
 }
 
 export const hasTerm = ({ terms }: Call, ...keys: string[]): boolean => terms.some(({ key }) => keys.includes(key));
+
+/** A request with curl or from a pod changes nothing, but it may be what a check waits for. */
+export const isAttempt = (call: Call): boolean => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec';
 
 /** Whether a call is known to change nothing. */
 export function onlyReads(call: Call): boolean {

@@ -62,7 +62,8 @@ export const coach: Catalogue['coach'] = {
     expected: 'Erwartet',
     gap: 'Hier fehlt etwas',
     missing: (wanted) => `In deinem Befehl fehlt \`${wanted}\``,
-    shorter: (wanted) => `Das funktioniert, aber der Befehl des Schritts enthält auch \`${wanted}\``,
+    shorter: (wanted) => `Das lief, aber der Befehl des Schritts enthält auch \`${wanted}\``,
+    varied: (found, wanted) => `Das lief, aber der Befehl des Schritts enthält \`${wanted}\` statt \`${found}\``,
     extra: (found) => `In deinem Befehl ist \`${found}\` zu viel`,
     changed: (found, wanted) => `Du hast \`${found}\` statt \`${wanted}\` eingegeben`,
     machine: (found, wanted) => `Du hast das auf \`${found}\` statt auf \`${wanted}\` ausgeführt`,
@@ -76,6 +77,7 @@ export const coach: Catalogue['coach'] = {
   },
   effect: {
     inNamespace: (object, namespace) => `${object} im Namespace \`${namespace}\``,
+    inAll: (count) => `Insgesamt waren ${count} Objekte betroffen.`,
     created: (object) => `Dadurch wurde ${object} erstellt.`,
     changed: (object) => `Dadurch wurde ${object} aktualisiert.`,
     deleted: (object) => `Dadurch wurde ${object} gelöscht.`,
@@ -86,10 +88,25 @@ export const coach: Catalogue['coach'] = {
     secondUndo: () => 'Ein zweites `rollout undo` nimmt das erste zurück. Mit `--to-revision` wählst du eine Revision.',
     key: (key) =>
       `etcd hat keinen Schlüssel \`${key}\`. Die meisten haben die Form \`/registry/PLURAL/NAMESPACE/NAME\`, bei clusterweiten Objekten ohne Namespace.`,
+    revision: (key) =>
+      `Den Schlüssel \`${key}\` gab es in dieser Revision nicht. In der Revision des Löschens ist ein Schlüssel schon weg.`,
+    repeated: (flag) =>
+      `kubectl hat \`${flag}\` ignoriert, weil ein zweites solches Flag das erste ersetzt. Verbinde die Werte mit einem Komma.`,
+    quoted: (command) => `In Anführungszeichen ist \`${command}\` ein Wort, also hält der Container alles für den Namen eines Programms`,
+    expanded: (name) =>
+      `Deine eigene Shell hat \`$${name}\` ersetzt, bevor kubectl lief. \`printenv ${name}\` liest die Variable des Containers.`,
+    annotation: (pair) => `Du hast \`${pair}\` als Annotation gesetzt, nicht als Label`,
+    format: () => 'Ohne `-o yaml` landet in der Datei die normale Ausgabe von kubectl statt eines Manifests',
+    lateFlag: (flag) => `\`${flag}\` steht hinter \`--\` und ging deshalb an den Container statt an kubectl`,
+    folder: (path) => `Die Datei ging nach \`${path}\`, aber das Kubelet liest \`/etc/kubernetes/manifests\``,
+    help: (verb) => `etcdctl kennt keinen Befehl \`${verb}\` und hat nur seine Hilfe ausgegeben`,
+    anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
   doubt: {
     kind: (found, wanted) => `Du hast \`${found}\` eingegeben, aber das Objekt der Aufgabe hat den Typ \`${wanted}\``,
+    swapped: (one, other) => `Die Werte in \`${one}\` und \`${other}\` sind vertauscht`,
+    file: (found, wanted) => `Du hast \`${found}\` verwendet. Meintest du deine Datei \`${wanted}\`?`,
     spelling: (found) => `Prüfe die Schreibweise von \`${found}\`, auch die Groß- und Kleinschreibung`,
     value: (found, wanted) => `Du hast \`${found}\` eingegeben, aber die Aufgabe nennt \`${wanted}\``,
     namespace: (found, wanted) => `Dein Befehl hat den Namespace \`${found}\` verwendet, aber die Aufgabe nennt \`${wanted}\``,
@@ -99,6 +116,10 @@ export const coach: Catalogue['coach'] = {
   skipped: {
     title: (command) => `\`${command}\` kommt zuerst`,
     text: 'Dieser Befehl ist in diesem Schritt noch nicht erfolgreich gelaufen.',
+  },
+  tooEarly: {
+    title: 'Der Button dieses Schritts kommt vor diesem Befehl',
+    text: 'Setze den Schritt zurück, und klicke zuerst auf den Button.',
   },
   leftover: {
     title: 'Dein früherer Versuch ist im Weg',
@@ -146,7 +167,8 @@ export const coach: Catalogue['coach'] = {
       'no-namespace': (name) => `Den Namespace \`${name}\` gibt es nicht. Prüfe den Namen, oder erstelle ihn zuerst.`,
       'no-folder': (name) => `Den Ordner für \`${name}\` gibt es auf dieser Maschine nicht. \`mkdir -p\` erstellt einen Ordner.`,
       'no-machine': (name) => `Es gibt keine Maschine namens \`${name}\`.`,
-      'no-host': (name) => `Der Pod konnte \`${name}\` nicht auflösen. Ein Service in einem anderen Namespace heißt \`SERVICE.NAMESPACE\`.`,
+      'no-host': (name) =>
+        `Der Pod konnte \`${name}\` nicht auflösen. Ein Service in einem anderen Namespace heißt \`SERVICE.NAMESPACE\` oder vollständig \`SERVICE.NAMESPACE.svc.cluster.local\`.`,
       'outside-pod': (name) => `Diese Maschine konnte \`${name}\` nicht auflösen. Die Namen von Services funktionieren nur in Pods.`,
       'on-node': (name) =>
         `Du hast das auf der Workstation ausgeführt, aber \`${name}\` gibt es auf den Maschinen des Clusters. Dorthin kommst du mit \`ssh\`.`,
@@ -176,6 +198,34 @@ export const coach: Catalogue['coach'] = {
         `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,
       'other-name': () => 'Die URL nennt ein anderes Objekt als die Datei.',
       'no-path': () => 'Unter diesem Pfad hat der API-Server nichts. Prüfe API-Gruppe, Namespace, den Plural des Typs und den Namen.',
+      'no-type': (kind) => `\`kubectl create ${kind}\` braucht vor dem Namen einen Typ, etwa \`secret generic\` oder \`service nodeport\`.`,
+      'no-selector': (name) => `kubectl hat \`${name}\` als Namen gelesen. Setze \`-l\` davor, um Objekte per Label auszuwählen.`,
+      'no-objects': () => 'Dein Befehl sagt nicht, für welche Objekte er gilt. Ergänze einen Namen, einen Selektor mit `-l` oder `--all`.',
+      'kind-as-name': (name) => `kubectl hat \`${name}\` als Namen gelesen. Dieser Befehl erwartet nur den Namen oder \`${name}/NAME\`.`,
+      base64: () => 'Dieses Feld erwartet Base64, und dein Wert ist kein gültiges Base64. Kodiere ihn zuerst.',
+      'no-manifest': () => 'Die Eingabe enthält kein Manifest. Stammt sie von kubectl, braucht jener Befehl `-o yaml`.',
+      'run-file': () => '`kubectl run` liest keine Manifeste. Verwende für eine Datei `kubectl apply -f`.',
+      number: (flag) => `\`${flag}\` erwartet eine ganze Zahl ohne Einheit oder anderen Text.`,
+      'port-range': (port) => `${port} kann kein NodePort sein. Der Standardbereich reicht von 30000 bis 32767.`,
+      'port-taken': (port) => `Ein Service belegt schon den NodePort ${port}. \`kubectl get services -A\` zeigt, welcher.`,
+      'node-port': (port) =>
+        `\`localhost\` ist deine Workstation, und die ist kein Node. Ein NodePort wie ${port} ist auf den Nodes offen.`,
+      choice: (value) => `\`${value}\` gehört nicht zu den Werten, die der Fehler für dieses Feld nennt. Groß- und Kleinschreibung zählt.`,
+      compacted: () => 'Diese Revision ist zu alt: etcd hat sie schon kompaktiert.',
+      future: () => 'Diese Revision ist höher als die aktuelle von etcd.',
+      'no-admin': () => 'Diese Maschine hat keine Admin-Kubeconfig. Führe das auf einem funktionierenden Control-Plane-Node aus.',
+      'no-token': () => 'Dieser Befehl erwartet ein Token oder seine ID. `kubeadm token list` zeigt sie.',
+      paused: () => 'Das Deployment ist pausiert. Zuerst kommt `kubectl rollout resume`.',
+      'no-program': (name) => `Der Container hat kein Programm namens \`${name}\`.`,
+      'no-unit': (name) =>
+        `\`${name}\` ist ein statischer Pod, kein systemd-Dienst. Das Kubelet führt ihn aus, solange sein Manifest in \`/etc/kubernetes/manifests\` liegt.`,
+      'no-user': (name) => `\`--user\` erwartet einen Eintrag deiner Kubeconfig, und dort heißt keiner \`${name}\`.`,
+      'no-member': () => 'Kein Member hat diese ID. `etcdctl member list` zeigt die IDs in der ersten Spalte.',
+      'plain-http': () => 'Dieser Server verwendet TLS, also muss seine URL mit `https://` beginnen.',
+      'no-port': (host) => `In der Adresse \`${host}\` fehlt der Port. Der API-Server lauscht auf 6443.`,
+      'other-key': () => 'Der private Schlüssel gehört nicht zum Client-Zertifikat.',
+      'no-scale': () =>
+        '`kubectl scale` funktioniert nicht mit dieser Art von Objekt, sondern mit Deployments, ReplicaSets und StatefulSets.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

@@ -21,10 +21,13 @@ function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>
   return etcd ? [why, machine.noQuorum(etcd.running, etcd.members, quorumOf(etcd.members))] : [why];
 }
 
-function effectSentences({ effect }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
+function effectSentences({ effect, count = 1 }: Extract<Advice, { kind: 'slip' | 'doubt' }>, texts: Texts): string[] {
   if (!effect) return [];
   const object = `${effect.kind} \`${plain(effect.name)}\``;
-  return [texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object)];
+  return [
+    texts.effect[effect.did](effect.namespace ? texts.effect.inNamespace(object, effect.namespace) : object),
+    ...(count > 1 ? [texts.effect.inAll(`${count}`)] : []),
+  ];
 }
 
 function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): CoachMessage {
@@ -33,6 +36,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
   const titles = {
     missing: slip.missing(plain(wanted)),
     shorter: slip.shorter(plain(wanted)),
+    varied: slip.varied(plain(found), plain(wanted)),
     extra: slip.extra(plain(found)),
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),
@@ -107,6 +111,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'failed':
       return { title: texts.failed.title, sentences: failureSentences(advice, texts) };
     case 'idle':
+      if (fix.do === 'reset') return { title: texts.tooEarly.title, sentences: [texts.tooEarly.text] };
       return fix.do === 'resume' || fix.do === 'predict' || fix.do === 'run' || fix.do === 'act' || fix.do === 'fast-forward'
         ? { title: texts.idle.title, sentences: [texts.idle[fix.do]] }
         : { title: texts.idle.title, sentences: [] };
