@@ -54,6 +54,7 @@ async function main() {
     await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => lab.ready);
     await page.locator('.map[aria-busy=true]').waitFor({ state: 'detached' });
+    await page.getByText('active · 0 s').first().waitFor({ state: 'detached' });
     for (const { name, go, after } of values.screens ? screens : tour) {
       await go(page);
       if (!values.only || values.only === name) await take(page, name);
