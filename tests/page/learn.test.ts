@@ -50,7 +50,9 @@ describe('Learn', () => {
     await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
     await atStep(1);
     expect(open.page.url()).toContain('lesson=who-is-who');
-    await says('.page > header').toMatch(/3 of 3 nodes/);
+    await says('.page > header').toMatch(/Healthy/);
+    // The number of nodes would answer the first prediction.
+    await says('.page > header').not.toMatch(/nodes/);
     expect(await open.page.title()).toContain(first.title);
     expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
     expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
