@@ -1,10 +1,12 @@
 /** Found and Expected are derived from expressions whose authors have done nothing for them. */
+import type { Lab } from '#lab';
 import { lessonHeads, lessonOf, readLesson, readTask, shownChoices, taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { allSteps } from '../../../src/lessons/engine/file/lesson.ts';
 import { asStrings } from '../../../src/lessons/engine/findings/explanation.ts';
 import { findingOf } from '../../../src/lessons/engine/findings/finding.ts';
 import { explainCheck } from '../../../src/lessons/engine/practice/explain-check.ts';
+import { StepRun } from '../../../src/lessons/engine/step-run.ts';
 
 const pod = (name: string, namespace = 'default') => ({
   metadata: { name, namespace, uid: name, labels: { tear: 'front' } },
@@ -52,6 +54,7 @@ test.each([
     'Ready: False (pod/web, status.conditions[?(@.type=="Ready")].status)',
     'Ready: True',
   ],
+  [ofWeb('p.spec.containers.exists(c, has(c.name) ? c.name == "db" : true)'), 'app (pod/web, spec.containers[*].name)', 'db'],
   [ofWeb('p.metadata.namespace == "shop"'), 'default (pod/web, metadata.namespace)', 'shop'],
   ['pods.exists(p, p.metadata.name == "caches")', 'cache (pod/cache, metadata.name)', 'caches'],
   ['pods.filter(p, p.metadata.name == "dns2")[0].status.phase == "Running"', 'no pod/dns2', 'pod/dns2'],
@@ -161,4 +164,20 @@ test('a reference to a missing object is the found value, not the expected one',
     found: 'edit (rolebinding/mine, roleRef.name)',
     expected: 'the name of an existing role',
   });
+});
+
+test("a probe or a request from before the learner's last try isn't quoted", async () => {
+  const checks = `file: { says: A, probe: cat a, when: printed.out == "two" }\nsent: { says: B, when: 'fetches.exists(f, f.code == 200)' }`;
+  const text = `---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n~~~checks\n${checks}\n~~~\n~~~solution\n- ls\n~~~\n`;
+  const lab = { run: () => Promise.resolve({ stdout: 'one', stderr: '', exitCode: 0 }) } as unknown as Lab;
+  const run = new StepRun(readLesson(text, 'own.md').steps[0], lab);
+  const values = (name: string) => (name === 'fetches' ? [{ code: 404, seconds: 1 }] : VALUES[name]);
+  const probe = (seconds: number) => new Promise<void>((done) => run.evaluate(values, seconds, done));
+  const found = () => ['file', 'sent'].map((id) => run.findingOf(id, values)?.miss.found);
+  await probe(0);
+  run.noteAttempt(1);
+  expect(found()).toEqual([undefined, 404]);
+  run.noteAttempt(2);
+  await probe(3);
+  expect(found()).toEqual(['one', undefined]);
 });

@@ -109,6 +109,10 @@ export type FailureReason =
   | 'no-port'
   | 'other-key'
   | 'no-scale'
+  | 'fixed-pod'
+  | 'indentation'
+  | 'no-method'
+  | 'media-type'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -119,7 +123,7 @@ export interface Piece {
 
 /** The main difference between two commands. */
 export interface Headline {
-  readonly is: 'missing' | 'shorter' | 'varied' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash';
+  readonly is: 'missing' | 'shorter' | 'varied' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash' | 'indentation';
   readonly found: string;
   readonly wanted: string;
 }
@@ -159,6 +163,8 @@ export interface Note {
     | 'lateFlag'
     | 'folder'
     | 'help'
+    | 'server'
+    | 'unapplied'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;

@@ -46,7 +46,8 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   const { command, hasFailed, skipped, matched, plan, step } = line;
   const { typed, expected } = slip;
   const rest = hasFailed ? matched.filter((call) => plan.given.indexOf(call) > plan.given.indexOf(expected)) : [];
-  const needsReset = !hasFailed && (isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
+  const hasChangedOtherContainer = typed.verb === 'exec' && !onlyReads(typed) && slip.differences.some(({ key }) => key === '--container');
+  const needsReset = !hasFailed && (hasChangedOtherContainer || isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
   const shown = merged(slip);
   const headline = headlineOf(shown);
   // The learner may only be looking around, or may have chosen a value that the checks accept.

@@ -29,7 +29,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-selector', /"([\w./-]{1,80}=[^"\n]*)" not found/],
   ['kind-as-name', /(?:pods|nodes) "(pods?|nodes?|deploy|deployment|job)" not found/],
   ['base64', /illegal base64 data/],
-  ['no-manifest', /invalid object to validate|no objects passed to/],
+  ['no-manifest', /invalid object to validate|no objects passed to (?:apply|create|replace)/],
   ['number', /invalid argument "[^"]*" for "(?:-\w, )?([\w-]+)" flag: strconv\.Parse(?:Int|Uint)/],
   ['port-range', /Invalid value: (\d+): provided port is not in the valid range/],
   ['port-taken', /Invalid value: (\d+): provided port is already allocated/],
@@ -46,6 +46,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['plain-http', /HTTP request to an HTTPS server/],
   ['no-port', /connection to the server ([\w.-]+) was refused/],
   ['other-key', /tls: (?:error decrypting message|private key does not match)/],
+  ['no-method', /"code": ?405/],
+  ['media-type', /"code": ?415/],
   ['no-path', /"code": ?404/],
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
@@ -61,7 +63,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-version', /no matches for kind "([^"]*)"|no kind "([^"]*)" is registered/],
   ['field-type', /into Go struct field \w*\.(\S+)|(\w{1,80}):[^\s:[\]]*\]+": unrecognized type/],
   ['quantity', /quantities must match|unable to parse quantity/],
-  ['immutable', /is immutable|updates may not (?:change|add)|cannot change roleRef/],
+  ['fixed-pod', /pod updates may not (?:change|add)/],
+  ['immutable', /is immutable|cannot change roleRef/],
   ['conflict', /the object has been modified/],
   ['schedule', /spec\.schedule: Invalid value/],
   ['required', / (\S{1,200}): Required value|\b(apiVersion|kind) not set|declared merge key: (\w+)/],
@@ -103,7 +106,10 @@ export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(re
 /** The line of an output that reports an error, or nothing. */
 export function errorOf(output: string): string {
   const lines = output.slice(-READ_MAX).split('\n');
-  const line = lines.find((each) => /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed):)/i.test(each)) ?? '';
+  const line =
+    lines.find((each) => /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed):)/i.test(each)) ??
+    /(?:"Failure",\s*"message": ?|level=fatal msg=)"((?:[^"\\]|\\.)*)/.exec(lines.join(''))?.[1] ??
+    '';
   return line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line.trim();
 }
 
@@ -163,6 +169,9 @@ function refined(
       ? 'no-certificates'
       : reason;
   if (reason === 'closed-port' && /^3[0-2]\d{3}$/.test(name) && call.host === WORKSTATION && call.verb !== 'exec') return 'node-port';
+  if (reason === 'kind-as-name' && hasTerm(call, 'kind')) return 'not-found';
+  const field = name.split('.').at(-1);
+  if (reason === 'no-field' && known.some(({ line }) => line.includes(` ${field}:`) || line.includes(`"${field}":`))) return 'indentation';
   if (call.verb === 'scale' && output.includes('could not find the requested resource')) return 'no-scale';
   if (call.verb === 'run' && hasTerm(call, '--filename')) return 'run-file';
   if (reason === 'no-name' && /^(?:label|annotate|delete)$/.test(call.verb)) return 'no-objects';

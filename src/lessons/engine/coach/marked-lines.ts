@@ -92,6 +92,16 @@ export function expectedPieces(slip: Slip<Call>, isLoggedIn: boolean): Piece[] {
   return piecesOf(slip.expected.line, ranges, isLoggedIn ? slip.expected : undefined);
 }
 
+/** The same field has two paths. If one parent is inside the other, a key is at the wrong depth. */
+function pathHeadline(found: string, wanted: string): Headline {
+  const [own, other] = [found.split('.'), wanted.split('.')];
+  let key = '';
+  for (; own[0] && own.at(-1) === other.at(-1); other.pop()) key = own.pop()!;
+  const parent = other.at(-1);
+  const isNested = own.every((each, at) => each === (other[at] ?? each));
+  return isNested && parent ? { is: 'indentation', found: key.split('[')[0]!, wanted: parent } : { is: 'changed', found, wanted };
+}
+
 export function headlineOf(slip: Slip<Call>): Headline {
   const { typed, expected, differences } = slip;
   const first = differences.find(({ key }) => key === 'host' || key === 'backslash') ?? differences[0]!;
@@ -101,7 +111,6 @@ export function headlineOf(slip: Slip<Call>): Headline {
   const [found, wanted] = [own ? sourceOf(typed, own) : '', other ? sourceOf(expected, other) : ''];
   if (key === 'backslash' || key === 'order') return { is: key, found, wanted };
   if (key === 'host' && !wanted) return { is: 'machine', found: typed.host, wanted: expected.host };
-  // The same field at another indentation has another path.
-  if (found === wanted && key[0] === '.') return { is: 'changed', found: first.typed!.key.slice(1), wanted: key.slice(1) };
+  if (found === wanted && key[0] === '.') return pathHeadline(first.typed!.key.slice(1), key.slice(1));
   return { is: !found ? 'missing' : !wanted ? 'extra' : 'changed', found, wanted };
 }

@@ -124,8 +124,11 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
   if (isScript && typed && expected && isAlteredScript(typed, expected)) return true;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
-  if (/^(?:mv|cp|scp)$/.test(own.program))
-    return [typed, expected].every((term) => term?.value.includes('/etc/') && !term.value.includes('*'));
+  if (/^(?:mv|cp|scp)$/.test(own.program)) {
+    // A file can be put aside anywhere, but a program reads its configuration at one path.
+    const isExact = [typed, expected].every((term) => term?.value.includes('/etc/')) || /(?:^|\/)\.\w+\//.test(expected?.value ?? '');
+    return isExact && !!typed && !`${typed.value}${expected!.value}`.includes('*');
+  }
   return key === '--decode' || (own.program === 'echo' && isTypo === true);
 }
 

@@ -11,10 +11,11 @@ export const note = (about: Note['about'], name = ''): Note => ({ kind: 'note', 
 
 /** The shell or kubectl reads the call in another way than it looks. */
 export function misreadingOf(call: Call, { named, known }: Plan): Note | undefined {
+  if (call.program !== 'kubectl') return undefined;
   const overridden = call.terms.find(({ key }) => key === 'overridden');
   if (overridden) return note('repeated', sourceOf(call, overridden));
   const [program, ...rest] = call.terms.filter(({ isInner }) => isInner);
-  if (program?.value.includes(' ')) return note('quoted', program.value);
+  if (program?.value.includes(' ') && !program.isComputed) return note('quoted', program.value);
   if (call.verb !== 'exec') return undefined;
   const variable = rest
     .flatMap(({ value, isComputed }) => (isComputed && /\$\{?([A-Z]\w*)/.exec(value)?.[1]) || [])
@@ -32,12 +33,13 @@ export function noteOn(call: Call, output: string, { secret, named }: Plan): Not
   const isSaved = call.program === 'kubectl' && valuesOf(call.terms, '>').some((file) => /\.ya?ml$/.test(file));
   if (isSaved && /^(?:get|run|create|expose)$/.test(call.verb) && !hasTerm(call, '--output', '--raw')) return note('format');
   const late = call.terms.find((term) => term.isInner && /^--(?:dry-run|restart|schedule|image)$/.test(term.key));
-  if (late && call.verb !== 'exec') return note('lateFlag', late.key);
+  if (late && /^(?:run|create)$/.test(call.verb)) return note('lateFlag', late.key);
   if (call.program === 'etcdctl' && output.includes('<subcommand>') && call.verb.includes(' ') && !hasTerm(call, '--help'))
     return note('help', call.verb);
   const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
   if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
+  if (same.every((each) => hasTerm(each, '--server')) && !hasTerm(call, '--server', '--dry-run')) return note('server');
   if (call.program === 'curl' && output.includes('system:anonymous')) return note('anonymous');
   const [, target = ''] = valuesOf(call.terms, 'argument');
   const isMisplaced = /^(?:mv|cp|scp)$/.test(call.program) && target.includes('/etc/') && !call.line.includes(MANIFESTS);

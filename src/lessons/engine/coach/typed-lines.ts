@@ -1,5 +1,5 @@
 /** Follows the lines that the learner types, and keeps the advice on a slip until it has been corrected or cleaned up. */
-import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { hasTerm, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { isFlag } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
@@ -8,9 +8,9 @@ import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { adviceOn, effectsOf, hasOtherTarget, type TypedLine } from './command-advice.ts';
 import type { Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
-import { misreadingOf } from './notes.ts';
+import { misreadingOf, note } from './notes.ts';
 import type { Plan } from './plan.ts';
-import { isInterrupted, namesOf, verdictOf } from './verdict.ts';
+import { filesWrittenBy, isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
 /** How many lines, and how many requests of each, are remembered. */
 const LINES_MAX = 30;
@@ -24,7 +24,8 @@ const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argum
 
 /** A step can pass in spite of a misspelling or a forgotten flag, and its text may then describe another result. */
 function outlastsStep({ slip, hasFailed, unknown, plan }: TypedLine): boolean {
-  if (hasFailed) return false;
+  // The learner still hasn't seen the output that the text describes.
+  if (hasFailed) return slip !== undefined && onlyReads(slip.expected);
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
   if (!slip) return false;
   const { typed, expected, differences } = slip;
@@ -194,6 +195,17 @@ export class TypedLines {
     });
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
     const isConsequence = all[0]?.kind === 'skipped' || (all[0]?.kind === 'failed' && this.#recent[0]!.unknown.length === 0);
-    this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0];
+    this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied();
+  }
+
+  /** The learner looks for the result of a task, but their last change was only to a manifest file. */
+  #unapplied(): Advice | undefined {
+    const [last, edit] = [this.#recent[0], this.#lines.at(-1)];
+    const call = edit?.calls.findLast((each) => !onlyReads(each));
+    if (!last || edit?.step !== last.step || edit.hasFailed || call?.host !== WORKSTATION || call.program === 'kubectl') return undefined;
+    const look = last.calls.findLast(({ isPiped }) => !isPiped);
+    const isLooking = look !== call && look?.program === 'kubectl' && /^(?:get|describe|exec|logs|rollout|auth)/.test(look.verb);
+    const file = filesWrittenBy(call).find((name) => /\.ya?ml$/.test(name));
+    return file && isLooking && last.plan.secret.some(({ program }) => program === 'kubectl') ? note('unapplied', file) : undefined;
   }
 }

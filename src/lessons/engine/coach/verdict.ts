@@ -145,8 +145,10 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
   return differences?.length ? { ...slip!, differences } : undefined;
 }
 
-const filesWrittenBy = (call: Call): string[] =>
-  ['>', '>>', '--out', ...(hasTerm(call, '--i') ? ['argument'] : [])].flatMap((key) => valuesOf(call.terms, key));
+export const filesWrittenBy = (call: Call): string[] =>
+  ['>', '>>', '--out', ...(hasTerm(call, '--i') || /^(?:vim?|nano)$/.test(call.program) ? ['argument'] : [])].flatMap((key) =>
+    valuesOf(call.terms, key),
+  );
 
 /** The learner has created the file that the solution passes to a flag, but has passed another. */
 function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: Ending): Slip<Call> | undefined {
@@ -198,7 +200,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: s
   // curl succeeds whatever the server answers.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
-    /"status": ?"Failure"|<title>40[04] /.test(command.output) &&
+    /"status": ?"Failure"|<title>40[04] |HTTP request to an HTTPS server/.test(command.output) &&
     !/"code": ?40[13]/.test(command.output);
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
   return {
@@ -218,11 +220,11 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const matched: GivenCall[] = [];
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
+  const distance = (call: Call, other: Call): number => weightOf({ differences: differencesOf(call, other) });
+  const closestTo = (call: Call): GivenCall | undefined => openFirst().sort((a, b) => distance(call, a) - distance(call, b))[0];
   const others = calls.filter((call) => {
     // With a misspelled flag, a call would pass for a shorter one that has no such flag.
-    const [closest] = openFirst().sort(
-      (a, b) => weightOf({ differences: differencesOf(call, a) }) - weightOf({ differences: differencesOf(call, b) }),
-    );
+    const closest = closestTo(call);
     const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
     const same = isMistyped ? undefined : openFirst().find(isLike(call));
     if (same) matched.push(same);
@@ -230,7 +232,16 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   });
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
-  const isMeant = calls.some((call) => !call.isPiped && plan.meantToFail.some(isLike(call))) || isWanted;
+  const mayFail = (call: Call): boolean => {
+    // A call may have more flags than one that is meant to fail, unless they bring it closer to one that should work.
+    const closest = closestTo(call);
+    const limit =
+      closest && others.includes(call) && plan.meantToFail.every((each) => distance(closest, each) > 0)
+        ? distance(call, closest)
+        : Infinity;
+    return !call.isPiped && plan.meantToFail.some((each) => isLike(call)(each) && distance(call, each) <= limit);
+  };
+  const isMeant = isWanted || (ending.hasFailed && calls.some(mayFail));
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
   const due = plan.given
     .slice(plan.given.findLastIndex(isDone) + 1)

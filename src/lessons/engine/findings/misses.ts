@@ -227,7 +227,8 @@ export class MissFinder {
     // It would be false to call the item missing.
     if (isTop && judged.some((each) => each.keys.length === 0)) return [{ ...list, relation: 'exists', isNegated: false }];
     if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys }];
-    const [first, ...rest] = [...keys, ...others];
+    // An empty item passes a test of optional fields.
+    const [first, ...rest] = keys.length + others.length > 0 ? [...keys, ...others] : (judged.at(-1)?.keys ?? []);
     const present = judged.map((each) => each.keys[0]!.found);
     return first ? [{ ...first, field: first.field.replace('..', '.'), found: present.length > 0 ? present : undefined }, ...rest] : [];
   }

@@ -69,6 +69,7 @@ export const coach: Catalogue['coach'] = {
     machine: (found, wanted) => `Du hast das auf \`${found}\` statt auf \`${wanted}\` ausgeführt`,
     order: 'Deine Argumente haben eine andere Reihenfolge',
     backslash: 'In deinem Befehl ist ein Backslash zu viel',
+    indentation: (key, parent) => `\`${key}\` muss direkt unter \`${parent}\` eingerückt sein`,
     backslashWhy: 'Ein Backslash setzt einen Befehl nur am Zeilenende fort. Lass ihn weg, wenn du alles in eine Zeile schreibst.',
     unquoted: 'Ohne Anführungszeichen um den ganzen Befehl sendet `ssh` nur seinen ersten Teil.',
     spare: 'Du kannst dieses Objekt löschen.',
@@ -100,6 +101,8 @@ export const coach: Catalogue['coach'] = {
     lateFlag: (flag) => `\`${flag}\` steht hinter \`--\` und ging deshalb an den Container statt an kubectl`,
     folder: (path) => `Die Datei ging nach \`${path}\`, aber das Kubelet liest \`/etc/kubernetes/manifests\``,
     help: (verb) => `etcdctl kennt keinen Befehl \`${verb}\` und hat nur seine Hilfe ausgegeben`,
+    server: () => 'Ohne `--server` hat kubectl diese Anfrage an die Adresse aus deiner Kubeconfig geschickt',
+    unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
     anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
@@ -178,7 +181,7 @@ export const coach: Catalogue['coach'] = {
       yaml: (name) => `Das YAML hat bei Zeile ${name} einen Syntaxfehler. Prüfe Einrückung, Doppelpunkte und Klammern.`,
       json: () =>
         'Das JSON ist ungültig. Prüfe Klammern und doppelte Anführungszeichen, und setze das Ganze in einfache Anführungszeichen.',
-      'no-field': (name) => `Diese Art von Objekt hat kein Feld \`${name}\`. Prüfe die Schreibweise und unter welches Feld es gehört.`,
+      'no-field': (name) => `Diese Art von Objekt hat kein Feld \`${name}\`. Prüfe die Schreibweise und die Einrückung.`,
       'no-version': (name) => `Der Cluster kennt in dieser \`apiVersion\` kein \`${name}\`. \`kubectl api-resources\` zeigt beides.`,
       'field-type': (name) =>
         `\`${name}\` hat den falschen Typ. Prüfe, ob dort eine Liste, eine Map, eine Zahl oder ein String stehen muss.`,
@@ -226,6 +229,14 @@ export const coach: Catalogue['coach'] = {
       'other-key': () => 'Der private Schlüssel gehört nicht zum Client-Zertifikat.',
       'no-scale': () =>
         '`kubectl scale` funktioniert nicht mit dieser Art von Objekt, sondern mit Deployments, ReplicaSets und StatefulSets.',
+      'fixed-pod': () =>
+        'Dieses Feld lässt sich in einem bestehenden Pod nicht ändern. Für einen anderen Wert musst du den Pod löschen und neu erstellen.',
+      indentation: (path) =>
+        `Ein Schlüssel steht an der falschen Stelle: Diese Art von Objekt hat kein \`${path}\`. Prüfe seine Einrückung und unter welches Feld er gehört.`,
+      'no-method': () =>
+        'Diese URL erlaubt diese HTTP-Methode nicht. Prüfe, womit der Pfad endet: mit einem Typ, einem Objektnamen oder einer Subressource wie `/scale`, die sich nicht löschen lässt.',
+      'media-type': () =>
+        'Der Header `Content-Type` fehlt oder ist falsch. Ein Patch braucht einen Typ wie `application/merge-patch+json`, ein ganzes Objekt `application/json`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

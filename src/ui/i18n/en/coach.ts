@@ -69,6 +69,7 @@ export const english = {
     machine: (found: string, wanted: string) => `You ran that on \`${found}\` instead of \`${wanted}\``,
     order: 'Your arguments are in a different order',
     backslash: 'Your command has an extra backslash',
+    indentation: (key: string, parent: string) => `\`${key}\` has to be indented directly under \`${parent}\``,
     backslashWhy: 'A backslash continues a command only at the end of a line. Leave it out when you type one line.',
     unquoted: 'Without quotes around the whole command, `ssh` sends only its first part.',
     spare: 'You can delete that one.',
@@ -98,6 +99,8 @@ export const english = {
     lateFlag: (flag: string) => `\`${flag}\` comes after \`--\`, so it went to the container instead of kubectl`,
     folder: (path: string) => `The file went to \`${path}\`, but the kubelet reads \`/etc/kubernetes/manifests\``,
     help: (verb: string) => `etcdctl has no command \`${verb}\`, so it only printed its help`,
+    server: () => 'Without `--server`, kubectl sent that request to the address in your kubeconfig',
+    unapplied: (file: string) => `Changes in \`${file}\` reach the cluster only when you apply them`,
     anonymous: () => 'Your request had no credentials, so the API server treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
@@ -169,7 +172,7 @@ export const english = {
       kustomization: () => '`-f` reads plain manifests. For a kustomization, use `-k` with its folder.',
       yaml: (name: string) => `The YAML has a syntax error near line ${name}. Check the indentation, colons and brackets.`,
       json: () => 'The JSON isn’t valid. Check its brackets and double quotes, and put single quotes around all of it.',
-      'no-field': (name: string) => `This kind of object has no field \`${name}\`. Check its spelling, and which field it belongs under.`,
+      'no-field': (name: string) => `This kind of object has no field \`${name}\`. Check its spelling and its indentation.`,
       'no-version': (name: string) => `The cluster has no kind \`${name}\` in that \`apiVersion\`. \`kubectl api-resources\` lists both.`,
       'field-type': (name: string) => `\`${name}\` has the wrong type. Check whether it takes a list, a map, a number or a string.`,
       required: (name: string) => `The object needs the field \`${name}\`.`,
@@ -216,6 +219,14 @@ export const english = {
       'no-port': (host: string) => `The address \`${host}\` has no port. The API server listens on 6443.`,
       'other-key': () => 'The private key doesn’t belong to the client certificate.',
       'no-scale': () => '`kubectl scale` doesn’t work on that kind of object. It’s for Deployments, ReplicaSets and StatefulSets.',
+      'fixed-pod': () =>
+        'That field can’t be changed in an existing pod. To give it another value, you have to delete the pod and create it again.',
+      indentation: (path: string) =>
+        `A key is in the wrong place: this kind of object has no \`${path}\`. Check its indentation, and which field it belongs under.`,
+      'no-method': () =>
+        'That URL doesn’t accept this HTTP method. Check how the path ends: with a type, an object’s name, or a subresource such as `/scale`, which can’t be deleted.',
+      'media-type': () =>
+        'The `Content-Type` header is missing or wrong. A patch needs a type such as `application/merge-patch+json`, and a whole object needs `application/json`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>

@@ -139,6 +139,8 @@ test.each([
   [UPGRADE, 'machine workstation worker-1', 'sudo apt-mark unhold kubelet'],
   ["ssh a 'apt-mark unhold x y && apt-mark hold x y'", 'quiet', 'a$ apt-mark unhold x', 'a$ apt-mark unhold y'],
   ["ssh a 'apt-mark unhold x && apt-mark hold x'", 'quiet', 'b$ apt-mark unhold x', 'b$ apt-mark hold x'],
+  [MANIFEST, 'indentation ports spec', `${MANIFEST.replace('  ports', 'ports')} ⇒ Error: unknown field "ports"`],
+  ['scp a:/etc/x.conf ~/.kube/config', 'changed ~/.kube/ ~/.kube/config', 'scp a:/etc/x.conf ~/.kube/'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
@@ -162,9 +164,48 @@ test.each([
   ['kubectl get pod a > a.yaml', 'format'],
   ['crictl ps ⇒ bash: crictl: command not found', 'on-node crictl'],
   [`${SCALE.replace('cas', 'ca')} ⇒ error: unknown flag: --replica`, 'misspelled --replicas'],
+  ['kubectl get pods nodes ⇒ Error: pods "nodes" not found', 'not-found nodes'],
+  ['kubectl scale deploy -l a=b --replicas=1 ⇒ error: no objects passed to scale', 'other'],
+  ['kubectl apply -f a ⇒ spec: Forbidden: pod updates may not change fields other than', 'fixed-pod'],
+  ['grep -- "a b" file', 'quiet'],
+  ['kubectl scale ds a --replicas=2 ⇒ Error: the server could not find the requested resource', 'no-scale'],
+  ['kubectl run -f a.yaml ⇒ error: NAME is required for run', 'run-file'],
+  ['kubectl label pods a=b ⇒ error: resource(s) were provided, but no name was specified', 'no-objects'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
+});
+
+test.each([
+  ['quiet', 'vim a.yaml'],
+  ['unapplied', 'vim a.yaml', 'kubectl get pods'],
+  ['unapplied', 'sed -i s/a/b/ a.yaml; kubectl get pods'],
+  ['quiet', 'vim a.yaml', 'kubectl apply -f a.yaml', 'kubectl get pods'],
+  ['quiet', 'node$ vim a.yaml', 'kubectl get pods'],
+  ['server', 'kubectl create configmap mine'],
+  ['quiet', 'kubectl create configmap mine -s https://b:6443'],
+  ['indentation spec.limits', 'kubectl apply -f a.yaml ⇒ Error: unknown field "spec.limits"'],
+  ['no-field spec.limts', 'kubectl apply -f a.yaml ⇒ Error: unknown field "spec.limts"'],
+])('in a task with a file, it says %s after %s', (says, ...typed) => {
+  const lines = ['echo "  limits: {}" >> a.yaml', 'kubectl apply -f a.yaml', 'kubectl create configmap a --server=https://b:6443'];
+  expect(summaryOf(adviceAfter(planFor(`Do it.\n${block('solution', JSON.stringify(lines))}`), ...typed))).toBe(says);
+});
+
+test('a failed look is still marked if the step passes meanwhile', () => {
+  const typed = new TypedLines();
+  typed.noteEnd({ line: 'ss | grep :2397', exitCode: 1, output: '' }, 0, planFor(block('sh', 'ss | grep :2379')));
+  typed.forget(0);
+  expect(summaryOf(typed.adviceIn(0))).toBe('changed :2397 :2379');
+});
+
+test("a slip doesn't pass for a shorter command that is meant to fail", () => {
+  const plan = planFor(block('sh', 'etcdctl --cert=a --key=b get c') + block('solution', '- { run: etcdctl get c, may-fail: true }'));
+  const after = (line: string): string => summaryOf(adviceAfter(plan, `${line} ⇒ Error: context deadline exceeded`));
+  expect(['etcdctl --cert=a --key=x get c', 'etcdctl get c'].map(after)).toEqual(['changed --key=x --key=b', 'quiet']);
+});
+
+test('a change in the wrong container needs a reset', () => {
+  expect(adviceAfter(planFor(block('sh', 'kubectl exec a -c b -- touch c')), 'kubectl exec a -- touch c')?.fix.do).toBe('reset');
 });
 
 test('it names two swapped values of a task', () => {

@@ -40,6 +40,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
     extra: slip.extra(plain(found)),
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),
+    indentation: slip.indentation(plain(found), plain(wanted)),
     order: slip.order,
     backslash: slip.backslash,
   };
