@@ -54,7 +54,7 @@ test.each([
     'Ready: False (pod/web, status.conditions[?(@.type=="Ready")].status)',
     'Ready: True',
   ],
-  [ofWeb('p.spec.containers.exists(c, has(c.name) ? c.name == "db" : true)'), 'app (pod/web, spec.containers[*].name)', 'db'],
+  [ofWeb('p.spec.containers.exists(c, has(c.name) ? c.name == "db" : true)'), 'app (pod/web, spec.containers[0].name)', 'db'],
   [ofWeb('p.metadata.namespace == "shop"'), 'default (pod/web, metadata.namespace)', 'shop'],
   ['pods.exists(p, p.metadata.name == "caches")', 'cache (pod/cache, metadata.name)', 'caches'],
   ['pods.filter(p, p.metadata.name == "dns2")[0].status.phase == "Running"', 'no pod/dns2', 'pod/dns2'],

@@ -165,6 +165,8 @@ export interface Note {
     | 'help'
     | 'server'
     | 'unapplied'
+    | 'otherPath'
+    | 'overwritten'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;

@@ -4,6 +4,7 @@ import { sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import type { Note } from './advice.ts';
 import type { Plan } from './plan.ts';
+import { namesOf } from './verdict.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 
@@ -23,8 +24,30 @@ export function misreadingOf(call: Call, { named, known }: Plan): Note | undefin
   return variable && !call.line.includes('\\$') ? note('expanded', variable) : undefined;
 }
 
+/** Returns the path at which a patch sets the solution's field and value, if that's under another parent. */
+function otherPathOf(call: Call, solutions: readonly Call[]): string | undefined {
+  const leaves = ({ terms }: Call): string[] => valuesOf(terms, '--patch').flatMap((patch) => patch.replace(/\[\d+\]/g, '').split(','));
+  const [own, wanted] = [leaves(call), solutions.flatMap(leaves)];
+  const endOf = (leaf: string): string => leaf.slice(leaf.lastIndexOf('.', leaf.indexOf('=')));
+  const missing = wanted.filter((leaf) => !own.includes(leaf)).map(endOf);
+  return own
+    .find((leaf) => !wanted.includes(leaf) && missing.includes(endOf(leaf)))
+    ?.split('=')[0]!
+    .slice(1);
+}
+
+/** Returns the name of the lesson's object that the learner's own manifest has updated, if the solutions use only other names. */
+function overwrittenBy(call: Call, output: string, { secret, known, named }: Plan): string | undefined {
+  const [, kind, name = ''] = /^(\w+)(?:\.[\w.-]+)?\/(\S+) configured$/.exec(output.trim()) ?? [];
+  const same = secret.filter(({ terms }) => valuesOf(terms, '.kind').some((each) => each.toLowerCase() === `"${kind}"`));
+  const isRestoring = valuesOf(call.terms, '--filename').some((file) => file !== '-' && known.some(({ line }) => line.includes(file)));
+  const isOfLesson = [...named].some((word) => word.split('.')[0] === name) || known.some((each) => namesOf(each).includes(name));
+  return same.length > 0 && isOfLesson && !isRestoring && !same.some((each) => namesOf(each).includes(name)) ? name : undefined;
+}
+
 /** The call has succeeded, and the lesson doesn't have it. */
-export function noteOn(call: Call, output: string, { secret, named }: Plan): Note | undefined {
+export function noteOn(call: Call, output: string, plan: Plan): Note | undefined {
+  const { secret, named } = plan;
   const [, field] = /^Warning: unknown field "([^"]*)"/m.exec(output) ?? [];
   if (field) return note('field', field);
   const [key = ''] = valuesOf(call.terms, 'argument');
@@ -40,6 +63,9 @@ export function noteOn(call: Call, output: string, { secret, named }: Plan): Not
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
   if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
   if (same.every((each) => hasTerm(each, '--server')) && !hasTerm(call, '--server', '--dry-run')) return note('server');
+  const [path, overwritten] = [otherPathOf(call, same), overwrittenBy(call, output, plan)];
+  if (path) return note('otherPath', path.split('.').slice(-2).join('.'));
+  if (overwritten) return note('overwritten', overwritten);
   if (call.program === 'curl' && output.includes('system:anonymous')) return note('anonymous');
   const [, target = ''] = valuesOf(call.terms, 'argument');
   const isMisplaced = /^(?:mv|cp|scp)$/.test(call.program) && target.includes('/etc/') && !call.line.includes(MANIFESTS);

@@ -53,7 +53,7 @@ function deletes(line: string, { resource, name }: SeenRequest): boolean {
   const words = tokensOf([line]);
   const namesKind = [...words].some((word) => isKind(word, resource));
   if (/ -[fk] |\b(?:reset|uninstall|disable)\b/.test(line) || (resource === 'pods' && words.has('drain'))) return true;
-  return (words.has(name) && (namesKind || resource === 'pods')) || (namesKind && / -l ?|--all|--selector|\$/.test(line));
+  return (words.has(name) && (namesKind || resource === 'pods')) || (namesKind && / -l ?|--all|--(?:field-)?selector|\$/.test(line));
 }
 
 function strayOf(request: SeenRequest, { step, lines, naming, known, needed, created }: Expected): StrayObject | undefined {

@@ -228,7 +228,8 @@ export class MissFinder {
     if (isTop && judged.some((each) => each.keys.length === 0)) return [{ ...list, relation: 'exists', isNegated: false }];
     if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys }];
     // An empty item passes a test of optional fields.
-    const [first, ...rest] = keys.length + others.length > 0 ? [...keys, ...others] : (judged.at(-1)?.keys ?? []);
+    if (keys.length + others.length === 0) return judged.at(-1)?.keys ?? [];
+    const [first, ...rest] = [...keys, ...others];
     const present = judged.map((each) => each.keys[0]!.found);
     return first ? [{ ...first, field: first.field.replace('..', '.'), found: present.length > 0 ? present : undefined }, ...rest] : [];
   }

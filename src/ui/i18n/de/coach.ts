@@ -103,6 +103,8 @@ export const coach: Catalogue['coach'] = {
     help: (verb) => `etcdctl kennt keinen Befehl \`${verb}\` und hat nur seine Hilfe ausgegeben`,
     server: () => 'Ohne `--server` hat kubectl diese Anfrage an die Adresse aus deiner Kubeconfig geschickt',
     unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
+    otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
+    overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
     anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },

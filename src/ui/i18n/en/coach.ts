@@ -101,6 +101,8 @@ export const english = {
     help: (verb: string) => `etcdctl has no command \`${verb}\`, so it only printed its help`,
     server: () => 'Without `--server`, kubectl sent that request to the address in your kubeconfig',
     unapplied: (file: string) => `Changes in \`${file}\` reach the cluster only when you apply them`,
+    otherPath: (path: string) => `Your patch set \`${path}\`. Check whether the task needs that value under another field.`,
+    overwritten: (name: string) => `That updated the existing object \`${name}\`. To add a second one, give it another \`metadata.name\`.`,
     anonymous: () => 'Your request had no credentials, so the API server treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },

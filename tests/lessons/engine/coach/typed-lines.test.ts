@@ -208,6 +208,18 @@ test('a change in the wrong container needs a reset', () => {
   expect(adviceAfter(planFor(block('sh', 'kubectl exec a -c b -- touch c')), 'kubectl exec a -- touch c')?.fix.do).toBe('reset');
 });
 
+test.each([
+  ['kubectl patch hpa a -p "{up: {window: 60} }"', 'patched', 'otherPath'],
+  ['kubectl patch hpa a -p "{up: {window: 60}, down: {window: 60} }"', 'patched', 'quiet'],
+  ['kubectl apply -f mine.yaml', 'service/shop configured', 'overwritten'],
+  ['kubectl apply -f mine.yaml', 'service/mine configured', 'quiet'],
+])('in a task, %s prints %s, and it says %s', (line, output, says) => {
+  const solution = block('solution', JSON.stringify([MANIFEST, 'kubectl patch hpa a -p "{down: {window: 60} }"']));
+  const typed = new TypedLines();
+  typed.noteEnd({ line, exitCode: 0, output }, 0, planFor(`Keep \`shop\`.\n${solution}`));
+  expect(summaryOf(typed.adviceIn(0))).toBe(says);
+});
+
 test('it names two swapped values of a task', () => {
   const plan = planFor(`Use 2 to 6 replicas.\n${block('solution', '- kubectl autoscale deployment a --min=2 --max=6')}`);
   expect(adviceAfter(plan, 'k autoscale deploy/a --min=6 --max=2 ⇒ error: no')).toMatchObject({ about: 'swapped', found: '--min=6' });

@@ -71,7 +71,7 @@
     </p>
   {/if}
   {#if notes.includes('taints')}
-    <p class="soft" title={taints.join(', ')}>{texts.taint(taints.join(', ').replace('node-role.kubernetes.io/', ''))}</p>
+    <p class="soft" title={taints.join(', ')}>{texts.taint(taints.join(', ').replace('node-role.kubernetes.io/', '…/'))}</p>
   {/if}
   {#if owners.length > 0}
     <StripPods
