@@ -20,6 +20,7 @@ import { StepRun } from './step-run.ts';
 import type { Values } from './values.ts';
 import { RESUMED_WITHIN_MS, SOLVED_WITHIN_MS, VALUES_WITHIN_S, Waits } from './waits.ts';
 import { History } from './history.ts';
+import { isInterim } from './findings/finding.ts';
 import { explanationOf, type Explanation } from './findings/explanation.ts';
 import type { FinishedCommand } from './coach/advice.ts';
 import { hasBackgroundJob } from './coach/footprint.ts';
@@ -104,7 +105,7 @@ export class LessonSession {
   /** `check` is in the given language. */
   explain(check: Check, language: string): Explanation | undefined {
     const finding = this.findingOf(check.id);
-    return finding && explanationOf(finding, check, finding.values, language);
+    return finding && { ...explanationOf(finding, check, finding.values, language), isInterim: isInterim(finding, check, finding.values) };
   }
 
   /** A command has ended in one of the learner's terminals. */

@@ -4,7 +4,7 @@ import { CheckRun, type CheckMark, type CheckState } from './check-run.ts';
 import { readsGuess, type Step } from './file/lesson.ts';
 import { whyNoAnswer, type Answer } from './outcomes.ts';
 import type { Values } from './values.ts';
-import { findingOf, type Finding } from './findings/finding.ts';
+import { findingOf, violationOf, type Finding } from './findings/finding.ts';
 
 const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && readsGuess(check.never);
 
@@ -77,15 +77,17 @@ export class StepRun {
 
   /** Says why a check is open. Before the prediction, only a mistake is safe to name. */
   findingOf(id: string, values: Values): (Finding & { readonly values: Values }) | undefined {
-    const run = this.checks.find(({ state }) => state.id === id && !state.passed && !state.isSpoiled);
+    const run = this.checks.find(({ state }) => state.id === id && !state.passed);
     const known = run && this.#valuesFor(run, run.withPrinted(values));
     if (!this.step || !known || !this.isAttempted) return undefined;
-    const finding = findingOf(run.check, known, this.step.checks);
+    const finding = run.state.isSpoiled ? violationOf(run.check, known) : findingOf(run.check, known, this.step.checks);
     const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
-    // An earlier command's request, or a probe from before the last command, says nothing about that command.
+    // An earlier command's request, or a probe from before the last command, says nothing about that command. An author's text picks its own request.
     const { seconds = Infinity } = (finding?.miss.item ?? {}) as { seconds?: number };
     const isOutdated =
-      finding?.miss.source === 'printed' && !finding.stuck ? run.printedAt < this.#attempts.last : seconds <= this.#attempts.previous;
+      finding?.miss.source === 'printed' && !finding.stuck
+        ? run.printedAt < this.#attempts.last
+        : !run.check.found && seconds <= this.#attempts.previous;
     return finding && mayBeShown && !isOutdated ? { ...finding, values: known } : undefined;
   }
 

@@ -4,6 +4,15 @@
   const parts = $derived(text.split(/(`[^`]+`|\*\*[^*]+\*\*)/));
 </script>
 
-{#each parts as part, at (at)}{#if at % 2 === 0}{part}{:else if part.startsWith('`')}<code>{part.slice(1, -1)}</code>{:else}<b
-      >{part.slice(2, -2)}</b
-    >{/if}{/each}
+{#each parts as part, at (at)}{#if at % 2 === 0}{part}{:else if part.startsWith('`')}<code
+      >{#each part.slice(1, -1).split(/( )/) as word, index (index)}{#if word.startsWith('-')}<span>{word}</span
+          >{:else}{word}{/if}{/each}</code
+    >{:else}<b>{part.slice(2, -2)}</b>{/if}{/each}
+
+<style>
+  /* A line would otherwise break after a flag's dashes. */
+  span {
+    display: inline-block;
+    max-width: 100%;
+  }
+</style>

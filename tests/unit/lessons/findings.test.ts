@@ -4,7 +4,7 @@ import { lessonHeads, lessonOf, readLesson, readTask, shownChoices, taskHeads, t
 import { expect, test } from 'vitest';
 import { allSteps } from '../../../src/lessons/engine/file/lesson.ts';
 import { asStrings } from '../../../src/lessons/engine/findings/explanation.ts';
-import { findingOf } from '../../../src/lessons/engine/findings/finding.ts';
+import { findingOf, isInterim } from '../../../src/lessons/engine/findings/finding.ts';
 import { explainCheck } from '../../../src/lessons/engine/practice/explain-check.ts';
 import { StepRun } from '../../../src/lessons/engine/step-run.ts';
 
@@ -180,4 +180,41 @@ test("a probe or a request from before the learner's last try isn't quoted", asy
   run.noteAttempt(2);
   await probe(3);
   expect(found()).toEqual(['one', undefined]);
+});
+
+const stepWith = (check: object) =>
+  readLesson(
+    `---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n~~~checks\none: ${JSON.stringify({ says: 'A', ...check })}\n~~~\n~~~solution\n- ls\n~~~\n`,
+    'own.md',
+  ).steps[0]!;
+const WEB = { metadata: { name: 'web', uid: 'web' }, spec: { replicas: 2, up: { window: 60 } }, status: { replicas: 1 } };
+const WITH_WEB: Record<string, unknown> = {
+  ...VALUES,
+  deployments: [WEB],
+  before: { deployments: [{ ...WEB, spec: { ...WEB.spec, replicas: 1 } }] },
+};
+const withWeb = (name: string) => WITH_WEB[name];
+const ofDeployment = (condition: string) => `deployments.exists(d, d.metadata.name == "web" && ${condition})`;
+
+test.each([
+  ['d.status.replicas == 2', true],
+  ['d.spec.minReadySeconds == 5', true],
+  ['d.spec.up.window == 5', true],
+  ['d.spec.replicas == 3', false],
+])('only a value that the learner has set is a warning: %s', (condition, expected) => {
+  const check = stepWith({ when: ofDeployment(condition) }).checks[0]!;
+  expect(isInterim(findingOf(check, withWeb, [])!, check, withWeb)).toBe(expected);
+});
+
+test('a value in a parallel field is named', () => {
+  expect(explain({ when: ofDeployment('d.spec.down.window == 60') }, 'storage', 'en', WITH_WEB)?.found).toContain(
+    'in spec.up.window instead',
+  );
+});
+
+test('a failed check says what has failed it', () => {
+  const run = new StepRun(stepWith({ when: 'seconds > 9', never: ofDeployment('d.status.replicas < 2') }), {} as Lab);
+  run.noteAttempt(0);
+  run.evaluate(withWeb, 1, () => undefined);
+  expect(run.findingOf('one', withWeb)).toMatchObject({ isViolation: true, miss: { field: 'status.replicas', found: 1 } });
 });

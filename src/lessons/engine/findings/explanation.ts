@@ -3,7 +3,7 @@ import { CelError, celText } from '#apimachinery';
 import type { Template } from '../file/lesson.ts';
 import type { Printed } from '../probe.ts';
 import { valueOf, type Values } from '../values.ts';
-import { fieldAt, pathText } from './field-path.ts';
+import { ANY_ITEM, fieldAt, pathText } from './field-path.ts';
 import { objectOf, type Explained, type Finding } from './finding.ts';
 import type { Miss } from './misses.ts';
 import { phrasesIn, type Phrases } from './phrases.ts';
@@ -14,6 +14,8 @@ export interface Explanation {
   readonly expected: string;
   /** This names the object and the field, unless the values do. */
   readonly where?: string;
+  /** Nothing is known to be wrong, so it isn't shown as a warning. */
+  readonly isInterim?: boolean;
 }
 
 /** Every node has these, and they would push the learner's own labels out of sight. */
@@ -92,13 +94,17 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
     const isCordoned = fieldAt(miss.item, miss.path) === true;
     return { found: phrases.cordon[Number(isCordoned)]!, expected: phrases.cordon[Number(!isCordoned)]! };
   }
+  if (field === 'power') {
+    const isOff = miss.found === 'off';
+    return { found: phrases.power[Number(isOff)]!, expected: phrases.power[Number(!isOff)]! };
+  }
   if (miss.source === 'fetches' && field === 'code' && Number(miss.found) === 0)
     return { found: phrases.noResponse, expected: expectedText(miss, phrases) };
   // The check may have filtered the list, so it would be false to call it empty.
   if (miss.relation === 'contains' && !isNegated && Array.isArray(miss.found) && miss.found.length === 0)
     return { found: expectedText({ ...miss, isNegated: true }, phrases), expected: expectedText(miss, phrases) };
   // Kubernetes leaves a count of zero out of a status, and a component's inner states are the lab's own.
-  const value = field.startsWith('parts.') ? (miss.found as string | undefined)?.split('.')[0] : miss.found;
+  const value = field.startsWith('parts.') && typeof miss.found === 'string' ? miss.found.split('.')[0] : miss.found;
   const found = shown(value ?? (field.startsWith('status.') && typeof expected === 'number' ? 0 : undefined), phrases);
   const label =
     !isNegated && /^(?:true|false)$/i.test(String(expected))
@@ -108,6 +114,19 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
           .at(-1)}: `
       : '';
   return { found: label + found, expected: label + expectedText(miss, phrases) };
+}
+
+/** Names a parallel field that has the missing value, such as one under `limits` instead of `requests`. */
+function misplacedText({ item, path, found, expected, relation, isNegated }: Miss, phrases: Phrases): string {
+  if (found !== undefined || expected === undefined || relation !== '==' || isNegated || path[0] !== 'spec') return '';
+  const other = path
+    .flatMap((key, at) =>
+      at === 0 || at === path.length - 1 || typeof key === 'number' || key === ANY_ITEM
+        ? []
+        : Object.keys(fieldAt(item, path.slice(0, at)) ?? {}).map((sibling) => path.with(at, sibling)),
+    )
+    .find((each) => fieldAt(item, each) === expected);
+  return other ? filled(phrases.setElsewhere, pathText(other)) : '';
 }
 
 function printedText({ out, err = '', code }: Printed, phrases: Phrases): string {
@@ -147,13 +166,14 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
   const where = miss.isCount ? [name && item, filled(phrases.count, name || source)] : [item, name];
   return {
     ...valueTexts(miss, phrases),
-    where: where.filter(Boolean).join(', ') + (otherNamespace ? filled(phrases.changedElsewhere, otherNamespace) : ''),
+    where:
+      where.filter(Boolean).join(', ') + (otherNamespace ? filled(phrases.changedElsewhere, otherNamespace) : misplacedText(miss, phrases)),
   };
 }
 
 /** An author's texts describe the probe if the check has one, and else the whole check. */
-export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck }: Finding): boolean =>
-  (expected ?? found) !== undefined && (probe ? miss.source === 'printed' && !stuck : true);
+export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck, isViolation }: Finding): boolean =>
+  !isViolation && (expected ?? found) !== undefined && (probe ? miss.source === 'printed' && !stuck : true);
 
 /** `check` is in the given language. */
 export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {

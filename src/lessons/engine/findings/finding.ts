@@ -4,8 +4,9 @@ import { editDistance } from '#stdlib';
 import { readsGuess, type Check } from '../file/lesson.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
-import type { Values } from '../values.ts';
+import { isTrue, type Values } from '../values.ts';
 import { INTERNAL_SOURCES, MissFinder, type Candidate, type Miss } from './misses.ts';
+import { fieldAt } from './field-path.ts';
 import { Scope } from './scope.ts';
 import { inTemplate } from './template-owner.ts';
 import type { Printed } from '../probe.ts';
@@ -49,6 +50,8 @@ export interface Finding {
   readonly stuck?: { readonly pod: ApiObject; readonly reason: string; readonly detail: string } | undefined;
   /** The learner has chosen a wrong image, port, kind or namespace, so waiting won't help. */
   readonly isMistake: boolean;
+  /** The miss comes from the check's `never`. */
+  readonly isViolation?: boolean;
 }
 
 /** Outside the API's objects, only these fields mean something to a learner. */
@@ -61,6 +64,7 @@ const PLAIN_FIELDS: Readonly<Partial<Record<string, RegExp>>> = {
   machines: /^(?:power|state|parts\.[\w-]+\.state)$/,
 };
 const READINESS = /^status\..*(?:phase|ready|available|succeeded|updated)/i;
+const SET_BY_CLUSTER = /^(?:status|subsets|metadata\.(?:uid|deletionTimestamp))\b/;
 const WORKLOADS = ['pods', 'deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs'];
 
 export const objectOf = (item: unknown): ApiObject | undefined =>
@@ -196,6 +200,24 @@ function isOwnChoice({ source, item, field, found }: Miss, values: Values): bool
     !earlier ||
     (earlier.spec !== undefined && !JSON.stringify(earlier.spec).includes(`"${field.split('.').at(-1)}":${JSON.stringify(found)}`))
   );
+}
+
+/** Whether correct work could lead to this finding too, because the cluster is catching up or the learner isn't done yet. */
+export function isInterim({ miss, stuck, isMistake, isViolation, otherNamespace }: Finding, check: Explained, values: Values): boolean {
+  const { source, item, field, path, found } = miss;
+  if (stuck || isMistake || isViolation || otherNamespace) return false;
+  if (['requests', 'fetches', 'etcdctl'].includes(source)) return item === undefined || check.found !== undefined;
+  const object = objectOf(item);
+  if (!object || found === undefined || object.metadata.ownerReferences || source === 'leases' || SET_BY_CLUSTER.test(field)) return true;
+  const earlier = earlierOf(object, source, values);
+  return earlier !== undefined && deepEqual(fieldAt(earlier, path), fieldAt(object, path));
+}
+
+/** Says what has failed a check, for as long as its `never` is true. */
+export function violationOf({ never }: Check, values: Values): Finding | undefined {
+  if (!never || readsGuess(never) || !isTrue(never, values)) return undefined;
+  const miss = new MissFinder(() => false).missesOf(never.tree(), new Scope(never, values), false).find(isPlain);
+  return miss && { miss, isMistake: false, isViolation: true };
 }
 
 /** `values` includes the probe's result. Returns undefined if the check is true, or if nothing useful can be said. */

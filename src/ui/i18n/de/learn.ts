@@ -44,7 +44,15 @@ export const learn: Catalogue['learn'] = {
     forward: (time) => `Zeitraffer: bisher ${time} Cluster-Zeit`,
     notDone: (reason) => `Das hat nicht geklappt: ${reason}`,
     hint: 'Hinweis:',
-    checks: { label: 'Prüfungen', passed: 'Erfüllt:', open: 'Offen:', spoiled: 'Fehlgeschlagen:', found: 'Gefunden', expected: 'Erwartet' },
+    checks: {
+      label: 'Prüfungen',
+      passed: 'Erfüllt:',
+      open: 'Offen:',
+      spoiled: 'Fehlgeschlagen:',
+      found: 'Gefunden',
+      soFar: 'Bisher',
+      expected: 'Erwartet',
+    },
     spoiled:
       'Gerade ist etwas passiert, das dieser Schritt ausschließt. Setze ihn zurück, oder mach die Änderung rückgängig und prüfe erneut.',
     refused: 'Nicht ganz. Sieh dir den Cluster noch einmal an und versuche eine andere Antwort.',

@@ -81,6 +81,7 @@
     padding: 0 0 var(--s1) var(--s1h);
     border-left: 2px solid var(--accent);
     border-radius: 0;
+    background: var(--panel);
     text-align: left;
     white-space: nowrap;
     overflow: hidden;

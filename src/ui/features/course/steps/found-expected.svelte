@@ -3,7 +3,7 @@
   import type { Explanation } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
 
-  const { found, expected, where }: Explanation = $props();
+  const { found, expected, where, isInterim }: Explanation = $props();
   const texts = $derived(learnTexts().step.checks);
   /** This many characters are equal at the start and at the end. */
   const same = $derived.by(() => {
@@ -24,9 +24,9 @@
     )}{:else}{text}{/if}
 {/snippet}
 
-<div class="explanation breakable" data-explanation>
+<div class="explanation breakable" class:interim={isInterim} data-explanation>
   <dl>
-    <dt class="soft">{texts.found}</dt>
+    <dt class="soft">{isInterim ? texts.soFar : texts.found}</dt>
     <dd data-found>{@render value(found)}</dd>
     <dt class="soft">{texts.expected}</dt>
     <dd data-expected>{@render value(expected)}</dd>
@@ -43,6 +43,13 @@
     border-left: 3px solid var(--warn);
     border-radius: var(--radius-small);
     background: var(--warn-soft);
+  }
+  .interim {
+    border-color: var(--line);
+    background: none;
+  }
+  .interim b {
+    border-color: var(--ink-soft);
   }
   dl {
     display: grid;
