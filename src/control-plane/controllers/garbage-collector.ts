@@ -38,7 +38,12 @@ function monitors(context: ManagerContext) {
     [...monitored.values()].flatMap(({ resource, informer }) =>
       informer.lister.byIndex(OWNER_INDEX, uid).map((object) => ({ resource, object })),
     );
-  const watch = (resource: Resource<KubeObject>, queue: WorkQueue): void => {
+  const watch = (resource: Resource<KubeObject>, queue: WorkQueue, isNewKind: boolean): void => {
+    // An owner of a new kind may have been deleted before discovery found that kind.
+    if (isNewKind)
+      for (const each of monitored.values())
+        for (const object of each.informer.lister.list())
+          if (object.metadata.ownerReferences?.some(({ kind }) => kind === resource.kind)) queue.add(keyOf(each.resource, object));
     const informer = context.informers.informer(resource);
     monitored.set(monitorKey(resource), { resource, informer });
     byKind.set(`${resource.group}/${resource.kind}`, { resource, informer });
@@ -193,6 +198,7 @@ export const garbageCollectorController: ManagerController = defineController({
     let queue: WorkQueue | undefined;
     const discover = async (): Promise<void> => {
       const { resources: served, failures } = await preferredResources(client);
+      const hasDiscovered = graph.monitored.size > 0;
       const isServed = (key: string): boolean => served.some((resource) => monitorKey(resource) === key);
       // A group that did not answer may still be there.
       if (failures.length === 0) for (const [key, { resource }] of graph.monitored) if (!isServed(key)) graph.unwatch(resource);
@@ -202,7 +208,7 @@ export const garbageCollectorController: ManagerController = defineController({
           resource.verbs.includes('list') &&
           resource.verbs.includes('watch') &&
           resource.plural !== 'events';
-        if (isCollected && !graph.monitored.has(monitorKey(resource))) graph.watch(resource, queue!);
+        if (isCollected && !graph.monitored.has(monitorKey(resource))) graph.watch(resource, queue!, hasDiscovered);
       }
     };
     return {
