@@ -103,7 +103,6 @@ function callsOfNode(node: SyntaxNode, place: Place): Call[] {
   if (node.type === 'Statement' || node.type === 'Redirected') return callsOfNode(node.command, place);
   if (node.type === 'Script' || node.type === 'AndOr' || node.type === 'CompoundList')
     return node.commands.flatMap((each) => callsOfNode(each, place));
-  if (node.type === 'Time') return node.command ? callsOfNode(node.command, place) : [];
   if (node.type === 'While') return [node.clause, node.body].flatMap((each) => callsOfNode(each, place));
   return node.type === 'For' || node.type === 'Subshell' || node.type === 'BraceGroup' ? callsOfNode(node.body, place) : [];
 }
