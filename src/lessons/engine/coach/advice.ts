@@ -81,6 +81,7 @@ export type FailureReason =
   | 'refused'
   | 'other-ca'
   | 'no-id'
+  | 'variable'
   | 'no-package'
   | 'other-name'
   | 'no-path'
@@ -157,6 +158,7 @@ export interface Note {
     | 'field'
     | 'repeated'
     | 'quoted'
+    | 'unquoted'
     | 'expanded'
     | 'annotation'
     | 'format'
@@ -183,7 +185,7 @@ type CommandAdvice = { readonly fix: Fix } & (
   /** The step gives no command. `wanted` is empty unless its text names the value. */
   | (Evidence & {
       readonly kind: 'doubt';
-      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped' | 'file';
+      readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped' | 'file' | 'differs' | 'incomplete' | 'place';
       readonly found: string;
       readonly wanted: string;
     })

@@ -238,7 +238,8 @@ export class Coach {
     this.#held &&= { ...this.#held, hasRun: true };
     if (shown > this.#path.mark.step || !stepAt(this.#lesson, shown)) return;
     const plan = planOf(this.#lesson, shown, (template) => this.textOf(template, shown), isAnswered || shown < this.#index);
-    const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan);
+    const hasOwnFault = !this.#step?.act && this.#typed.ranIn(shown).size === 0 && this.#path.hasOtherOutages;
+    const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan, hasOwnFault);
     // The command may have repaired the manifest.
     if (rejection === this.#rejection && !calls.every(onlyReads)) this.#rejection = undefined;
     // The step has passed while the command was running.
@@ -319,8 +320,10 @@ export class Coach {
   #skippedButton({ hasActed, isActing, checks }: Situation): Advice | undefined {
     if (!this.#isPastButton || hasActed || isActing || checks.some(({ passed }) => passed)) return undefined;
     if (this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index)) return undefined;
-    // An object that was created too early has missed what the button does.
-    return { kind: 'idle', fix: ownObjects(this.values).length > 0 ? { do: 'reset', step: this.#index } : { do: 'act' } };
+    // A change has missed what the button prepares, unless the button only waits or ends a fault.
+    const prepares = this.#step?.act?.plays.some((play) => play.do !== 'wait' && play.do !== 'end');
+    const isTooLate = prepares && ownObjects(this.values).length > 0;
+    return { kind: 'idle', fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
   }
 
   #idle(step: Step, situation: Situation): Advice | undefined {

@@ -6,9 +6,9 @@ import { valuesOf } from '../command-lines/terms.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
-import { fixFor, isHardToUndo, isInTheWay, type Leftovers } from './fixes.ts';
+import { fixFor, hasOtherTarget, isInTheWay, type Leftovers } from './fixes.ts';
 import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
-import { areSwapped, isMisspelling, TARGETS } from './near-miss.ts';
+import { areSwapped, isMisspelling } from './near-miss.ts';
 import { misreadingOf, note, noteOn } from './notes.ts';
 import { objectKey } from './objects.ts';
 import type { Plan } from './plan.ts';
@@ -37,22 +37,24 @@ export function effectsOf({ requests, command }: TypedLine): Effect[] {
     });
 }
 
-/** Whether a slip was about another object or machine than the step's. */
-export const hasOtherTarget = ({ typed, expected, differences }: Slip<Call>): boolean =>
-  differences.some(({ key }) => TARGETS.includes(key) || key === '.metadata.name' || key === 'verb') ||
-  (typed.program === 'helm' && valuesOf(typed.terms, 'argument')[0] !== valuesOf(expected.terms, 'argument')[0]);
+/** In a chain that has failed, the calls before the failure have had their effect. */
+export function hasTakenEffect({ hasFailed, calls, command }: TypedLine, { typed }: Slip): boolean {
+  if (!hasFailed) return !/^No resources found|\(no change\)/.test(command.output);
+  const isFollowed = calls.some(({ pos, isPiped }) => pos > typed.pos && !isPiped);
+  return isFollowed && typed.verb === '' && !command.output.includes(`${typed.program}:`);
+}
 
 function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   const { command, hasFailed, skipped, matched, plan, step } = line;
   const { typed, expected } = slip;
   const rest = hasFailed ? matched.filter((call) => plan.given.indexOf(call) > plan.given.indexOf(expected)) : [];
-  const hasChangedOtherContainer = typed.verb === 'exec' && !onlyReads(typed) && slip.differences.some(({ key }) => key === '--container');
-  const needsReset = !hasFailed && (hasChangedOtherContainer || isHardToUndo(typed) || (hasTerm(expected, '>>') && hasTerm(typed, '>')));
+  const needsReset = [...skipped, expected].some(({ id }) => leftovers.spoiled.has(id));
   const shown = merged(slip);
   const headline = headlineOf(shown);
   // The learner may only be looking around, or may have chosen a value that the checks accept.
   const isLook = onlyReads(typed) && typed.program !== 'sed' && command.exitCode === 0 && !isEmpty(command.output);
-  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) ? isLook : line.hasPassed);
+  const mayBeValid = line.hasPassed || slip.isUncertain || slip.differences.every(({ key }) => key === 'host');
+  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) ? isLook : mayBeValid);
   const milder = headline.is === 'missing' ? 'shorter' : headline.is === 'changed' ? 'varied' : headline.is;
   return {
     kind: 'slip',
@@ -62,8 +64,8 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
     effect: effectsOf(line)[0],
     count: new Set(effectsOf(line).map(objectKey)).size,
     hasOtherTarget: hasOtherTarget(slip),
-    deletesFirst: leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
-    error: hasFailed ? errorOf(command.output) : '',
+    deletesFirst: !needsReset && leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
+    error: hasFailed ? errorOf(command.output, !onlyReads(typed)) : '',
     fix: needsReset ? { do: 'reset', step } : fixFor([...skipped, expected, ...rest], leftovers),
   };
 }
@@ -93,6 +95,15 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
   };
 }
 
+/** It marks the learner's own word, and shows nothing of the solution. */
+function nearSolutionAdvice({ nearSolution: slip, command, hasFailed }: TypedLine): Advice | undefined {
+  if (!slip) return undefined;
+  const { is, found } = headlineOf(slip);
+  const about = is === 'machine' ? 'place' : found ? 'differs' : 'incomplete';
+  const error = hasFailed ? errorOf(command.output, true) : '';
+  return { kind: 'doubt', about, found, wanted: '', typed: typedPieces(slip), effect: undefined, error, fix: { do: 'nothing' } };
+}
+
 /** A user isn't the ServiceAccount of the same name. */
 function userAdvice({ terms, verb }: Call, { secret }: Plan): Advice | undefined {
   const accounts = secret.flatMap((call) => valuesOf(call.terms, '--serviceaccount'));
@@ -120,20 +131,25 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && reason === 'exists')) {
     const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));
-    const fix = fixFor(
-      plan.given.filter((call) => skipped.includes(call) || again.includes(call)),
-      leftovers,
-    );
+    const fix = skipped.some(({ id }) => leftovers.spoiled.has(id))
+      ? ({ do: 'reset', step: line.step } as const)
+      : fixFor(
+          plan.given.filter((call) => skipped.includes(call) || again.includes(call)),
+          leftovers,
+        );
     return { kind: 'skipped', command: sourceOf(first, first), error: hasFailed ? errorOf(command.output) : '', fix };
   }
   const failure = hasFailed ? failureOf(command, calls, plan, line.requests) : undefined;
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
-  if (hasFailed) return failure;
+  const isVague = /^(?:other|unreachable|invalid)$/.test(failure?.reason ?? reason);
+  if (hasFailed) return (isVague ? nearSolutionAdvice(line) : undefined) ?? failure;
   if (line.undoesUndo) return note('secondUndo');
   // A computed value passes for the solution's, whatever it is.
   const own = calls.filter((call) => unknown.includes(call) || hasTerm(call, '--rev'));
-  return own.flatMap(
-    (call) => noteOn(call, command.output, plan) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [],
-  )[0];
+  return (
+    own.flatMap(
+      (call) => noteOn(call, command.output, plan) ?? userAdvice(call, plan) ?? noMatchOf(call, command.output, leftovers.namespace) ?? [],
+    )[0] ?? nearSolutionAdvice(line)
+  );
 }

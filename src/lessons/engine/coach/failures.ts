@@ -52,7 +52,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
-  ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"/],
+  ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"|^Error: strconv\.ParseUint: parsing "([^"]+)"/],
+  ['variable', /"environment-variable":"(\w+)"/],
   ['no-package', /^E: Version '([^']*)'/m],
   ['other-name', /name in URL does not match/],
   ['other-ca', /signed by unknown authority|unknown certificate authority/],
@@ -103,12 +104,15 @@ export function reasonOf(output: string): { readonly reason: FailureReason; read
 
 export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(reasonOf(output).reason);
 
-/** The line of an output that reports an error, or nothing. */
-export function errorOf(output: string): string {
+/** The line of an output that reports an error, or nothing. A command that has failed to change something usually ends with it. */
+export function errorOf(output: string, orLastLine = false): string {
   const lines = output.slice(-READ_MAX).split('\n');
   const line =
-    lines.find((each) => /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed):)/i.test(each)) ??
+    lines.find((each) =>
+      /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed|sh|grep|ls|rm|jq|sudo|sysctl):)/i.test(each),
+    ) ??
     /(?:"Failure",\s*"message": ?|level=fatal msg=)"((?:[^"\\]|\\.)*)/.exec(lines.join(''))?.[1] ??
+    lines.findLast((each) => orLastLine && /\w/.test(each)) ??
     '';
   return line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line.trim();
 }
@@ -168,6 +172,7 @@ function refined(
     return output.includes('127.0.0.1:2379') && !['--cacert', '--cert', '--key'].every((key) => hasTerm(call, key))
       ? 'no-certificates'
       : reason;
+  if (reason === 'plain-http' && call.program === 'etcdctl' && !call.line.includes('http://')) return 'no-certificates';
   if (reason === 'closed-port' && /^3[0-2]\d{3}$/.test(name) && call.host === WORKSTATION && call.verb !== 'exec') return 'node-port';
   if (reason === 'kind-as-name' && hasTerm(call, 'kind')) return 'not-found';
   const field = name.split('.').at(-1);
@@ -197,17 +202,17 @@ export function failureOf(
   const { reason: general, name } = reasonOf(output);
   const call = calls.findLast(({ isPiped }) => !isPiped);
   const reason = call ? refined(general, name, command, call, plan) : general;
-  const error = errorOf(output);
   const [misspelling] = UNKNOWN_NAMES.includes(reason) ? calls.flatMap((call) => misspellingOf(call, name, plan) ?? []) : [];
   if (misspelling) return misspelling;
   const isLook = calls.length > 0 && calls.every((call) => onlyReads(call) || call.verb === 'exec' || hasTerm(call, '--as'));
+  const error = errorOf(output, !isLook);
   const isRemote = login !== undefined || calls.some(({ verb, pos }) => verb === 'exec' || pos > 0);
   const port = /(?:curl|wget) .*:(\d+)/.exec(call?.line ?? '')?.[1];
   const isOtherPort = port && port !== '80' && plan.secret.length > 0 && !plan.named.has(port);
   if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
     return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
   const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
-  if (isAnswer && (!error || (isLook && !error.startsWith('error:')))) return undefined;
+  if (isAnswer && (!error || (isLook && general !== 'other' && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;
   const missing = requests.find((each) => each.code === 404 && each.name === name && each.resource !== 'namespaces');
   const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';

@@ -1,11 +1,12 @@
 /** Writes the line that corrects a slip, for the state that the slip has left and the shell that the learner is in. Pure. */
-import { hasTerm, hostOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
+import { hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { sourceOf } from '../command-lines/compare.ts';
 import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import type { Effect, PasteFix } from './advice.ts';
+import { TARGETS } from './near-miss.ts';
 import type { GivenCall } from './plan.ts';
-import { namesOf } from './verdict.ts';
+import { namesOf, type Slip } from './verdict.ts';
 
 const quoted = (text: string): string => (/^[\w ./:=,@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
@@ -28,15 +29,41 @@ export function isInTheWay({ resource, name, namespace }: Effect, call: Call, cu
   return (creates || valuesOf(call.terms, '.kind').includes(`"${kindOf(resource)}"`)) && isThere && namesOf(call).includes(name);
 }
 
-/** After a wrong run of one of these, running the right one isn't enough. */
-export const isHardToUndo = (call: Call): boolean =>
-  hasTerm(call, '>>') || call.program === 'mv' || ['init', 'join', 'member add', 'member remove', 'snapshot restore'].includes(call.verb);
+/** Whatever one of these has done in the wrong place is harmless, or the fix deletes it. */
+const ADDS =
+  /^(?:create|run|expose|autoscale|apply|annotate|put|pull|start|restart|update|hold|unhold|daemon-reload|token create|snapshot save|repo .*|config .*)$/;
+/** On the same object, the right run of one of these replaces the wrong one. */
+const OVERWRITES = /^(?:scale|label|set .*|install|upgrade|exec|move-leader|drain|cordon|uncordon|port-forward|proxy)$/;
+
+/** Whether a slip was about another object or machine than the step's. */
+export const hasOtherTarget = ({ typed, expected, differences }: Slip<Call>): boolean =>
+  differences.some(({ key }) => TARGETS.includes(key) || key === '.metadata.name' || key === 'verb') ||
+  (typed.program === 'helm' && valuesOf(typed.terms, 'argument')[0] !== valuesOf(expected.terms, 'argument')[0]);
+
+/** Whether the right command is known to be enough after a slip that has taken effect. Any other slip needs a reset. */
+export function isRepairable(slip: Slip): boolean {
+  const { typed, expected, differences } = slip;
+  if (onlyReads(typed)) return true;
+  if (hasTerm(typed, '>>') || (hasTerm(expected, '>>') && hasTerm(typed, '>'))) return false;
+  if (ADDS.test(typed.verb) || (typed.program === 'helm' && typed.verb === 'install')) return true;
+  // Only a file has changed, which the right command writes again.
+  if (onlyReads({ ...typed, terms: typed.terms.filter(({ key }) => key !== '>') })) return true;
+  if (hasOtherTarget(slip) || differences.some(({ key }) => key === '--container' || key === '--selector')) return false;
+  const fieldsOf = ({ terms }: Call): string =>
+    String(valuesOf(terms, typed.verb === 'patch' ? '--patch' : 'argument')).replace(/=[^,:]*/g, '');
+  if (typed.verb === 'patch' || typed.verb === 'taint') return fieldsOf(typed) === fieldsOf(expected);
+  if (typed.program === 'cp' || typed.program === 'scp') return expected.program === 'mv' || !/\/manifests\/./.test(typed.line);
+  if (typed.program.startsWith('apt')) return false;
+  return OVERWRITES.test(typed.verb) || /^(?:export|source|sh|tee|mkdir|openssl)$/.test(typed.program);
+}
 
 /** What earlier tries have left behind. */
 export interface Leftovers {
   readonly created: readonly Effect[];
   /** The IDs of the given calls that have run on the right object with a wrong value. */
   readonly misapplied: ReadonlySet<string>;
+  /** The IDs of the given calls with a slip that only a reset takes back. */
+  readonly spoiled: ReadonlySet<string>;
   readonly namespace: string;
 }
 

@@ -1,8 +1,10 @@
 /** Compares the machines, components and faults with those at the start of a step, and with what the step's solutions change. Pure. */
 import { quorumOf, type LabFault, type MachineInfo } from '#lab';
+import { commandsIn } from '../file/commands.ts';
+import { blocksText } from '../file/plain-text.ts';
 import type { Play, Step } from '../file/lesson.ts';
 import type { Departure } from './advice.ts';
-import { linesOf, waysOf, type TextOf } from './footprint.ts';
+import { checkTexts, linesOf, waysOf, type TextOf } from './footprint.ts';
 
 /** Something that is wrong with a machine. Its key is the same for as long as it lasts. */
 export interface Outage {
@@ -48,6 +50,10 @@ export interface Intent {
   readonly bringsBack: boolean;
   readonly components: readonly string[];
   readonly hasOtherFaults: boolean;
+  /** The step's only fault is in this component, and a check names its machine. */
+  readonly only?: { readonly machine: string; readonly component: string };
+  /** In a task that is solved with a fault, the learner may choose any fault on these machines. Earlier releases didn't store it. */
+  readonly free?: readonly string[] | 'all';
 }
 
 const takesDown = (play: Play): boolean => play.do === 'remove' || (play.do === 'fault' && TAKES_DOWN.includes(play.name));
@@ -58,18 +64,28 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   const lines = linesOf(step, textOf);
   const shutdowns = new Set(lines.filter((line) => /\b(?:poweroff|shutdown|reboot|halt)\b/.test(line))).size;
   const stopsUnits = lines.some((line) => /\b(?:systemctl (?:stop|restart|disable)|p?kill|killall|kubeadm)\b/.test(line));
+  const isTask = !step.act && step.checks.length > 0 && commandsIn(step.text, false).length === 0;
+  const targets = isTask ? step.solutions.flat().flatMap((play) => (play.do === 'fault' ? (textOf(play.machine) ?? '?') : [])) : [];
+  const staticPods = lines.flatMap((line) => /\bmv \/etc\/kubernetes\/manifests\/([\w-]+)/.exec(line)?.[1] ?? []);
+  const [machine, component] = [faults[0] && textOf(faults[0].machine), faults[0]?.component];
+  const isOnly = faults.every((play) => play.component === component && textOf(play.machine) === machine);
+  const isChecked = checkTexts(step).some((text) => text.includes(`"${machine}"`));
   return {
+    ...(machine && component && isOnly && isChecked ? { only: { machine, component } } : {}),
+    free: targets.every((machine) => blocksText(step.text, textOf).includes(machine)) ? targets : 'all',
     down: [...new Set(ways.flat().flatMap((play) => (takesDown(play) && 'machine' in play ? (textOf(play.machine) ?? []) : [])))],
     downMax: Math.max(...ways.map((plays) => plays.filter(takesDown).length)) + shutdowns,
-    bringsBack: faults.some((play) => play.do === 'end' && TAKES_DOWN.includes(play.name)),
-    components: [...faults.flatMap(({ component }) => component ?? []), ...(stopsUnits ? UNITS : [])],
+    bringsBack: isTask || faults.some((play) => play.do === 'end' && TAKES_DOWN.includes(play.name)),
+    components: [...faults.flatMap(({ component }) => component ?? []), ...staticPods, ...(stopsUnits ? UNITS : [])],
     hasOtherFaults: faults.some(({ name }) => ![...TAKES_DOWN, ...OF_COMPONENTS].includes(name)),
   };
 }
 
 /** Whether the step asks for an outage of something other than a whole machine. */
 export const intends = (intent: Intent, outage: Outage): boolean =>
-  !isDown(outage) && (outage.component === undefined ? intent.hasOtherFaults : intent.components.includes(outage.component));
+  !isDown(outage) &&
+  (!intent.only || intent.only.component !== outage.component || intent.only.machine === outage.machine) &&
+  (outage.component === undefined ? intent.hasOtherFaults : intent.components.includes(outage.component));
 
 export function machineDeparture(
   { machine, state, component }: Outage,
@@ -92,7 +108,7 @@ export function machineDeparture(
     kind: 'machine',
     machine,
     state,
-    wanted: intent.down,
+    wanted: intent.free === 'all' ? [] : intent.down,
     ...(!etcd || etcd.running >= quorumOf(etcd.members) ? {} : { etcd }),
     fix: fixes[state],
   };

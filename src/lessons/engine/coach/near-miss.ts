@@ -3,6 +3,7 @@ import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { namesIn } from '../command-lines/programs.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
+import { substitutionOf } from '../command-lines/values.ts';
 import type { FailureReason } from './advice.ts';
 
 /** How a typed line has ended, and the namespace of its context. */
@@ -13,6 +14,8 @@ export interface Ending {
   readonly error: string;
   readonly reason: FailureReason;
   readonly namespace: string;
+  /** The lines with which the learner has exported variables. */
+  readonly exports: readonly string[];
 }
 
 /** These change only how a command waits, asks or prints. */
@@ -25,7 +28,7 @@ const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-empty
 /** Any other flag may be added to a command. */
 const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
 /** These choose objects or changes in another way, so a command with one can't be compared with a command without it. */
-const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --cpu --server');
+const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --server');
 /** Even in a script, these have no other wording. */
 const EXACT = namesIn('host name --i > >> --out --container --subj');
 /** The first may stand for the second. */
@@ -51,9 +54,24 @@ function isAlteredScript(typed: Term, expected: Term): boolean {
   return own.length > 1 && String(own) !== String(wanted) && added.length <= Number(own.length === wanted.length);
 }
 
-function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, { hasFailed, error, output }: Ending): boolean {
+/** Whether two sed scripts make the same change, with more or less text around it. */
+function isSameEdit(typed: Term, expected: Term): boolean {
+  const [[from, to = ''] = [], [longFrom, longTo] = []] = [typed.value, expected.value]
+    .sort((a, b) => a.length - b.length)
+    .map(substitutionOf);
+  return !!from && !!longFrom && longFrom.replace(from, to) === longTo;
+}
+
+function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, ending: Ending): boolean {
+  const { hasFailed, error, output, exports } = ending;
+  if (key[0] === '$' && !typed && exports.some((line) => line.includes(expected!.value))) return false;
+  if (typed && expected && own.program === 'sed' && key === 'argument' && isSameEdit(typed, expected)) return false;
+  if (typed && /etcdctl/i.test(own.line) && typed.value.replace('https://', '') === expected?.value && typed.value !== expected.value)
+    return false;
   if (typed && (typed.value === `$${expected?.value}` || (isFlag(typed) && error.includes(`argument "${typed.value}"`)))) return true;
   if (key === '--container' && !typed && output.startsWith(`Defaulted container "${expected!.value}"`)) return false;
+  if (hasFailed && isTypo && typed?.isComputed) return true;
+  if (key === '--wait' && expected?.value === 'false') return true;
   if (typed?.isComputed || (typed && expected?.isComputed && (key !== 'host' || typed.end > 0))) return false;
   const isBlamed = hasFailed && typed !== undefined && (error.includes(typed.key) || /unknown shorthand/.test(error));
   if (isBlamed || (isTypo && hasFailed)) return true;
@@ -61,7 +79,8 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
   if (!expected && isFlag({ key })) return REDIRECTING.includes(key) || hasTerm(wanted, key);
   if (hasFailed) return true;
   if (!expected) return !/^[.$>]/.test(key);
-  if (!typed) return !ENABLING.includes(key) && key[0] !== '$' && !(key === '--type' && own.verb === 'patch');
+  if (!typed && key[0] === '$') return !own.line.includes(expected.value);
+  if (!typed) return !ENABLING.includes(key) && !(key === '--type' && own.verb === 'patch');
   if (key === 'host') return !CLIENTS.includes(own.program);
   if (key === 'name') return typed.value.replace(GENERATED_SUFFIX, '-') !== expected.value.replace(GENERATED_SUFFIX, '-');
   const isEveryContainer = typed.value === expected.value.replace(/^[^=]*/, '*');
@@ -117,7 +136,7 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
   const { key, typed, expected, isTypo } = differences[0]!;
   if (differences.length > 1) return false;
   if (!typed && !onlyReads(wanted)) {
-    if (key === '--i' || key === '--out' || (key === '>' && isDue)) return true;
+    if (key === '--i' || key === '--out' || (key[0] === '>' && isDue)) return true;
     if (key === 'argument' && expected!.isInner) return isDue;
   }
   const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo|export)$/.test(own.program));
@@ -166,13 +185,19 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
       isMisread(differences[0]!, own, foundNothing, isDue)
     );
   }
+  // A script or a file can have the same effect in other words.
+  const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => !EXACT.includes(key));
+  return !isFreeText && !isOtherWay(own, wanted, differences);
+}
+
+/** Whether a call that has succeeded may do the work of `wanted` in another form, or be a part of it. */
+export function isOtherWay(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
   // A dry run that is saved is a step toward a manifest, and packages can be handled one at a time.
   if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected)))
-    return false;
+    return true;
   const isOtherForm = OTHER_FORMS.some((key) => hasTerm(own, key) && !hasTerm(wanted, key)) || valuesOf(own.terms, '--type')[0] === 'json';
   const namesInstead = hasTerm(wanted, '--selector', '--all', '--filename') && hasTerm(own, 'name') && !hasTerm(wanted, 'name');
   const isRemoval = differences.some(({ typed }) => typed?.value.endsWith('-'));
-  // A script or a file can have the same effect in other words.
-  const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => !EXACT.includes(key));
-  return !isOtherForm && !namesInstead && !isRemoval && !isFreeText && !differs('--filename');
+  const hasOwnFile = differences.some(({ key, typed, expected, isTypo }) => key === '--filename' && typed && expected && !isTypo);
+  return isOtherForm || namesInstead || isRemoval || hasOwnFile;
 }

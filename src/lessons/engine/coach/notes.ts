@@ -12,6 +12,8 @@ export const note = (about: Note['about'], name = ''): Note => ({ kind: 'note', 
 
 /** The shell or kubectl reads the call in another way than it looks. */
 export function misreadingOf(call: Call, { named, known }: Plan): Note | undefined {
+  const unquoted = call.terms.find(({ key }) => key === 'unquoted');
+  if (unquoted) return note('unquoted', sourceOf(call, unquoted));
   if (call.program !== 'kubectl') return undefined;
   const overridden = call.terms.find(({ key }) => key === 'overridden');
   if (overridden) return note('repeated', sourceOf(call, overridden));

@@ -51,6 +51,7 @@ function namesCreatedBy(line: string, resource: string): string[] {
 function deletes(line: string, { resource, name }: SeenRequest): boolean {
   if (!/\b(?:delete|DELETE|drain|reset|uninstall|disable)\b|\breplace\b.*--force|--rm\b/.test(line)) return false;
   const words = tokensOf([line]);
+  if (words.has('token') && name.startsWith('bootstrap-token-')) return true;
   const namesKind = [...words].some((word) => isKind(word, resource));
   if (/ -[fk] |\b(?:reset|uninstall|disable)\b/.test(line) || (resource === 'pods' && words.has('drain'))) return true;
   return (words.has(name) && (namesKind || resource === 'pods')) || (namesKind && / -l ?|--all|--(?:field-)?selector|\$/.test(line));

@@ -1,5 +1,5 @@
 /** Follows whether a cluster is still on the path of a lesson's open step. It adds no watch: it reads the lab's spans and machines. */
-import type { Lab, LabEvents, MachineInfo } from '#lab';
+import { quorumOf, type Lab, type LabEvents, type MachineInfo } from '#lab';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { endWallMsOf } from '../history.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
@@ -174,7 +174,9 @@ export class Path {
     const isTooMany = new Set([...down.map(({ key }) => key), ...accepted]).size > intent.downMax;
     const isStray = ({ key }: Outage): boolean =>
       !intent.down.includes(key) && (isOver || isTooMany || now - this.#downSince.get(key)! > GRACE_MS);
-    return outages.filter((outage) => !isDown(outage) || isStray(outage));
+    const hasQuorum = (): boolean => (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
+    const isFree = ({ machine }: Outage): boolean => (intent.free === 'all' ? hasQuorum() : !!intent.free?.includes(machine));
+    return outages.filter((outage) => !isFree(outage) && (!isDown(outage) || isStray(outage)));
   }
 
   /** The most serious comes first. */

@@ -5,8 +5,8 @@ import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
-import { adviceOn, effectsOf, hasOtherTarget, type TypedLine } from './command-advice.ts';
-import type { Leftovers } from './fixes.ts';
+import { adviceOn, effectsOf, hasTakenEffect, type TypedLine } from './command-advice.ts';
+import { hasOtherTarget, isRepairable, type Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
 import { misreadingOf, note } from './notes.ts';
 import type { Plan } from './plan.ts';
@@ -119,14 +119,23 @@ export class TypedLines {
     if (this.#recent[0]?.requests === this.#requests) this.#advise();
   }
 
-  noteEnd(command: FinishedCommand, step: number, plan: Plan): TypedLine {
+  /** With `hasOwnFault`, the learner may have done a command's work in the Faults panel. */
+  noteEnd(command: FinishedCommand, step: number, plan: Plan, hasOwnFault = false): TypedLine {
     const ran = this.ranIn(step);
     const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
     const strayCalls = done.flatMap(({ slip, doubt = slip, unknown }) =>
       doubt && hasOtherTarget(doubt) ? doubt.typed : unknown.filter(({ verb }) => /^(?:run|create|expose|apply)$/.test(verb)),
     );
-    const earlier = done.flatMap(({ calls }) => calls);
-    const verdict = verdictOf(command, plan, { ran, strayCalls, earlier, hasOwnWay: this.hasOwnWayIn(step), namespace: this.namespace });
+    const earlier = this.#lines.flatMap((line) =>
+      !line.hasFailed ? line.calls : line.slip && hasTakenEffect(line, line.slip) ? [line.slip.typed] : [],
+    );
+    const verdict = verdictOf(command, plan, {
+      ran,
+      strayCalls,
+      earlier,
+      hasOwnWay: hasOwnFault || this.hasOwnWayIn(step),
+      namespace: this.namespace,
+    });
     const line = { ...verdict, command, step, plan, requests: this.#requests };
     if (!this.#hasStarted) this.#requests = [];
     this.#hasStarted = false;
@@ -183,7 +192,10 @@ export class TypedLines {
       for (const { id } of matched) misapplied.delete(id);
       if (slip && !hasOtherTarget(slip)) misapplied.add(slip.expected.id);
     }
-    return { created: this.leftovers, misapplied, namespace: this.namespace };
+    const spoiled = this.#lines.flatMap((line) =>
+      line.step === step && line.slip && hasTakenEffect(line, line.slip) && !isRepairable(line.slip) ? line.slip.expected.id : [],
+    );
+    return { created: this.leftovers, misapplied, spoiled: new Set(spoiled), namespace: this.namespace };
   }
 
   #advise(): void {

@@ -2,6 +2,7 @@
 import { callsOf, hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
+import { substitutionOf } from '../command-lines/values.ts';
 import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
@@ -9,6 +10,7 @@ import { isGarbled, textDifference } from './garbled.ts';
 import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending } from './near-miss.ts';
 import { droppedStageOf } from './pipelines.ts';
 import { tokensIn, type GivenCall, type Plan } from './plan.ts';
+import { tryAt } from './resemblance.ts';
 
 /** What the learner has done so far. */
 export interface Progress {
@@ -27,6 +29,8 @@ export interface Slip<Expected extends Call = GivenCall> {
   readonly typed: Call;
   readonly expected: Expected;
   readonly differences: readonly Difference[];
+  /** The two calls only look alike, so the difference may be no mistake. */
+  readonly isUncertain?: boolean;
 }
 
 export interface Verdict {
@@ -39,12 +43,15 @@ export interface Verdict {
   readonly slip: Slip | undefined;
   /** It differs from a secret solution in something that the step's text names, or in its spelling. */
   readonly doubt: Slip<Call> | undefined;
+  /** It has failed or found nothing, and it looks like a secret solution's call. */
+  readonly nearSolution: Slip<Call> | undefined;
   readonly skipped: readonly GivenCall[];
   readonly undoesUndo: boolean;
 }
 
 /** A signal, usually from Ctrl+C, ends a command with a code above this one. ssh's own errors have 255. */
 const SIGNALED = 128;
+const UNIT_INACTIVE = 3;
 /** No more of one line's calls are compared. */
 const CALLS_MAX = 12;
 const UNDOES = ['unhold/hold', 'stop/start', 'stop/restart', 'drain/uncordon', 'cordon/uncordon'];
@@ -64,7 +71,12 @@ export const namesOf = ({ terms }: Call): string[] => [
 ];
 
 /** Whether a call deletes or changes back what a slip has touched. Repeating the slip's values is no cleanup. */
-function isCleanup({ typed, differences }: Slip<Call>, { strayCalls }: Progress): boolean {
+function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: Progress): boolean {
+  const isThere = ({ host, program }: Call): boolean => host === typed.host && program === typed.program;
+  const editOf = ({ terms }: Call): string[] => substitutionOf(valuesOf(terms, 'argument')[0]);
+  const [from] = editOf(typed);
+  if (from && earlier.some((call) => isThere(call) && editOf(call)[1]?.includes(from))) return true;
+  if (differences.length > 1 && differences.some(({ key }) => key === 'host') && strayCalls.some(isThere)) return true;
   if (strayCalls.some(({ host, verb }) => host === typed.host && UNDOES.includes(`${verb}/${typed.verb}`))) return true;
   const isBack = typed.verb === 'delete' || differences.length > 1;
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
@@ -192,76 +204,114 @@ function skippedBefore(
   return open.filter((call) => !onlyPrepares(call) && dependsOn(last, call, foundNothing));
 }
 
-function endingOf(command: FinishedCommand, calls: readonly Call[], namespace: string): Ending {
+function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace, earlier }: Progress): Ending {
   const error = errorOf(command.output);
-  // A pipeline or a list has the exit code of its last command, and `can-i` answers with its own.
-  const isMasked = calls.length > 1 && /^(?:error|Error|E)\b|command not found$/.test(error) && isTypingMistake(command.output);
-  const isAnswer = /^no\b/m.test(command.output) && calls.some(({ verb }) => verb === 'auth can-i');
+  // A pipeline or a list has the exit code of its last command, and `can-i` and `systemctl status` answer with their own.
+  const isMasked =
+    calls.length > 1 &&
+    /^(?:error|Error|E|ssh|grep|unknown)\b|command not found$/.test(error) &&
+    (isTypingMistake(command.output) || calls.at(-1)!.program === 'tee');
+  // A machine that shuts down ends its ssh connection, and a logout passes on the code of the command before it.
+  const isLeaving =
+    calls.some(({ program, verb }) => /^(?:poweroff|shutdown|reboot|halt|exit|logout|ssh)$/.test(verb || program)) && !error;
+  const isAnswer = calls.some((call) =>
+    call.verb === 'auth can-i'
+      ? /^no\b/m.test(command.output)
+      : call.program === 'systemctl' && onlyReads(call) && command.exitCode === UNIT_INACTIVE,
+  );
   // curl succeeds whatever the server answers.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
     /"status": ?"Failure"|<title>40[04] |HTTP request to an HTTPS server/.test(command.output) &&
     !/"code": ?40[13]/.test(command.output);
-  const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer);
+  const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer && !isLeaving);
   return {
     hasFailed,
     foundNothing: isEmpty(command.output),
     output: command.output,
     error,
     namespace,
+    exports: [...earlier, ...calls].filter(({ program }) => program === 'export').map(({ line }) => line),
     reason: reasonOf(command.output).reason,
   };
 }
 
+function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call> | undefined {
+  if (!ending.hasFailed && !(ending.foundNothing && onlyReads(call))) return undefined;
+  // While the API server is down, the solution would fail too.
+  if (call.program === 'kubectl' && call.verb !== 'exec' && ending.reason === 'unreachable' && !hasTerm(call, '--server')) return undefined;
+  const [closest] = secret.flatMap((each) => tryAt(call, each, ending) ?? []).sort((a, b) => weightOf(a) - weightOf(b));
+  return closest?.differences.length === 1 ? closest : undefined;
+}
+
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
   const calls = callsOf(command.line.trim(), hostOf(command.login)).slice(0, CALLS_MAX);
-  const ending = endingOf(command, calls, progress.namespace);
+  const ending = endingOf(command, calls, progress);
   const isLike = (call: Call) => (other: Call) => call.program === other.program && relevantDifferences(call, other, ending).length === 0;
   const matched: GivenCall[] = [];
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
   const distance = (call: Call, other: Call): number => weightOf({ differences: differencesOf(call, other) });
   const closestTo = (call: Call): GivenCall | undefined => openFirst().sort((a, b) => distance(call, a) - distance(call, b))[0];
+  // A call may have more flags than another, unless it has failed and they belong to the closest of the step's calls.
+  const passesFor =
+    (call: Call, closest = closestTo(call)) =>
+    (other: Call): boolean =>
+      isLike(call)(other) &&
+      !(ending.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
   const others = calls.filter((call) => {
     // With a misspelled flag, a call would pass for a shorter one that has no such flag.
     const closest = closestTo(call);
     const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
-    const same = isMistyped ? undefined : openFirst().find(isLike(call));
+    const same = isMistyped ? undefined : openFirst().find(passesFor(call, closest));
     if (same) matched.push(same);
     return !same;
   });
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
-  const mayFail = (call: Call): boolean => {
-    // A call may have more flags than one that is meant to fail, unless they bring it closer to one that should work.
-    const closest = closestTo(call);
-    const limit =
-      closest && others.includes(call) && plan.meantToFail.every((each) => distance(closest, each) > 0)
-        ? distance(call, closest)
-        : Infinity;
-    return !call.isPiped && plan.meantToFail.some((each) => isLike(call)(each) && distance(call, each) <= limit);
-  };
-  const isMeant = isWanted || (ending.hasFailed && calls.some(mayFail));
+  const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some(passesFor(call));
+  // Without its variables, etcdctl tries its default address, or doesn't use TLS.
+  const lacksVariables =
+    /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
+  const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const due = plan.given
-    .slice(plan.given.findLastIndex(isDone) + 1)
-    .find((call) => !call.isPiped && calls.some(({ program }) => program === call.program || !onlyReads(call)));
+  const ahead = plan.given.slice(plan.given.findLastIndex(isDone) + 1);
+  const due = ahead.find(
+    (call) => !call.isPiped && calls.some(({ program }) => program === call.program || !(onlyReads(call) || onlyPrepares(call))),
+  );
+  const slipsOf = (call: Call): Slip[] => [
+    ...nearMisses(call, openFirst(), ending, due),
+    ...garbledOf(call, openFirst(), ending),
+    ...plan.given
+      .filter((each) => !isDone(each) && (each === due || hasFailed || call.isPiped || !onlyReads(call)))
+      .flatMap((each) => tryAt(call, each, ending) ?? []),
+  ];
   const counts = (slip: Slip<Call>): boolean =>
     !isWanted && ((ending.hasFailed && slip.typed.verb !== 'delete') || !isCleanup(slip, progress));
   const [nearMiss] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
-    .flatMap((call) => [...nearMisses(call, openFirst(), ending, due), ...garbledOf(call, openFirst(), ending)].slice(0, 1))
+    .flatMap((call) => slipsOf(call).slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
     .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
   const slip =
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
   const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
+  const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
-  // Variables last from step to step. Without them, etcdctl tries its default address.
-  const isInEffect = (call: Call): boolean =>
-    call.program === 'source' && progress.earlier.some(isLike(call)) && !command.output.includes('127.0.0.1:2379');
+  // Variables last from step to step.
+  const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =
     last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];
-  return { calls, hasFailed, matched, unknown, slip, doubt, skipped, undoesUndo: calls.some((call) => undoesUndo(call, progress)) };
+  return {
+    calls,
+    hasFailed,
+    matched,
+    unknown,
+    slip,
+    doubt,
+    nearSolution,
+    skipped,
+    undoesUndo: calls.some((call) => undoesUndo(call, progress)),
+  };
 }

@@ -67,7 +67,8 @@ function callsOfWords(words: readonly Word[], more: readonly Term[], place: Plac
     const [script] = remote;
     if (script && remote.length === 1 && /^['"]/.test(line[script.pos]!))
       return callsOfScript(script.value, { ...there, offset: script.pos + 1 });
-    return callsOfWords(script ? remote : [first!], more, there, end);
+    const outside = more.filter(({ key, value }) => key[0] === '>' && /^\/(?:etc|proc|root|var)\//.test(value));
+    return callsOfWords(script ? remote : [first!], [...more, ...outside.map((term) => ({ ...term, key: 'unquoted' }))], there, end);
   }
   if (!first) return [];
   const all = [{ ...host, key: 'host' }, ...termsOf(words), ...more];

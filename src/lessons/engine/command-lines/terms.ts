@@ -16,7 +16,7 @@ export interface Word {
 
 /** Two terms mean the same if their keys and values are equal. */
 export interface Term extends Word {
-  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
+  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `unquoted`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
   readonly key: string;
   /** It's part of the command after `--`. */
   readonly isInner?: boolean;
@@ -101,7 +101,8 @@ export function termsOf([first, ...words]: readonly Word[], isInner = false): Te
     for (const [flag, given] of entriesOf(word.value, specs, program)) {
       const last = given === NEXT && next && !/^-\D/.test(next.value) ? words[++at]! : word;
       const text = last !== word ? last.value : given === NEXT ? 'true' : given;
-      others.push(...plainValues(flag, text, program).map((value) => ({ ...last, pos: word.pos, key: `--${flag}`, value })));
+      const key = flag === 'cpu-percent' ? '--cpu' : `--${flag}`;
+      others.push(...plainValues(flag, text, program).map((value) => ({ ...last, pos: word.pos, key, value })));
     }
   }
   const isOverridden = ({ key, pos }: Term): boolean =>

@@ -38,13 +38,17 @@ export function plainArgument(text: string, program: string): string {
   if (program === 'kubeadm') return text.replace(/^v(?=\d)/, '');
   if (program === 'systemctl' || program === 'journalctl') return text.replace(/\.service$/, '');
   if (program === 'sed' && /^s[/|#]/.test(text)) return text.replaceAll('\\', '').replaceAll(text[1]!, '/').replace(/\/g$/, '/');
-  if (program === 'etcdctl') return text;
+  // A key is taken literally, but a snapshot's file is a path.
+  if (program === 'etcdctl' && !text.endsWith('.db')) return text;
   const isUrl = program === 'curl' || program === 'wget';
   const plain = isUrl
     ? text.replace(/^http:\/\/|:80(?=\/|$)/g, '').replace('127.0.0.1', 'localhost')
     : text.replace(/(?<=^|=)docker\.io\/(?:library\/)?/, '');
   return plain.replace(/^(?:\.|~|\$HOME|\/home\/student)\/(?=.)/, '').replace(/(?<=.)\/$/, '');
 }
+
+/** The pattern and the replacement of a sed script, as `plainArgument` spells it. */
+export const substitutionOf = (script = ''): string[] => /^s\/([^/]+)\/([^/]*)\/$/.exec(script)?.slice(1) ?? [];
 
 /** A list has one value for each item. */
 export function plainValues(flag: string, text: string, program: string): string[] {
@@ -53,6 +57,7 @@ export function plainValues(flag: string, text: string, program: string): string
   const [, amount, unit] = (flag.endsWith('timeout') && /^(\d+)([smh])$/.exec(text)) || [];
   if (unit) return [`${Number(amount) * SECONDS[unit]!}s`];
   if (flag === 'header') return [text.replace(/^([^:]*): */, (_, name: string) => `${name.toLowerCase()}:`)];
+  if (flag === 'cpu-percent') return [`${text}%`];
   if (flag === 'tcp' && !text.includes(':')) return [`${text}:${text}`];
   if (flag === 'sort-by') return [text.replace(/^\{?\.?|\}$/g, '')];
   if (flag === 'subj') return [text.split('/').filter(Boolean).sort().join('/')];
@@ -60,6 +65,6 @@ export function plainValues(flag: string, text: string, program: string): string
   return (LISTS.test(flag) ? text.split(',') : [text]).map((item) => {
     if (flag === 'resource') return item.replace(/^[^/]+/, resourceOf);
     if (flag === 'requests' || flag === 'limits') return item.replace(/(?<==).*/, quantity);
-    return flag.endsWith('selector') ? item.replace('==', '=').trim() : plainArgument(item, program);
+    return flag.endsWith('selector') ? item.replace('==', '=').trim() : plainArgument(item, program === 'etcdctl' ? '' : program);
   });
 }

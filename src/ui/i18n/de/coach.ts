@@ -94,6 +94,8 @@ export const coach: Catalogue['coach'] = {
     repeated: (flag) =>
       `kubectl hat \`${flag}\` ignoriert, weil ein zweites solches Flag das erste ersetzt. Verbinde die Werte mit einem Komma.`,
     quoted: (command) => `In Anführungszeichen ist \`${command}\` ein Wort, also hält der Container alles für den Namen eines Programms`,
+    unquoted: (redirection) =>
+      `Deine eigene Shell hat \`${redirection}\` ausgewertet. Setze den ganzen Befehl in Anführungszeichen, damit \`ssh\` es mitsendet.`,
     expanded: (name) =>
       `Deine eigene Shell hat \`$${name}\` ersetzt, bevor kubectl lief. \`printenv ${name}\` liest die Variable des Containers.`,
     annotation: (pair) => `Du hast \`${pair}\` als Annotation gesetzt, nicht als Label`,
@@ -109,6 +111,9 @@ export const coach: Catalogue['coach'] = {
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
   doubt: {
+    differs: (found) => `Dein Befehl ähnelt einer Lösung, weicht aber bei \`${found}\` von ihr ab`,
+    incomplete: () => 'Dein Befehl ähnelt einer Lösung, die an der markierten Lücke noch etwas enthält',
+    place: (found) => `Du hast das auf \`${found}\` ausgeführt. Eine Lösung führt es auf einer anderen Maschine aus.`,
     kind: (found, wanted) => `Du hast \`${found}\` eingegeben, aber das Objekt der Aufgabe hat den Typ \`${wanted}\``,
     swapped: (one, other) => `Die Werte in \`${one}\` und \`${other}\` sind vertauscht`,
     file: (found, wanted) => `Du hast \`${found}\` verwendet. Meintest du deine Datei \`${wanted}\`?`,
@@ -198,6 +203,8 @@ export const coach: Catalogue['coach'] = {
       refused: (name) => `Auf Port ${name} hat nichts die Verbindung angenommen. Vergleiche Adresse und Port mit denen deines Ziels.`,
       'other-ca': () =>
         'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
+      variable: (name) =>
+        `\`${name}\` ist in dieser Shell gesetzt, und etcdctl akzeptiert nicht zusätzlich das Flag. Ändere stattdessen die Variable.`,
       'no-id': (name) => `\`${name}\` ist keine ID, die dieser Befehl kennt. Er braucht die ID aus der Liste, keinen Namen.`,
       'no-package': (name) =>
         `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,

@@ -92,6 +92,8 @@ export const english = {
     revision: (key: string) => `The key \`${key}\` didn’t exist at that revision. At the revision of a delete, a key is already gone.`,
     repeated: (flag: string) => `kubectl ignored \`${flag}\`, because a second such flag replaces the first. Join the values with a comma.`,
     quoted: (command: string) => `In quotes, \`${command}\` is one word, so the container takes all of it as a program’s name`,
+    unquoted: (redirection: string) =>
+      `Your own shell handled \`${redirection}\`. To send it with \`ssh\`, put quotes around the whole command.`,
     expanded: (name: string) =>
       `Your own shell replaced \`$${name}\` before kubectl ran. \`printenv ${name}\` reads the container’s variable.`,
     annotation: (pair: string) => `You added \`${pair}\` as an annotation, which isn’t a label`,
@@ -107,6 +109,9 @@ export const english = {
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
   doubt: {
+    differs: (found: string) => `Your command is close to a solution, but differs from it at \`${found}\``,
+    incomplete: () => 'Your command is close to a solution, which has something more at the marked gap',
+    place: (found: string) => `You ran that on \`${found}\`. A solution runs it on another machine.`,
     kind: (found: string, wanted: string) => `You typed \`${found}\`, but the task’s object has the type \`${wanted}\``,
     swapped: (one: string, other: string) => `The values in \`${one}\` and \`${other}\` are swapped`,
     file: (found: string, wanted: string) => `You used \`${found}\`. Did you mean your file \`${wanted}\`?`,
@@ -188,6 +193,8 @@ export const english = {
       refused: (name: string) =>
         `Nothing accepted the connection on port ${name}. Compare the address and the port with those of your target.`,
       'other-ca': () => 'One side doesn’t trust the other’s certificate. The CA file and the certificates have to belong to the same CA.',
+      variable: (name: string) =>
+        `\`${name}\` is set in this shell, and etcdctl doesn’t accept its flag as well. Change the variable instead.`,
       'no-id': (name: string) => `\`${name}\` isn’t an ID that this command knows. It takes the ID from the list, not a name.`,
       'no-package': (name: string) =>
         `This machine’s package lists have no version \`${name}\`. Each minor version needs its own repository, and then \`apt-get update\`. \`apt-cache madison\` shows the exact versions.`,

@@ -53,6 +53,8 @@ test.each([
   [CREATE, `kubectl delete deployment web && ${CREATE}`],
   ['kubectl label node a x=1', 'kubectl label node a x=1 --overwrite'],
   ['curl -sS web | head -n 3', 'curl http://web/ -S --silent|head -3'],
+  ['kubectl autoscale deployment a --cpu-percent=50', 'kubectl autoscale deployment a --cpu=50%'],
+  ['etcdctl --cert=admin.crt get a', 'etcdctl --cert ./admin.crt get a'],
 ])('%s has another spelling', (expected, typed) => expect(isSameCommand(typed, expected)).toBe(true));
 
 test.each([
@@ -141,6 +143,17 @@ test.each([
   ["ssh a 'apt-mark unhold x && apt-mark hold x'", 'quiet', 'b$ apt-mark unhold x', 'b$ apt-mark hold x'],
   [MANIFEST, 'indentation ports spec', `${MANIFEST.replace('  ports', 'ports')} ⇒ Error: unknown field "ports"`],
   ['scp a:/etc/x.conf ~/.kube/config', 'changed ~/.kube/ ~/.kube/config', 'scp a:/etc/x.conf ~/.kube/'],
+  ['sh pod.sh first', 'shorter first', 'sh pod.sh'],
+  ['curl a:30080/clientip', 'varied a:30080/hostname a:30080/clientip', 'curl a:30080/hostname'],
+  ['A=b:1 etcdctl put c 1', 'missing A=b:1', 'etcdctl put c 1'],
+  ['A=b:1 etcdctl put c 1', 'quiet', 'export A=b:1', 'etcdctl put c 1'],
+  ['sed -i s/t=250/t=3000/ a', 'quiet', 'sed -i s/250/3000/ a'],
+  ['sed -i s/t=250/t=3000/ a', 'quiet', 'sed -i s/t=250/t=300/ a', 'sed -i s/t=300/t=3000/ a'],
+  [SCALE, 'quiet', 'ssh a poweroff ⇒ Connection to a closed by remote host.'],
+  [SCALE, 'other', 'swapoff ⇒ swapoff: bad usage'],
+  ["ssh a 'echo b >> /etc/c'", 'unquoted', 'ssh a echo b >> /etc/c ⇒ bash: /etc/c: Permission denied'],
+  ['sed -i s/34/35/ a && apt update', 'quiet', 'sed -i s/34/53/ a && apt update ⇒ E: no', 'sed -i s/53/35/ a && apt update'],
+  ['etcdctl get a\netcdctl get a --rev=1', 'changed --rev=9 --rev=1', 'etcdctl get a', 'etcdctl get a --rev=9 ⇒ Error: no'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
@@ -204,8 +217,23 @@ test("a slip doesn't pass for a shorter command that is meant to fail", () => {
   expect(['etcdctl --cert=a --key=x get c', 'etcdctl get c'].map(after)).toEqual(['changed --key=x --key=b', 'quiet']);
 });
 
-test('a change in the wrong container needs a reset', () => {
-  expect(adviceAfter(planFor(block('sh', 'kubectl exec a -c b -- touch c')), 'kubectl exec a -- touch c')?.fix.do).toBe('reset');
+test.each([
+  ['reset', 'kubectl exec a -c b -- touch c', 'kubectl exec a -- touch c'],
+  ['reset', 'sed -i s/250/3000/ a', 'sed -i s/250/300/ a'],
+  ['reset', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpus=1:NoSchedule'],
+  ['paste', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpu=2:NoSchedule'],
+  ['reset', 'ssh a systemctl stop kubelet', 'ssh b systemctl stop kubelet'],
+])('it offers a %s for %s after %s', (fix, given, typed) => {
+  expect(adviceAfter(planFor(block('sh', given)), typed)?.fix.do).toBe(fix);
+});
+
+test.each([
+  ['ssh a etcdctl get b --consistency=l', 'differs', '--consistency=l'],
+  ['ssh a etcdctl get b', 'incomplete', ''],
+  ['etcdctl get b --consistency=s', 'place', 'workstation'],
+])("in a task, it marks only the learner's side of the failed %s", (line, about, found) => {
+  const plan = planFor(`Read it.\n${block('solution', '- ssh a etcdctl get b --consistency=s')}`);
+  expect(adviceAfter(plan, `${line} ⇒ Error: deadline exceeded`)).toMatchObject({ about, found, wanted: '' });
 });
 
 test.each([

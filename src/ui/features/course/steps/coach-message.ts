@@ -44,7 +44,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
     order: slip.order,
     backslash: slip.backslash,
   };
-  const did = advice.hasOtherTarget ? advice.effect?.did : undefined;
+  const did = advice.hasOtherTarget && advice.fix.do === 'paste' ? advice.effect?.did : undefined;
   const after = advice.deletesFirst ? slip.deletesFirst : did === 'created' ? slip.spare : did === 'changed' ? slip.staysChanged : [];
   const isUnquoted =
     is === 'machine' &&

@@ -1,0 +1,33 @@
+/** Recognizes a try at a command by its form alone, whatever the program. What follows from it is worded as an observation. Pure. */
+import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
+import { isFlag, type Difference } from '../command-lines/compare.ts';
+import { isOtherWay, relevantDifferences, type Ending } from './near-miss.ts';
+import type { Slip } from './verdict.ts';
+
+const partsOf = (value: string): string[] => value.toLowerCase().match(/[a-z\d]+/g) ?? [];
+
+function areAlike(one: string, other: string): boolean {
+  const [own, wanted] = [partsOf(one), partsOf(other)];
+  return own.filter((part) => wanted.includes(part)).length * 2 >= Math.max(own.length, wanted.length);
+}
+
+/** Whether a difference looks like an accident. Quite another word is the learner's choice. */
+function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { hasFailed, foundNothing, error }: Ending): boolean {
+  const isFruitless = hasFailed || (foundNothing && onlyReads(own));
+  if (key === 'kind' || key === 'program') return false;
+  if (!expected) return hasFailed && error.includes(typed!.value);
+  if (!typed) return hasFailed || key[0] === '$' || (!onlyReads(own) && key !== '--');
+  const isAlike = isTypo === true || key === 'order' || areAlike(typed.value, expected.value);
+  if (isFruitless) return isAlike || key === 'host' || (isFlag({ key }) && key === typed.key);
+  // A request is an experiment. Anything else that prints an answer may be a look at something else.
+  if (onlyReads(own)) return isAlike && own.terms.some(({ key, value }) => key === 'program' && /^(?:curl|wget|nslookup)$/.test(value));
+  return key === 'host' || (/^(?:mv|cp|scp|sed)$/.test(own.program) ? isTypo === true : isAlike || own.program === 'sh');
+}
+
+export function tryAt<Expected extends Call>(typed: Call, expected: Expected, ending: Ending): Slip<Expected> | undefined {
+  if (typed.program !== expected.program || typed.verb !== expected.verb || typed.isPiped !== expected.isPiped) return undefined;
+  const differences = relevantDifferences(typed, expected, ending);
+  if (differences.length === 0 || differences.length > Math.max(1, expected.terms.length / 3) || hasTerm(typed, '--help')) return undefined;
+  if (!ending.hasFailed && (onlyReads(typed) !== onlyReads(expected) || isOtherWay(typed, expected, differences))) return undefined;
+  return differences.every((each) => isAccident(each, typed, ending)) ? { typed, expected, differences, isUncertain: true } : undefined;
+}
