@@ -1,6 +1,5 @@
 /** Compares the machines, components and faults with those at the start of a step, and with what the step's solutions change. Pure. */
 import { quorumOf, type LabFault, type MachineInfo } from '#lab';
-import { commandsIn } from '../file/commands.ts';
 import { blocksText } from '../file/plain-text.ts';
 import type { Play, Step } from '../file/lesson.ts';
 import type { Departure } from './advice.ts';
@@ -64,7 +63,7 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   const lines = linesOf(step, textOf);
   const shutdowns = new Set(lines.filter((line) => /\b(?:poweroff|shutdown|reboot|halt)\b/.test(line))).size;
   const stopsUnits = lines.some((line) => /\b(?:systemctl (?:stop|restart|disable)|p?kill|killall|kubeadm)\b/.test(line));
-  const isTask = !step.act && step.checks.length > 0 && commandsIn(step.text, false).length === 0;
+  const isTask = step.setup !== undefined;
   const targets = isTask ? step.solutions.flat().flatMap((play) => (play.do === 'fault' ? (textOf(play.machine) ?? '?') : [])) : [];
   const staticPods = lines.flatMap((line) => /\bmv \/etc\/kubernetes\/manifests\/([\w-]+)/.exec(line)?.[1] ?? []);
   const [machine, component] = [faults[0] && textOf(faults[0].machine), faults[0]?.component];

@@ -90,6 +90,7 @@ function undoesUndo(call: Call, { earlier }: Progress): boolean {
 
 const weightOf = ({ differences }: Pick<Slip, 'differences'>): number =>
   differences.reduce((sum, { isTypo, key }) => sum + (key === 'order' ? 0.25 : isTypo ? 1 : 2), 0);
+const distance = (call: Call, other: Call): number => weightOf({ differences: differencesOf(call, other) });
 
 function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
   return among
@@ -251,25 +252,22 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const matched: GivenCall[] = [];
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
-  const distance = (call: Call, other: Call): number => weightOf({ differences: differencesOf(call, other) });
   const closestTo = (call: Call): GivenCall | undefined => openFirst().sort((a, b) => distance(call, a) - distance(call, b))[0];
   // A call may have more flags than another, unless it has failed and they belong to the closest of the step's calls.
-  const passesFor =
-    (call: Call, closest = closestTo(call)) =>
-    (other: Call): boolean =>
-      isLike(call)(other) &&
-      !(ending.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
+  const passesFor = (call: Call, other: Call, closest: Call | undefined): boolean =>
+    isLike(call)(other) &&
+    !(ending.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
   const others = calls.filter((call) => {
     // With a misspelled flag, a call would pass for a shorter one that has no such flag.
     const closest = closestTo(call);
     const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
-    const same = isMistyped ? undefined : openFirst().find(passesFor(call, closest));
+    const same = isMistyped ? undefined : openFirst().find((each) => passesFor(call, each, closest));
     if (same) matched.push(same);
     return !same;
   });
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
-  const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some(passesFor(call));
+  const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some((each) => passesFor(call, each, closestTo(call)));
   // Without its variables, etcdctl tries its default address, or doesn't use TLS.
   const lacksVariables =
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
