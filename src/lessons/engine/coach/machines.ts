@@ -81,10 +81,13 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
 }
 
 /** Whether the step asks for an outage of something other than a whole machine. */
-export const intends = (intent: Intent, outage: Outage): boolean =>
-  !isDown(outage) &&
-  (!intent.only || intent.only.component !== outage.component || intent.only.machine === outage.machine) &&
-  (outage.component === undefined ? intent.hasOtherFaults : intent.components.includes(outage.component));
+export function intends({ only, downMax, components, hasOtherFaults }: Intent, outage: Outage): boolean {
+  const { machine, component, state } = outage;
+  if (component === undefined) return !isDown(outage) && hasOtherFaults;
+  // `poweroff` stops a machine's services first.
+  if (state === 'stopped' && downMax > 0) return true;
+  return only?.component === component ? only.machine === machine : components.includes(component);
+}
 
 export function machineDeparture(
   { machine, state, component }: Outage,
