@@ -62,6 +62,8 @@ async function start(
         `${errorMessage(error)}\nA command that doesn't end needs "runs-until-stopped" in an "output" block.`,
       );
     });
+    // The page stays on a passed step, so its remaining commands don't count as the next step's.
+    if (session.state.step > at) session.coach.hold(at);
     session.noteCommand({ line, exitCode, output });
     const marks = marksOf(expected);
     await cluster.simulation.run(marks.some(({ text }) => text.some((part) => typeof part !== 'string')) ? MARK_VALUES_MS : 0);
@@ -113,6 +115,7 @@ export async function followStep(learner: Learner, at: number, options: Options)
     if (!endWatch) await end?.();
   }
   await endWatch?.();
+  session.coach.release();
   if (!hasPassed(learner, at)) await finish(learner, step, at, options.onFinding);
   await cluster.simulation.run(CLICK_MS);
 }
