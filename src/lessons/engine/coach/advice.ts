@@ -31,7 +31,12 @@ export type Departure = { readonly fix: Fix } & (
     }
   | { readonly kind: 'machine-back'; readonly machine: string }
   | { readonly kind: 'component'; readonly machine: string; readonly component: string; readonly state: 'frozen' | 'stopped' }
-  | { readonly kind: 'fault'; readonly of: 'link' | 'disk' | 'clock' | 'certificates'; readonly machine: string }
+  | {
+      readonly kind: 'fault';
+      readonly of: 'link' | 'disk' | 'clock' | 'certificates';
+      readonly machine: string;
+      readonly isMisplaced: boolean;
+    }
   | { readonly kind: 'deleted'; readonly resource: string; readonly name: string }
   /** With `namespace`, the name is right, but the lesson doesn't use that namespace. */
   | { readonly kind: 'misnamed'; readonly resource: string; readonly name: string; readonly wanted: string; readonly namespace?: string }
@@ -114,6 +119,7 @@ export type FailureReason =
   | 'indentation'
   | 'no-method'
   | 'media-type'
+  | 'no-source'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */

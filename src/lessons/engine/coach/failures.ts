@@ -82,7 +82,16 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 
 /** Such an error may be just what the learner is looking for. */
 const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'refused', 'other'];
-const UNKNOWN_NAMES: readonly FailureReason[] = ['no-command', 'usage', 'no-kind', 'not-found', 'no-namespace', 'no-machine', 'no-host'];
+const UNKNOWN_NAMES: readonly FailureReason[] = [
+  'no-command',
+  'usage',
+  'no-kind',
+  'not-found',
+  'no-source',
+  'no-namespace',
+  'no-machine',
+  'no-host',
+];
 /** Other programs' words for the subcommands of kubectl and etcdctl. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ list: 'get', ls: 'get', show: 'get', inspect: 'describe', remove: 'delete', rm: 'delete' }),
@@ -109,7 +118,9 @@ export function errorOf(output: string, orLastLine = false): string {
   const lines = output.slice(-READ_MAX).split('\n');
   const line =
     lines.find((each) =>
-      /^(?:error|E:|fail|fata|unknown|The |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed|sh|grep|ls|rm|jq|sudo|sysctl):)/i.test(each),
+      /^(?:error|E:|fail|fata|unknown|The |Unable to |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed|sh|grep|ls|rm|jq|sudo|sysctl):)/i.test(
+        each,
+      ),
     ) ??
     /(?:"Failure",\s*"message": ?|level=fatal msg=)"((?:[^"\\]|\\.)*)/.exec(lines.join(''))?.[1] ??
     lines.findLast((each) => orLastLine && /\w/.test(each)) ??
@@ -186,6 +197,7 @@ function refined(
   const isOfNode =
     reason === 'no-command' ? /^(?:crictl|kubeadm|iptables(?:-save)?)$/ : /^\/(?:etc\/kubernetes|var\/lib\/(?:etcd|kubelet))\b/;
   if (call.host === WORKSTATION && call.program !== 'scp' && call.verb !== 'exec' && isOfNode.test(name)) return 'on-node';
+  if (reason === 'not-found' && /^(?:cp|mv): cannot stat/.test(output)) return 'no-source';
   return reason === 'not-found' && valuesOf(call.terms, '>').includes(name) ? 'no-folder' : reason;
 }
 
@@ -212,7 +224,9 @@ export function failureOf(
   if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
     return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
   const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
-  if (isAnswer && (!error || (isLook && general !== 'other' && !error.startsWith('error:')))) return undefined;
+  // A connection test may be meant to fail, and so may any read while the lesson's own commands fail.
+  const isTest = !call?.verb || call.verb === 'exec' || plan.meantToFail.some(({ program }) => program === call.program);
+  if (isAnswer && (!error || (isLook && isTest && general !== 'other' && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;
   const missing = requests.find((each) => each.code === 404 && each.name === name && each.resource !== 'namespaces');
   const namespace = reason === 'not-found' ? (missing?.namespace ?? '') : '';
@@ -228,7 +242,7 @@ export function failureOf(
       error,
       fix: { do: 'nothing' },
     };
-  const isRemoteFile = call && reason === 'not-found' && call.host !== WORKSTATION && name.startsWith('/');
+  const isRemoteFile = call && general === 'not-found' && reason !== 'no-folder' && call.host !== WORKSTATION && name.startsWith('/');
   const object =
     missing && namespace
       ? `${kindOf(missing.resource.split('/')[0]!).toLowerCase()}/${name}`

@@ -52,6 +52,8 @@ export function isRepairable(slip: Slip): boolean {
   const fieldsOf = ({ terms }: Call): string =>
     String(valuesOf(terms, typed.verb === 'patch' ? '--patch' : 'argument')).replace(/=[^,:]*/g, '');
   if (typed.verb === 'patch' || typed.verb === 'taint') return fieldsOf(typed) === fieldsOf(expected);
+  // A copy in the wrong direction has overwritten the source.
+  if (differences[0]?.key === 'order' && typed.program.endsWith('cp')) return false;
   if (typed.program === 'cp' || typed.program === 'scp') return expected.program === 'mv' || !/\/manifests\/./.test(typed.line);
   if (typed.program.startsWith('apt')) return false;
   return OVERWRITES.test(typed.verb) || /^(?:export|source|sh|tee|mkdir|openssl)$/.test(typed.program);

@@ -11,6 +11,8 @@ export interface Outage {
   readonly machine: string;
   readonly state: 'off' | 'frozen' | 'removed' | 'stopped' | LabFault['kind'];
   readonly component?: string;
+  /** The other end of a link. */
+  readonly peer?: string;
 }
 
 /** A static pod that has exited starts again by itself. These don't. */
@@ -19,6 +21,8 @@ export const TAKES_DOWN = ['power-off', 'freeze-machine'];
 const OF_COMPONENTS = ['kill', 'stop', 'freeze'];
 
 export const isDown = ({ key, machine }: Outage): boolean => key === machine;
+export const isOn = (names: readonly string[], { machine, peer }: Outage): boolean =>
+  names.some((name) => name === machine || name === peer);
 
 /** `names` are the machines that there were when the step began. */
 export function outagesOf(machines: readonly MachineInfo[], faults: readonly LabFault[], names: readonly string[] = []): Outage[] {
@@ -30,13 +34,18 @@ export function outagesOf(machines: readonly MachineInfo[], faults: readonly Lab
         : [],
     );
   };
+  const links = new Map<string, number>();
+  for (const end of faults.flatMap((fault) => (fault.kind === 'link' ? [fault.from, fault.to] : [])))
+    links.set(end, (links.get(end) ?? 0) + 1);
   const removed = names.filter((name) => !machines.some((machine) => machine.name === name));
   return [
     ...removed.map((machine) => ({ key: machine, machine, state: 'removed' as const })),
     ...machines.flatMap(ofMachine),
     ...faults.map((fault) => {
-      const machine = fault.kind === 'link' ? fault.from : fault.machine;
-      return { key: `${fault.kind} ${machine}`, machine, state: fault.kind };
+      if (fault.kind !== 'link') return { key: `${fault.kind} ${fault.machine}`, machine: fault.machine, state: fault.kind };
+      // Isolating a machine also cuts the links that start at the others.
+      const [machine, peer] = [fault.from, fault.to].sort((a, b) => links.get(b)! - links.get(a)!);
+      return { key: `link ${fault.from}`, machine: machine!, peer: peer!, state: fault.kind };
     }),
   ];
 }
@@ -49,6 +58,8 @@ export interface Intent {
   readonly bringsBack: boolean;
   readonly components: readonly string[];
   readonly hasOtherFaults: boolean;
+  /** The machines that get those faults. Without it, any machine is fine. */
+  readonly faulty?: readonly string[] | undefined;
   /** The step's only fault is in this component, and a check names its machine. */
   readonly only?: { readonly machine: string; readonly component: string };
   /** In a task that is solved with a fault, the learner may choose any fault on these machines. Earlier releases didn't store it. */
@@ -69,6 +80,8 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   const [machine, component] = [faults[0] && textOf(faults[0].machine), faults[0]?.component];
   const isOnly = faults.every((play) => play.component === component && textOf(play.machine) === machine);
   const isChecked = checkTexts(step).some((text) => text.includes(`"${machine}"`));
+  const others = faults.filter(({ name }) => ![...TAKES_DOWN, ...OF_COMPONENTS].includes(name));
+  const faulty = others.flatMap((play) => (play.do === 'fault' ? (textOf(play.machine) ?? '') : []));
   return {
     ...(machine && component && isOnly && isChecked ? { only: { machine, component } } : {}),
     free: targets.every((machine) => blocksText(step.text, textOf).includes(machine)) ? targets : 'all',
@@ -76,14 +89,15 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
     downMax: Math.max(...ways.map((plays) => plays.filter(takesDown).length)) + shutdowns,
     bringsBack: isTask || faults.some((play) => play.do === 'end' && TAKES_DOWN.includes(play.name)),
     components: [...faults.flatMap(({ component }) => component ?? []), ...staticPods, ...(stopsUnits ? UNITS : [])],
-    hasOtherFaults: faults.some(({ name }) => ![...TAKES_DOWN, ...OF_COMPONENTS].includes(name)),
+    hasOtherFaults: others.length > 0,
+    faulty: faulty.length > 0 && faulty.every(Boolean) ? faulty : undefined,
   };
 }
 
 /** Whether the step asks for an outage of something other than a whole machine. */
-export function intends({ only, downMax, components, hasOtherFaults }: Intent, outage: Outage): boolean {
+export function intends({ only, downMax, components, hasOtherFaults, faulty }: Intent, outage: Outage): boolean {
   const { machine, component, state } = outage;
-  if (component === undefined) return !isDown(outage) && hasOtherFaults;
+  if (component === undefined) return !isDown(outage) && hasOtherFaults && (!faulty || isOn(faulty, outage));
   // `poweroff` stops a machine's services first.
   if (state === 'stopped' && downMax > 0) return true;
   return only?.component === component ? only.machine === machine : components.includes(component);
@@ -100,7 +114,8 @@ export function machineDeparture(
   if (state === 'stopped') return { kind: 'component', machine, component: component!, state, fix: { do: 'start', play: end('stop') } };
   if (state === 'frozen' && component)
     return { kind: 'component', machine, component, state, fix: { do: 'unfreeze', play: end('freeze') } };
-  if (state !== 'off' && state !== 'frozen' && state !== 'removed') return { kind: 'fault', of: state, machine, fix: reset };
+  if (state !== 'off' && state !== 'frozen' && state !== 'removed')
+    return { kind: 'fault', of: state, machine, isMisplaced: intent.faulty !== undefined, fix: reset };
   const fixes = {
     off: { do: 'power-on', play: end('power-off') },
     frozen: { do: 'unfreeze', play: end('freeze-machine') },

@@ -120,7 +120,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
   if (key === 'host') return foundNothing || isDue;
   if (key === '--as') return expected !== undefined;
   if (typed && expected && key !== 'kind') {
-    if (foundNothing && (own.program === 'jq' || (isDue && isFlag({ key })))) return true;
+    if (foundNothing && own.program === 'jq') return true;
     // A test's result depends on where it runs, and on what it asks for.
     const isTest = own.verb === 'exec' || own.program === 'curl';
     const isClose = isTypo === true || (own.line.includes('curl ') && expected.value.startsWith(`${typed.value}/`));
@@ -135,10 +135,7 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
   const { key, typed, expected, isTypo } = differences[0]!;
   if (differences.length > 1) return false;
-  if (!typed && !onlyReads(wanted)) {
-    if (key === '--i' || key === '--out' || (key[0] === '>' && isDue)) return true;
-    if (key === 'argument' && expected!.isInner) return isDue;
-  }
+  if (!typed && !onlyReads(wanted) && (key === '--i' || key === '--out' || (key[0] === '>' && isDue))) return true;
   const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo|export)$/.test(own.program));
   if (isScript && typed && expected && isAlteredScript(typed, expected)) return true;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');

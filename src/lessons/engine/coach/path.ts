@@ -7,7 +7,7 @@ import { requestOf } from '../requests.ts';
 import type { Values } from '../values.ts';
 import type { Departure, Effect } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
-import { intends, intentOf, isDown, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
+import { intends, intentOf, isDown, isOn, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 
 /** Lab time in which the checks may still accept another machine than the solution's. */
@@ -51,7 +51,7 @@ const START: PathMark = {
 export class Path {
   mark = START;
   readonly #known: ReadonlySet<string>;
-  /** When each machine was first seen down, on the lab's clock. */
+  /** When each outage was first seen, on the lab's clock. */
   #downSince = new Map<string, number>();
   /** When the learner's part began, and when the open step did. A request's span can arrive after the step that it has passed. */
   #fromMs = Infinity;
@@ -155,8 +155,9 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...kept.filter((each) => !isTooMany || !chosen.includes(each)), machine] };
   }
 
-  /** A check has passed, so a machine that has just gone down was a valid choice, unless it's one too many. */
+  /** A check has passed, so a fault's machine was a valid choice. So was one that has just gone down, unless it's one too many. */
   noteProgress(): void {
+    this.mark = { ...this.mark, intent: { ...this.mark.intent, faulty: undefined } };
     const down = this.#unplanned().filter(isDown);
     const isRecent = ({ key }: Outage): boolean => this.lab.time.now - (this.#downSince.get(key) ?? Infinity) <= GRACE_MS;
     const { accepted, chosen, intent } = this.mark;
@@ -170,13 +171,14 @@ export class Path {
     const { now } = this.lab.time;
     const outages = this.#unplanned();
     const down = outages.filter(isDown);
-    this.#downSince = new Map(down.map(({ key }) => [key, this.#downSince.get(key) ?? now]));
+    this.#downSince = new Map(outages.map(({ key }) => [key, this.#downSince.get(key) ?? now]));
     const isTooMany = new Set([...down.map(({ key }) => key), ...accepted]).size > intent.downMax;
     const isStray = ({ key }: Outage): boolean =>
       !intent.down.includes(key) && (isOver || isTooMany || now - this.#downSince.get(key)! > GRACE_MS);
     const hasQuorum = (): boolean => (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
-    const isFree = ({ machine }: Outage): boolean => (intent.free === 'all' ? hasQuorum() : !!intent.free?.includes(machine));
-    return outages.filter((outage) => !isFree(outage) && (!isDown(outage) || isStray(outage)));
+    const isFree = (outage: Outage): boolean => (intent.free === 'all' ? hasQuorum() : isOn(intent.free ?? [], outage));
+    const mayBeAccepted = (outage: Outage): boolean => isDown(outage) || (intent.hasOtherFaults && !outage.component);
+    return outages.filter((outage) => !isFree(outage) && (!mayBeAccepted(outage) || isStray(outage)));
   }
 
   /** The most serious comes first. */

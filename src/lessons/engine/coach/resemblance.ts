@@ -14,10 +14,12 @@ function areAlike(one: string, other: string): boolean {
 /** Whether a difference looks like an accident. Quite another word is the learner's choice. */
 function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { hasFailed, foundNothing, error }: Ending): boolean {
   const isFruitless = hasFailed || (foundNothing && onlyReads(own));
+  // Many programs take their files or objects in any order.
+  if (key === 'order') return isFruitless || /^(?:mv|cp|scp)$/.test(own.verb || own.program);
   if (key === 'kind' || key === 'program') return false;
   if (!expected) return hasFailed && error.includes(typed!.value);
   if (!typed) return hasFailed || key[0] === '$' || (!onlyReads(own) && key !== '--');
-  const isAlike = isTypo === true || key === 'order' || areAlike(typed.value, expected.value);
+  const isAlike = isTypo === true || areAlike(typed.value, expected.value);
   if (isFruitless) return isAlike || key === 'host' || (isFlag({ key }) && key === typed.key);
   // A request is an experiment. Anything else that prints an answer may be a look at something else.
   if (onlyReads(own)) return isAlike && own.terms.some(({ key, value }) => key === 'program' && /^(?:curl|wget|nslookup)$/.test(value));
@@ -27,7 +29,8 @@ function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { h
 export function tryAt<Expected extends Call>(typed: Call, expected: Expected, ending: Ending): Slip<Expected> | undefined {
   if (typed.program !== expected.program || typed.verb !== expected.verb || typed.isPiped !== expected.isPiped) return undefined;
   const differences = relevantDifferences(typed, expected, ending);
-  if (differences.length === 0 || differences.length > Math.max(1, expected.terms.length / 3) || hasTerm(typed, '--help')) return undefined;
+  const count = differences[0]?.key === 'order' ? 1 : differences.length;
+  if (count === 0 || count > Math.max(1, expected.terms.length / 3) || hasTerm(typed, '--help')) return undefined;
   if (!ending.hasFailed && (onlyReads(typed) !== onlyReads(expected) || isOtherWay(typed, expected, differences))) return undefined;
   return differences.every((each) => isAccident(each, typed, ending)) ? { typed, expected, differences, isUncertain: true } : undefined;
 }

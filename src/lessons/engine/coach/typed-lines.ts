@@ -206,7 +206,9 @@ export class TypedLines {
       return adviceOn({ ...line, skipped }, leftovers) ?? [];
     });
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
-    const isConsequence = all[0]?.kind === 'skipped' || (all[0]?.kind === 'failed' && this.#recent[0]!.unknown.length === 0);
+    const isConsequence =
+      all[0]?.kind === 'skipped' ||
+      (all[0]?.kind === 'failed' && (this.#recent[0]!.unknown.length === 0 || /^(?:forbidden|unreachable)$/.test(all[0].reason)));
     this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied();
   }
 

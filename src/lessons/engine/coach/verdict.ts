@@ -228,7 +228,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer && !isLeaving);
   return {
     hasFailed,
-    foundNothing: isEmpty(command.output),
+    foundNothing: isEmpty(command.output) && !calls.every(({ program }) => program === 'sleep' || program === 'cd'),
     output: command.output,
     error,
     namespace,

@@ -29,6 +29,11 @@ function haveSameNamespace(typed: Call, expected: Call, current: string): boolea
 
 /** `namespace` is that of the current context. */
 export function differencesOf(typed: Call, expected: Call, namespace = 'default'): Difference[] {
+  // A destination's value depends on its source, so swapped paths are compared as they're written.
+  const [paths = [], wantedPaths = []] = [typed, expected].map((call) => (/^(?:mv|cp|scp)$/.test(call.program) ? orderedTerms(call) : []));
+  const isOpposite = (path: Term, at: number): boolean => sourceOf(typed, path) === sourceOf(expected, wantedPaths[1 - at]!);
+  if (paths.length === 2 && wantedPaths.length === 2 && paths.every(isOpposite))
+    return paths.map((path, at) => ({ key: 'order', typed: path, expected: wantedPaths[at]! }));
   const ignored = !typed.verb.startsWith('config') && haveSameNamespace(typed, expected, namespace) ? '--namespace' : '';
   const extra = new Set(typed.terms.filter(({ key }) => key !== ignored));
   const missing = new Set(expected.terms.filter(({ key }) => key !== ignored));

@@ -11,6 +11,7 @@ export const coach: Catalogue['coach'] = {
     frozen: (machine) => `${machine} ist eingefroren`,
     removed: (machine) => `${machine} wurde entfernt`,
     instead: (machines) => `In diesem Schritt soll nur ${machines} ausfallen.`,
+    other: 'Die Störung dieses Schritts gehört auf eine andere Maschine.',
     needed: 'Das gehört nicht zu diesem Schritt. Du siehst deshalb vielleicht nicht, was der Text beschreibt.',
     noQuorum: (running, members, quorum) =>
       `Von ${members} etcd-Membern ${running === 1 ? 'läuft' : 'laufen'} noch ${running}. Ein **Quorum** braucht ${quorum}, Warten hilft also nicht.`,
@@ -246,6 +247,7 @@ export const coach: Catalogue['coach'] = {
         'Diese URL erlaubt diese HTTP-Methode nicht. Prüfe, womit der Pfad endet: mit einem Typ, einem Objektnamen oder einer Subressource wie `/scale`, die sich nicht löschen lässt.',
       'media-type': () =>
         'Der Header `Content-Type` fehlt oder ist falsch. Ein Patch braucht einen Typ wie `application/merge-patch+json`, ein ganzes Objekt `application/json`.',
+      'no-source': (name) => `Die Quelle \`${name}\` wurde nicht gefunden. Dieser Befehl erwartet zuerst die Quelle und dann das Ziel.`,
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

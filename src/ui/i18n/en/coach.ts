@@ -11,6 +11,7 @@ export const english = {
     frozen: (machine: string) => `${machine} is frozen`,
     removed: (machine: string) => `${machine} has been removed`,
     instead: (machines: string) => `This step only takes down ${machines}.`,
+    other: 'This step’s fault belongs on another machine.',
     needed: 'That isn’t part of this step, so you may not see what the text describes.',
     noQuorum: (running: number, members: number, quorum: number) =>
       `That leaves ${running} of ${members} etcd members. A **quorum** needs ${quorum}, so waiting won’t help.`,
@@ -150,7 +151,7 @@ export const english = {
         `\`${name}\` already exists, and this command doesn’t change an existing object. Edit that one, or delete it first if it’s your earlier try.`,
       'closed-port': (port: string) =>
         `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
-      unreachable: () => 'It couldn’t connect, or it ran out of time.',
+      unreachable: () => 'The command couldn’t connect, or it ran out of time.',
       forbidden: () => 'The API server refused the request.',
       invalid: () => 'The object isn’t valid.',
       'no-kind': (name: string) =>
@@ -236,6 +237,7 @@ export const english = {
         'That URL doesn’t accept this HTTP method. Check how the path ends: with a type, an object’s name, or a subresource such as `/scale`, which can’t be deleted.',
       'media-type': () =>
         'The `Content-Type` header is missing or wrong. A patch needs a type such as `application/merge-patch+json`, and a whole object needs `application/json`.',
+      'no-source': (name: string) => `The source \`${name}\` wasn’t found. This command takes the source first, and then the destination.`,
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>

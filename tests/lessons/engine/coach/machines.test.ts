@@ -1,7 +1,7 @@
 /** Which faults the coach leaves to the learner. */
 import { readLesson } from '#lessons';
 import { expect, test } from 'vitest';
-import { intends, intentOf } from '../../../../src/lessons/engine/coach/machines.ts';
+import { intends, intentOf, outagesOf } from '../../../../src/lessons/engine/coach/machines.ts';
 
 test.each([
   ['Stop a member.', 'all'],
@@ -11,4 +11,15 @@ test.each([
   const step = readLesson(`---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n${text}\n${solution}`, 'own.md').steps[0]!;
   expect([step, { ...step, setup: [] }].map((each) => intentOf(each, String).free)).toEqual([[], free]);
   expect(intends(intentOf(step, String), { key: 'etcd-3/kubelet', machine: 'etcd-3', component: 'kubelet', state: 'stopped' })).toBe(true);
+});
+
+test.each([
+  ['a', []],
+  ['b', ['b', 'b']],
+])('in a step that isolates a, isolating %s is reported for %j', (cut, reported) => {
+  const text = '---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\nCut it.\n~~~solution\n- { fault: isolate, machine: a }\n~~~\n';
+  const intent = intentOf(readLesson(text, 'own.md').steps[0]!, String);
+  const link = (from: string, to: string) => ({ kind: 'link', from, to, fault: { down: true } }) as const;
+  const faults = ['a', 'b', 'c'].flatMap((other) => (other === cut ? [] : [link(other, cut), link(cut, other)]));
+  expect(outagesOf([], faults).flatMap((each) => (intends(intent, each) ? [] : each.machine))).toEqual(reported);
 });

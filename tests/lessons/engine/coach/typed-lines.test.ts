@@ -112,7 +112,7 @@ test.each([
   ['kubectl get pods -l a=1,b=2', 'repeated', 'kubectl get pods -l a=1 -l b=2'],
   ['kubectl exec a -- printenv COLOR', 'expanded', 'kubectl exec a -- printenv $COLOR'],
   ['kubectl exec a -- printenv COLOR', 'quiet', `kubectl exec a -- sh -c 'echo $COLOR'`],
-  ['kubectl exec a -- touch b c', 'missing c', 'kubectl exec a -- touch b'],
+  ['kubectl exec a -- touch b c', 'shorter c', 'kubectl exec a -- touch b'],
   ['kubectl exec a -c b -- ls', 'varied -c x -c b', 'kubectl exec a -c x -- ls'],
   ['kubectl get csr a | base64 -d > a.crt', 'missing | base64 -d', 'kubectl get csr a > a.crt'],
   ['etcdctl put a 1 | jq .b | tee c', 'missing | tee c', 'etcdctl put a 1 | jq .b'],
@@ -154,6 +154,10 @@ test.each([
   ["ssh a 'echo b >> /etc/c'", 'unquoted', 'ssh a echo b >> /etc/c ⇒ bash: /etc/c: Permission denied'],
   ['sed -i s/34/35/ a && apt update', 'quiet', 'sed -i s/34/53/ a && apt update ⇒ E: no', 'sed -i s/53/35/ a && apt update'],
   ['etcdctl get a\netcdctl get a --rev=1', 'changed --rev=9 --rev=1', 'etcdctl get a', 'etcdctl get a --rev=9 ⇒ Error: no'],
+  ['cp a.yaml b.yaml', 'order b.yaml a.yaml', 'cp b.yaml a.yaml'],
+  ['scp a:/root/b.db ~/b.db', 'order ~/b.db a:/root/b.db', 'scp ~/b.db a:/root/b.db ⇒ scp: no'],
+  ['rm a b', 'quiet', 'rm b a'],
+  [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get pods --as=ci ⇒ Error: pods is forbidden'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
@@ -184,6 +188,10 @@ test.each([
   ['kubectl scale ds a --replicas=2 ⇒ Error: the server could not find the requested resource', 'no-scale'],
   ['kubectl run -f a.yaml ⇒ error: NAME is required for run', 'run-file'],
   ['kubectl label pods a=b ⇒ error: resource(s) were provided, but no name was specified', 'no-objects'],
+  ["cp b a ⇒ cp: cannot stat 'b': No such file or directory", 'no-source b'],
+  ['etcdctl get a ⇒ Error: context deadline exceeded', 'unreachable'],
+  ['kubectl get pods --as=ci ⇒ Error: pods is forbidden', 'forbidden'],
+  ['kubectl exec a -- curl web ⇒ curl: (28) Connection timed out', 'quiet'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
@@ -223,6 +231,7 @@ test.each([
   ['reset', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpus=1:NoSchedule'],
   ['paste', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpu=2:NoSchedule'],
   ['reset', 'ssh a systemctl stop kubelet', 'ssh b systemctl stop kubelet'],
+  ['reset', 'scp a:/etc/x.conf ~/.kube/config', 'scp ~/.kube/config a:/etc/x.conf'],
 ])('it offers a %s for %s after %s', (fix, given, typed) => {
   expect(adviceAfter(planFor(block('sh', given)), typed)?.fix.do).toBe(fix);
 });

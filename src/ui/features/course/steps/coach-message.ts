@@ -72,7 +72,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'component':
       return { title: texts.component[advice.state](advice.component, advice.machine), sentences: [texts.machine.needed] };
     case 'fault':
-      return { title: texts.fault[advice.of](advice.machine), sentences: [texts.machine.needed] };
+      return { title: texts.fault[advice.of](advice.machine), sentences: [texts.machine[advice.isMisplaced ? 'other' : 'needed']] };
     case 'deleted':
       return { title: texts.deleted.title(advice.name), sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)] };
     case 'misnamed': {
@@ -110,6 +110,9 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'not-restarted':
       return { title: texts.notRestarted.title(plain(advice.machine)), sentences: [texts.notRestarted.text] };
     case 'failed':
+      // The learner may have wanted this result, so the title doesn't call it a failure.
+      if (advice.reason === 'forbidden' || advice.reason === 'unreachable')
+        return { title: texts.failed.reasons[advice.reason](), sentences: [] };
       return { title: texts.failed.title, sentences: failureSentences(advice, texts) };
     case 'idle':
       if (fix.do === 'reset') return { title: texts.tooEarly.title, sentences: [texts.tooEarly.text] };
