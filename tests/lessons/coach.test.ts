@@ -235,6 +235,13 @@ test("a deleted object comes back with the step's snapshot, and a disturbed pred
   expect(result).toMatchObject({ guesses: 0, steps: [{}, { disturbed: true }] });
 });
 
+test('a deletion that was meant to be refused is reported, also after the right command', async () => {
+  const line = 'kubectl delete configmap settings --as=guest';
+  const { typed } = await open(1, LESSON.replace('~~~sh', `~~~sh\n${line}\n~~~\n~~~output\nfails: true\n~~~\n~~~sh`));
+  expect(await typed('kubectl delete configmap settings')).toMatchObject({ headline: { wanted: '--as=guest' }, fix: { do: 'reset' } });
+  expect(await typed(line)).toMatchObject({ kind: 'deleted', name: 'settings' });
+});
+
 test('another machine is fine if the checks accept it, and a second one is not', async () => {
   const { lab, settle, after } = await open(3);
   await settle(lab.machines.powerOff('worker-2'));

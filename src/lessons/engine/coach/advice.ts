@@ -120,6 +120,8 @@ export type FailureReason =
   | 'no-method'
   | 'media-type'
   | 'no-source'
+  | 'short-version'
+  | 'on-worker'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */

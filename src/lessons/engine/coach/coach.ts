@@ -358,9 +358,10 @@ export class Coach {
     const isRejected = this.hasImprovised && !this.#lesson.variant && this.#lab.time.now < (this.#rejection?.untilMs ?? 0);
     const rejected = isRejected ? this.#rejection?.advice : undefined;
     const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
+    const deletion = typed?.kind === 'slip' && typed.effect?.did === 'deleted' && typed.fix.do === 'reset' ? typed : undefined;
     const all = this.#held
       ? [typed]
-      : [...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+      : [deletion, ...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
     return was !== JSON.stringify([this.advice, this.isDisturbed]);

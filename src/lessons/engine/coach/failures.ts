@@ -54,6 +54,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
   ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"|^Error: strconv\.ParseUint: parsing "([^"]+)"/],
   ['variable', /"environment-variable":"(\w+)"/],
+  ['short-version', /^E: Version '(v[^']*|[\d.]+)' for 'kube/m],
+  ['on-worker', /must be run on a control-plane node/],
   ['no-package', /^E: Version '([^']*)'/m],
   ['other-name', /name in URL does not match/],
   ['other-ca', /signed by unknown authority|unknown certificate authority/],

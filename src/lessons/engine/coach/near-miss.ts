@@ -37,6 +37,7 @@ const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/s
 const CLIENTS = ['kubectl', 'helm', 'etcdctl'];
 export const TARGETS = ['host', 'kind', 'name', '--namespace'];
 const GENERATED_SUFFIX = /-[b-df-hj-np-tv-z2-9]{5}$/;
+const SERVICE_DOMAIN = /(?:\.default)?(?:\.svc(?:\.cluster\.local\.?)?)?(?=[:/]|$)/;
 const DIFFERENCES_MAX = 3;
 
 /** Another number may be the learner's own choice, but a wrong letter isn't. */
@@ -81,6 +82,7 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
   if (!expected) return !/^[.$>]/.test(key);
   if (!typed && key[0] === '$') return !own.line.includes(expected.value);
   if (!typed) return !ENABLING.includes(key) && !(key === '--type' && own.verb === 'patch');
+  if (key === 'argument' && typed.value.replace(SERVICE_DOMAIN, '') === expected.value) return false;
   if (key === 'host') return !CLIENTS.includes(own.program);
   if (key === 'name') return typed.value.replace(GENERATED_SUFFIX, '-') !== expected.value.replace(GENERATED_SUFFIX, '-');
   const isEveryContainer = typed.value === expected.value.replace(/^[^=]*/, '*');

@@ -9,6 +9,7 @@ import type { Departure, Effect } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
 import { intends, intentOf, isDown, isOn, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
+import { failingLines } from './plan.ts';
 
 /** Lab time in which the checks may still accept another machine than the solution's. */
 const GRACE_MS = 3_000;
@@ -93,11 +94,12 @@ export class Path {
     const intent = intentOf(step, this.textOf);
     // The button of the step before may still be at work.
     const earlier = this.mark.step === index - 1 && before?.act ? intentOf(before, this.textOf).components : [];
+    const refused = recent.flatMap((each) => failingLines(each, this.textOf)).filter((line) => / --(?:as|context|token|user)\b/.test(line));
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
-      // What the setup of "Your turn" deletes isn't for the learner to delete.
-      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)),
+      // What the setup of "Your turn" deletes isn't for the learner to delete, and neither is what another user is refused.
+      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)).filter((line) => !refused.includes(line)),
       naming: recent.flatMap((each) => linesOf({ ...each, solutions: each.solutions.slice(0, 1) }, this.textOf)),
       needed: new Set([...needed].filter((word) => index < this.lesson.steps.length || tokensOf(checkTexts(step)).has(word))),
       names: this.#machines.map(({ name }) => name),

@@ -39,7 +39,7 @@ function givenCalls(blocks: Step['text'], { act, before }: Step, textOf: TextOf)
   });
 }
 
-function failingLines(step: Step, textOf: TextOf): string[] {
+export function failingLines(step: Step, textOf: TextOf): string[] {
   const templates = [
     ...commandsOf(step).flatMap(({ text, output }) => (output?.fails ? [text] : [])),
     ...waysOf(step).flatMap((plays) => plays.flatMap((play) => (play.do === 'run' && play.mayFail ? [play.line] : []))),

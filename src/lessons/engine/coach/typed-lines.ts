@@ -27,7 +27,7 @@ function outlastsStep({ slip, hasFailed, unknown, plan }: TypedLine): boolean {
   // The learner still hasn't seen the output that the text describes.
   if (hasFailed) return slip !== undefined && onlyReads(slip.expected);
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
-  if (!slip) return false;
+  if (!slip || (slip.isUncertain && !slip.differences.some(isMisspelling))) return false;
   const { typed, expected, differences } = slip;
   const hasOwnFlag = typed.terms.some((term) => isFlag(term) && !hasTerm(expected, term.key));
   const isPlain = !hasOwnFlag && differences.every(({ key }) => key === 'text' || (isFlag({ key }) && key !== '--patch'));

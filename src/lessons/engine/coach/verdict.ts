@@ -245,6 +245,13 @@ function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call
   return closest?.differences.length === 1 ? closest : undefined;
 }
 
+/** The call that the step asks for next. A learner may leave out those that only read or prepare. */
+function dueOf(ahead: readonly GivenCall[], calls: readonly Call[], hasFailed: boolean): GivenCall | undefined {
+  const open = ahead.filter(({ isPiped }) => !isPiped);
+  const tried = open.find((call) => hasFailed && calls.some(({ program, verb }) => program === call.program && verb === call.verb));
+  return tried ?? open.find((call) => calls.some(({ program }) => program === call.program || !(onlyReads(call) || onlyPrepares(call))));
+}
+
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
   const calls = callsOf(command.line.trim(), hostOf(command.login)).slice(0, CALLS_MAX);
   const ending = endingOf(command, calls, progress);
@@ -273,10 +280,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
   const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const ahead = plan.given.slice(plan.given.findLastIndex(isDone) + 1);
-  const due = ahead.find(
-    (call) => !call.isPiped && calls.some(({ program }) => program === call.program || !(onlyReads(call) || onlyPrepares(call))),
-  );
+  const due = dueOf(plan.given.slice(plan.given.findLastIndex(isDone) + 1), calls, hasFailed);
   const slipsOf = (call: Call): Slip[] => [
     ...nearMisses(call, openFirst(), ending, due),
     ...garbledOf(call, openFirst(), ending),

@@ -201,7 +201,8 @@ export const coach: Catalogue['coach'] = {
       value: (name) => `Der Wert von \`${name}\` ist nicht erlaubt.`,
       'no-record': (name) =>
         `Kein DNS-Server kennt \`${name}\`. Sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
-      refused: (name) => `Auf Port ${name} hat nichts die Verbindung angenommen. Vergleiche Adresse und Port mit denen deines Ziels.`,
+      refused: (name) =>
+        `Auf Port ${name} hat nichts die Verbindung angenommen. Das passiert, wenn Adresse oder Port falsch sind oder ein Service keinen Pod dafür hat.`,
       'other-ca': () =>
         'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
       variable: (name) =>
@@ -248,6 +249,9 @@ export const coach: Catalogue['coach'] = {
       'media-type': () =>
         'Der Header `Content-Type` fehlt oder ist falsch. Ein Patch braucht einen Typ wie `application/merge-patch+json`, ein ganzes Objekt `application/json`.',
       'no-source': (name) => `Die Quelle \`${name}\` wurde nicht gefunden. Dieser Befehl erwartet zuerst die Quelle und dann das Ziel.`,
+      'short-version': (name) =>
+        `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
+      'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

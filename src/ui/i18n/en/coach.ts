@@ -192,7 +192,7 @@ export const english = {
       'no-record': (name: string) =>
         `No DNS server knows \`${name}\`. Send the request to an address, and put the name in its \`Host\` header.`,
       refused: (name: string) =>
-        `Nothing accepted the connection on port ${name}. Compare the address and the port with those of your target.`,
+        `Nothing accepted the connection on port ${name}. That happens with a wrong address or port, or when a Service has no pod to route it to.`,
       'other-ca': () => 'One side doesn’t trust the other’s certificate. The CA file and the certificates have to belong to the same CA.',
       variable: (name: string) =>
         `\`${name}\` is set in this shell, and etcdctl doesn’t accept its flag as well. Change the variable instead.`,
@@ -238,6 +238,9 @@ export const english = {
       'media-type': () =>
         'The `Content-Type` header is missing or wrong. A patch needs a type such as `application/merge-patch+json`, and a whole object needs `application/json`.',
       'no-source': (name: string) => `The source \`${name}\` wasn’t found. This command takes the source first, and then the destination.`,
+      'short-version': (name: string) =>
+        `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
+      'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>

@@ -22,6 +22,9 @@ test.each([
   ['plain-http', 'Client sent an HTTP request to an HTTPS server.'],
   ['no-port 10.0.0.11', 'The connection to the server 10.0.0.11 was refused - did you specify the right host or port?'],
   ['other-key', 'remote error: tls: error decrypting message'],
+  ['short-version 1.35.7', "E: Version '1.35.7' for 'kubeadm' was not found"],
+  ['no-package 1.35.7-1.1', "E: Version '1.35.7-1.1' for 'kubeadm' was not found"],
+  ['on-worker', 'error: this command must be run on a control-plane node'],
   ['no-method', '"code": 405'],
   ['media-type', '"code": 415'],
 ])('%s', (says, output) => expect(Object.values(reasonOf(output)).join(' ').trim()).toBe(says));

@@ -158,6 +158,9 @@ test.each([
   ['scp a:/root/b.db ~/b.db', 'order ~/b.db a:/root/b.db', 'scp ~/b.db a:/root/b.db ⇒ scp: no'],
   ['rm a b', 'quiet', 'rm b a'],
   [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get pods --as=ci ⇒ Error: pods is forbidden'],
+  ['kubectl get pods\nkubectl exec a -- curl 10.0.0.1/ip', 'changed b/ip 10.0.0.1/ip', 'kubectl exec a -- curl b/ip ⇒ curl: (6) no'],
+  ['kubectl exec a -- curl web.shop/ip', 'quiet', 'kubectl exec a -- curl web.shop.svc.cluster.local/ip'],
+  ['kubectl exec a -- curl web/ip', 'quiet', 'kubectl exec a -- curl web.default/ip'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
