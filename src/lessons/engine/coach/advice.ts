@@ -132,7 +132,7 @@ export interface Piece {
 
 /** The main difference between two commands. */
 export interface Headline {
-  readonly is: 'missing' | 'shorter' | 'varied' | 'extra' | 'changed' | 'machine' | 'order' | 'backslash' | 'indentation';
+  readonly is: 'missing' | 'shorter' | 'varied' | 'extra' | 'changed' | 'machine' | 'order' | 'quotes' | 'backslash' | 'indentation';
   readonly found: string;
   readonly wanted: string;
 }
@@ -177,6 +177,8 @@ export interface Note {
     | 'unapplied'
     | 'otherPath'
     | 'overwritten'
+    | 'token'
+    | 'mirror'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;

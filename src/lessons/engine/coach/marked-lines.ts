@@ -3,6 +3,7 @@ import type { Call } from '../command-lines/calls.ts';
 import { sourceOf, type Difference } from '../command-lines/compare.ts';
 import type { Term } from '../command-lines/terms.ts';
 import type { Headline, Piece } from './advice.ts';
+import { normalized } from './footprint.ts';
 import { textDifference } from './garbled.ts';
 import type { Slip } from './verdict.ts';
 
@@ -16,9 +17,22 @@ const LINES_MAX = 4;
 /** Several differences in this many neighboring words are one mistake. */
 const MERGED_MAX = 4;
 
+/** Finds the pair of quotes that is all that the typed line lacks. */
+function lostQuotes({ typed: { line }, expected }: Slip): Difference | undefined {
+  const quoted = [...expected.line.matchAll(/'[^']+'|"[^"]+"/g)].find(
+    ([text]) => normalized(expected.line.replace(text, () => text.slice(1, -1))) === normalized(line) && line.includes(text.slice(1, -1)),
+  );
+  if (!quoted) return undefined;
+  const termAt = (pos: number, value: string): Term => ({ key: 'quotes', value, pos, end: pos + value.length });
+  const bare = quoted[0].slice(1, -1);
+  return { key: 'quotes', typed: termAt(line.indexOf(bare), bare), expected: termAt(quoted.index, quoted[0]) };
+}
+
 /** Shows `job report` for `job/report`, or a missing `kubectl`, as one difference. */
 export function merged(slip: Slip): Slip {
   const { typed, expected, differences } = slip;
+  const quotes = typed.host === expected.host && lostQuotes(slip);
+  if (quotes) return { ...slip, differences: [quotes] };
   const text = textDifference(typed, expected);
   if (!text || differences.some(({ key }) => key === 'host' || key === 'backslash' || key[0] === '.') || typed.verb === 'run') return slip;
   const [own = [], wanted = []] = [text.typed, text.expected].map((term) => term?.value.split(' ').sort());
@@ -109,7 +123,7 @@ export function headlineOf(slip: Slip<Call>): Headline {
   if (key === 'host' && !first.typed?.end) return { is: 'machine', found: typed.host, wanted: expected.host };
   const [own, other] = rangesOf(slip, first);
   const [found, wanted] = [own ? sourceOf(typed, own) : '', other ? sourceOf(expected, other) : ''];
-  if (key === 'backslash' || key === 'order') return { is: key, found, wanted };
+  if (key === 'backslash' || key === 'order' || key === 'quotes') return { is: key, found, wanted };
   if (key === 'host' && !wanted) return { is: 'machine', found: typed.host, wanted: expected.host };
   if (found === wanted && key[0] === '.') return pathHeadline(first.typed!.key.slice(1), key.slice(1));
   return { is: !found ? 'missing' : !wanted ? 'extra' : 'changed', found, wanted };

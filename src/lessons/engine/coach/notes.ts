@@ -7,6 +7,7 @@ import type { Plan } from './plan.ts';
 import { namesOf } from './verdict.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
+const COMPONENT = /^(?:etcd|kube-(?:apiserver|scheduler|controller-manager))[.-]/;
 
 export const note = (about: Note['about'], name = ''): Note => ({ kind: 'note', about, name, fix: { do: 'nothing' } });
 
@@ -47,6 +48,17 @@ function overwrittenBy(call: Call, output: string, { secret, known, named }: Pla
   return same.length > 0 && isOfLesson && !isRestoring && !same.some((each) => namesOf(each).includes(name)) ? name : undefined;
 }
 
+/** These hold whether the solution uses a command or a fault. */
+function staticPodNote(call: Call, { secret }: Plan): Note | undefined {
+  const isPodDeletion = call.verb === 'delete' && valuesOf(call.terms, 'kind')[0] === 'pods';
+  const mirror = namesOf(call).find((name) => COMPONENT.test(name));
+  if (isPodDeletion && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system') return note('mirror', mirror);
+  const [source = '', target = ''] = valuesOf(call.terms, 'argument');
+  if (!/^(?:mv|cp|scp)$/.test(call.program) || !target.includes('/etc/') || call.line.includes(MANIFESTS)) return undefined;
+  const isOfComponent = source.includes('/') && source.endsWith('.yaml') && COMPONENT.test(source.split('/').at(-1)!);
+  return isOfComponent || secret.some(({ line }) => line.includes(source) && line.includes(MANIFESTS)) ? note('folder', target) : undefined;
+}
+
 /** The call has succeeded, and the lesson doesn't have it. */
 export function noteOn(call: Call, output: string, plan: Plan): Note | undefined {
   const { secret, named } = plan;
@@ -61,17 +73,17 @@ export function noteOn(call: Call, output: string, plan: Plan): Note | undefined
   if (late && /^(?:run|create)$/.test(call.verb)) return note('lateFlag', late.key);
   if (call.program === 'etcdctl' && output.includes('<subcommand>') && call.verb.includes(' ') && !hasTerm(call, '--help'))
     return note('help', call.verb);
+  const onStaticPod = staticPodNote(call, plan);
+  if (onStaticPod) return onStaticPod;
   const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
   if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
   if (same.every((each) => hasTerm(each, '--server')) && !hasTerm(call, '--server', '--dry-run')) return note('server');
+  if (hasTerm(call, '--token') && !hasTerm(call, '--kubeconfig') && same.some((each) => hasTerm(each, '--as'))) return note('token');
   const [path, overwritten] = [otherPathOf(call, same), overwrittenBy(call, output, plan)];
   if (path) return note('otherPath', path.split('.').slice(-2).join('.'));
   if (overwritten) return note('overwritten', overwritten);
   if (call.program === 'curl' && output.includes('system:anonymous')) return note('anonymous');
-  const [, target = ''] = valuesOf(call.terms, 'argument');
-  const isMisplaced = /^(?:mv|cp|scp)$/.test(call.program) && target.includes('/etc/') && !call.line.includes(MANIFESTS);
-  if (isMisplaced && same.some(({ line }) => line.includes(key) && line.includes(MANIFESTS))) return note('folder', target);
   if (call.program !== 'etcdctl' || call.verb !== 'get' || output.trim() !== '' || call.line.includes('|')) return undefined;
   if (hasTerm(call, '--rev')) return note('revision', key);
   return !named.has(key) && same.some(({ line }) => line.includes('/registry/')) ? note('key', key) : undefined;

@@ -176,6 +176,16 @@ function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { has
   return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
 }
 
+/** The task asks for refused requests, but all of its commands are about another kind of object. */
+function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
+  const slips = secret.map((expected) => ({
+    typed,
+    expected,
+    differences: differencesOf(typed, expected).filter((each) => each.key === 'kind' && each.typed && each.expected),
+  }));
+  return slips.every(({ expected, differences }) => expected.verb === typed.verb && differences.length > 0) ? slips[0] : undefined;
+}
+
 /** Whether a call that has succeeded would have had another result after `earlier`. */
 function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
   if (onlyReads(call)) {
@@ -298,7 +308,9 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
   const slip =
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
-  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
+  const doubt = isWanted
+    ? otherKindOf(unknown[0]!, plan)
+    : unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
   const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
   // Variables last from step to step.

@@ -68,6 +68,7 @@ export const coach: Catalogue['coach'] = {
     extra: (found) => `In deinem Befehl ist \`${found}\` zu viel`,
     changed: (found, wanted) => `Du hast \`${found}\` statt \`${wanted}\` eingegeben`,
     machine: (found, wanted) => `Du hast das auf \`${found}\` statt auf \`${wanted}\` ausgeführt`,
+    quotes: (found) => `In deinem Befehl fehlen die Anführungszeichen um \`${found}\``,
     order: 'Deine Argumente haben eine andere Reihenfolge',
     backslash: 'In deinem Befehl ist ein Backslash zu viel',
     indentation: (key, parent) => `\`${key}\` muss direkt unter \`${parent}\` eingerückt sein`,
@@ -108,6 +109,9 @@ export const coach: Catalogue['coach'] = {
     unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
     otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
+    token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
+    mirror: (pod) =>
+      `\`${pod}\` ist der Mirror-Pod eines statischen Pods. Ihn zu löschen stoppt die Komponente nicht und startet sie nicht neu.`,
     anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },

@@ -161,6 +161,7 @@ test.each([
   ['kubectl get pods\nkubectl exec a -- curl 10.0.0.1/ip', 'changed b/ip 10.0.0.1/ip', 'kubectl exec a -- curl b/ip ⇒ curl: (6) no'],
   ['kubectl exec a -- curl web.shop/ip', 'quiet', 'kubectl exec a -- curl web.shop.svc.cluster.local/ip'],
   ['kubectl exec a -- curl web/ip', 'quiet', 'kubectl exec a -- curl web.default/ip'],
+  ["A='sh b.sh' kubectl edit cm c", "quotes sh b.sh 'sh b.sh'", 'A=sh b.sh kubectl edit cm c ⇒ bash: b.sh: command not found'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
@@ -195,6 +196,9 @@ test.each([
   ['etcdctl get a ⇒ Error: context deadline exceeded', 'unreachable'],
   ['kubectl get pods --as=ci ⇒ Error: pods is forbidden', 'forbidden'],
   ['kubectl exec a -- curl web ⇒ curl: (28) Connection timed out', 'quiet'],
+  ['kubectl -n kube-system delete pod kube-scheduler-a', 'mirror'],
+  ['ssh a mv /root/etcd.yaml /etc/kubernetes/', 'folder'],
+  ['ssh a mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/', 'quiet'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
@@ -258,6 +262,15 @@ test.each([
   const typed = new TypedLines();
   typed.noteEnd({ line, exitCode: 0, output }, 0, planFor(`Keep \`shop\`.\n${solution}`));
   expect(summaryOf(typed.adviceIn(0))).toBe(says);
+});
+
+test.each([
+  ['kubectl create namespace a --token=b', 'token'],
+  ['kubectl create namespace A ⇒ error: metadata.name: Invalid value', 'quiet'],
+  ['kubectl create deployment A --image=b ⇒ error: metadata.name: Invalid value', 'doubt Namespace'],
+])('in a task that asks for a refusal, %s gets %s', (line, says) => {
+  const solution = block('solution', '- { run: kubectl create namespace test --as=guest, may-fail: true }');
+  expect(summaryOf(adviceAfter(planFor(`Fail.\n${solution}`), line))).toBe(says);
 });
 
 test('it names two swapped values of a task', () => {

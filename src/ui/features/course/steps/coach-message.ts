@@ -41,6 +41,7 @@ function slipMessage(advice: Extract<Advice, { kind: 'slip' }>, texts: Texts): C
     changed: slip.changed(plain(found), plain(wanted)),
     machine: slip.machine(plain(found), plain(wanted)),
     indentation: slip.indentation(plain(found), plain(wanted)),
+    quotes: slip.quotes(plain(found)),
     order: slip.order,
     backslash: slip.backslash,
   };
