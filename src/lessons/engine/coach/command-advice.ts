@@ -105,8 +105,8 @@ function nearSolutionAdvice({ nearSolution: slip, command, hasFailed }: TypedLin
 }
 
 /** A user isn't the ServiceAccount of the same name. */
-function userAdvice({ terms, verb }: Call, { secret }: Plan): Advice | undefined {
-  const accounts = secret.flatMap((call) => valuesOf(call.terms, '--serviceaccount'));
+function userAdvice({ terms, verb }: Call, plan: Plan): Advice | undefined {
+  const accounts = [...plan.accounts, ...plan.secret.flatMap((call) => valuesOf(call.terms, '--serviceaccount'))];
   const name = valuesOf(terms, '--user').find((user) => accounts.some((account) => account === user || account.endsWith(`:${user}`)));
   return name && verb === 'create' ? { kind: 'user', name, fix: { do: 'nothing' } } : undefined;
 }

@@ -3,7 +3,7 @@ import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { commandsIn } from '../file/commands.ts';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
-import { commandsOf, linesOf, waysOf, type TextOf } from './footprint.ts';
+import { checkTexts, commandsOf, linesOf, waysOf, type TextOf } from './footprint.ts';
 
 /** A call in the step's text. */
 export interface GivenCall extends Call {
@@ -22,6 +22,8 @@ export interface Plan {
   /** The solutions of a step that gives no commands. The coach never shows them. */
   readonly secret: readonly Call[];
   readonly meantToFail: readonly Call[];
+  /** The ServiceAccounts that the checks name, as `namespace:name`. */
+  readonly accounts: readonly string[];
   /** The names and numbers that the learner can read in the step. */
   readonly named: ReadonlySet<string>;
 }
@@ -69,6 +71,7 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
     known: read(recent.flatMap((each) => linesOf(each, textOf))),
     secret: isTask ? read(linesOf(step, textOf)) : [],
     meantToFail: read(recent.flatMap((each) => failingLines(each, textOf))),
+    accounts: checkTexts(step).flatMap((text) => text.match(/(?<=system:serviceaccount:)[\w.:-]+/g) ?? []),
     named: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
   };
 }

@@ -273,6 +273,12 @@ test.each([
   expect(summaryOf(adviceAfter(planFor(`Fail.\n${solution}`), line))).toBe(says);
 });
 
+test('it knows a ServiceAccount that only a check names', () => {
+  const checks = block('checks', `sent: { says: Send it, when: 'requests.exists(r, r.user == "system:serviceaccount:shop:ci")' }`);
+  const plan = planFor(`Allow it.\n${checks}${block('solution', '- kubectl apply -f a.yaml')}`);
+  expect(summaryOf(adviceAfter(plan, 'kubectl create rolebinding a --role=a --user=ci'))).toBe('user');
+});
+
 test('it names two swapped values of a task', () => {
   const plan = planFor(`Use 2 to 6 replicas.\n${block('solution', '- kubectl autoscale deployment a --min=2 --max=6')}`);
   expect(adviceAfter(plan, 'k autoscale deploy/a --min=6 --max=2 ⇒ error: no')).toMatchObject({ about: 'swapped', found: '--min=6' });
