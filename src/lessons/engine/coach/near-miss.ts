@@ -37,6 +37,7 @@ const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/s
 const CLIENTS = ['kubectl', 'helm', 'etcdctl'];
 export const TARGETS = ['host', 'kind', 'name', '--namespace'];
 const GENERATED_SUFFIX = /-[b-df-hj-np-tv-z2-9]{5}$/;
+const SERVICE_DOMAIN = /(?:\.default)?(?:\.svc(?:\.cluster\.local\.?)?)?(?=[:/]|$)/;
 const DIFFERENCES_MAX = 3;
 
 /** Another number may be the learner's own choice, but a wrong letter isn't. */
@@ -81,6 +82,7 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
   if (!expected) return !/^[.$>]/.test(key);
   if (!typed && key[0] === '$') return !own.line.includes(expected.value);
   if (!typed) return !ENABLING.includes(key) && !(key === '--type' && own.verb === 'patch');
+  if (key === 'argument' && typed.value.replace(SERVICE_DOMAIN, '') === expected.value) return false;
   if (key === 'host') return !CLIENTS.includes(own.program);
   if (key === 'name') return typed.value.replace(GENERATED_SUFFIX, '-') !== expected.value.replace(GENERATED_SUFFIX, '-');
   const isEveryContainer = typed.value === expected.value.replace(/^[^=]*/, '*');
@@ -120,7 +122,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
   if (key === 'host') return foundNothing || isDue;
   if (key === '--as') return expected !== undefined;
   if (typed && expected && key !== 'kind') {
-    if (foundNothing && (own.program === 'jq' || (isDue && isFlag({ key })))) return true;
+    if (foundNothing && own.program === 'jq') return true;
     // A test's result depends on where it runs, and on what it asks for.
     const isTest = own.verb === 'exec' || own.program === 'curl';
     const isClose = isTypo === true || (own.line.includes('curl ') && expected.value.startsWith(`${typed.value}/`));
@@ -135,10 +137,7 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
   const { key, typed, expected, isTypo } = differences[0]!;
   if (differences.length > 1) return false;
-  if (!typed && !onlyReads(wanted)) {
-    if (key === '--i' || key === '--out' || (key[0] === '>' && isDue)) return true;
-    if (key === 'argument' && expected!.isInner) return isDue;
-  }
+  if (!typed && !onlyReads(wanted) && (key === '--i' || key === '--out' || (key[0] === '>' && isDue))) return true;
   const isScript = key === 'argument' && !onlyReads(own) && (own.verb === 'exec' || /^(?:sed|echo|export)$/.test(own.program));
   if (isScript && typed && expected && isAlteredScript(typed, expected)) return true;
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');

@@ -7,8 +7,9 @@ import { requestOf } from '../requests.ts';
 import type { Values } from '../values.ts';
 import type { Departure, Effect } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
-import { intends, intentOf, isDown, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
+import { intends, intentOf, isDown, isOn, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
+import { failingLines } from './plan.ts';
 
 /** Lab time in which the checks may still accept another machine than the solution's. */
 const GRACE_MS = 3_000;
@@ -51,7 +52,7 @@ const START: PathMark = {
 export class Path {
   mark = START;
   readonly #known: ReadonlySet<string>;
-  /** When each machine was first seen down, on the lab's clock. */
+  /** When each outage was first seen, on the lab's clock. */
   #downSince = new Map<string, number>();
   /** When the learner's part began, and when the open step did. A request's span can arrive after the step that it has passed. */
   #fromMs = Infinity;
@@ -93,11 +94,12 @@ export class Path {
     const intent = intentOf(step, this.textOf);
     // The button of the step before may still be at work.
     const earlier = this.mark.step === index - 1 && before?.act ? intentOf(before, this.textOf).components : [];
+    const refused = recent.flatMap((each) => failingLines(each, this.textOf)).filter((line) => / --(?:as|context|token|user)\b/.test(line));
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
-      // What the setup of "Your turn" deletes isn't for the learner to delete.
-      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)),
+      // What the setup of "Your turn" deletes isn't for the learner to delete, and neither is what another user is refused.
+      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)).filter((line) => !refused.includes(line)),
       naming: recent.flatMap((each) => linesOf({ ...each, solutions: each.solutions.slice(0, 1) }, this.textOf)),
       needed: new Set([...needed].filter((word) => index < this.lesson.steps.length || tokensOf(checkTexts(step)).has(word))),
       names: this.#machines.map(({ name }) => name),
@@ -155,8 +157,9 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...kept.filter((each) => !isTooMany || !chosen.includes(each)), machine] };
   }
 
-  /** A check has passed, so a machine that has just gone down was a valid choice, unless it's one too many. */
+  /** A check has passed, so a fault's machine was a valid choice. So was one that has just gone down, unless it's one too many. */
   noteProgress(): void {
+    this.mark = { ...this.mark, intent: { ...this.mark.intent, faulty: undefined } };
     const down = this.#unplanned().filter(isDown);
     const isRecent = ({ key }: Outage): boolean => this.lab.time.now - (this.#downSince.get(key) ?? Infinity) <= GRACE_MS;
     const { accepted, chosen, intent } = this.mark;
@@ -170,13 +173,14 @@ export class Path {
     const { now } = this.lab.time;
     const outages = this.#unplanned();
     const down = outages.filter(isDown);
-    this.#downSince = new Map(down.map(({ key }) => [key, this.#downSince.get(key) ?? now]));
+    this.#downSince = new Map(outages.map(({ key }) => [key, this.#downSince.get(key) ?? now]));
     const isTooMany = new Set([...down.map(({ key }) => key), ...accepted]).size > intent.downMax;
     const isStray = ({ key }: Outage): boolean =>
       !intent.down.includes(key) && (isOver || isTooMany || now - this.#downSince.get(key)! > GRACE_MS);
     const hasQuorum = (): boolean => (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
-    const isFree = ({ machine }: Outage): boolean => (intent.free === 'all' ? hasQuorum() : !!intent.free?.includes(machine));
-    return outages.filter((outage) => !isFree(outage) && (!isDown(outage) || isStray(outage)));
+    const isFree = (outage: Outage): boolean => (intent.free === 'all' ? hasQuorum() : isOn(intent.free ?? [], outage));
+    const mayBeAccepted = (outage: Outage): boolean => isDown(outage) || (intent.hasOtherFaults && !outage.component);
+    return outages.filter((outage) => !isFree(outage) && (!mayBeAccepted(outage) || isStray(outage)));
   }
 
   /** The most serious comes first. */

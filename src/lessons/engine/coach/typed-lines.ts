@@ -27,7 +27,7 @@ function outlastsStep({ slip, hasFailed, unknown, plan }: TypedLine): boolean {
   // The learner still hasn't seen the output that the text describes.
   if (hasFailed) return slip !== undefined && onlyReads(slip.expected);
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
-  if (!slip) return false;
+  if (!slip || (slip.isUncertain && !slip.differences.some(isMisspelling))) return false;
   const { typed, expected, differences } = slip;
   const hasOwnFlag = typed.terms.some((term) => isFlag(term) && !hasTerm(expected, term.key));
   const isPlain = !hasOwnFlag && differences.every(({ key }) => key === 'text' || (isFlag({ key }) && key !== '--patch'));
@@ -206,7 +206,9 @@ export class TypedLines {
       return adviceOn({ ...line, skipped }, leftovers) ?? [];
     });
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
-    const isConsequence = all[0]?.kind === 'skipped' || (all[0]?.kind === 'failed' && this.#recent[0]!.unknown.length === 0);
+    const isConsequence =
+      all[0]?.kind === 'skipped' ||
+      (all[0]?.kind === 'failed' && (this.#recent[0]!.unknown.length === 0 || /^(?:forbidden|unreachable)$/.test(all[0].reason)));
     this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied();
   }
 

@@ -176,6 +176,16 @@ function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { has
   return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
 }
 
+/** The task asks for refused requests, but all of its commands are about another kind of object. */
+function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
+  const slips = secret.map((expected) => ({
+    typed,
+    expected,
+    differences: differencesOf(typed, expected).filter((each) => each.key === 'kind' && each.typed && each.expected),
+  }));
+  return slips.every(({ expected, differences }) => expected.verb === typed.verb && differences.length > 0) ? slips[0] : undefined;
+}
+
 /** Whether a call that has succeeded would have had another result after `earlier`. */
 function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
   if (onlyReads(call)) {
@@ -228,7 +238,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer && !isLeaving);
   return {
     hasFailed,
-    foundNothing: isEmpty(command.output),
+    foundNothing: isEmpty(command.output) && !calls.every(({ program }) => program === 'sleep' || program === 'cd'),
     output: command.output,
     error,
     namespace,
@@ -243,6 +253,13 @@ function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call
   if (call.program === 'kubectl' && call.verb !== 'exec' && ending.reason === 'unreachable' && !hasTerm(call, '--server')) return undefined;
   const [closest] = secret.flatMap((each) => tryAt(call, each, ending) ?? []).sort((a, b) => weightOf(a) - weightOf(b));
   return closest?.differences.length === 1 ? closest : undefined;
+}
+
+/** The call that the step asks for next. A learner may leave out those that only read or prepare. */
+function dueOf(ahead: readonly GivenCall[], calls: readonly Call[], hasFailed: boolean): GivenCall | undefined {
+  const open = ahead.filter(({ isPiped }) => !isPiped);
+  const tried = open.find((call) => hasFailed && calls.some(({ program, verb }) => program === call.program && verb === call.verb));
+  return tried ?? open.find((call) => calls.some(({ program }) => program === call.program || !(onlyReads(call) || onlyPrepares(call))));
 }
 
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
@@ -273,10 +290,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
   const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
   const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const ahead = plan.given.slice(plan.given.findLastIndex(isDone) + 1);
-  const due = ahead.find(
-    (call) => !call.isPiped && calls.some(({ program }) => program === call.program || !(onlyReads(call) || onlyPrepares(call))),
-  );
+  const due = dueOf(plan.given.slice(plan.given.findLastIndex(isDone) + 1), calls, hasFailed);
   const slipsOf = (call: Call): Slip[] => [
     ...nearMisses(call, openFirst(), ending, due),
     ...garbledOf(call, openFirst(), ending),
@@ -294,7 +308,9 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
   const slip =
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
-  const doubt = unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
+  const doubt = isWanted
+    ? otherKindOf(unknown[0]!, plan)
+    : unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
   const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
   // Variables last from step to step.

@@ -11,6 +11,7 @@ export const coach: Catalogue['coach'] = {
     frozen: (machine) => `${machine} ist eingefroren`,
     removed: (machine) => `${machine} wurde entfernt`,
     instead: (machines) => `In diesem Schritt soll nur ${machines} ausfallen.`,
+    other: 'Die Störung dieses Schritts gehört auf eine andere Maschine.',
     needed: 'Das gehört nicht zu diesem Schritt. Du siehst deshalb vielleicht nicht, was der Text beschreibt.',
     noQuorum: (running, members, quorum) =>
       `Von ${members} etcd-Membern ${running === 1 ? 'läuft' : 'laufen'} noch ${running}. Ein **Quorum** braucht ${quorum}, Warten hilft also nicht.`,
@@ -67,6 +68,7 @@ export const coach: Catalogue['coach'] = {
     extra: (found) => `In deinem Befehl ist \`${found}\` zu viel`,
     changed: (found, wanted) => `Du hast \`${found}\` statt \`${wanted}\` eingegeben`,
     machine: (found, wanted) => `Du hast das auf \`${found}\` statt auf \`${wanted}\` ausgeführt`,
+    quotes: (found) => `In deinem Befehl fehlen die Anführungszeichen um \`${found}\``,
     order: 'Deine Argumente haben eine andere Reihenfolge',
     backslash: 'In deinem Befehl ist ein Backslash zu viel',
     indentation: (key, parent) => `\`${key}\` muss direkt unter \`${parent}\` eingerückt sein`,
@@ -107,6 +109,9 @@ export const coach: Catalogue['coach'] = {
     unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
     otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
+    token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
+    mirror: (pod) =>
+      `\`${pod}\` ist der Mirror-Pod eines statischen Pods. Ihn zu löschen stoppt die Komponente nicht und startet sie nicht neu.`,
     anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
@@ -200,7 +205,8 @@ export const coach: Catalogue['coach'] = {
       value: (name) => `Der Wert von \`${name}\` ist nicht erlaubt.`,
       'no-record': (name) =>
         `Kein DNS-Server kennt \`${name}\`. Sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
-      refused: (name) => `Auf Port ${name} hat nichts die Verbindung angenommen. Vergleiche Adresse und Port mit denen deines Ziels.`,
+      refused: (name) =>
+        `Auf Port ${name} hat nichts die Verbindung angenommen. Das passiert, wenn Adresse oder Port falsch sind oder ein Service keinen Pod dafür hat.`,
       'other-ca': () =>
         'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
       variable: (name) =>
@@ -246,6 +252,10 @@ export const coach: Catalogue['coach'] = {
         'Diese URL erlaubt diese HTTP-Methode nicht. Prüfe, womit der Pfad endet: mit einem Typ, einem Objektnamen oder einer Subressource wie `/scale`, die sich nicht löschen lässt.',
       'media-type': () =>
         'Der Header `Content-Type` fehlt oder ist falsch. Ein Patch braucht einen Typ wie `application/merge-patch+json`, ein ganzes Objekt `application/json`.',
+      'no-source': (name) => `Die Quelle \`${name}\` wurde nicht gefunden. Dieser Befehl erwartet zuerst die Quelle und dann das Ziel.`,
+      'short-version': (name) =>
+        `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
+      'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

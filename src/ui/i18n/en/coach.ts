@@ -11,6 +11,7 @@ export const english = {
     frozen: (machine: string) => `${machine} is frozen`,
     removed: (machine: string) => `${machine} has been removed`,
     instead: (machines: string) => `This step only takes down ${machines}.`,
+    other: 'This step’s fault belongs on another machine.',
     needed: 'That isn’t part of this step, so you may not see what the text describes.',
     noQuorum: (running: number, members: number, quorum: number) =>
       `That leaves ${running} of ${members} etcd members. A **quorum** needs ${quorum}, so waiting won’t help.`,
@@ -67,6 +68,7 @@ export const english = {
     extra: (found: string) => `Your command has an extra \`${found}\``,
     changed: (found: string, wanted: string) => `You typed \`${found}\` instead of \`${wanted}\``,
     machine: (found: string, wanted: string) => `You ran that on \`${found}\` instead of \`${wanted}\``,
+    quotes: (found: string) => `Your command is missing the quotes around \`${found}\``,
     order: 'Your arguments are in a different order',
     backslash: 'Your command has an extra backslash',
     indentation: (key: string, parent: string) => `\`${key}\` has to be indented directly under \`${parent}\``,
@@ -105,6 +107,8 @@ export const english = {
     unapplied: (file: string) => `Changes in \`${file}\` reach the cluster only when you apply them`,
     otherPath: (path: string) => `Your patch set \`${path}\`. Check whether the task needs that value under another field.`,
     overwritten: (name: string) => `That updated the existing object \`${name}\`. To add a second one, give it another \`metadata.name\`.`,
+    token: () => 'If your kubeconfig has a valid client certificate, the API server uses that and ignores `--token`',
+    mirror: (pod: string) => `\`${pod}\` is the mirror of a static pod. Deleting it doesn’t stop or restart the component.`,
     anonymous: () => 'Your request had no credentials, so the API server treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
@@ -150,7 +154,7 @@ export const english = {
         `\`${name}\` already exists, and this command doesn’t change an existing object. Edit that one, or delete it first if it’s your earlier try.`,
       'closed-port': (port: string) =>
         `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
-      unreachable: () => 'It couldn’t connect, or it ran out of time.',
+      unreachable: () => 'The command couldn’t connect, or it ran out of time.',
       forbidden: () => 'The API server refused the request.',
       invalid: () => 'The object isn’t valid.',
       'no-kind': (name: string) =>
@@ -191,7 +195,7 @@ export const english = {
       'no-record': (name: string) =>
         `No DNS server knows \`${name}\`. Send the request to an address, and put the name in its \`Host\` header.`,
       refused: (name: string) =>
-        `Nothing accepted the connection on port ${name}. Compare the address and the port with those of your target.`,
+        `Nothing accepted the connection on port ${name}. That happens with a wrong address or port, or when a Service has no pod to route it to.`,
       'other-ca': () => 'One side doesn’t trust the other’s certificate. The CA file and the certificates have to belong to the same CA.',
       variable: (name: string) =>
         `\`${name}\` is set in this shell, and etcdctl doesn’t accept its flag as well. Change the variable instead.`,
@@ -236,6 +240,10 @@ export const english = {
         'That URL doesn’t accept this HTTP method. Check how the path ends: with a type, an object’s name, or a subresource such as `/scale`, which can’t be deleted.',
       'media-type': () =>
         'The `Content-Type` header is missing or wrong. A patch needs a type such as `application/merge-patch+json`, and a whole object needs `application/json`.',
+      'no-source': (name: string) => `The source \`${name}\` wasn’t found. This command takes the source first, and then the destination.`,
+      'short-version': (name: string) =>
+        `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
+      'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>

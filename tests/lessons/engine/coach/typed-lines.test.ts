@@ -112,7 +112,7 @@ test.each([
   ['kubectl get pods -l a=1,b=2', 'repeated', 'kubectl get pods -l a=1 -l b=2'],
   ['kubectl exec a -- printenv COLOR', 'expanded', 'kubectl exec a -- printenv $COLOR'],
   ['kubectl exec a -- printenv COLOR', 'quiet', `kubectl exec a -- sh -c 'echo $COLOR'`],
-  ['kubectl exec a -- touch b c', 'missing c', 'kubectl exec a -- touch b'],
+  ['kubectl exec a -- touch b c', 'shorter c', 'kubectl exec a -- touch b'],
   ['kubectl exec a -c b -- ls', 'varied -c x -c b', 'kubectl exec a -c x -- ls'],
   ['kubectl get csr a | base64 -d > a.crt', 'missing | base64 -d', 'kubectl get csr a > a.crt'],
   ['etcdctl put a 1 | jq .b | tee c', 'missing | tee c', 'etcdctl put a 1 | jq .b'],
@@ -154,6 +154,14 @@ test.each([
   ["ssh a 'echo b >> /etc/c'", 'unquoted', 'ssh a echo b >> /etc/c ⇒ bash: /etc/c: Permission denied'],
   ['sed -i s/34/35/ a && apt update', 'quiet', 'sed -i s/34/53/ a && apt update ⇒ E: no', 'sed -i s/53/35/ a && apt update'],
   ['etcdctl get a\netcdctl get a --rev=1', 'changed --rev=9 --rev=1', 'etcdctl get a', 'etcdctl get a --rev=9 ⇒ Error: no'],
+  ['cp a.yaml b.yaml', 'order b.yaml a.yaml', 'cp b.yaml a.yaml'],
+  ['scp a:/root/b.db ~/b.db', 'order ~/b.db a:/root/b.db', 'scp ~/b.db a:/root/b.db ⇒ scp: no'],
+  ['rm a b', 'quiet', 'rm b a'],
+  [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get pods --as=ci ⇒ Error: pods is forbidden'],
+  ['kubectl get pods\nkubectl exec a -- curl 10.0.0.1/ip', 'changed b/ip 10.0.0.1/ip', 'kubectl exec a -- curl b/ip ⇒ curl: (6) no'],
+  ['kubectl exec a -- curl web.shop/ip', 'quiet', 'kubectl exec a -- curl web.shop.svc.cluster.local/ip'],
+  ['kubectl exec a -- curl web/ip', 'quiet', 'kubectl exec a -- curl web.default/ip'],
+  ["A='sh b.sh' kubectl edit cm c", "quotes sh b.sh 'sh b.sh'", 'A=sh b.sh kubectl edit cm c ⇒ bash: b.sh: command not found'],
 ])('%#: for %j, it says %s', (given, says, ...typed) => {
   expect(summaryOf(adviceAfter(planFor(block('sh', given)), ...typed)), typed.join('; ')).toBe(says);
 });
@@ -184,6 +192,13 @@ test.each([
   ['kubectl scale ds a --replicas=2 ⇒ Error: the server could not find the requested resource', 'no-scale'],
   ['kubectl run -f a.yaml ⇒ error: NAME is required for run', 'run-file'],
   ['kubectl label pods a=b ⇒ error: resource(s) were provided, but no name was specified', 'no-objects'],
+  ["cp b a ⇒ cp: cannot stat 'b': No such file or directory", 'no-source b'],
+  ['etcdctl get a ⇒ Error: context deadline exceeded', 'unreachable'],
+  ['kubectl get pods --as=ci ⇒ Error: pods is forbidden', 'forbidden'],
+  ['kubectl exec a -- curl web ⇒ curl: (28) Connection timed out', 'quiet'],
+  ['kubectl -n kube-system delete pod kube-scheduler-a', 'mirror'],
+  ['ssh a mv /root/etcd.yaml /etc/kubernetes/', 'folder'],
+  ['ssh a mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/', 'quiet'],
 ])('without given commands, %s gets only what the text names', (typed, says) => {
   const plan = planFor(`Let ci read pods in \`shop\`, and double \`web\` on v1.36.2.\n${block('solution', `- ${BINDING}\n- ${SCALE}`)}`);
   expect(summaryOf(adviceAfter(plan, typed))).toBe(says);
@@ -223,6 +238,7 @@ test.each([
   ['reset', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpus=1:NoSchedule'],
   ['paste', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpu=2:NoSchedule'],
   ['reset', 'ssh a systemctl stop kubelet', 'ssh b systemctl stop kubelet'],
+  ['reset', 'scp a:/etc/x.conf ~/.kube/config', 'scp ~/.kube/config a:/etc/x.conf'],
 ])('it offers a %s for %s after %s', (fix, given, typed) => {
   expect(adviceAfter(planFor(block('sh', given)), typed)?.fix.do).toBe(fix);
 });
@@ -246,6 +262,21 @@ test.each([
   const typed = new TypedLines();
   typed.noteEnd({ line, exitCode: 0, output }, 0, planFor(`Keep \`shop\`.\n${solution}`));
   expect(summaryOf(typed.adviceIn(0))).toBe(says);
+});
+
+test.each([
+  ['kubectl create namespace a --token=b', 'token'],
+  ['kubectl create namespace A ⇒ error: metadata.name: Invalid value', 'quiet'],
+  ['kubectl create deployment A --image=b ⇒ error: metadata.name: Invalid value', 'doubt Namespace'],
+])('in a task that asks for a refusal, %s gets %s', (line, says) => {
+  const solution = block('solution', '- { run: kubectl create namespace test --as=guest, may-fail: true }');
+  expect(summaryOf(adviceAfter(planFor(`Fail.\n${solution}`), line))).toBe(says);
+});
+
+test('it knows a ServiceAccount that only a check names', () => {
+  const checks = block('checks', `sent: { says: Send it, when: 'requests.exists(r, r.user == "system:serviceaccount:shop:ci")' }`);
+  const plan = planFor(`Allow it.\n${checks}${block('solution', '- kubectl apply -f a.yaml')}`);
+  expect(summaryOf(adviceAfter(plan, 'kubectl create rolebinding a --role=a --user=ci'))).toBe('user');
 });
 
 test('it names two swapped values of a task', () => {
