@@ -88,6 +88,23 @@ test('a selector that matches nothing is named until the learner tries again', a
   expect(await typed('curl localhost:8001')).toMatchObject({ reason: 'closed-port', name: '8001' });
 });
 
+test('a command that ran too early is offered again once the cluster is ready', async () => {
+  const line = 'kubectl get configmap settings';
+  const step = `~~~sh\n${line}\n~~~\n~~~output\nready: seconds > 5\nwaiting: Waiting\n~~~\n~~~checks`;
+  const { typed, after } = await open(1, LESSON.replace(/~~~sh.*?~~~checks/s, step));
+  expect(await typed(line)).toBeUndefined();
+  expect(await after(12_000)).toMatchObject({ kind: 'early', fix: { do: 'paste', line } });
+  expect(await typed(line)).toBeUndefined();
+});
+
+test('a stopped kubelet is reported in a step that powers off a machine, but a shutdown is not', async () => {
+  const { typed, after } = await open(3);
+  await typed('ssh worker-1 systemctl stop kubelet');
+  expect(await after(5_000)).toMatchObject({ kind: 'component', component: 'kubelet' });
+  await typed('ssh worker-1 systemctl start kubelet');
+  expect([await typed('ssh worker-1 poweroff'), await after(4_000)]).toEqual([undefined, undefined]);
+});
+
 test('a wrong name that a lax check accepts is traced back to its step', async () => {
   const { lab, settle, session, typed, sites } = await open();
   const advice = await typed('kubectl create deployment helo --image=nginx:1.27');

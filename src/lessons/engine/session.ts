@@ -66,7 +66,7 @@ export class LessonSession {
       goBack: (mark, info) => void this.#goBack(mark, info.wallMs),
       onTaken: () => options.onChange(),
     });
-    this.coach = new Coach(options, this.values, this.textOf, this.findingOf, () => this.#scheduleEvaluation());
+    this.coach = new Coach(options, this.values, this.textOf, this.findingOf, this.isReady, () => this.#scheduleEvaluation());
     this.#player = new Player({
       lab: options.lab,
       values: this.values,

@@ -221,6 +221,8 @@ export type Advice =
   | { readonly kind: 'elsewhere'; readonly login: string; readonly fix: Fix }
   /** A command such as `kubectl delete` has succeeded, but its selector matched no object. `namespace` is empty if it looked everywhere. */
   | { readonly kind: 'no-match'; readonly selector: string; readonly namespace: string; readonly fix: Fix }
+  /** The step's `command` ran before it was ready. `waiting` is set while it still isn't. */
+  | { readonly kind: 'early'; readonly command: string; readonly waiting?: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
   | { readonly kind: 'idle'; readonly fix: Fix };
 

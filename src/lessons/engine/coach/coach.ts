@@ -4,13 +4,14 @@
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
-import { readsGuess, stepAt, type Lesson, type Play, type Step, type Template } from '../file/lesson.ts';
+import { readsGuess, stepAt, type Command, type Lesson, type Play, type Step, type Template } from '../file/lesson.ts';
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
 import type { Advice, Effect, FinishedCommand, Fix } from './advice.ts';
 import { isAttempt, onlyReads } from '../command-lines/calls.ts';
 import { differencesOf, isSameCommand } from '../command-lines/compare.ts';
 import { requestOf } from '../requests.ts';
+import { EarlyLines } from './early-lines.ts';
 import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
 import { rejectionOf, type Rejection } from './manifests.ts';
@@ -63,6 +64,9 @@ export class Coach {
   /** The steps that were open and on screen when the running command started. */
   #started: { readonly open: number; readonly shown: number; readonly rejection: Rejection | undefined } | undefined;
   readonly #typed = new TypedLines();
+  readonly #early: EarlyLines;
+  /** What `changed` was when the coach was last consulted. */
+  #lastChanged: Effect | undefined;
   readonly #lab: Lab;
   readonly #lesson: Lesson;
   readonly #realNowMs: () => number;
@@ -88,11 +92,13 @@ export class Coach {
     private readonly values: Values,
     private readonly textOf: (template: Template, step?: number) => string | undefined,
     private readonly findingOf: (check: string) => Finding | undefined,
+    isReady: (command: Command) => boolean,
     readonly wake: () => void,
   ) {
     [this.#lab, this.#lesson, this.#onChange] = [lab, lesson, onChange];
     this.#realNowMs = realNowMs ?? (() => lab.time.now);
     this.#path = new Path(lab, lesson, values, textOf);
+    this.#early = new EarlyLines(isReady);
     const stopLogs = lab.on('log', (log) => void (this.#rejection = rejectionOf(log) ?? this.#rejection));
     const stopSpans = lab.on('span', (span) => {
       const request = requestOf(span, 0);
@@ -162,6 +168,7 @@ export class Coach {
   restore({ path, ran, namespace = 'default', ...known }: CoachMark): void {
     [this.#index, this.#started] = [path.step, undefined];
     this.#typed.restore(path.step, ran, namespace);
+    this.#early.forget();
     this.#path.restore(path);
     this.#known = known;
     this.#forget();
@@ -229,6 +236,7 @@ export class Coach {
     this.#started = { open: this.#index, shown: this.#shown, rejection: this.#rejection };
     this.#path.noteSpare(this.#typed.leftovers);
     this.#typed.noteStart();
+    this.#early.noteStart(stepAt(this.#lesson, this.#shown));
   }
 
   /** `isAnswered` says whether the open step's prediction has been made. */
@@ -239,7 +247,10 @@ export class Coach {
     if (shown > this.#path.mark.step || !stepAt(this.#lesson, shown)) return;
     const plan = planOf(this.#lesson, shown, (template) => this.textOf(template, shown), isAnswered || shown < this.#index);
     const hasOwnFault = !this.#step?.act && this.#typed.ranIn(shown).size === 0 && this.#path.hasOtherOutages;
-    const { calls, matched, unknown } = this.#typed.noteEnd(command, shown, plan, hasOwnFault);
+    const ran = new Set(this.#typed.ranIn(shown));
+    const line = this.#typed.noteEnd(command, shown, plan, hasOwnFault);
+    const { calls, matched, unknown } = line;
+    this.#early.noteEnd(line, ran);
     // The command may have repaired the manifest.
     if (rejection === this.#rejection && !calls.every(onlyReads)) this.#rejection = undefined;
     // The step has passed while the command was running.
@@ -268,7 +279,8 @@ export class Coach {
   /** Hides the current advice until there is something else to say. */
   dismiss(): void {
     const isTyped = JSON.stringify(this.advice) === JSON.stringify(this.#typed.adviceIn(this.#shown)) && this.advice?.kind !== 'blocked';
-    if (isTyped) this.#typed.forget();
+    if (this.advice?.kind === 'early') this.#early.forget();
+    if (isTyped || this.advice?.kind === 'early') this.#typed.forget();
     else if (this.advice) this.#dismissed.push(JSON.stringify(this.advice));
     this.advice = undefined;
     this.#onChange();
@@ -312,7 +324,8 @@ export class Coach {
     const [wait] = (waysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
     if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
-    if (step.act && !hasActed) return { do: 'act' };
+    // A button may test the learner's own work, which takes as long as it takes.
+    if (step.act && !hasActed) return this.#typed.hasOwnWayIn(this.#index) ? undefined : { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1 ? { do: 'fast-forward', play: wait } : undefined;
   }
 
@@ -324,6 +337,11 @@ export class Coach {
     const prepares = this.#step?.act?.plays.some((play) => play.do !== 'wait' && play.do !== 'end');
     const isTooLate = prepares && ownObjects(this.values).length > 0;
     return { kind: 'idle', fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
+  }
+
+  #tooEarly(step: Step, { checks, hasActed, isActing }: Situation): Advice | undefined {
+    const isWaiting = !this.#held && !this.#started && !isActing && (hasActed || !step.act) && checks.some(({ passed }) => !passed);
+    return this.#early.adviceIn(this.#shown, this.#lab.time.now, () => isWaiting && !this.isOffText && this.#nextLine() === undefined);
   }
 
   #idle(step: Step, situation: Situation): Advice | undefined {
@@ -341,7 +359,8 @@ export class Coach {
   consult(situation: Situation): boolean {
     const step = this.#step;
     if (!step) return false;
-    const was = JSON.stringify([this.advice, this.isDisturbed]);
+    const was = JSON.stringify([this.advice, this.isDisturbed, this.#lastChanged]);
+    this.#lastChanged = this.changed;
     const departures = this.#path.departures();
     const { step: at } = this.#path.mark;
     if (departures.some(({ fix }) => fix.do === 'reset' && fix.step < at)) this.#tainted.add(at);
@@ -359,12 +378,23 @@ export class Coach {
     const rejected = isRejected ? this.#rejection?.advice : undefined;
     const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
     const deletion = typed?.kind === 'slip' && typed.effect?.did === 'deleted' && typed.fix.do === 'reset' ? typed : undefined;
+    const early = !typed || (typed.kind === 'failed' && !this.isOffText) ? this.#tooEarly(step, situation) : undefined;
     const all = this.#held
-      ? [typed]
-      : [deletion, ...serious!, ...spoiled, button, typed, rejected, ...misnamed!, this.#mismatchIn(step), this.#idle(step, situation)];
+      ? [early ?? typed]
+      : [
+          deletion,
+          ...serious!,
+          ...spoiled,
+          button,
+          early ?? typed,
+          rejected,
+          ...misnamed!,
+          this.#mismatchIn(step),
+          this.#idle(step, situation),
+        ];
     const advice = all.find((each) => each && !this.#dismissed.includes(JSON.stringify(each)));
     if (JSON.stringify(advice) !== JSON.stringify(this.advice)) this.advice = advice;
-    return was !== JSON.stringify([this.advice, this.isDisturbed]);
+    return was !== JSON.stringify([this.advice, this.isDisturbed, this.#lastChanged]);
   }
 
   close(): void {

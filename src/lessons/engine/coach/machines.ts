@@ -24,6 +24,10 @@ export const isDown = ({ key, machine }: Outage): boolean => key === machine;
 export const isOn = (names: readonly string[], { machine, peer }: Outage): boolean =>
   names.some((name) => name === machine || name === peer);
 
+/** `poweroff` stops all of a machine's services first. */
+export const mayBeShuttingDown = ({ components }: MachineInfo): boolean =>
+  components.every(({ name, state }) => !UNITS.includes(name) || state !== 'running');
+
 /** `names` are the machines that there were when the step began. */
 export function outagesOf(machines: readonly MachineInfo[], faults: readonly LabFault[], names: readonly string[] = []): Outage[] {
   const ofMachine = ({ name: machine, state, components }: MachineInfo): Outage[] => {
@@ -95,11 +99,9 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
 }
 
 /** Whether the step asks for an outage of something other than a whole machine. */
-export function intends({ only, downMax, components, hasOtherFaults, faulty }: Intent, outage: Outage): boolean {
-  const { machine, component, state } = outage;
+export function intends({ only, components, hasOtherFaults, faulty }: Intent, outage: Outage): boolean {
+  const { machine, component } = outage;
   if (component === undefined) return !isDown(outage) && hasOtherFaults && (!faulty || isOn(faulty, outage));
-  // `poweroff` stops a machine's services first.
-  if (state === 'stopped' && downMax > 0) return true;
   return only?.component === component ? only.machine === machine : components.includes(component);
 }
 

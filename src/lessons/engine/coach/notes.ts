@@ -52,7 +52,8 @@ function overwrittenBy(call: Call, output: string, { secret, known, named }: Pla
 function staticPodNote(call: Call, { secret }: Plan): Note | undefined {
   const isPodDeletion = call.verb === 'delete' && valuesOf(call.terms, 'kind')[0] === 'pods';
   const mirror = namesOf(call).find((name) => COMPONENT.test(name));
-  if (isPodDeletion && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system') return note('mirror', mirror);
+  if (isPodDeletion && !hasTerm(call, '--dry-run', '--help') && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system')
+    return note('mirror', mirror);
   const [source = '', target = ''] = valuesOf(call.terms, 'argument');
   if (!/^(?:mv|cp|scp)$/.test(call.program) || !target.includes('/etc/') || call.line.includes(MANIFESTS)) return undefined;
   const isOfComponent = source.includes('/') && source.endsWith('.yaml') && COMPONENT.test(source.split('/').at(-1)!);

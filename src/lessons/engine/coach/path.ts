@@ -7,7 +7,7 @@ import { requestOf } from '../requests.ts';
 import type { Values } from '../values.ts';
 import type { Departure, Effect } from './advice.ts';
 import { checkTexts, linesOf, setupLines, tokensFrom, tokensOf, type TextOf } from './footprint.ts';
-import { intends, intentOf, isDown, isOn, machineDeparture, outagesOf, type Intent, type Outage } from './machines.ts';
+import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, outagesOf, type Intent, type Outage } from './machines.ts';
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
 
@@ -75,8 +75,11 @@ export class Path {
   #unplanned(): Outage[] {
     const { names, baseline, intent, accepted } = this.mark;
     const outages = outagesOf(this.#machines, this.lab.faults.list(), names);
+    const isShutdown = ({ state, machine }: Outage): boolean =>
+      state === 'stopped' && intent.downMax > 0 && this.#machines.some((each) => each.name === machine && mayBeShuttingDown(each));
     return outages.filter(
-      (each) => !baseline.some(({ key }) => key === each.key) && !intends(intent, each) && !accepted.includes(each.key),
+      (each) =>
+        !baseline.some(({ key }) => key === each.key) && !intends(intent, each) && !isShutdown(each) && !accepted.includes(each.key),
     );
   }
 
@@ -159,7 +162,10 @@ export class Path {
 
   /** A check has passed, so a fault's machine was a valid choice. So was one that has just gone down, unless it's one too many. */
   noteProgress(): void {
-    this.mark = { ...this.mark, intent: { ...this.mark.intent, faulty: undefined } };
+    const { components, downMax } = this.mark.intent;
+    // A stopped kubelet may do in place of a machine that is off.
+    const stopped = this.#unplanned().flatMap(({ state, component }) => (state === 'stopped' && downMax > 0 ? component! : []));
+    this.mark = { ...this.mark, intent: { ...this.mark.intent, faulty: undefined, components: [...components, ...stopped] } };
     const down = this.#unplanned().filter(isDown);
     const isRecent = ({ key }: Outage): boolean => this.lab.time.now - (this.#downSince.get(key) ?? Infinity) <= GRACE_MS;
     const { accepted, chosen, intent } = this.mark;
@@ -179,7 +185,8 @@ export class Path {
       !intent.down.includes(key) && (isOver || isTooMany || now - this.#downSince.get(key)! > GRACE_MS);
     const hasQuorum = (): boolean => (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
     const isFree = (outage: Outage): boolean => (intent.free === 'all' ? hasQuorum() : isOn(intent.free ?? [], outage));
-    const mayBeAccepted = (outage: Outage): boolean => isDown(outage) || (intent.hasOtherFaults && !outage.component);
+    const mayBeAccepted = (outage: Outage): boolean =>
+      isDown(outage) || (outage.state === 'stopped' && intent.downMax > 0) || (intent.hasOtherFaults && !outage.component);
     return outages.filter((outage) => !isFree(outage) && (!mayBeAccepted(outage) || isStray(outage)));
   }
 

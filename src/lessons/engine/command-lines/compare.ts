@@ -77,11 +77,18 @@ const isRemoval = ({ verb }: Call): boolean => verb === 'delete' || verb === 'un
 /** Calls don't say what a loop goes through. */
 const loopOf = ({ line }: Call): string | undefined => /\bfor \w+ in [^;\n]*/.exec(line)?.[0];
 
+/** A merge patch and a strategic one differ only in lists and directives. */
+const isSamePatchType = ({ key, typed, expected }: Difference, { verb, line }: Call): boolean =>
+  verb === 'patch' &&
+  key === '--type' &&
+  !expected &&
+  (typed!.value === 'strategic' || (typed!.value === 'merge' && !/[[$]|-file/.test(line)));
+
 function startsWith(calls: readonly Call[], wanted: readonly Call[]): boolean {
   const isSame = (own: Call | undefined, call: Call): boolean =>
     own?.isPiped === call.isPiped &&
     loopOf(own) === loopOf(call) &&
-    differencesOf(own, call).every((each) => each.key === '--overwrite' && !each.expected);
+    differencesOf(own, call).every((each) => (each.key === '--overwrite' && !each.expected) || isSamePatchType(each, call));
   return wanted.length > 0 && !calls[wanted.length]?.isPiped && wanted.every((call, at) => isSame(calls[at], call));
 }
 

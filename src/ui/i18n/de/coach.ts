@@ -11,12 +11,12 @@ export const coach: Catalogue['coach'] = {
     frozen: (machine) => `${machine} ist eingefroren`,
     removed: (machine) => `${machine} wurde entfernt`,
     instead: (machines) => `In diesem Schritt soll nur ${machines} ausfallen.`,
-    other: 'Die Störung dieses Schritts gehört auf eine andere Maschine.',
+    other: 'Die Lösung dieses Schritts stört eine andere Maschine.',
     needed: 'Das gehört nicht zu diesem Schritt. Du siehst deshalb vielleicht nicht, was der Text beschreibt.',
     noQuorum: (running, members, quorum) =>
-      `Von ${members} etcd-Membern ${running === 1 ? 'läuft' : 'laufen'} noch ${running}. Ein **Quorum** braucht ${quorum}, Warten hilft also nicht.`,
+      `Von ${members} etcd-Membern ${running === 1 ? 'läuft' : 'laufen'} noch ${running}. Ein **Quorum** braucht ${quorum}.`,
     back: (machine) => `${machine} läuft wieder`,
-    backWhy: 'In diesem Schritt geht es darum, was passiert, solange diese Maschine ausgefallen ist.',
+    backWhy: 'Zu Beginn des Schritts war diese Maschine ausgefallen. Du siehst deshalb vielleicht nicht, was der Text beschreibt.',
   },
   component: {
     frozen: (component, machine) => `${component} auf ${machine} ist eingefroren`,
@@ -92,9 +92,9 @@ export const coach: Catalogue['coach'] = {
     key: (key) =>
       `etcd hat keinen Schlüssel \`${key}\`. Die meisten haben die Form \`/registry/PLURAL/NAMESPACE/NAME\`, bei clusterweiten Objekten ohne Namespace.`,
     revision: (key) =>
-      `Den Schlüssel \`${key}\` gab es in dieser Revision nicht. In der Revision des Löschens ist ein Schlüssel schon weg.`,
+      `etcd hat für \`${key}\` in dieser Revision nichts geliefert. In der Revision des Löschens ist ein Schlüssel schon weg.`,
     repeated: (flag) =>
-      `kubectl hat \`${flag}\` ignoriert, weil ein zweites solches Flag das erste ersetzt. Verbinde die Werte mit einem Komma.`,
+      `kubectl hat \`${flag}\` ignoriert, weil ein zweites solches Flag das erste ersetzt. Gib das Flag nur einmal an, eine Liste mit Kommas.`,
     quoted: (command) => `In Anführungszeichen ist \`${command}\` ein Wort, also hält der Container alles für den Namen eines Programms`,
     unquoted: (redirection) =>
       `Deine eigene Shell hat \`${redirection}\` ausgewertet. Setze den ganzen Befehl in Anführungszeichen, damit \`ssh\` es mitsendet.`,
@@ -105,14 +105,13 @@ export const coach: Catalogue['coach'] = {
     lateFlag: (flag) => `\`${flag}\` steht hinter \`--\` und ging deshalb an den Container statt an kubectl`,
     folder: (path) => `Die Datei ging nach \`${path}\`, aber das Kubelet liest \`/etc/kubernetes/manifests\``,
     help: (verb) => `etcdctl kennt keinen Befehl \`${verb}\` und hat nur seine Hilfe ausgegeben`,
-    server: () => 'Ohne `--server` hat kubectl diese Anfrage an die Adresse aus deiner Kubeconfig geschickt',
+    server: () => 'Ohne `--server` verwendet kubectl die Adresse aus seiner Kubeconfig',
     unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
     otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
     token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
-    mirror: (pod) =>
-      `\`${pod}\` ist der Mirror-Pod eines statischen Pods. Ihn zu löschen stoppt die Komponente nicht und startet sie nicht neu.`,
-    anonymous: () => 'Deine Anfrage hatte keine Zugangsdaten, also hat der API-Server sie als anonym behandelt',
+    mirror: (pod) => `Du hast \`${pod}\` gelöscht. Der Container eines statischen Pods läuft weiter, wenn du seinen Mirror-Pod löschst.`,
+    anonymous: () => 'Der API-Server hat in deiner Anfrage keine Zugangsdaten gefunden und sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
   doubt: {
@@ -130,7 +129,13 @@ export const coach: Catalogue['coach'] = {
   misspelled: (found, wanted) => `Du hast \`${found}\` eingegeben. Meintest du \`${wanted}\`?`,
   skipped: {
     title: (command) => `\`${command}\` kommt zuerst`,
-    text: 'Dieser Befehl ist in diesem Schritt noch nicht erfolgreich gelaufen.',
+    text: 'Im Schritt steht dieser Befehl vor deinem.',
+  },
+  early: {
+    title: (command) => `Du hast \`${command}\` ausgeführt, bevor der Cluster dafür bereit war`,
+    wait: (waiting) => `${waiting}. Führe den Befehl danach noch einmal aus.`,
+    again: 'Jetzt ist der Cluster bereit. Führe den Befehl noch einmal aus.',
+    reset: 'Falls die Prüfungen offen bleiben, setze den Schritt zurück. Warte dann, bis **Ausführen** beim Befehl verfügbar ist.',
   },
   tooEarly: {
     title: 'Der Button dieses Schritts kommt vor diesem Befehl',
@@ -150,7 +155,7 @@ export const coach: Catalogue['coach'] = {
       `Der API-Server hat es abgelehnt, \`${pod}\` zu räumen. kubectl versucht es weiter, bis das Budget es erlaubt oder du Strg+C drückst.`,
   },
   notRestarted: {
-    title: (machine) => `Du hast das Kubelet auf \`${machine}\` nicht neu gestartet`,
+    title: (machine) => `Hast du das Kubelet auf \`${machine}\` neu gestartet?`,
     text: 'Du hast sein Paket installiert, aber ein laufendes Kubelet behält seine Version bis zum Neustart.',
   },
   failed: {
@@ -163,12 +168,12 @@ export const coach: Catalogue['coach'] = {
         `\`${name}\` existiert schon, und dieser Befehl ändert kein vorhandenes Objekt. Bearbeite es, oder lösche es zuerst, falls es dein früherer Versuch ist.`,
       'closed-port': (port) =>
         `Am lokalen Port ${port} lauscht nichts. Prüfe, ob der Server oder Proxy noch läuft und welchen Port er nutzt.`,
-      unreachable: () => 'Die Verbindung ist fehlgeschlagen, oder die Zeit ist abgelaufen.',
-      forbidden: () => 'Der API-Server hat die Anfrage abgelehnt.',
+      unreachable: () => 'Der Server war nicht verfügbar, oder die Zeit ist abgelaufen.',
+      forbidden: () => 'Der Server hat die Anfrage abgelehnt.',
       invalid: () => 'Das Objekt ist ungültig.',
       'no-kind': (name) =>
-        `kubectl hat \`${name}\` als Ressourcentyp gelesen, und diesen Typ gibt es nicht. Vor einem Namen muss sein Typ stehen, etwa \`TYP/NAME\`.`,
-      'no-flag': (name) => `In deinem Befehl fehlt das Flag \`--${name}\`.`,
+        `kubectl hat \`${name}\` als Ressourcentyp gelesen und keinen solchen Typ gefunden. Falls es ein Name ist, muss sein Typ davor stehen, etwa \`TYP/NAME\`.`,
+      'no-flag': (name) => `Der Fehler nennt das Flag \`--${name}\`, das dein Befehl nicht setzt.`,
       'no-file-flag': () => 'Vor dem Dateinamen eines Manifests muss `-f` stehen.',
       'no-dashes': () => 'Vor dem Befehl, den der Container ausführen soll, muss `--` stehen.',
       'no-name': () => 'In deinem Befehl fehlt der Name des Objekts.',
@@ -183,16 +188,16 @@ export const coach: Catalogue['coach'] = {
       'no-folder': (name) => `Den Ordner für \`${name}\` gibt es auf dieser Maschine nicht. \`mkdir -p\` erstellt einen Ordner.`,
       'no-machine': (name) => `Es gibt keine Maschine namens \`${name}\`.`,
       'no-host': (name) =>
-        `Der Pod konnte \`${name}\` nicht auflösen. Ein Service in einem anderen Namespace heißt \`SERVICE.NAMESPACE\` oder vollständig \`SERVICE.NAMESPACE.svc.cluster.local\`.`,
+        `Der Pod konnte \`${name}\` nicht auflösen. Entweder gibt es den Namen nicht, oder der Pod erreicht das DNS nicht. Ein Service in einem anderen Namespace heißt \`SERVICE.NAMESPACE\`.`,
       'outside-pod': (name) => `Diese Maschine konnte \`${name}\` nicht auflösen. Die Namen von Services funktionieren nur in Pods.`,
       'on-node': (name) =>
-        `Du hast das auf der Workstation ausgeführt, aber \`${name}\` gibt es auf den Maschinen des Clusters. Dorthin kommst du mit \`ssh\`.`,
+        `Du hast das auf der Workstation ausgeführt, und dort gibt es \`${name}\` nicht. Auf die Maschinen des Clusters kommst du mit \`ssh\`.`,
       'no-certificates': () =>
-        'etcdctl konnte sich nicht verbinden. Es braucht `--endpoints`, `--cacert`, `--cert` und `--key` oder deren Variablen in dieser Shell.',
+        'etcdctl konnte sich nicht verbinden. Prüfe `--endpoints`, `--cacert`, `--cert` und `--key` oder deren Variablen in dieser Shell.',
       kustomization: () => '`-f` liest einfache Manifeste. Für eine Kustomization brauchst du `-k` mit ihrem Ordner.',
       yaml: (name) => `Das YAML hat bei Zeile ${name} einen Syntaxfehler. Prüfe Einrückung, Doppelpunkte und Klammern.`,
       json: () =>
-        'Das JSON ist ungültig. Prüfe Klammern und doppelte Anführungszeichen, und setze das Ganze in einfache Anführungszeichen.',
+        'Die Eingabe ist nicht das erwartete JSON. Prüfe Klammern und doppelte Anführungszeichen. Auf der Kommandozeile gehört das Ganze in einfache Anführungszeichen.',
       'no-field': (name) => `Diese Art von Objekt hat kein Feld \`${name}\`. Prüfe die Schreibweise und die Einrückung.`,
       'no-version': (name) => `Der Cluster kennt in dieser \`apiVersion\` kein \`${name}\`. \`kubectl api-resources\` zeigt beides.`,
       'field-type': (name) =>
@@ -200,20 +205,21 @@ export const coach: Catalogue['coach'] = {
       required: (name) => `Das Objekt braucht das Feld \`${name}\`.`,
       immutable: () => 'Du wolltest ein Feld ändern, das sich nach dem Erstellen des Objekts nicht mehr bearbeiten lässt.',
       conflict: () => 'Das Objekt hat sich geändert, seit deine Kopie gelesen wurde. Deine `resourceVersion` ist veraltet.',
-      schedule: () => 'Ein Zeitplan hat fünf Felder in dieser Reihenfolge: Minute, Stunde, Tag, Monat und Wochentag.',
-      quantity: () => 'Eine Menge hat eine ungültige Einheit. Schreibe CPU wie `250m` und Speicher wie `64Mi` oder `1Gi`.',
+      schedule: () => 'Der Zeitplan ist ungültig. Er braucht fünf Felder in dieser Reihenfolge: Minute, Stunde, Tag, Monat und Wochentag.',
+      quantity: () => 'Eine Mengenangabe ist ungültig. Schreibe CPU wie `250m` und Speicher wie `64Mi` oder `1Gi`.',
       value: (name) => `Der Wert von \`${name}\` ist nicht erlaubt.`,
       'no-record': (name) =>
-        `Kein DNS-Server kennt \`${name}\`. Sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
+        `Diese Maschine konnte \`${name}\` nicht auflösen. Um eine Host-Regel zu testen, sende die Anfrage an eine Adresse, und gib den Namen im Header \`Host\` an.`,
       refused: (name) =>
-        `Auf Port ${name} hat nichts die Verbindung angenommen. Das passiert, wenn Adresse oder Port falsch sind oder ein Service keinen Pod dafür hat.`,
+        `Auf Port ${name} hat nichts die Verbindung angenommen. Oft sind Adresse oder Port falsch, der Server läuft nicht, oder ein Service ist ganz neu oder hat keinen bereiten Pod.`,
       'other-ca': () =>
         'Eine Seite vertraut dem Zertifikat der anderen nicht. Die CA-Datei und die Zertifikate müssen zur selben CA gehören.',
       variable: (name) =>
         `\`${name}\` ist in dieser Shell gesetzt, und etcdctl akzeptiert nicht zusätzlich das Flag. Ändere stattdessen die Variable.`,
-      'no-id': (name) => `\`${name}\` ist keine ID, die dieser Befehl kennt. Er braucht die ID aus der Liste, keinen Namen.`,
+      'no-id': (name) =>
+        `\`${name}\` ist keine ID, die dieser Befehl kennt. Kopiere eine aktuelle ID aus der Liste. Ein Name funktioniert hier nicht.`,
       'no-package': (name) =>
-        `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. Jede Minor-Version braucht ihr eigenes Repository und danach \`apt-get update\`. \`apt-cache madison\` zeigt die genauen Versionen.`,
+        `Die Paketlisten dieser Maschine enthalten keine Version \`${name}\`. \`apt-cache madison\` zeigt die genauen Versionen. Fehlt die ganze Minor-Version, prüfe das Repository und führe \`apt-get update\` aus.`,
       'other-name': () => 'Die URL nennt ein anderes Objekt als die Datei.',
       'no-path': () => 'Unter diesem Pfad hat der API-Server nichts. Prüfe API-Gruppe, Namespace, den Plural des Typs und den Namen.',
       'no-type': (kind) => `\`kubectl create ${kind}\` braucht vor dem Namen einen Typ, etwa \`secret generic\` oder \`service nodeport\`.`,
@@ -231,7 +237,8 @@ export const coach: Catalogue['coach'] = {
       choice: (value) => `\`${value}\` gehört nicht zu den Werten, die der Fehler für dieses Feld nennt. Groß- und Kleinschreibung zählt.`,
       compacted: () => 'Diese Revision ist zu alt: etcd hat sie schon kompaktiert.',
       future: () => 'Diese Revision ist höher als die aktuelle von etcd.',
-      'no-admin': () => 'Diese Maschine hat keine Admin-Kubeconfig. Führe das auf einem funktionierenden Control-Plane-Node aus.',
+      'no-admin': () =>
+        'kubeadm konnte auf dieser Maschine keine Admin-Kubeconfig laden. Führe das auf einem funktionierenden Control-Plane-Node aus.',
       'no-token': () => 'Dieser Befehl erwartet ein Token oder seine ID. `kubeadm token list` zeigt sie.',
       paused: () => 'Das Deployment ist pausiert. Zuerst kommt `kubectl rollout resume`.',
       'no-program': (name) => `Der Container hat kein Programm namens \`${name}\`.`,
@@ -247,12 +254,13 @@ export const coach: Catalogue['coach'] = {
       'fixed-pod': () =>
         'Dieses Feld lässt sich in einem bestehenden Pod nicht ändern. Für einen anderen Wert musst du den Pod löschen und neu erstellen.',
       indentation: (path) =>
-        `Ein Schlüssel steht an der falschen Stelle: Diese Art von Objekt hat kein \`${path}\`. Prüfe seine Einrückung und unter welches Feld er gehört.`,
+        `Diese Art von Objekt hat kein \`${path}\`. Prüfe die Einrückung des Schlüssels und unter welches Feld er gehört.`,
       'no-method': () =>
         'Diese URL erlaubt diese HTTP-Methode nicht. Prüfe, womit der Pfad endet: mit einem Typ, einem Objektnamen oder einer Subressource wie `/scale`, die sich nicht löschen lässt.',
       'media-type': () =>
         'Der Header `Content-Type` fehlt oder ist falsch. Ein Patch braucht einen Typ wie `application/merge-patch+json`, ein ganzes Objekt `application/json`.',
-      'no-source': (name) => `Die Quelle \`${name}\` wurde nicht gefunden. Dieser Befehl erwartet zuerst die Quelle und dann das Ziel.`,
+      'no-source': (name) =>
+        `Die Quelle \`${name}\` wurde nicht gefunden. Prüfe Pfad und Maschine, und ob du die Datei schon verschoben hast.`,
       'short-version': (name) =>
         `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',

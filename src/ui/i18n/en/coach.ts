@@ -11,12 +11,12 @@ export const english = {
     frozen: (machine: string) => `${machine} is frozen`,
     removed: (machine: string) => `${machine} has been removed`,
     instead: (machines: string) => `This step only takes down ${machines}.`,
-    other: 'This step’s fault belongs on another machine.',
+    other: 'This step’s solution puts its fault on another machine.',
     needed: 'That isn’t part of this step, so you may not see what the text describes.',
     noQuorum: (running: number, members: number, quorum: number) =>
-      `That leaves ${running} of ${members} etcd members. A **quorum** needs ${quorum}, so waiting won’t help.`,
+      `That leaves ${running} of ${members} etcd members. A **quorum** needs ${quorum}.`,
     back: (machine: string) => `${machine} is running again`,
-    backWhy: 'This step is about what happens while that machine is down.',
+    backWhy: 'That machine was down when this step began, so you may not see what the text describes.',
   },
   component: {
     frozen: (component: string, machine: string) => `${component} on ${machine} is frozen`,
@@ -91,8 +91,9 @@ export const english = {
     secondUndo: () => 'A second `rollout undo` takes back the first. `--to-revision` chooses a revision.',
     key: (key: string) =>
       `etcd has no key \`${key}\`. Most keys have the form \`/registry/PLURAL/NAMESPACE/NAME\`, or no namespace if the object has none.`,
-    revision: (key: string) => `The key \`${key}\` didn’t exist at that revision. At the revision of a delete, a key is already gone.`,
-    repeated: (flag: string) => `kubectl ignored \`${flag}\`, because a second such flag replaces the first. Join the values with a comma.`,
+    revision: (key: string) => `etcd returned nothing for \`${key}\` at that revision. At the revision of a delete, a key is already gone.`,
+    repeated: (flag: string) =>
+      `kubectl ignored \`${flag}\`, because a second such flag replaces the first. Use the flag only once. A list takes commas.`,
     quoted: (command: string) => `In quotes, \`${command}\` is one word, so the container takes all of it as a program’s name`,
     unquoted: (redirection: string) =>
       `Your own shell handled \`${redirection}\`. To send it with \`ssh\`, put quotes around the whole command.`,
@@ -103,13 +104,13 @@ export const english = {
     lateFlag: (flag: string) => `\`${flag}\` comes after \`--\`, so it went to the container instead of kubectl`,
     folder: (path: string) => `The file went to \`${path}\`, but the kubelet reads \`/etc/kubernetes/manifests\``,
     help: (verb: string) => `etcdctl has no command \`${verb}\`, so it only printed its help`,
-    server: () => 'Without `--server`, kubectl sent that request to the address in your kubeconfig',
+    server: () => 'Without `--server`, kubectl uses the address in its kubeconfig',
     unapplied: (file: string) => `Changes in \`${file}\` reach the cluster only when you apply them`,
     otherPath: (path: string) => `Your patch set \`${path}\`. Check whether the task needs that value under another field.`,
     overwritten: (name: string) => `That updated the existing object \`${name}\`. To add a second one, give it another \`metadata.name\`.`,
     token: () => 'If your kubeconfig has a valid client certificate, the API server uses that and ignores `--token`',
-    mirror: (pod: string) => `\`${pod}\` is the mirror of a static pod. Deleting it doesn’t stop or restart the component.`,
-    anonymous: () => 'Your request had no credentials, so the API server treated it as anonymous',
+    mirror: (pod: string) => `You deleted \`${pod}\`. Deleting a static pod’s mirror doesn’t stop or restart its container.`,
+    anonymous: () => 'The API server found no credentials in your request, so it treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
   doubt: {
@@ -127,7 +128,13 @@ export const english = {
   misspelled: (found: string, wanted: string) => `You typed \`${found}\`. Did you mean \`${wanted}\`?`,
   skipped: {
     title: (command: string) => `\`${command}\` comes first`,
-    text: 'That command hasn’t succeeded in this step yet.',
+    text: 'The step lists that command before yours.',
+  },
+  early: {
+    title: (command: string) => `You ran \`${command}\` before the cluster was ready for it`,
+    wait: (waiting: string) => `${waiting}. Run the command again after that.`,
+    again: 'The cluster is ready now, so run the command again.',
+    reset: 'If the checks don’t pass, reset the step. Then wait until the command’s **Run** button is available.',
   },
   tooEarly: { title: 'This step’s button comes before that command', text: 'Reset the step, and click the button first.' },
   leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
@@ -141,7 +148,7 @@ export const english = {
       `The API server refused to evict \`${pod}\`. A drain keeps trying until the budget allows it, or you press Ctrl+C.`,
   },
   notRestarted: {
-    title: (machine: string) => `You haven’t restarted the kubelet on \`${machine}\``,
+    title: (machine: string) => `Have you restarted the kubelet on \`${machine}\`?`,
     text: 'You installed its package, but a running kubelet keeps its version until it restarts.',
   },
   failed: {
@@ -154,12 +161,12 @@ export const english = {
         `\`${name}\` already exists, and this command doesn’t change an existing object. Edit that one, or delete it first if it’s your earlier try.`,
       'closed-port': (port: string) =>
         `Nothing listens on the local port ${port}. Check that the server or proxy is still running, and which port it uses.`,
-      unreachable: () => 'The command couldn’t connect, or it ran out of time.',
-      forbidden: () => 'The API server refused the request.',
+      unreachable: () => 'The server was unavailable, or the command ran out of time.',
+      forbidden: () => 'The server refused the request.',
       invalid: () => 'The object isn’t valid.',
       'no-kind': (name: string) =>
-        `kubectl read \`${name}\` as a resource type, and there’s no such type. A name needs its type in front, as in \`TYPE/NAME\`.`,
-      'no-flag': (name: string) => `Your command is missing the flag \`--${name}\`.`,
+        `kubectl read \`${name}\` as a resource type, and found no such type. If it’s a name, put its type in front, as in \`TYPE/NAME\`.`,
+      'no-flag': (name: string) => `The error points to the flag \`--${name}\`, which your command doesn’t set.`,
       'no-file-flag': () => 'Put `-f` in front of a manifest’s file name.',
       'no-dashes': () => 'Put `--` in front of the command that the container should run.',
       'no-name': () => 'Your command is missing the object’s name.',
@@ -174,34 +181,37 @@ export const english = {
       'no-folder': (name: string) => `The folder for \`${name}\` doesn’t exist on this machine. \`mkdir -p\` creates a folder.`,
       'no-machine': (name: string) => `There’s no machine named \`${name}\`.`,
       'no-host': (name: string) =>
-        `The pod couldn’t resolve \`${name}\`. A Service in another namespace has the name \`SERVICE.NAMESPACE\`, or in full \`SERVICE.NAMESPACE.svc.cluster.local\`.`,
+        `The pod couldn’t resolve \`${name}\`. Either the name doesn’t exist, or the pod can’t reach DNS. A Service in another namespace has the name \`SERVICE.NAMESPACE\`.`,
       'outside-pod': (name: string) => `This machine couldn’t resolve \`${name}\`. The names of Services work only inside pods.`,
       'on-node': (name: string) =>
-        `You ran that on the workstation, but \`${name}\` is on the cluster’s machines. Use \`ssh\` to get there.`,
+        `You ran that on the workstation, which has no \`${name}\`. Use \`ssh\` to run it on one of the cluster’s machines.`,
       'no-certificates': () =>
-        'etcdctl couldn’t connect. It needs `--endpoints`, `--cacert`, `--cert` and `--key`, or their variables in this shell.',
+        'etcdctl couldn’t connect. Check `--endpoints`, `--cacert`, `--cert` and `--key`, or their variables in this shell.',
       kustomization: () => '`-f` reads plain manifests. For a kustomization, use `-k` with its folder.',
       yaml: (name: string) => `The YAML has a syntax error near line ${name}. Check the indentation, colons and brackets.`,
-      json: () => 'The JSON isn’t valid. Check its brackets and double quotes, and put single quotes around all of it.',
+      json: () =>
+        'The input couldn’t be read as the expected JSON. Check its brackets and double quotes. On a command line, it needs single quotes around it.',
       'no-field': (name: string) => `This kind of object has no field \`${name}\`. Check its spelling and its indentation.`,
       'no-version': (name: string) => `The cluster has no kind \`${name}\` in that \`apiVersion\`. \`kubectl api-resources\` lists both.`,
       'field-type': (name: string) => `\`${name}\` has the wrong type. Check whether it takes a list, a map, a number or a string.`,
       required: (name: string) => `The object needs the field \`${name}\`.`,
       immutable: () => 'You tried to change a field that can’t be edited after the object is created.',
       conflict: () => 'The object has changed since your copy was read, so your `resourceVersion` is out of date.',
-      schedule: () => 'A schedule has five fields in this order: minute, hour, day of the month, month and day of the week.',
-      quantity: () => 'A quantity has an invalid unit. Write CPU like `250m`, and memory or storage like `64Mi` or `1Gi`.',
+      schedule: () =>
+        'The schedule isn’t valid. It takes five fields in this order: minute, hour, day of the month, month and day of the week.',
+      quantity: () => 'A quantity couldn’t be read. Write CPU like `250m`, and memory or storage like `64Mi` or `1Gi`.',
       value: (name: string) => `The value of \`${name}\` isn’t allowed.`,
       'no-record': (name: string) =>
-        `No DNS server knows \`${name}\`. Send the request to an address, and put the name in its \`Host\` header.`,
+        `This machine couldn’t resolve \`${name}\`. To test a host rule, send the request to an address, and put the name in its \`Host\` header.`,
       refused: (name: string) =>
-        `Nothing accepted the connection on port ${name}. That happens with a wrong address or port, or when a Service has no pod to route it to.`,
+        `Nothing accepted the connection on port ${name}. Common causes are a wrong address or port, a server that is down, and a Service that is very new or has no ready pod.`,
       'other-ca': () => 'One side doesn’t trust the other’s certificate. The CA file and the certificates have to belong to the same CA.',
       variable: (name: string) =>
         `\`${name}\` is set in this shell, and etcdctl doesn’t accept its flag as well. Change the variable instead.`,
-      'no-id': (name: string) => `\`${name}\` isn’t an ID that this command knows. It takes the ID from the list, not a name.`,
+      'no-id': (name: string) =>
+        `\`${name}\` isn’t an ID that this command knows. Copy a current ID from the list. A name doesn’t work here.`,
       'no-package': (name: string) =>
-        `This machine’s package lists have no version \`${name}\`. Each minor version needs its own repository, and then \`apt-get update\`. \`apt-cache madison\` shows the exact versions.`,
+        `This machine’s package lists have no version \`${name}\`. \`apt-cache madison\` shows the exact versions. If the whole minor version is missing, check the repository and run \`apt-get update\`.`,
       'other-name': () => 'The URL names one object, and the file names another.',
       'no-path': () => 'The API server has nothing at that path. Check its API group, its namespace, the plural of the type, and the name.',
       'no-type': (kind: string) =>
@@ -220,7 +230,7 @@ export const english = {
       choice: (value: string) => `\`${value}\` isn’t one of the values that the error lists for this field. They’re case-sensitive.`,
       compacted: () => 'That revision is too old: etcd has already compacted it.',
       future: () => 'That revision is higher than etcd’s current one.',
-      'no-admin': () => 'This machine has no admin kubeconfig. Run that on a working control plane node.',
+      'no-admin': () => 'kubeadm couldn’t load an admin kubeconfig on this machine. Run that on a working control plane node.',
       'no-token': () => 'This command takes a token or its ID. `kubeadm token list` shows them.',
       paused: () => 'The Deployment is paused. `kubectl rollout resume` comes first.',
       'no-program': (name: string) => `The container has no program named \`${name}\`.`,
@@ -235,12 +245,13 @@ export const english = {
       'fixed-pod': () =>
         'That field can’t be changed in an existing pod. To give it another value, you have to delete the pod and create it again.',
       indentation: (path: string) =>
-        `A key is in the wrong place: this kind of object has no \`${path}\`. Check its indentation, and which field it belongs under.`,
+        `This kind of object has no \`${path}\`. Check that key’s indentation, and which field it belongs under.`,
       'no-method': () =>
         'That URL doesn’t accept this HTTP method. Check how the path ends: with a type, an object’s name, or a subresource such as `/scale`, which can’t be deleted.',
       'media-type': () =>
         'The `Content-Type` header is missing or wrong. A patch needs a type such as `application/merge-patch+json`, and a whole object needs `application/json`.',
-      'no-source': (name: string) => `The source \`${name}\` wasn’t found. This command takes the source first, and then the destination.`,
+      'no-source': (name: string) =>
+        `The source \`${name}\` wasn’t found. Check the path and the machine, and whether you’ve already moved the file.`,
       'short-version': (name: string) =>
         `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
       'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',

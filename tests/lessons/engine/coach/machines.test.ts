@@ -10,7 +10,6 @@ test.each([
   const solution = '~~~solution\n- { fault: power-off, machine: etcd-3 }\n~~~\n';
   const step = readLesson(`---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n${text}\n${solution}`, 'own.md').steps[0]!;
   expect([step, { ...step, setup: [] }].map((each) => intentOf(each, String).free)).toEqual([[], free]);
-  expect(intends(intentOf(step, String), { key: 'etcd-3/kubelet', machine: 'etcd-3', component: 'kubelet', state: 'stopped' })).toBe(true);
 });
 
 test.each([

@@ -48,6 +48,7 @@ test.each([
     'k set resources deploy/a --requests memory=1024Mi,cpu=0.5 -ndefault',
   ],
   [`kubectl patch service a -p '{"x": 1, "y": 2}'`, `kubectl patch svc a --patch='{"y":2,"x":1}'`],
+  [`kubectl patch service a -p '{"x":1}'`, `kubectl patch svc/a --type merge -p '{"x":1}'`],
   [MANIFEST, MANIFEST.replace('{ name: web }', '\n  name: "web"').replaceAll('EOF', 'END')],
   ['ssh a systemctl restart kubelet', 'ssh root@a "sudo systemctl restart kubelet.service"'],
   [CREATE, `kubectl delete deployment web && ${CREATE}`],

@@ -63,6 +63,13 @@ function failureSentences({ reason, name, namespace }: Extract<Advice, { kind: '
   return reason === 'other' ? [] : [failed.reasons[reason](plain(name))];
 }
 
+function earlyMessage({ command, waiting, fix }: Extract<Advice, { kind: 'early' }>, { early }: Texts): CoachMessage {
+  return {
+    title: early.title(plain(command)),
+    sentences: [waiting ? early.wait(waiting) : fix.do === 'reset' ? early.reset : early.again],
+  };
+}
+
 export function messageOf(advice: Advice, texts: Texts): CoachMessage {
   const { fix } = advice;
   switch (advice.kind) {
@@ -98,6 +105,8 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
       return { title: texts.misspelled(plain(advice.name), plain(advice.wanted)), sentences: [] };
     case 'skipped':
       return { title: texts.skipped.title(plain(advice.command)), sentences: [texts.skipped.text] };
+    case 'early':
+      return earlyMessage(advice, texts);
     case 'leftover':
       return { title: texts.leftover.title, sentences: [texts.leftover.text] };
     case 'manifest':

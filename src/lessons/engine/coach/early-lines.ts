@@ -1,0 +1,58 @@
+/** Follows the step's commands that the learner has typed before their `ready` condition held. A Run button would have waited. */
+import { commandsIn } from '../file/commands.ts';
+import type { Command, Step } from '../file/lesson.ts';
+import type { Advice } from './advice.ts';
+import type { TypedLine } from './command-advice.ts';
+import { fixFor } from './fixes.ts';
+import type { GivenCall } from './plan.ts';
+
+/** Lab time in which the checks may still accept an early command that has succeeded. */
+const SETTLE_MS = 4_000;
+
+interface EarlyLine {
+  readonly line: TypedLine;
+  readonly call: GivenCall;
+  readonly command: Command;
+  readyMs?: number;
+}
+
+export class EarlyLines {
+  #lines: EarlyLine[] = [];
+  /** By position, the commands that weren't ready when the running line started. */
+  #unready: (Command | undefined)[] = [];
+
+  constructor(private readonly isReady: (command: Command) => boolean) {}
+
+  forget(): void {
+    this.#lines = [];
+  }
+
+  noteStart(step: Step | undefined): void {
+    this.#unready = commandsIn(step?.text ?? [], false).map((command) => (this.isReady(command) ? undefined : command));
+  }
+
+  /** `ran` has the given calls that had run before this line. A condition may have stopped holding since then. */
+  noteEnd(line: TypedLine, ran: ReadonlySet<string>): void {
+    const call = line.matched.findLast(({ isPiped }) => !isPiped);
+    const command = this.#unready.find((_, at) => call?.id.startsWith(`#${at}.`));
+    this.#unready = [];
+    if (!call || line.slip || line.skipped.length > 0) return;
+    const isOpen = !ran.has(call.id) || this.#lines.some((each) => each.call.id === call.id);
+    this.#lines = this.#lines.filter((each) => each.line.step === line.step && each.call.line !== call.line);
+    if (command && isOpen) this.#lines.push({ line, call, command });
+  }
+
+  /** A line that has succeeded is mentioned only if the step is stuck, with nothing else left to do. */
+  adviceIn(step: number, nowMs: number, isStuck: () => boolean): Advice | undefined {
+    const lines = this.#lines.filter(({ line }) => line.step === step);
+    for (const each of lines) if (this.isReady(each.command)) each.readyMs ??= nowMs;
+    const early = lines.find(({ line, readyMs = nowMs }) => line.hasFailed || (nowMs - readyMs >= SETTLE_MS && isStuck()));
+    if (!early) return undefined;
+    const { line, call, command, readyMs } = early;
+    const advice = { kind: 'early', command: call.line } as const;
+    if (readyMs === undefined) return { ...advice, waiting: command.output!.ready!.says, fix: { do: 'nothing' } };
+    // An object can't be created or deleted twice.
+    if (!line.hasFailed && /^\S+ (?:created$|"\S+" deleted)/m.test(line.command.output)) return { ...advice, fix: { do: 'reset', step } };
+    return { ...advice, fix: fixFor([call], { created: [], misapplied: new Set(), spoiled: new Set(), namespace: '' }) };
+  }
+}
