@@ -53,7 +53,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],
   ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"|^Error: strconv\.ParseUint: parsing "([^"]+)"/],
-  ['variable', /conflicting environment variable.{0,200}"environment-variable":"(\w+)"/],
+  ['variable', /"environment-variable":"(\w+)"/],
   ['short-version', /^E: Version '(v[^']*|[\d.]+)' for 'kube/m],
   ['on-worker', /must be run on a control-plane node/],
   ['no-package', /^E: Version '([^']*)'/m],

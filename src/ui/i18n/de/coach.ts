@@ -135,7 +135,7 @@ export const coach: Catalogue['coach'] = {
     title: (command) => `Du hast \`${command}\` ausgeführt, bevor der Cluster dafür bereit war`,
     wait: (waiting) => `${waiting}. Führe den Befehl danach noch einmal aus.`,
     again: 'Jetzt ist der Cluster bereit. Führe den Befehl noch einmal aus.',
-    reset: 'Falls die Prüfungen offen bleiben, setze den Schritt zurück. Warte dann, bis **Ausführen** beim Befehl verfügbar ist.',
+    reset: 'Falls die Prüfungen offen bleiben, setze den Schritt zurück. Der Button **Ausführen** wartet auf den richtigen Moment.',
   },
   tooEarly: {
     title: 'Der Button dieses Schritts kommt vor diesem Befehl',

@@ -134,7 +134,7 @@ export const english = {
     title: (command: string) => `You ran \`${command}\` before the cluster was ready for it`,
     wait: (waiting: string) => `${waiting}. Run the command again after that.`,
     again: 'The cluster is ready now, so run the command again.',
-    reset: 'If the checks don’t pass, reset the step. Then wait until the command’s **Run** button is available.',
+    reset: 'If the checks don’t pass, reset the step. The command’s **Run** button waits for the right moment.',
   },
   tooEarly: { title: 'This step’s button comes before that command', text: 'Reset the step, and click the button first.' },
   leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
