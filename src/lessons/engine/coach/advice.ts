@@ -121,6 +121,8 @@ export type FailureReason =
   | 'media-type'
   | 'no-source'
   | 'short-version'
+  | 'set-up'
+  | 'patch-type'
   | 'on-worker'
   | 'other';
 

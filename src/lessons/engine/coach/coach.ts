@@ -325,7 +325,7 @@ export class Coach {
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
     if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
     // A button may test the learner's own work, which takes as long as it takes.
-    if (step.act && !hasActed) return this.#typed.hasOwnWayIn(this.#index) ? undefined : { do: 'act' };
+    if (step.act && !hasActed) return step.scene?.file || this.#typed.hasOwnWayIn(this.#index) ? undefined : { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1 ? { do: 'fast-forward', play: wait } : undefined;
   }
 

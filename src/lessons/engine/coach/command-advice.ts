@@ -33,7 +33,10 @@ export function effectsOf({ requests, command }: TypedLine): Effect[] {
     .map(({ verb, code, resource: path, name, namespace }) => {
       const resource = path.split('/')[0]!;
       const did = verb === 'delete' || path === 'pods/eviction' ? 'deleted' : code === 201 && path === resource ? 'created' : 'changed';
-      return { did, resource, kind: kindOf(resource), name, namespace: isClusterWide(resource) ? '' : namespace };
+      // Only the output has a custom resource's singular.
+      const singular = [...names].find((word) => word.includes('.') && word.startsWith(resource.slice(0, -3)))?.split('.')[0];
+      const kind = kindOf(resource) === resource ? (singular ?? resource) : kindOf(resource);
+      return { did, resource, kind, name, namespace: isClusterWide(resource) ? '' : namespace };
     });
 }
 
@@ -129,7 +132,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (leftover) return leftover;
   const { reason } = reasonOf(command.output);
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
-  if (first && !(hasFailed && reason === 'exists')) {
+  if (first && !(hasFailed && /^(?:exists|fixed-pod|immutable)$/.test(reason))) {
     const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));
     const fix = skipped.some(({ id }) => leftovers.spoiled.has(id))
       ? ({ do: 'reset', step: line.step } as const)

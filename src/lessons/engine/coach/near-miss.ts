@@ -109,6 +109,8 @@ function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, r
   if (hasTerm(own, '--image') && hasTerm(wanted, '--image')) return hasSameName;
   const isSameGroup = own.verb.split(' ')[0] === wanted.verb.split(' ')[0];
   if (hasFailed) return count === 1 || (isSameGroup && own.program === 'kubeadm');
+  if (own.program === 'systemctl' && /^(?:enable\/(?:re)?start|disable\/stop)$/.test(`${own.verb}/${wanted.verb}`))
+    return count === 1 && !hasTerm(own, '--now');
   return (
     count === 1 &&
     ['start/restart', 'cordon/uncordon', 'rollout restart/rollout undo', 'annotate/label'].includes(`${own.verb}/${wanted.verb}`)

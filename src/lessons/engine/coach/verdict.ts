@@ -205,14 +205,15 @@ function skippedBefore(
   last: GivenCall,
   { given, meantToFail }: Plan,
   isDone: (call: GivenCall) => boolean,
-  { hasFailed, foundNothing }: Ending,
+  { hasFailed, foundNothing, error }: Ending,
 ): GivenCall[] {
   const before = given.slice(0, given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
   if (hasFailed) return open;
   // A step may give the same test before and after its change.
   if (onlyReads(last) && before.some(({ line }) => line === last.line)) return [];
-  return open.filter((call) => !onlyPrepares(call) && dependsOn(last, call, foundNothing));
+  const lacksError = !error && last.program === 'kubectl' && meantToFail.some(({ line }) => line.trim() === last.line);
+  return open.filter((call) => !onlyPrepares(call) && (lacksError || dependsOn(last, call, foundNothing)));
 }
 
 function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace, earlier }: Progress): Ending {
@@ -289,8 +290,8 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const lacksVariables =
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
   const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
-  const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0);
-  const due = dueOf(plan.given.slice(plan.given.findLastIndex(isDone) + 1), calls, hasFailed);
+  const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0 || calls.at(-1)?.program === 'tee');
+  const due = dueOf(plan.given.slice(plan.given.findLastIndex((call) => !call.isPiped && isDone(call)) + 1), calls, hasFailed);
   const slipsOf = (call: Call): Slip[] => [
     ...nearMisses(call, openFirst(), ending, due),
     ...garbledOf(call, openFirst(), ending),
@@ -312,7 +313,9 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     ? otherKindOf(unknown[0]!, plan)
     : unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
   const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
-  const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped);
+  // The learner's own test may fail because of a gap in what they've run so far.
+  const tested = hasFailed && ending.reason === 'unreachable' ? plan.given.findLast(isDone) : undefined;
+  const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped) ?? tested;
   // Variables last from step to step.
   const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =

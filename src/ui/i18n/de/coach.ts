@@ -263,6 +263,9 @@ export const coach: Catalogue['coach'] = {
         `Die Quelle \`${name}\` wurde nicht gefunden. Prüfe Pfad und Maschine, und ob du die Datei schon verschoben hast.`,
       'short-version': (name) =>
         `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
+      'set-up': () =>
+        'kubeadm hat auf der Maschine Dateien eines früheren Laufs gefunden. Ist es die richtige Maschine und willst du neu anfangen, führe dort `kubeadm reset` aus.',
+      'patch-type': () => 'Dieses Objekt akzeptiert diese Art von Patch nicht. Verwende für eine Custom Resource `--type=merge`.',
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },

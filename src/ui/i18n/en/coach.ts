@@ -254,6 +254,9 @@ export const english = {
         `The source \`${name}\` wasn’t found. Check the path and the machine, and whether you’ve already moved the file.`,
       'short-version': (name: string) =>
         `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
+      'set-up': () =>
+        'kubeadm found files from an earlier run on that machine. If it’s the right machine and you want to start over, run `kubeadm reset` there.',
+      'patch-type': () => 'This object doesn’t accept that type of patch. For a custom resource, use `--type=merge`.',
       'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },

@@ -25,6 +25,7 @@ test.each([
   ['short-version 1.35.7', "E: Version '1.35.7' for 'kubeadm' was not found"],
   ['no-package 1.35.7-1.1', "E: Version '1.35.7-1.1' for 'kubeadm' was not found"],
   ['on-worker', 'error: this command must be run on a control-plane node'],
+  ['patch-type', 'unknown format - accepted media types include: application/json-patch+json'],
   ['no-method', '"code": 405'],
   ['media-type', '"code": 415'],
 ])('%s', (says, output) => expect(Object.values(reasonOf(output)).join(' ').trim()).toBe(says));

@@ -325,6 +325,32 @@ test('a fix fits the shell that the learner is in, and the label that the slip h
   expect(fixes('kubectl label node a x=1', 'kubectl label node a x=2')[0]).toBe('kubectl label node a x=1 --overwrite');
 });
 
+test.each([
+  ['ssh a systemctl start kubelet', 'ssh a systemctl enable kubelet', '', 'changed enable start'],
+  ['ssh a systemctl start kubelet', 'ssh a systemctl enable --now kubelet', '', 'quiet'],
+  [
+    'kubeadm init | tee log',
+    'kubeadm init | tee log',
+    'error execution phase preflight\n[ERROR FileAvailable--etc-kubernetes-a]',
+    'set-up',
+  ],
+  ['grep -B2 -e --key log | tee a.sh', 'grep -e --key log | tee a.sh', '--key', 'shorter -B2'],
+])('in place of %s, %s exits with 0', (given, line, output, says) => {
+  const typed = new TypedLines();
+  typed.noteEnd({ line, exitCode: 0, output }, 0, planFor(block('sh', given)));
+  expect(summaryOf(typed.adviceIn(0))).toBe(says);
+});
+
+test.each([
+  ['skipped kubectl apply -f a.yaml', 'kubectl apply -f b.yaml', 'kubectl logs deploy/b ⇒ error: timed out'],
+  ['fixed-pod', 'kubectl apply -f b.yaml ⇒ error: pod updates may not add or remove containers'],
+  ['skipped kubectl apply -f a.yaml', 'kubectl top nodes'],
+])('after a gap, it says %s for %s', (says, ...lines) => {
+  const step =
+    block('sh', 'kubectl apply -f a.yaml\nkubectl apply -f b.yaml') + block('sh', 'kubectl top nodes') + block('output', 'fails: true');
+  expect(summaryOf(adviceAfter(planFor(step), ...lines))).toBe(says);
+});
+
 const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 const plans = lessons.flatMap((lesson) => lesson.steps.map((_, at) => planOf(lesson, at, textOf, true)));
 const linesIn = ({ given }: Plan): string[] => [...new Set(given.map(({ line }) => line))];
