@@ -123,6 +123,10 @@ export type FailureReason =
   | 'short-version'
   | 'set-up'
   | 'patch-type'
+  | 'unverified'
+  | 'no-discovery'
+  | 'in-script'
+  | 'no-ssh'
   | 'on-worker'
   | 'other';
 
@@ -179,6 +183,7 @@ export interface Note {
     | 'unapplied'
     | 'otherPath'
     | 'overwritten'
+    | 'reload'
     | 'token'
     | 'mirror'
     | 'anonymous';

@@ -4,6 +4,7 @@
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
+import { commandsIn } from '../file/commands.ts';
 import { readsGuess, stepAt, type Command, type Lesson, type Play, type Step, type Template } from '../file/lesson.ts';
 import type { SessionOptions } from '../session-state.ts';
 import type { Values } from '../values.ts';
@@ -339,6 +340,14 @@ export class Coach {
     return { kind: 'idle', fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
   }
 
+  /** The learner has clicked the button before the change that it waits for. */
+  #earlyButton({ act, text, before }: Step, { hasActed, isActing, checks }: Situation): Advice | undefined {
+    const onlyWaits = act?.plays.every((play) => play.do === 'wait') && commandsIn(text.slice(0, before.act)).length > 0;
+    const hasBegun = this.hasImprovised || this.#started || this.#typed.ranIn(this.#index).size > 0 || checks.some(({ passed }) => passed);
+    const line = onlyWaits && (hasActed || isActing) && !hasBegun && this.isChangeMissing(0) && this.#nextLine();
+    return line ? { kind: 'idle', fix: { do: 'run', line } } : undefined;
+  }
+
   #tooEarly(step: Step, { checks, hasActed, isActing }: Situation): Advice | undefined {
     const isWaiting = !this.#held && !this.#started && !isActing && (hasActed || !step.act) && checks.some(({ passed }) => !passed);
     return this.#early.adviceIn(this.#shown, this.#lab.time.now, () => isWaiting && !this.isOffText && this.#nextLine() === undefined);
@@ -376,7 +385,7 @@ export class Coach {
     // In a lesson with variants, a broken manifest may be the fault that the learner has to find.
     const isRejected = this.hasImprovised && !this.#lesson.variant && this.#lab.time.now < (this.#rejection?.untilMs ?? 0);
     const rejected = isRejected ? this.#rejection?.advice : undefined;
-    const button = !typed || typed.kind === 'failed' ? this.#skippedButton(situation) : undefined;
+    const button = !typed || typed.kind === 'failed' ? (this.#skippedButton(situation) ?? this.#earlyButton(step, situation)) : undefined;
     const deletion = typed?.kind === 'slip' && typed.effect?.did === 'deleted' && typed.fix.do === 'reset' ? typed : undefined;
     const early = !typed || (typed.kind === 'failed' && !this.isOffText) ? this.#tooEarly(step, situation) : undefined;
     const all = this.#held

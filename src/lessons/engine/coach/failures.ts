@@ -56,11 +56,14 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-id', /find container \\?"([^"\\]+)|bad member ID arg .*?"([^"]+)"|^Error: strconv\.ParseUint: parsing "([^"]+)"/],
   ['variable', /"environment-variable":"(\w+)"/],
   ['short-version', /^E: Version '(v[^']*|[\d.]+)' for 'kube/m],
-  ['set-up', /\[ERROR FileAvailable--etc-kubernetes/],
+  ['set-up', /\[ERROR (?:FileAvailable--etc-kubernetes|Port-10250)/],
+  ['no-discovery', /bootstrapToken or file must be set/],
+  ['no-ssh', /ssh: connect to host (\S+) port 22:/],
   ['on-worker', /must be run on a control-plane node/],
   ['no-package', /^E: Version '([^']*)'/m],
   ['other-name', /name in URL does not match/],
   ['other-ca', /signed by unknown authority|unknown certificate authority/],
+  ['unverified', /tls: failed to verify certificate/],
   ['kustomization', /error validating "[^"]*kustomization\.yaml"|no matches for kind "Kustomization"/],
   ['json', /invalid character '.+?' (?:looking for|after|in)|unexpected end of JSON|unable to parse "\{|Invalid JSON Patch/],
   ['yaml', /yaml: line (\d+)/],
@@ -77,6 +80,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['held', /^E: Held packages were changed/m],
   ['forbidden', /\bis forbidden\b|Unauthorized/],
   ['not-found', /"([^"\n]*)" not found|([^\s:'"]{1,200})'?: No such file or directory|the path "([^"]*)" does not exist/],
+  ['not-found', /Unit (\S{1,80})\.service (?:not|could not)/],
   ['exists', /"([^"\n]*)" already exists/],
   ['closed-port', /Failed to connect to (?:localhost|127\.0\.0\.1) port (\d+)/],
   ['refused', /\(7\) Failed to connect to \S+ port (\d+)/],
@@ -85,7 +89,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 ];
 
 /** Such an error may be just what the learner is looking for. */
-const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'no-host', 'refused', 'other'];
+const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'unverified', 'no-host', 'refused', 'other'];
 const UNKNOWN_NAMES: readonly FailureReason[] = [
   'no-command',
   'usage',
@@ -189,6 +193,7 @@ function refined(
       : reason;
   if (reason === 'plain-http' && call.program === 'etcdctl' && !call.line.includes('http://')) return 'no-certificates';
   if (reason === 'closed-port' && /^3[0-2]\d{3}$/.test(name) && call.host === WORKSTATION && call.verb !== 'exec') return 'node-port';
+  if (reason === 'no-command' && !call.line.includes(name) && /^(?:ba)?sh$/.test(call.program)) return 'in-script';
   if (reason === 'kind-as-name' && hasTerm(call, 'kind')) return 'not-found';
   const field = name.split('.').at(-1);
   if (reason === 'no-field' && known.some(({ line }) => line.includes(` ${field}:`) || line.includes(`"${field}":`))) return 'indentation';

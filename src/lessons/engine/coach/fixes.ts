@@ -43,7 +43,7 @@ export const hasOtherTarget = ({ typed, expected, differences }: Slip<Call>): bo
 /** Whether the right command is known to be enough after a slip that has taken effect. Any other slip needs a reset. */
 export function isRepairable(slip: Slip): boolean {
   const { typed, expected, differences } = slip;
-  if (onlyReads(typed)) return true;
+  if (onlyReads(typed) || sourceOf(typed, typed).includes(' phase preflight')) return true;
   if (hasTerm(typed, '>>') || (hasTerm(expected, '>>') && hasTerm(typed, '>'))) return false;
   if (ADDS.test(typed.verb) || (typed.program === 'helm' && typed.verb === 'install')) return true;
   // Only a file has changed, which the right command writes again.

@@ -65,6 +65,7 @@ export function noteOn(call: Call, output: string, plan: Plan): Note | undefined
   const { secret, named } = plan;
   const [, field] = /^Warning: unknown field "([^"]*)"/m.exec(output) ?? [];
   if (field) return note('field', field);
+  if (/^(?:re)?start$/.test(call.verb) && output.includes('changed on disk')) return note('reload');
   const [key = ''] = valuesOf(call.terms, 'argument');
   if (call.verb === 'annotate' && secret.some(({ verb, terms }) => verb === 'label' && valuesOf(terms, 'argument').includes(key)))
     return note('annotation', key);

@@ -98,11 +98,16 @@ export class Path {
     // The button of the step before may still be at work.
     const earlier = this.mark.step === index - 1 && before?.act ? intentOf(before, this.textOf).components : [];
     const refused = recent.flatMap((each) => failingLines(each, this.textOf)).filter((line) => / --(?:as|context|token|user)\b/.test(line));
+    // The setup may leave a namespace terminating, and deleting it again does no harm.
+    const pending = linesOf(step, this.textOf).flatMap((line) => /delete (?:namespace|ns) \S+ --wait=false/.exec(line)?.[0] ?? []);
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
       // What the setup of "Your turn" deletes isn't for the learner to delete, and neither is what another user is refused.
-      lines: recent.flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf)).filter((line) => !refused.includes(line)),
+      lines: recent
+        .flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf))
+        .filter((line) => !refused.includes(line))
+        .concat(pending),
       naming: recent.flatMap((each) => linesOf({ ...each, solutions: each.solutions.slice(0, 1) }, this.textOf)),
       needed: new Set([...needed].filter((word) => index < this.lesson.steps.length || tokensOf(checkTexts(step)).has(word))),
       names: this.#machines.map(({ name }) => name),
@@ -136,7 +141,10 @@ export class Path {
     const step = mark.step - (endWallMsOf(span) <= this.#stepFromMs ? 1 : 0);
     const isSetup = endWallMsOf(span) <= this.#fromMs;
     const own = objectKey(request);
-    const isOwn = request.verb === 'create' && !isSetup && this.#known.has(request.name) && !COMPONENT_USERS.test(request.user);
+    const isOwn =
+      request.verb === 'create' &&
+      !isSetup &&
+      (request.resource === 'nodes' || (this.#known.has(request.name) && !COMPONENT_USERS.test(request.user)));
     const isCleanup = request.verb === 'delete' && (mark.deletable?.get(own) ?? -1) >= step;
     this.mark = {
       ...mark,

@@ -82,6 +82,10 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: 
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
 }
 
+/** Another subcommand on another of the cluster's machines is no try at the step's command. */
+const isUnrelated = ({ typed, expected }: Slip): boolean =>
+  typed.verb !== expected.verb && new Set([typed.host, expected.host, WORKSTATION]).size === 3;
+
 function undoesUndo(call: Call, { earlier }: Progress): boolean {
   const last = earlier.at(-1);
   const isPlainUndo = call.verb === 'rollout undo' && !onlyReads(call) && !hasTerm(call, '--to-revision');
@@ -305,7 +309,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     .filter(({ program }) => hasFailed || program !== 'ssh')
     .flatMap((call) => slipsOf(call).slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
-    .filter((each) => counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
+    .filter((each) => !isUnrelated(each) && counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
   const slip =
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;

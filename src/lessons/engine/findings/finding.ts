@@ -110,6 +110,10 @@ function mayBeMeant(
   if (others.some(({ field, origin }) => field === 'seconds' && origin?.source === 'since')) return false;
   if (source === 'requests')
     return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb') && !isLookup(item as SeenRequest, values);
+  const passesWith = ({ when }: Explained, fetches: unknown[]): boolean =>
+    isTrue(when, (name) => (name === source ? fetches : values(name)));
+  // A request that passes another check was meant for that one.
+  if (source === 'fetches' && siblings.some((each) => passesWith(each, [item]) && !passesWith(each, []))) return false;
   const object = objectOf(item);
   if (!object) return ['etcdctl', 'fetches'].includes(source) ? !lacks('method') : keys.length === 0 && isSelected;
   if (others.some((miss) => !inTemplate(miss, values))) return false;

@@ -109,6 +109,7 @@ export const coach: Catalogue['coach'] = {
     unapplied: (file) => `Änderungen in \`${file}\` erreichen den Cluster erst, wenn du sie anwendest`,
     otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
+    reload: () => 'Die Dateien der Unit wurden geändert, aber systemd verwendet die alten, bis du `systemctl daemon-reload` ausführst',
     token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
     mirror: (pod) => `Du hast \`${pod}\` gelöscht. Der Container eines statischen Pods läuft weiter, wenn du seinen Mirror-Pod löschst.`,
     anonymous: () => 'Der API-Server hat in deiner Anfrage keine Zugangsdaten gefunden und sie als anonym behandelt',
@@ -264,8 +265,14 @@ export const coach: Catalogue['coach'] = {
       'short-version': (name) =>
         `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
       'set-up': () =>
-        'kubeadm hat auf der Maschine Dateien eines früheren Laufs gefunden. Ist es die richtige Maschine und willst du neu anfangen, führe dort `kubeadm reset` aus.',
+        'kubeadm hat auf der Maschine Spuren eines früheren Laufs gefunden. Ist es die richtige Maschine und willst du neu anfangen, führe dort `kubeadm reset` aus.',
       'patch-type': () => 'Dieses Objekt akzeptiert diese Art von Patch nicht. Verwende für eine Custom Resource `--type=merge`.',
+      unverified: () =>
+        'Der Server hat geantwortet, aber die Prüfung seines Zertifikats schlug fehl. Prüfe, ob Kubeconfig oder CA-Datei zu diesem Cluster gehören, sowie Namen und Laufzeit des Zertifikats.',
+      'no-discovery': () => '`kubeadm join` braucht die Adresse des API-Servers, ein Token und den Hash der CA.',
+      'in-script': (name) => `Das Skript wollte \`${name}\` ausführen, aber das ist dort kein Befehl. Prüfe den Inhalt der Datei.`,
+      'no-ssh': (name) =>
+        `ssh hat \`${name}\` nicht erreicht. Prüfe, ob die Maschine ausgeschaltet, eingefroren oder vom Netzwerk getrennt ist.`,
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },

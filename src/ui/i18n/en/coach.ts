@@ -108,6 +108,7 @@ export const english = {
     unapplied: (file: string) => `Changes in \`${file}\` reach the cluster only when you apply them`,
     otherPath: (path: string) => `Your patch set \`${path}\`. Check whether the task needs that value under another field.`,
     overwritten: (name: string) => `That updated the existing object \`${name}\`. To add a second one, give it another \`metadata.name\`.`,
+    reload: () => 'The unit’s files have changed, but systemd uses the old ones until you run `systemctl daemon-reload`',
     token: () => 'If your kubeconfig has a valid client certificate, the API server uses that and ignores `--token`',
     mirror: (pod: string) => `You deleted \`${pod}\`. Deleting a static pod’s mirror doesn’t stop or restart its container.`,
     anonymous: () => 'The API server found no credentials in your request, so it treated it as anonymous',
@@ -255,8 +256,13 @@ export const english = {
       'short-version': (name: string) =>
         `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
       'set-up': () =>
-        'kubeadm found files from an earlier run on that machine. If it’s the right machine and you want to start over, run `kubeadm reset` there.',
+        'kubeadm found signs of an earlier run on that machine. If it’s the right machine and you want to start over, run `kubeadm reset` there.',
       'patch-type': () => 'This object doesn’t accept that type of patch. For a custom resource, use `--type=merge`.',
+      unverified: () =>
+        'The server responded, but its certificate couldn’t be verified. Check that your kubeconfig or CA file is this cluster’s, and the certificate’s names and dates.',
+      'no-discovery': () => '`kubeadm join` needs the API server’s address, a token and the CA’s hash.',
+      'in-script': (name: string) => `The script tried to run \`${name}\`, which isn’t a command there. Check what’s in the file.`,
+      'no-ssh': (name: string) => `ssh couldn’t reach \`${name}\`. Check whether that machine is off, frozen or disconnected.`,
       'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },

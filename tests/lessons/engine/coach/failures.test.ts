@@ -26,6 +26,9 @@ test.each([
   ['no-package 1.35.7-1.1', "E: Version '1.35.7-1.1' for 'kubeadm' was not found"],
   ['on-worker', 'error: this command must be run on a control-plane node'],
   ['patch-type', 'unknown format - accepted media types include: application/json-patch+json'],
+  ['unverified', 'Unable to connect to the server: tls: failed to verify certificate: x509'],
+  ['no-ssh a', 'ssh: connect to host a port 22: Connection timed out'],
+  ['not-found kublet', 'Failed to stop kublet.service: Unit kublet.service not loaded.'],
   ['no-method', '"code": 405'],
   ['media-type', '"code": 415'],
 ])('%s', (says, output) => expect(Object.values(reasonOf(output)).join(' ').trim()).toBe(says));

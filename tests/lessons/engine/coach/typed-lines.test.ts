@@ -351,6 +351,13 @@ test.each([
   expect(summaryOf(adviceAfter(planFor(step), ...lines))).toBe(says);
 });
 
+test.each([
+  ['no-discovery', 'ssh b kubeadm join ⇒ error: bootstrapToken or file must be set'],
+  ['in-script --key', 'ssh b bash < join.sh ⇒ bash: line 1: --key: command not found'],
+])('it says %s for %s', (says, line) =>
+  expect(summaryOf(adviceAfter(planFor(block('sh', 'ssh a kubeadm token create --print-join-command')), line))).toBe(says),
+);
+
 const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 const plans = lessons.flatMap((lesson) => lesson.steps.map((_, at) => planOf(lesson, at, textOf, true)));
 const linesIn = ({ given }: Plan): string[] => [...new Set(given.map(({ line }) => line))];
