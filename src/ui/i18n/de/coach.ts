@@ -135,7 +135,7 @@ export const coach: Catalogue['coach'] = {
     title: (command) => `Du hast \`${command}\` ausgeführt, bevor der Cluster dafür bereit war`,
     wait: (waiting) => `${waiting}. Führe den Befehl danach noch einmal aus.`,
     again: 'Jetzt ist der Cluster bereit. Führe den Befehl noch einmal aus.',
-    reset: 'Falls die Prüfungen offen bleiben, setze den Schritt zurück. Warte dann, bis **Ausführen** beim Befehl verfügbar ist.',
+    reset: 'Falls die Prüfungen offen bleiben, setze den Schritt zurück. Der Button **Ausführen** wartet auf den richtigen Moment.',
   },
   tooEarly: {
     title: 'Der Button dieses Schritts kommt vor diesem Befehl',
@@ -263,6 +263,9 @@ export const coach: Catalogue['coach'] = {
         `Die Quelle \`${name}\` wurde nicht gefunden. Prüfe Pfad und Maschine, und ob du die Datei schon verschoben hast.`,
       'short-version': (name) =>
         `\`${name}\` ist keine Paketversion. apt braucht das Suffix, etwa \`-1.1\`, und kein \`v\` davor. \`apt-cache madison\` zeigt die genauen Versionen.`,
+      'set-up': () =>
+        'kubeadm hat auf der Maschine Dateien eines früheren Laufs gefunden. Ist es die richtige Maschine und willst du neu anfangen, führe dort `kubeadm reset` aus.',
+      'patch-type': () => 'Dieses Objekt akzeptiert diese Art von Patch nicht. Verwende für eine Custom Resource `--type=merge`.',
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },

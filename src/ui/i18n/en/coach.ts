@@ -134,7 +134,7 @@ export const english = {
     title: (command: string) => `You ran \`${command}\` before the cluster was ready for it`,
     wait: (waiting: string) => `${waiting}. Run the command again after that.`,
     again: 'The cluster is ready now, so run the command again.',
-    reset: 'If the checks don’t pass, reset the step. Then wait until the command’s **Run** button is available.',
+    reset: 'If the checks don’t pass, reset the step. The command’s **Run** button waits for the right moment.',
   },
   tooEarly: { title: 'This step’s button comes before that command', text: 'Reset the step, and click the button first.' },
   leftover: { title: 'Your earlier try is in the way', text: 'This command is right. The fix replaces what the earlier one left.' },
@@ -254,6 +254,9 @@ export const english = {
         `The source \`${name}\` wasn’t found. Check the path and the machine, and whether you’ve already moved the file.`,
       'short-version': (name: string) =>
         `\`${name}\` isn’t a package version. apt needs the suffix, such as \`-1.1\`, and no \`v\` in front. \`apt-cache madison\` shows the exact versions.`,
+      'set-up': () =>
+        'kubeadm found files from an earlier run on that machine. If it’s the right machine and you want to start over, run `kubeadm reset` there.',
+      'patch-type': () => 'This object doesn’t accept that type of patch. For a custom resource, use `--type=merge`.',
       'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
