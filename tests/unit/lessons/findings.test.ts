@@ -166,6 +166,14 @@ test('a reference to a missing object is the found value, not the expected one',
   });
 });
 
+test("a request that passes one check isn't quoted for another", () => {
+  const checks = ['a', 'b'].map((url) => `${url}: { says: A, when: 'fetches.exists(f, f.url == "${url}")' }`).join('\n');
+  const text = `---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n~~~checks\n${checks}\n~~~\n~~~solution\n- ls\n~~~\n`;
+  const all = readLesson(text, 'own.md').steps[0]!.checks;
+  const found = (url: string) => findingOf(all[1]!, (name) => (name === 'fetches' ? [{ url }] : VALUES[name]), all)?.miss.found;
+  expect(['a', 'c'].filter((url) => found(url) === url)).toEqual(['c']);
+});
+
 test("a probe or a request from before the learner's last try isn't quoted", async () => {
   const checks = `file: { says: A, probe: cat a, when: printed.out == "two" }\nsent: { says: B, when: 'fetches.exists(f, f.code == 200)' }`;
   const text = `---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\n~~~checks\n${checks}\n~~~\n~~~solution\n- ls\n~~~\n`;

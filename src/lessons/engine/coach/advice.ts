@@ -127,6 +127,8 @@ export type FailureReason =
   | 'no-discovery'
   | 'in-script'
   | 'no-ssh'
+  | 'no-value'
+  | 'preflight'
   | 'on-worker'
   | 'other';
 
@@ -184,6 +186,7 @@ export interface Note {
     | 'otherPath'
     | 'overwritten'
     | 'reload'
+    | 'printed'
     | 'token'
     | 'mirror'
     | 'anonymous';

@@ -228,6 +228,8 @@ export class Coach {
 
   noteProgress(): void {
     this.#path.noteProgress();
+    // The server may be back.
+    if (this.advice?.kind === 'failed' && /^(?:unreachable|no-ssh)$/.test(this.advice.reason)) this.#typed.forget();
     this.#mismatch = undefined;
     this.noteActivity();
   }

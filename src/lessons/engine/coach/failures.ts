@@ -57,6 +57,8 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['variable', /"environment-variable":"(\w+)"/],
   ['short-version', /^E: Version '(v[^']*|[\d.]+)' for 'kube/m],
   ['set-up', /\[ERROR (?:FileAvailable--etc-kubernetes|Port-10250)/],
+  ['preflight', /\[ERROR [\w.-]+\]/],
+  ['no-value', /put command needs 1 argument/],
   ['no-discovery', /bootstrapToken or file must be set/],
   ['no-ssh', /ssh: connect to host (\S+) port 22:/],
   ['on-worker', /must be run on a control-plane node/],
@@ -125,6 +127,7 @@ export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(re
 export function errorOf(output: string, orLastLine = false): string {
   const lines = output.slice(-READ_MAX).split('\n');
   const line =
+    lines.find((each) => each.trimStart().startsWith('[ERROR ')) ??
     lines.find((each) =>
       /^(?:error|E:|fail|fata|unknown|The |Unable to |(?:-?bash|ssh|scp|curl|wget|mv|cp|cat|sed|sh|grep|ls|rm|jq|sudo|sysctl):)/i.test(
         each,

@@ -1,5 +1,5 @@
 /** Says what a command has done if its output doesn't make that clear. Pure. */
-import { hasTerm, type Call } from '../command-lines/calls.ts';
+import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import type { Note } from './advice.ts';
@@ -79,6 +79,8 @@ export function noteOn(call: Call, output: string, plan: Plan): Note | undefined
   if (onStaticPod) return onStaticPod;
   const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
+  const onlyPrints = call.program === 'sed' && onlyReads(call) && !call.line.includes(' | ') && key.startsWith('s/');
+  if (onlyPrints && same.some((each) => hasTerm(each, '--i'))) return note('printed');
   if (same.every((each) => hasTerm(each, '--to-revision'))) return note('undo');
   if (same.every((each) => hasTerm(each, '--server')) && !hasTerm(call, '--server', '--dry-run')) return note('server');
   if (hasTerm(call, '--token') && !hasTerm(call, '--kubeconfig') && same.some((each) => hasTerm(each, '--as'))) return note('token');

@@ -225,7 +225,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   // A pipeline or a list has the exit code of its last command, and `can-i` and `systemctl status` answer with their own.
   const isMasked =
     calls.length > 1 &&
-    /^(?:error|Error|E|ssh|grep|unknown)\b|command not found$/.test(error) &&
+    /^(?:error|Error|E|ssh|grep|unknown|\s*\[ERROR)\b|command not found$/.test(error) &&
     (isTypingMistake(command.output) || calls.at(-1)!.program === 'tee');
   // A machine that shuts down ends its ssh connection, and a logout passes on the code of the command before it.
   const isLeaving =

@@ -110,6 +110,7 @@ export const coach: Catalogue['coach'] = {
     otherPath: (path) => `Dein Patch hat \`${path}\` gesetzt. Prüfe, ob die Aufgabe diesen Wert unter einem anderen Feld braucht.`,
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
     reload: () => 'Die Dateien der Unit wurden geändert, aber systemd verwendet die alten, bis du `systemctl daemon-reload` ausführst',
+    printed: () => 'Ohne `-i` gibt sed das Ergebnis nur aus und ändert die Datei nicht',
     token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
     mirror: (pod) => `Du hast \`${pod}\` gelöscht. Der Container eines statischen Pods läuft weiter, wenn du seinen Mirror-Pod löschst.`,
     anonymous: () => 'Der API-Server hat in deiner Anfrage keine Zugangsdaten gefunden und sie als anonym behandelt',
@@ -273,6 +274,9 @@ export const coach: Catalogue['coach'] = {
       'in-script': (name) => `Das Skript wollte \`${name}\` ausführen, aber das ist dort kein Befehl. Prüfe den Inhalt der Datei.`,
       'no-ssh': (name) =>
         `ssh hat \`${name}\` nicht erreicht. Prüfe, ob die Maschine ausgeschaltet, eingefroren oder vom Netzwerk getrennt ist.`,
+      'no-value': () => '`etcdctl put` erwartet Schlüssel und Wert als zwei Argumente, getrennt durch ein Leerzeichen.',
+      preflight: () =>
+        'Ein Preflight-Check von kubeadm ist fehlgeschlagen. Jede `[ERROR]`-Zeile nennt etwas, das du auf der Maschine beheben musst.',
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },

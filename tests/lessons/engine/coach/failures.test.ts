@@ -29,6 +29,7 @@ test.each([
   ['unverified', 'Unable to connect to the server: tls: failed to verify certificate: x509'],
   ['no-ssh a', 'ssh: connect to host a port 22: Connection timed out'],
   ['not-found kublet', 'Failed to stop kublet.service: Unit kublet.service not loaded.'],
+  ['preflight', '\t[ERROR FileContent--proc-sys-net-ipv4-ip_forward]: not set to 1'],
   ['no-method', '"code": 405'],
   ['media-type', '"code": 415'],
 ])('%s', (says, output) => expect(Object.values(reasonOf(output)).join(' ').trim()).toBe(says));

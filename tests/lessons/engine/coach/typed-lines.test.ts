@@ -358,6 +358,9 @@ test.each([
   expect(summaryOf(adviceAfter(planFor(block('sh', 'ssh a kubeadm token create --print-join-command')), line))).toBe(says),
 );
 
+test('in a task, it says that sed has only printed', () =>
+  expect(summaryOf(adviceAfter(planFor(block('solution', '- sed -i s/a/b/ file')), 'sed s/a/c/ file'))).toBe('printed'));
+
 const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 const plans = lessons.flatMap((lesson) => lesson.steps.map((_, at) => planOf(lesson, at, textOf, true)));
 const linesIn = ({ given }: Plan): string[] => [...new Set(given.map(({ line }) => line))];
