@@ -123,6 +123,12 @@ export type FailureReason =
   | 'short-version'
   | 'set-up'
   | 'patch-type'
+  | 'unverified'
+  | 'no-discovery'
+  | 'in-script'
+  | 'no-ssh'
+  | 'no-value'
+  | 'preflight'
   | 'on-worker'
   | 'other';
 
@@ -179,6 +185,8 @@ export interface Note {
     | 'unapplied'
     | 'otherPath'
     | 'overwritten'
+    | 'reload'
+    | 'printed'
     | 'token'
     | 'mirror'
     | 'anonymous';
