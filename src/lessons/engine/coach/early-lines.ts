@@ -2,7 +2,7 @@
 import { commandsIn } from '../file/commands.ts';
 import type { Command, Step } from '../file/lesson.ts';
 import type { Advice } from './advice.ts';
-import type { TypedLine } from './command-advice.ts';
+import { effectsOf, type TypedLine } from './command-advice.ts';
 import { fixFor } from './fixes.ts';
 import type { GivenCall } from './plan.ts';
 
@@ -51,8 +51,8 @@ export class EarlyLines {
     const { line, call, command, readyMs } = early;
     const advice = { kind: 'early', command: call.line } as const;
     if (readyMs === undefined) return { ...advice, waiting: command.output!.ready!.says, fix: { do: 'nothing' } };
-    // An object can't be created or deleted twice.
-    if (!line.hasFailed && /^\S+ (?:created$|"\S+" deleted)/m.test(line.command.output)) return { ...advice, fix: { do: 'reset', step } };
+    // The same change can't be made twice.
+    if (!line.hasFailed && effectsOf(line).length > 0) return { ...advice, fix: { do: 'reset', step } };
     return { ...advice, fix: fixFor([call], { created: [], misapplied: new Set(), spoiled: new Set(), namespace: '' }) };
   }
 }

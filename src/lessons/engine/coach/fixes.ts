@@ -31,7 +31,7 @@ export function isInTheWay({ resource, name, namespace }: Effect, call: Call, cu
 
 /** Whatever one of these has done in the wrong place is harmless, or the fix deletes it. */
 const ADDS =
-  /^(?:create|run|expose|autoscale|apply|annotate|put|pull|start|restart|update|hold|unhold|daemon-reload|token create|snapshot save|repo .*|config .*)$/;
+  /^(?:create|run|expose|autoscale|apply|annotate|put|pull|enable|start|restart|update|hold|unhold|daemon-reload|token create|snapshot save|repo .*|config .*)$/;
 /** On the same object, the right run of one of these replaces the wrong one. */
 const OVERWRITES = /^(?:scale|label|set .*|install|upgrade|exec|move-leader|drain|cordon|uncordon|port-forward|proxy)$/;
 

@@ -99,6 +99,8 @@ function isPlain({ source, item, field, relation, origin, keys = [] }: Miss): bo
 const isLookup = ({ verb, code, resource, name }: SeenRequest, values: Values): boolean =>
   verb === 'get' && code === 404 && ownWrites(values).some((each) => each.resource === resource && each.name === name);
 
+const isSimilar = (name: string, wanted: string): boolean => editDistance(name, wanted) <= wanted.length / 2;
+
 function mayBeMeant(
   { source, item, keys, others, isSelected }: Candidate,
   values: Values,
@@ -125,7 +127,7 @@ function mayBeMeant(
   if (!wrongName) return !object.metadata.ownerReferences;
   const [name, wanted] = [String(wrongName.found), String(wrongName.expected)];
   if (siblings.some(({ when }) => when.text.includes(`"${name}"`))) return false;
-  return editDistance(name, wanted) <= wanted.length / 2 || created.some(({ uid }) => uid === object.metadata.uid);
+  return isSimilar(name, wanted) || created.some(({ uid }) => uid === object.metadata.uid);
 }
 
 function troubleOf(pod: Pod): Finding['stuck'] {
@@ -211,6 +213,8 @@ export function isInterim({ miss, stuck, isMistake, isViolation, otherNamespace 
   const { source, item, field, path, found } = miss;
   if (stuck || isMistake || isViolation || otherNamespace) return false;
   if (['requests', 'fetches', 'etcdctl'].includes(source)) return item === undefined || check.found !== undefined;
+  // An object with quite another name may be a step toward the wanted one, and the author's text doesn't blame it.
+  if (check.found && field === 'metadata.name' && !isSimilar(String(found), String(miss.expected))) return true;
   const object = objectOf(item);
   if (!object || found === undefined || object.metadata.ownerReferences || source === 'leases' || SET_BY_CLUSTER.test(field)) return true;
   const earlier = earlierOf(object, source, values);
