@@ -130,6 +130,7 @@ export type FailureReason =
   | 'no-value'
   | 'preflight'
   | 'on-worker'
+  | 'no-page'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -189,6 +190,8 @@ export interface Note {
     | 'printed'
     | 'token'
     | 'mirror'
+    | 'unfinished'
+    | 'replaced'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;

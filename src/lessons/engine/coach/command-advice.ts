@@ -8,11 +8,11 @@ import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
 import { fixFor, hasOtherTarget, isInTheWay, type Leftovers } from './fixes.ts';
 import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
-import { areSwapped, isMisspelling } from './near-miss.ts';
+import { areSwapped, isMisspelling, type Slip } from './near-miss.ts';
 import { misreadingOf, note, noteOn } from './notes.ts';
 import { objectKey } from './objects.ts';
 import type { Plan } from './plan.ts';
-import { isEmpty, tokensOnlyIn, type Slip, type Verdict } from './verdict.ts';
+import { isEmpty, tokensOnlyIn, type Verdict } from './verdict.ts';
 
 /** A line that has ended. Its requests can be reported later than its end, so their list may still grow. */
 export interface TypedLine extends Verdict {

@@ -50,6 +50,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['media-type', /"code": ?415/],
   ['patch-type', /accepted media types include: application\/json-patch/],
   ['no-path', /"code": ?404/],
+  ['no-page', /^404 page not found|^the cloud has \//m],
   ['no-namespace', /namespaces "([^"]*)" not found/],
   ['no-machine', /Could not resolve hostname ([^\s:]+)/],
   ['no-host', /Could not resolve host: (\S+)|bad address '([^':]+)/],

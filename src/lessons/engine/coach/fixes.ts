@@ -4,9 +4,9 @@ import { sourceOf } from '../command-lines/compare.ts';
 import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import type { Effect, PasteFix } from './advice.ts';
-import { TARGETS } from './near-miss.ts';
+import { TARGETS, type Slip } from './near-miss.ts';
 import type { GivenCall } from './plan.ts';
-import { namesOf, type Slip } from './verdict.ts';
+import { namesOf } from './verdict.ts';
 
 const quoted = (text: string): string => (/^[\w ./:=,@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 

@@ -5,7 +5,7 @@ import type { Term } from '../command-lines/terms.ts';
 import type { Headline, Piece } from './advice.ts';
 import { normalized } from './footprint.ts';
 import { textDifference } from './garbled.ts';
-import type { Slip } from './verdict.ts';
+import type { Slip } from './near-miss.ts';
 
 type Range = Pick<Term, 'pos' | 'end'>;
 

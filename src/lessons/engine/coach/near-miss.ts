@@ -5,6 +5,15 @@ import { namesIn } from '../command-lines/programs.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
 import { substitutionOf } from '../command-lines/values.ts';
 import type { FailureReason } from './advice.ts';
+import type { GivenCall } from './plan.ts';
+
+export interface Slip<Expected extends Call = GivenCall> {
+  readonly typed: Call;
+  readonly expected: Expected;
+  readonly differences: readonly Difference[];
+  /** The two calls only look alike, so the difference may be no mistake. */
+  readonly isUncertain?: boolean;
+}
 
 /** How a typed line has ended, and the namespace of its context. */
 export interface Ending {
@@ -161,7 +170,8 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   if (differences.length > DIFFERENCES_MAX + (hasFailed ? 1 : 0) || differs('program') || hasTerm(own, '--help')) return false;
   if (differs('verb') || (!hasFailed && own.verb !== wanted.verb && differences.some(({ key }) => key === 'verb')))
     return isOtherVerbMeant(own, wanted, differences.length, ending);
-  if (differs('kind') && (differs('name') || !hasTerm(own, 'name') || !hasTerm(wanted, 'name') || onlyReads(own))) return false;
+  const isLook = onlyReads(own) && !(isDue && hasFailed && ending.reason === 'not-found');
+  if (differs('kind') && (differs('name') || !hasTerm(own, 'name') || !hasTerm(wanted, 'name') || isLook)) return false;
   if ((differs('name') || differs('.metadata.name') || differs('.kind')) && deliberate.length > 1) return false;
   const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
   if (words.length > 1) return false;

@@ -48,12 +48,19 @@ function overwrittenBy(call: Call, output: string, { secret, known, named }: Pla
   return same.length > 0 && isOfLesson && !isRestoring && !same.some((each) => namesOf(each).includes(name)) ? name : undefined;
 }
 
+const deletesPods = (call: Call): boolean => call.verb === 'delete' && valuesOf(call.terms, 'kind')[0] === 'pods' && !onlyReads(call);
+
+/** The step stops a workload by scaling it to zero, and deletes no pod itself. */
+function deletesInsteadOfScaling(call: Call, output: string, { given, secret }: Plan): boolean {
+  const wanted = [...given, ...secret];
+  const stopped = wanted.filter(({ terms }) => valuesOf(terms, '--replicas')[0] === '0').flatMap(namesOf);
+  return deletesPods(call) && !wanted.some(deletesPods) && stopped.some((name) => output.startsWith(`pod "${name}-`));
+}
+
 /** These hold whether the solution uses a command or a fault. */
 function staticPodNote(call: Call, { secret }: Plan): Note | undefined {
-  const isPodDeletion = call.verb === 'delete' && valuesOf(call.terms, 'kind')[0] === 'pods';
   const mirror = namesOf(call).find((name) => COMPONENT.test(name));
-  if (isPodDeletion && !hasTerm(call, '--dry-run', '--help') && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system')
-    return note('mirror', mirror);
+  if (deletesPods(call) && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system') return note('mirror', mirror);
   const [source = '', target = ''] = valuesOf(call.terms, 'argument');
   if (!/^(?:mv|cp|scp)$/.test(call.program) || !target.includes('/etc/') || call.line.includes(MANIFESTS)) return undefined;
   const isOfComponent = source.includes('/') && source.endsWith('.yaml') && COMPONENT.test(source.split('/').at(-1)!);
@@ -77,6 +84,7 @@ export function noteOn(call: Call, output: string, plan: Plan): Note | undefined
     return note('help', call.verb);
   const onStaticPod = staticPodNote(call, plan);
   if (onStaticPod) return onStaticPod;
+  if (deletesInsteadOfScaling(call, output, plan)) return note('replaced');
   const same = secret.filter(({ program, verb }) => program === call.program && verb === call.verb);
   if (same.length === 0 || hasTerm(call, '--help', '--to-revision', '>')) return undefined;
   const onlyPrints = call.program === 'sed' && onlyReads(call) && !call.line.includes(' | ') && key.startsWith('s/');

@@ -1,8 +1,7 @@
 /** Recognizes a try at a command by its form alone, whatever the program. What follows from it is worded as an observation. Pure. */
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { isFlag, type Difference } from '../command-lines/compare.ts';
-import { isOtherWay, relevantDifferences, type Ending } from './near-miss.ts';
-import type { Slip } from './verdict.ts';
+import { isOtherWay, relevantDifferences, type Ending, type Slip } from './near-miss.ts';
 
 const partsOf = (value: string): string[] => value.toLowerCase().match(/[a-z\d]+/g) ?? [];
 

@@ -1,6 +1,6 @@
 /** Follows the lines that the learner types, and keeps the advice on a slip until it has been corrected or cleaned up. */
 import { hasTerm, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
-import { isFlag } from '../command-lines/compare.ts';
+import { isFlag, sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
@@ -10,7 +10,7 @@ import { hasOtherTarget, isRepairable, type Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
 import { misreadingOf, note } from './notes.ts';
 import type { Plan } from './plan.ts';
-import { filesWrittenBy, isInterrupted, namesOf, verdictOf } from './verdict.ts';
+import { filesWrittenBy, hasRun, isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
 /** How many lines, and how many requests of each, are remembered. */
 const LINES_MAX = 30;
@@ -209,7 +209,18 @@ export class TypedLines {
     const isConsequence =
       all[0]?.kind === 'skipped' ||
       (all[0]?.kind === 'failed' && (this.#recent[0]!.unknown.length === 0 || /^(?:forbidden|unreachable)$/.test(all[0].reason)));
-    this.#advice = (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied();
+    this.#advice =
+      (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied() ?? this.#unfinished();
+  }
+
+  /** The learner has run only the start of a line such as `a && b`. In a login, it's usual to type one command at a time. */
+  #unfinished(): Advice | undefined {
+    const line = this.#recent.find(writes);
+    const last = line?.matched.at(-1);
+    if (!line || !last || line.hasFailed || line.command.login || this.hasOwnWayIn(line.step)) return undefined;
+    const next = line.plan.given[line.plan.given.indexOf(last) + 1];
+    const isLeft = next?.line === last.line && next.pos > last.pos && !next.isPiped && !hasRun(next, this.ranIn(line.step));
+    return isLeft && !isInterrupted(line.command) ? note('unfinished', sourceOf(next, next)) : undefined;
   }
 
   /** The learner looks for the result of a task, but their last change was only to a manifest file. */

@@ -7,7 +7,7 @@ import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
 import { isGarbled, textDifference } from './garbled.ts';
-import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending } from './near-miss.ts';
+import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending, type Slip } from './near-miss.ts';
 import { droppedStageOf } from './pipelines.ts';
 import { tokensIn, type GivenCall, type Plan } from './plan.ts';
 import { tryAt } from './resemblance.ts';
@@ -23,14 +23,6 @@ export interface Progress {
   /** The recent calls that have succeeded in changing something, in any step. */
   readonly earlier: readonly Call[];
   readonly namespace: string;
-}
-
-export interface Slip<Expected extends Call = GivenCall> {
-  readonly typed: Call;
-  readonly expected: Expected;
-  readonly differences: readonly Difference[];
-  /** The two calls only look alike, so the difference may be no mistake. */
-  readonly isUncertain?: boolean;
 }
 
 export interface Verdict {
@@ -180,6 +172,22 @@ function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { has
   return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
 }
 
+/** Starting a service succeeds silently on a machine where it's already running. */
+function otherMachineOf(typed: Call, { secret, named }: Plan, { earlier }: Progress): Slip<Call> | undefined {
+  const [unit = ''] = valuesOf(typed.terms, 'argument');
+  const isOfUnit = ({ program, terms }: Call): boolean => program === 'systemctl' && valuesOf(terms, 'argument').includes(unit);
+  const starts = (call: Call): boolean => isOfUnit(call) && /^(?:start|restart|enable)$/.test(call.verb);
+  const expected = secret.find((call) => starts(call) && named.has(call.host));
+  const isNeeded = [...secret.filter(starts), ...earlier.filter((call) => !starts(call))].some(({ host }) => host === typed.host);
+  if (!expected || !starts(typed) || isNeeded) return undefined;
+  return { typed, expected, differences: differencesOf(typed, expected).filter(({ key }) => key === 'host') };
+}
+
+const doubtsOf = (calls: readonly Call[], plan: Plan, progress: Progress, ending: Ending): Slip<Call>[] =>
+  calls.flatMap(
+    (call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? otherMachineOf(call, plan, progress) ?? [],
+  );
+
 /** The task asks for refused requests, but all of its commands are about another kind of object. */
 function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
   const slips = secret.map((expected) => ({
@@ -201,8 +209,8 @@ function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
     );
   }
   const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
-  // Objects can be created in any order, but the work on a machine can't be done in any order.
-  return usesFile || earlier.host !== WORKSTATION || earlier.verb === 'drain';
+  // Objects can be created in any order, but a script or the work on a machine may need what comes before it.
+  return usesFile || (call.program === 'sh' && earlier.verb === 'apply') || earlier.host !== WORKSTATION || earlier.verb === 'drain';
 }
 
 function skippedBefore(
@@ -238,7 +246,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   // curl succeeds whatever the server answers.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
-    /"status": ?"Failure"|<title>40[04] |HTTP request to an HTTPS server/.test(command.output) &&
+    /"status": ?"Failure"|<title>40[04] |^404 page not found|^the cloud has \/|HTTP request to an HTTPS server/m.test(command.output) &&
     !/"code": ?40[13]/.test(command.output);
   const hasFailed = isMasked || isRefused || (command.exitCode !== 0 && !isInterrupted(command) && !isAnswer && !isLeaving);
   return {
@@ -313,9 +321,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
   const slip =
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
-  const doubt = isWanted
-    ? otherKindOf(unknown[0]!, plan)
-    : unknown.flatMap((call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? []).find(counts);
+  const doubt = isWanted ? otherKindOf(unknown[0]!, plan) : doubtsOf(unknown, plan, progress, ending).find(counts);
   const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
   // The learner's own test may fail because of a gap in what they've run so far.
   const tested = hasFailed && ending.reason === 'unreachable' ? plan.given.findLast(isDone) : undefined;

@@ -157,6 +157,7 @@ test.each([
   ['etcdctl get a\netcdctl get a --rev=1', 'changed --rev=9 --rev=1', 'etcdctl get a', 'etcdctl get a --rev=9 ⇒ Error: no'],
   ['cp a.yaml b.yaml', 'order b.yaml a.yaml', 'cp b.yaml a.yaml'],
   ['scp a:/root/b.db ~/b.db', 'order ~/b.db a:/root/b.db', 'scp ~/b.db a:/root/b.db ⇒ scp: no'],
+  ['kubectl describe pod a', 'changed deployment pod', 'kubectl describe deployment a ⇒ Error: deployments.apps "a" not found'],
   ['rm a b', 'quiet', 'rm b a'],
   [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get pods --as=ci ⇒ Error: pods is forbidden'],
   ['kubectl get pods\nkubectl exec a -- curl 10.0.0.1/ip', 'changed b/ip 10.0.0.1/ip', 'kubectl exec a -- curl b/ip ⇒ curl: (6) no'],
@@ -334,6 +335,11 @@ test.each([
     'error execution phase preflight\n[ERROR FileAvailable--etc-kubernetes-a]',
     'set-up',
   ],
+  ['curl a:2381/health', 'curl a:2381/status', '404 page not found', 'changed a:2381/status a:2381/health'],
+  ['ls', 'curl a:2381/status', '404 page not found', 'no-page'],
+  ['kubectl scale deploy a --replicas=0', 'kubectl delete pod -l app=a', 'pod "a-1" deleted', 'replaced'],
+  ['kubectl scale deploy a --replicas=0', 'kubectl delete pod b', 'pod "b" deleted', 'quiet'],
+  ['kubectl apply -f a.yaml\nsh b.sh', 'bash b.sh', 'done', 'skipped kubectl apply -f a.yaml'],
   ['grep -B2 -e --key log | tee a.sh', 'grep -e --key log | tee a.sh', '--key', 'shorter -B2'],
 ])('in place of %s, %s exits with 0', (given, line, output, says) => {
   const typed = new TypedLines();
@@ -360,6 +366,25 @@ test.each([
 
 test('in a task, it says that sed has only printed', () =>
   expect(summaryOf(adviceAfter(planFor(block('solution', '- sed -i s/a/b/ file')), 'sed s/a/c/ file'))).toBe('printed'));
+
+test.each([
+  ['unfinished', 'ssh a swapoff -a'],
+  ['unfinished', 'ssh a swapoff -a', 'kubectl get nodes'],
+  ['quiet', 'ssh a swapoff -a', 'ssh a sysctl --system'],
+  ['quiet', 'a$ swapoff -a'],
+])('%#: for a part of a chain, it says %s', (says, ...lines) =>
+  expect(summaryOf(adviceAfter(planFor(block('sh', "ssh a 'swapoff -a && sysctl --system'")), ...lines))).toBe(says),
+);
+
+test.each([
+  ['doubt worker-1', 'ssh worker-2 systemctl start containerd'],
+  ['doubt worker-1', 'worker-2$ systemctl restart containerd'],
+  ['quiet', 'ssh worker-1 systemctl start containerd'],
+  ['quiet', 'ssh worker-2 systemctl stop containerd', 'ssh worker-2 systemctl start containerd'],
+])('in a task on one machine, it says %s for %s', (says, ...lines) => {
+  const plan = planFor(`Repair worker-1.\n${block('solution', '- ssh worker-1 systemctl enable --now containerd')}`);
+  expect(summaryOf(adviceAfter(plan, ...lines))).toBe(says);
+});
 
 const lessons = await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!));
 const plans = lessons.flatMap((lesson) => lesson.steps.map((_, at) => planOf(lesson, at, textOf, true)));
