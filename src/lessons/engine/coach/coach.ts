@@ -138,6 +138,8 @@ export class Coach {
 
   /** A step opens. `isFresh`: nothing that has happened so far was the learner's doing. */
   begin(index: number, step: Step | undefined, isFresh: boolean): void {
+    // A step begins again when its button replaces the cluster, and the learner may have typed in the meantime.
+    const before = isFresh && index === this.#index ? index : index - 1;
     this.#index = index;
     this.#typed.ranIn(index).clear();
     this.#path.noteSpare(this.#typed.leftovers);
@@ -150,13 +152,13 @@ export class Coach {
       beganOffPath: this.#path.departures().length > 0,
       improvised: { before: ever, ever },
     };
-    this.#forget();
+    this.#forget(before);
   }
 
-  #forget(): void {
+  #forget(before = this.#index - 1): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
     [this.#isPastButton, this.isOffText, this.#rejection] = [false, false, undefined];
-    this.#typed.forget(this.#index - 1);
+    this.#typed.forget(before);
     this.noteActivity();
   }
 

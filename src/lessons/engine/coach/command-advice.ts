@@ -44,7 +44,8 @@ export function effectsOf({ requests, command }: TypedLine): Effect[] {
 export function hasTakenEffect({ hasFailed, calls, command }: TypedLine, { typed }: Slip): boolean {
   if (!hasFailed) return !/^No resources found|\(no change\)/.test(command.output);
   const isFollowed = calls.some(({ pos, isPiped }) => pos > typed.pos && !isPiped);
-  return isFollowed && typed.verb === '' && !command.output.includes(`${typed.program}:`);
+  const blamed = [typed.program, ...valuesOf(typed.terms, '>'), ...valuesOf(typed.terms, '>>')];
+  return isFollowed && typed.verb === '' && !blamed.some((name) => command.output.includes(`${name}:`));
 }
 
 function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
@@ -127,10 +128,12 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const onSlip = slip && slipAdvice(line, slip, leftovers);
   const [misreading] = unknown.flatMap((call) => misreadingOf(call, plan) ?? []);
   if (misreading) return { ...misreading, fix: onSlip?.fix ?? misreading.fix };
+  const { reason, name } = reasonOf(command.output);
+  // Adding the missing variable wouldn't help while the flag is there.
+  if (onSlip && reason === 'variable') return { kind: 'failed', reason, name, namespace: '', error: '', fix: onSlip.fix };
   if (onSlip) return onSlip;
   const leftover = hasFailed && leftoverAdvice(line, leftovers);
   if (leftover) return leftover;
-  const { reason } = reasonOf(command.output);
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && /^(?:exists|fixed-pod|immutable)$/.test(reason))) {
     const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));

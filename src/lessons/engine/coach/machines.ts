@@ -77,8 +77,11 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   const faults = ways.flat().filter((play): play is Extract<Play, { do: 'fault' | 'end' }> => play.do === 'fault' || play.do === 'end');
   const lines = linesOf(step, textOf);
   const shutdowns = new Set(lines.filter((line) => /\b(?:poweroff|shutdown|reboot|halt)\b/.test(line))).size;
-  const stopsUnits = lines.some((line) => /\b(?:systemctl (?:stop|restart|disable)|p?kill|killall|kubeadm)\b/.test(line));
+  const stopping = lines.filter((line) => /\b(?:systemctl (?:stop|restart|disable)|p?kill|killall|kubeadm)\b/.test(line));
   const isTask = step.setup !== undefined;
+  const units = UNITS.filter((unit) =>
+    stopping.some((line) => isTask || line.includes(unit) || !/^ssh \S+ systemctl stop \S+$/.test(line)),
+  );
   const targets = isTask ? step.solutions.flat().flatMap((play) => (play.do === 'fault' ? (textOf(play.machine) ?? '?') : [])) : [];
   const staticPods = lines.flatMap((line) => /\bmv \/etc\/kubernetes\/manifests\/([\w-]+)/.exec(line)?.[1] ?? []);
   const [machine, component] = [faults[0] && textOf(faults[0].machine), faults[0]?.component];
@@ -92,7 +95,7 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
     down: [...new Set(ways.flat().flatMap((play) => (takesDown(play) && 'machine' in play ? (textOf(play.machine) ?? []) : [])))],
     downMax: Math.max(...ways.map((plays) => plays.filter(takesDown).length)) + shutdowns,
     bringsBack: isTask || faults.some((play) => play.do === 'end' && TAKES_DOWN.includes(play.name)),
-    components: [...faults.flatMap(({ component }) => component ?? []), ...staticPods, ...(stopsUnits ? UNITS : [])],
+    components: [...faults.flatMap(({ component }) => component ?? []), ...staticPods, ...units],
     hasOtherFaults: others.length > 0,
     faulty: faulty.length > 0 && faulty.every(Boolean) ? faulty : undefined,
   };

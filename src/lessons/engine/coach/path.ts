@@ -13,6 +13,8 @@ import { failingLines } from './plan.ts';
 
 /** Lab time in which the checks may still accept another machine than the solution's. */
 const GRACE_MS = 3_000;
+/** Lab time in which a quorum elects a leader. */
+const ELECTION_MS = 15_000;
 
 /** Everything that a restore takes back. It's never changed in place. */
 export interface PathMark {
@@ -54,6 +56,7 @@ export class Path {
   readonly #known: ReadonlySet<string>;
   /** When each outage was first seen, on the lab's clock. */
   #downSince = new Map<string, number>();
+  #leaderlessSince = Infinity;
   /** When the learner's part began, and when the open step did. A request's span can arrive after the step that it has passed. */
   #fromMs = Infinity;
   #stepFromMs = -Infinity;
@@ -124,6 +127,7 @@ export class Path {
 
   restore(mark: PathMark): void {
     this.mark = mark;
+    this.#leaderlessSince = Infinity;
     this.#downSince.clear();
     this.#fromMs = this.#stepFromMs = -Infinity;
   }
@@ -182,6 +186,14 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...accepted, ...valid], chosen: [...chosen, ...valid] };
   }
 
+  /** Members that are running but can't reach each other elect no leader. */
+  #hasQuorum(): boolean {
+    const { running, leader } = this.values('etcd') as { running: number; leader: string };
+    const { now } = this.lab.time;
+    this.#leaderlessSince = leader ? Infinity : Math.min(this.#leaderlessSince, now);
+    return running >= quorumOf(this.lab.topology.etcdMembers) && now - this.#leaderlessSince < ELECTION_MS;
+  }
+
   #strayOutages(isOver = false): Outage[] {
     const { intent, accepted } = this.mark;
     const { now } = this.lab.time;
@@ -191,8 +203,8 @@ export class Path {
     const isTooMany = new Set([...down.map(({ key }) => key), ...accepted]).size > intent.downMax;
     const isStray = ({ key }: Outage): boolean =>
       !intent.down.includes(key) && (isOver || isTooMany || now - this.#downSince.get(key)! > GRACE_MS);
-    const hasQuorum = (): boolean => (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
-    const isFree = (outage: Outage): boolean => (intent.free === 'all' ? hasQuorum() : isOn(intent.free ?? [], outage));
+    const hasQuorum = intent.free === 'all' && this.#hasQuorum();
+    const isFree = (outage: Outage): boolean => (intent.free === 'all' ? hasQuorum : isOn(intent.free ?? [], outage));
     const mayBeAccepted = (outage: Outage): boolean =>
       isDown(outage) || (outage.state === 'stopped' && intent.downMax > 0) || (intent.hasOtherFaults && !outage.component);
     return outages.filter((outage) => !isFree(outage) && (!mayBeAccepted(outage) || isStray(outage)));

@@ -22,3 +22,8 @@ test.each([
   const faults = ['a', 'b', 'c'].flatMap((other) => (other === cut ? [] : [link(other, cut), link(cut, other)]));
   expect(outagesOf([], faults).flatMap((each) => (intends(intent, each) ? [] : each.machine))).toEqual(reported);
 });
+
+test("a step that stops the kubelet doesn't ask for stopping containerd", () => {
+  const text = '---\nid: own\ntitle: Own\nminutes: 1\n---\n## Step\nStop it.\n~~~solution\n- ssh a systemctl stop kubelet\n~~~\n';
+  expect(intentOf(readLesson(text, 'own.md').steps[0]!, String).components).toEqual(['kubelet']);
+});

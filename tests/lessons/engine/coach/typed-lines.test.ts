@@ -158,6 +158,11 @@ test.each([
   ['cp a.yaml b.yaml', 'order b.yaml a.yaml', 'cp b.yaml a.yaml'],
   ['scp a:/root/b.db ~/b.db', 'order ~/b.db a:/root/b.db', 'scp ~/b.db a:/root/b.db ⇒ scp: no'],
   ['kubectl describe pod a', 'changed deployment pod', 'kubectl describe deployment a ⇒ Error: deployments.apps "a" not found'],
+  [
+    'ETCDCTL_ENDPOINTS=a etcdctl put b 1',
+    'variable ETCDCTL_ENDPOINTS',
+    'etcdctl --endpoints=a put b 1 ⇒ "environment-variable":"ETCDCTL_ENDPOINTS"',
+  ],
   ['rm a b', 'quiet', 'rm b a'],
   [ROLE, 'missing -n shop', ROLE.replace('-n shop ', ''), 'kubectl get pods --as=ci ⇒ Error: pods is forbidden'],
   ['kubectl get pods\nkubectl exec a -- curl 10.0.0.1/ip', 'changed b/ip 10.0.0.1/ip', 'kubectl exec a -- curl b/ip ⇒ curl: (6) no'],
@@ -240,6 +245,7 @@ test.each([
   ['reset', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpus=1:NoSchedule'],
   ['paste', 'kubectl taint node a gpu=1:NoSchedule', 'kubectl taint node a gpu=2:NoSchedule'],
   ['reset', 'ssh a systemctl stop kubelet', 'ssh b systemctl stop kubelet'],
+  ['paste', "ssh a 'echo b >> /etc/c && sysctl -p'", 'ssh a echo b >> /etc/c && sysctl -p ⇒ bash: /etc/c: Permission denied'],
   ['reset', 'scp a:/etc/x.conf ~/.kube/config', 'scp ~/.kube/config a:/etc/x.conf'],
 ])('it offers a %s for %s after %s', (fix, given, typed) => {
   expect(adviceAfter(planFor(block('sh', given)), typed)?.fix.do).toBe(fix);
