@@ -192,6 +192,7 @@ export interface Note {
     | 'mirror'
     | 'unfinished'
     | 'replaced'
+    | 'unread'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;
@@ -236,7 +237,7 @@ export type Advice =
   | { readonly kind: 'no-match'; readonly selector: string; readonly namespace: string; readonly fix: Fix }
   /** The step's `command` ran before it was ready. `waiting` is set while it still isn't. */
   | { readonly kind: 'early'; readonly command: string; readonly waiting?: string; readonly fix: Fix }
-  | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
+  | { readonly kind: 'spoiled'; readonly check: string; readonly hasNoQuorum?: boolean; readonly fix: Fix }
   | { readonly kind: 'idle'; readonly fix: Fix };
 
 /** A command that has ended in one of the learner's terminals. */

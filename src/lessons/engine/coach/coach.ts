@@ -382,7 +382,12 @@ export class Coach {
     // Another answer repairs a check that a wrong answer has spoiled.
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
-      .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
+      .map(({ id, never }): Advice => ({
+        kind: 'spoiled',
+        check: id,
+        ...(never?.text.includes('etcd.running') && !this.#path.hasMajority && { hasNoQuorum: true }),
+        fix: { do: 'reset', step: at },
+      }));
     const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));

@@ -186,12 +186,16 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...accepted, ...valid], chosen: [...chosen, ...valid] };
   }
 
+  get hasMajority(): boolean {
+    return (this.values('etcd') as { running: number }).running >= quorumOf(this.lab.topology.etcdMembers);
+  }
+
   /** Members that are running but can't reach each other elect no leader. */
   #hasQuorum(): boolean {
-    const { running, leader } = this.values('etcd') as { running: number; leader: string };
+    const { leader } = this.values('etcd') as { leader: string };
     const { now } = this.lab.time;
     this.#leaderlessSince = leader ? Infinity : Math.min(this.#leaderlessSince, now);
-    return running >= quorumOf(this.lab.topology.etcdMembers) && now - this.#leaderlessSince < ELECTION_MS;
+    return this.hasMajority && now - this.#leaderlessSince < ELECTION_MS;
   }
 
   #strayOutages(isOver = false): Outage[] {

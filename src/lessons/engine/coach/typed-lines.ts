@@ -210,7 +210,22 @@ export class TypedLines {
       all[0]?.kind === 'skipped' ||
       (all[0]?.kind === 'failed' && (this.#recent[0]!.unknown.length === 0 || /^(?:forbidden|unreachable)$/.test(all[0].reason)));
     this.#advice =
-      (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ?? all[0] ?? this.#unapplied() ?? this.#unfinished();
+      (isConsequence ? all.find(({ kind }) => kind === 'slip') : undefined) ??
+      all[0] ??
+      this.#unapplied() ??
+      this.#unfinished() ??
+      this.#unread();
+  }
+
+  /** The learner has edited containerd's configuration, but has only restarted the kubelet since. */
+  #unread(): Advice | undefined {
+    const calls = this.#lines.flatMap((line) => (line.hasFailed ? [] : line.calls));
+    const last = this.#recent.find(writes)?.calls.at(-1);
+    if (last?.verb !== 'restart' || !names(last, 'kubelet')) return undefined;
+    const edits = (call: Call): boolean => filesWrittenBy(call).includes('/etc/containerd/config.toml');
+    const reloads = (call: Call): boolean => !onlyReads(call) && (names(call, 'containerd') || call.program === 'reboot');
+    const latest = calls.findLast((call) => call.host === last.host && (edits(call) || reloads(call)));
+    return latest && edits(latest) ? note('unread') : undefined;
   }
 
   /** The learner has run only the start of a line such as `a && b`. In a login, it's usual to type one command at a time. */

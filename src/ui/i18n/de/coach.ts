@@ -57,7 +57,11 @@ export const coach: Catalogue['coach'] = {
     text: (selector, namespace) =>
       namespace ? `Im Namespace \`${namespace}\` passt kein Objekt zu \`${selector}\`.` : `Kein Objekt passt zu \`${selector}\`.`,
   },
-  spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
+  spoiled: {
+    noQuorum: 'etcd hat sein Quorum verloren, weil zu viele Member gleichzeitig ausgefallen sind',
+    title: 'Eine Prüfung kann nicht mehr bestehen',
+    text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:',
+  },
   slip: {
     typed: 'Deine Eingabe',
     expected: 'Erwartet',
@@ -115,6 +119,8 @@ export const coach: Catalogue['coach'] = {
     mirror: (pod) => `Du hast \`${pod}\` gelöscht. Der Container eines statischen Pods läuft weiter, wenn du seinen Mirror-Pod löschst.`,
     unfinished: (name) => `Das wurde ausgeführt. Der Befehl des Schritts geht mit \`${name}\` weiter.`,
     replaced: () => 'Ein Controller ersetzt einen gelöschten Pod, solange sein Workload nicht herunterskaliert ist',
+    unread: () =>
+      'Du hast das Kubelet neu gestartet, aber die bearbeitete Datei gehört zu containerd. containerd liest sie nur beim Start.',
     anonymous: () => 'Der API-Server hat in deiner Anfrage keine Zugangsdaten gefunden und sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },

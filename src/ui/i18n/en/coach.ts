@@ -57,7 +57,11 @@ export const english = {
     text: (selector: string, namespace: string) =>
       namespace ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.` : `No object matches \`${selector}\`.`,
   },
-  spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
+  spoiled: {
+    noQuorum: 'etcd has lost its quorum, because too many members are down at once',
+    title: 'A check can’t pass anymore',
+    text: 'Something happened that this check doesn’t allow:',
+  },
   slip: {
     typed: 'You typed',
     expected: 'Expected',
@@ -114,6 +118,7 @@ export const english = {
     mirror: (pod: string) => `You deleted \`${pod}\`. Deleting a static pod’s mirror doesn’t stop or restart its container.`,
     unfinished: (name: string) => `That ran. The step’s command continues with \`${name}\`.`,
     replaced: () => 'A controller replaces a deleted pod, unless its workload has been scaled down',
+    unread: () => 'You restarted the kubelet, but the file that you edited is containerd’s. containerd reads it only when it starts.',
     anonymous: () => 'The API server found no credentials in your request, so it treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },

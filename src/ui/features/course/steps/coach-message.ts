@@ -96,7 +96,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'no-match':
       return { title: texts.noMatch.title, sentences: [texts.noMatch.text(plain(advice.selector), plain(advice.namespace))] };
     case 'spoiled':
-      return { title: texts.spoiled.title, sentences: [texts.spoiled.text], check: advice.check };
+      return { title: texts.spoiled[advice.hasNoQuorum ? 'noQuorum' : 'title'], sentences: [texts.spoiled.text], check: advice.check };
     case 'slip':
       return slipMessage(advice, texts);
     case 'doubt':
