@@ -130,6 +130,7 @@ export type FailureReason =
   | 'no-value'
   | 'preflight'
   | 'on-worker'
+  | 'no-page'
   | 'other';
 
 /** A part of a command line. A marked one without text is a gap. */
@@ -189,6 +190,9 @@ export interface Note {
     | 'printed'
     | 'token'
     | 'mirror'
+    | 'unfinished'
+    | 'replaced'
+    | 'unread'
     | 'anonymous';
   readonly name: string;
   readonly fix: Fix;
@@ -233,7 +237,7 @@ export type Advice =
   | { readonly kind: 'no-match'; readonly selector: string; readonly namespace: string; readonly fix: Fix }
   /** The step's `command` ran before it was ready. `waiting` is set while it still isn't. */
   | { readonly kind: 'early'; readonly command: string; readonly waiting?: string; readonly fix: Fix }
-  | { readonly kind: 'spoiled'; readonly check: string; readonly fix: Fix }
+  | { readonly kind: 'spoiled'; readonly check: string; readonly hasNoQuorum?: boolean; readonly fix: Fix }
   | { readonly kind: 'idle'; readonly fix: Fix };
 
 /** A command that has ended in one of the learner's terminals. */

@@ -138,6 +138,8 @@ export class Coach {
 
   /** A step opens. `isFresh`: nothing that has happened so far was the learner's doing. */
   begin(index: number, step: Step | undefined, isFresh: boolean): void {
+    // A step begins again when its button replaces the cluster, and the learner may have typed in the meantime.
+    const before = isFresh && index === this.#index ? index : index - 1;
     this.#index = index;
     this.#typed.ranIn(index).clear();
     this.#path.noteSpare(this.#typed.leftovers);
@@ -150,13 +152,13 @@ export class Coach {
       beganOffPath: this.#path.departures().length > 0,
       improvised: { before: ever, ever },
     };
-    this.#forget();
+    this.#forget(before);
   }
 
-  #forget(): void {
+  #forget(before = this.#index - 1): void {
     [this.advice, this.#dismissed, this.#mismatch, this.hasImprovised] = [undefined, [], undefined, false];
     [this.#isPastButton, this.isOffText, this.#rejection] = [false, false, undefined];
-    this.#typed.forget(this.#index - 1);
+    this.#typed.forget(before);
     this.noteActivity();
   }
 
@@ -380,7 +382,12 @@ export class Coach {
     // Another answer repairs a check that a wrong answer has spoiled.
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
-      .map(({ id }): Advice => ({ kind: 'spoiled', check: id, fix: { do: 'reset', step: at } }));
+      .map(({ id, never }): Advice => ({
+        kind: 'spoiled',
+        check: id,
+        ...(never?.text.includes('etcd.running') && !this.#path.hasMajority && { hasNoQuorum: true }),
+        fix: { do: 'reset', step: at },
+      }));
     const typed = this.#typed.adviceIn(this.#shown);
     // What the learner has typed says more than the name or value that it has left in the cluster.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));

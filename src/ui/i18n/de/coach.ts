@@ -57,7 +57,11 @@ export const coach: Catalogue['coach'] = {
     text: (selector, namespace) =>
       namespace ? `Im Namespace \`${namespace}\` passt kein Objekt zu \`${selector}\`.` : `Kein Objekt passt zu \`${selector}\`.`,
   },
-  spoiled: { title: 'Eine Prüfung kann nicht mehr bestehen', text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:' },
+  spoiled: {
+    noQuorum: 'etcd hat sein Quorum verloren, weil zu viele Member gleichzeitig ausgefallen sind',
+    title: 'Eine Prüfung kann nicht mehr bestehen',
+    text: 'Es ist etwas passiert, das diese Prüfung nicht erlaubt:',
+  },
   slip: {
     typed: 'Deine Eingabe',
     expected: 'Erwartet',
@@ -75,14 +79,14 @@ export const coach: Catalogue['coach'] = {
     backslashWhy: 'Ein Backslash setzt einen Befehl nur am Zeilenende fort. Lass ihn weg, wenn du alles in eine Zeile schreibst.',
     unquoted: 'Ohne Anführungszeichen um den ganzen Befehl sendet `ssh` nur seinen ersten Teil.',
     spare: 'Du kannst dieses Objekt löschen.',
-    staysChanged: 'Die Korrektur macht diese Änderung nicht rückgängig.',
+    staysChanged: 'Falls er dort etwas geändert hat, macht die Korrektur das nicht rückgängig.',
     deletesFirst: 'Die Korrektur löscht zuerst dein Objekt und erstellt es dann neu.',
   },
   effect: {
     inNamespace: (object, namespace) => `${object} im Namespace \`${namespace}\``,
     inAll: (count) => `Insgesamt waren ${count} Objekte betroffen.`,
     created: (object) => `Dadurch wurde ${object} erstellt.`,
-    changed: (object) => `Dadurch wurde ${object} aktualisiert.`,
+    changed: (object) => `Der Befehl betraf ${object}.`,
     deleted: (object) => `Dadurch wurde ${object} gelöscht.`,
   },
   manifest: (machine, file) => `Das Kubelet auf \`${machine}\` hat \`${file}\` als ungültiges Manifest abgelehnt`,
@@ -111,8 +115,12 @@ export const coach: Catalogue['coach'] = {
     overwritten: (name) => `Das hat das bestehende Objekt \`${name}\` geändert. Ein zweites braucht einen anderen \`metadata.name\`.`,
     reload: () => 'Die Dateien der Unit wurden geändert, aber systemd verwendet die alten, bis du `systemctl daemon-reload` ausführst',
     printed: () => 'Ohne `-i` gibt sed das Ergebnis nur aus und ändert die Datei nicht',
-    token: () => 'Enthält deine kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
+    token: () => 'Enthält deine Kubeconfig ein gültiges Client-Zertifikat, verwendet der API-Server dieses und ignoriert `--token`',
     mirror: (pod) => `Du hast \`${pod}\` gelöscht. Der Container eines statischen Pods läuft weiter, wenn du seinen Mirror-Pod löschst.`,
+    unfinished: (name) => `Das wurde ausgeführt. Der Befehl des Schritts geht mit \`${name}\` weiter.`,
+    replaced: () => 'Ein Controller ersetzt einen gelöschten Pod, solange sein Workload nicht herunterskaliert ist',
+    unread: () =>
+      'Du hast das Kubelet neu gestartet, aber die bearbeitete Datei gehört zu containerd. containerd liest sie nur beim Start.',
     anonymous: () => 'Der API-Server hat in deiner Anfrage keine Zugangsdaten gefunden und sie als anonym behandelt',
     field: (field) => `Der API-Server hat \`${field}\` ignoriert, weil das Objekt dort kein solches Feld hat`,
   },
@@ -278,6 +286,7 @@ export const coach: Catalogue['coach'] = {
       preflight: () =>
         'Ein Preflight-Check von kubeadm ist fehlgeschlagen. Jede `[ERROR]`-Zeile nennt etwas, das du auf der Maschine beheben musst.',
       'on-worker': () => 'Dieser Unterbefehl ist für Control-Plane-Nodes. Ein Worker-Node verwendet `kubeadm upgrade node`.',
+      'no-page': () => 'Der Server hat geantwortet, hat aber nichts unter dieser URL. Prüfe Pfad, Host und Port.',
       held: () => 'Das Paket ist auf „hold“ gesetzt. apt ändert seine Version erst, wenn du es freigibst.',
     },
     notInNamespace: (name, namespace) => `kubectl hat \`${name}\` im Namespace \`${namespace}\` gesucht und nicht gefunden.`,

@@ -57,7 +57,11 @@ export const english = {
     text: (selector: string, namespace: string) =>
       namespace ? `No object in the namespace \`${namespace}\` matches \`${selector}\`.` : `No object matches \`${selector}\`.`,
   },
-  spoiled: { title: 'A check can’t pass anymore', text: 'Something happened that this check doesn’t allow:' },
+  spoiled: {
+    noQuorum: 'etcd has lost its quorum, because too many members are down at once',
+    title: 'A check can’t pass anymore',
+    text: 'Something happened that this check doesn’t allow:',
+  },
   slip: {
     typed: 'You typed',
     expected: 'Expected',
@@ -75,14 +79,14 @@ export const english = {
     backslashWhy: 'A backslash continues a command only at the end of a line. Leave it out when you type one line.',
     unquoted: 'Without quotes around the whole command, `ssh` sends only its first part.',
     spare: 'You can delete that one.',
-    staysChanged: 'The fix doesn’t undo that change.',
+    staysChanged: 'If it changed anything there, the fix doesn’t undo that.',
     deletesFirst: 'The fix first deletes what you created, and then creates it again.',
   },
   effect: {
     inNamespace: (object: string, namespace: string) => `${object} in the namespace \`${namespace}\``,
     inAll: (count: string) => `It affected ${count} objects in all.`,
     created: (object: string) => `That created the ${object}.`,
-    changed: (object: string) => `That updated the ${object}.`,
+    changed: (object: string) => `That ran against the ${object}.`,
     deleted: (object: string) => `That deleted the ${object}.`,
   },
   manifest: (machine: string, file: string) => `The kubelet on \`${machine}\` rejected \`${file}\` as an invalid manifest`,
@@ -112,6 +116,9 @@ export const english = {
     printed: () => 'Without `-i`, sed prints the result and leaves the file unchanged',
     token: () => 'If your kubeconfig has a valid client certificate, the API server uses that and ignores `--token`',
     mirror: (pod: string) => `You deleted \`${pod}\`. Deleting a static pod’s mirror doesn’t stop or restart its container.`,
+    unfinished: (name: string) => `That ran. The step’s command continues with \`${name}\`.`,
+    replaced: () => 'A controller replaces a deleted pod, unless its workload has been scaled down',
+    unread: () => 'You restarted the kubelet, but the file that you edited is containerd’s. containerd reads it only when it starts.',
     anonymous: () => 'The API server found no credentials in your request, so it treated it as anonymous',
     field: (field: string) => `The API server ignored \`${field}\`, because the object has no field at that path`,
   },
@@ -267,6 +274,7 @@ export const english = {
       'no-value': () => '`etcdctl put` takes the key and the value as two arguments, with a space between them.',
       preflight: () => 'One of kubeadm’s preflight checks failed. Each `[ERROR]` line names something to fix on that machine.',
       'on-worker': () => 'That subcommand is for a control plane node. A worker node uses `kubeadm upgrade node`.',
+      'no-page': () => 'The server responded, but it has nothing at that URL. Check the path, the host and the port.',
       held: () => 'The package is on hold, so apt doesn’t change its version until you release the hold.',
     },
     notInNamespace: (name: string, namespace: string) =>
