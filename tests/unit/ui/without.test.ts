@@ -37,7 +37,7 @@ describe('what follows when a member of etcd goes', () => {
 
   test('is reckoned from the members that answer', () => {
     expect(without('cp-1', whole)).toBe('The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected.');
-    expect(without('cp-2', whole)).toBe('2 of 3 members remain. If one more fails, etcd loses quorum.');
+    expect(without('cp-2', whole)).toBe('2 of 3 members would remain. If one more fails, etcd loses quorum.');
     expect(without('cp-2', seen([plane(1), plane(2), off(plane(3))]))).toContain('That leaves 1 of 3 members, and quorum is 2');
     expect(without('cp-1', seen([plane(1)]))).toContain('This is the only etcd member');
   });

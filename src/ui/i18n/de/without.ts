@@ -12,7 +12,7 @@ export const without: Catalogue['without'] = {
       `Dann ${left === 1 ? 'bleibt' : 'bleiben'} ${left} von ${members} Membern. Das Quorum ist ${quorum}, also schlagen Schreibvorgänge fehl. Pods laufen weiter.`,
     leader: (left) => `Die anderen ${left} Member wählen in etwa 2\u00a0s einen neuen Leader. Deine Pods sind nicht betroffen.`,
     follower: (left, members, mayGo) =>
-      `Es bleiben ${left} von ${members} Membern. ${mayGo === 0 ? 'Beim nächsten Ausfall geht das Quorum verloren' : `etcd kann noch ${mayGo} verlieren`}.`,
+      `Es blieben dann ${left} von ${members} Membern. ${mayGo === 0 ? 'Beim nächsten Ausfall geht das Quorum verloren' : `etcd kann noch ${mayGo} verlieren`}.`,
   },
   components: {
     apiserver: (others) =>

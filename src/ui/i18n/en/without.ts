@@ -13,7 +13,7 @@ export const english = {
       `That leaves ${left} of ${members} members, and quorum is ${quorum}, so writes fail. Running pods keep running.`,
     leader: (left: number) => `The other ${left} members elect a new leader in about 2\u00a0s. Your pods aren’t affected.`,
     follower: (left: number, members: number, mayGo: number) =>
-      `${left} of ${members} members remain. ${mayGo === 0 ? 'If one more fails, etcd loses quorum' : `etcd can lose ${mayGo} more`}.`,
+      `${left} of ${members} members would remain. ${mayGo === 0 ? 'If one more fails, etcd loses quorum' : `etcd can lose ${mayGo} more`}.`,
   },
   components: {
     apiserver: (others: number) =>
