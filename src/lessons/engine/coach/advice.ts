@@ -238,7 +238,7 @@ export type Advice =
   /** The step's `command` ran before it was ready. `waiting` is set while it still isn't. */
   | { readonly kind: 'early'; readonly command: string; readonly waiting?: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly hasNoQuorum?: boolean; readonly fix: Fix }
-  | { readonly kind: 'idle'; readonly fix: Fix };
+  | { readonly kind: 'idle'; readonly followsCommand?: boolean; readonly fix: Fix };
 
 /** A command that has ended in one of the learner's terminals. */
 export interface FinishedCommand {

@@ -341,7 +341,7 @@ export class Coach {
     // A change has missed what the button prepares, unless the button only waits or ends a fault.
     const prepares = this.#step?.act?.plays.some((play) => play.do !== 'wait' && play.do !== 'end');
     const isTooLate = prepares && ownObjects(this.values).length > 0;
-    return { kind: 'idle', fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
+    return { kind: 'idle', followsCommand: true, fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
   }
 
   /** The learner has clicked the button before the change that it waits for. */

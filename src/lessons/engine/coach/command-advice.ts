@@ -58,7 +58,7 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   // The learner may only be looking around, or may have chosen a value that the checks accept.
   const isLook = onlyReads(typed) && typed.program !== 'sed' && command.exitCode === 0 && !isEmpty(command.output);
   const mayBeValid = line.hasPassed || slip.isUncertain || slip.differences.every(({ key }) => key === 'host');
-  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) ? isLook : mayBeValid);
+  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) && slip !== line.nearDue ? isLook : mayBeValid);
   const milder = headline.is === 'missing' ? 'shorter' : headline.is === 'changed' ? 'varied' : headline.is;
   return {
     kind: 'slip',
@@ -121,6 +121,13 @@ function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): 
   const call = matched.find((each) => misapplied.has(each.id) || created.some((effect) => isInTheWay(effect, each, namespace)));
   const isConflict = /already|still in use|immutable|may not change|cannot change/.test(command.output);
   return call && isConflict ? { kind: 'leftover', error: errorOf(command.output), fix: fixFor([call], leftovers) } : undefined;
+}
+
+/** For a line that has no other advice. */
+export function fallbackOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
+  if (!line.nearDue) return line.otherKind && doubtAdvice(line, line.otherKind, leftovers.namespace);
+  const created = [...leftovers.created, ...effectsOf(line).filter(({ did }) => did === 'created')];
+  return slipAdvice(line, line.nearDue, { ...leftovers, created });
 }
 
 export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {

@@ -5,7 +5,7 @@ import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
-import { adviceOn, effectsOf, hasTakenEffect, type TypedLine } from './command-advice.ts';
+import { adviceOn, effectsOf, fallbackOn, hasTakenEffect, type TypedLine } from './command-advice.ts';
 import { hasOtherTarget, isRepairable, type Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
 import { misreadingOf, note } from './notes.ts';
@@ -20,13 +20,15 @@ const REFUSALS_MIN = 2;
 
 const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;
 const writes = ({ calls }: TypedLine): boolean => !calls.every(onlyReads);
+const spoils = (line: TypedLine): boolean => !!line.slip && hasTakenEffect(line, line.slip) && !isRepairable(line.slip);
 const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argument').some((each) => each.split('=')[0] === name);
 
 /** A step can pass in spite of a misspelling or a forgotten flag, and its text may then describe another result. */
-function outlastsStep({ slip, hasFailed, unknown, plan }: TypedLine): boolean {
+function outlastsStep({ slip, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
   // The learner still hasn't seen the output that the text describes.
   if (hasFailed) return slip !== undefined && onlyReads(slip.expected);
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
+  if (nearDue) return nearDue.typed.terms.every(({ key, value }) => valuesOf(nearDue.expected.terms, key).includes(value));
   if (!slip || (slip.isUncertain && !slip.differences.some(isMisspelling))) return false;
   const { typed, expected, differences } = slip;
   const hasOwnFlag = typed.terms.some((term) => isFlag(term) && !hasTerm(expected, term.key));
@@ -153,6 +155,7 @@ export class TypedLines {
       if (!old.slip && writes(old) && old.command.output.startsWith('No resources found'))
         return line.calls[0]?.verb !== old.calls[0]?.verb;
       if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
+      if (line.hasFailed && spoils(old)) return true;
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
       // The step's other commands don't correct it, but a cleanup or an edit may.
@@ -192,9 +195,7 @@ export class TypedLines {
       for (const { id } of matched) misapplied.delete(id);
       if (slip && !hasOtherTarget(slip)) misapplied.add(slip.expected.id);
     }
-    const spoiled = this.#lines.flatMap((line) =>
-      line.step === step && line.slip && hasTakenEffect(line, line.slip) && !isRepairable(line.slip) ? line.slip.expected.id : [],
-    );
+    const spoiled = this.#lines.flatMap((line) => (line.step === step && spoils(line) ? line.slip!.expected.id : []));
     return { created: this.leftovers, misapplied, spoiled: new Set(spoiled), namespace: this.namespace };
   }
 
@@ -203,7 +204,12 @@ export class TypedLines {
       const leftovers = this.#leftoversIn(line.step);
       // A command that has run with another value is enough for a test after it.
       const skipped = line.skipped.filter(({ id }) => line.hasFailed || writes(line) || !leftovers.misapplied.has(id));
-      return adviceOn({ ...line, skipped }, leftovers) ?? [];
+      // After a slip that only a reset takes back, the step's command can't work.
+      const blocked = [...skipped, ...(line.hasFailed ? line.matched : [])].filter((call) => !hasRun(call, this.ranIn(line.step)));
+      const cause = this.#lines.find(
+        (old) => old.step === line.step && spoils(old) && blocked.some(({ id }) => id === old.slip!.expected.id),
+      );
+      return adviceOn(cause ?? { ...line, skipped }, leftovers) ?? [];
     });
     // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
     const isConsequence =
@@ -214,7 +220,8 @@ export class TypedLines {
       all[0] ??
       this.#unapplied() ??
       this.#unfinished() ??
-      this.#unread();
+      this.#unread() ??
+      this.#recent.flatMap((line) => fallbackOn(line, this.#leftoversIn(line.step)) ?? [])[0];
   }
 
   /** The learner has edited containerd's configuration, but has only restarted the kubelet since. */

@@ -37,6 +37,9 @@ export interface Verdict {
   readonly doubt: Slip<Call> | undefined;
   /** It has failed or found nothing, and it looks like a secret solution's call. */
   readonly nearSolution: Slip<Call> | undefined;
+  /** It's only about the same thing as the due call, or is a solution's change to another kind. Any other advice comes first. */
+  readonly nearDue: Slip | undefined;
+  readonly otherKind: Slip<Call> | undefined;
   readonly skipped: readonly GivenCall[];
   readonly undoesUndo: boolean;
 }
@@ -268,6 +271,34 @@ function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call
   return closest?.differences.length === 1 ? closest : undefined;
 }
 
+/** The objects, files and values that a call names. */
+const subjectsOf = ({ terms }: Call): string[] =>
+  terms.flatMap(({ key, value }) => (/^(?:name|argument|--filename|--(?:field-)?selector)$/.test(key) && value !== '-' ? value : []));
+
+function nearDueOf(typed: Call, expected: GivenCall | undefined, ending: Ending): Slip | undefined {
+  if (typed.program !== expected?.program || onlyReads(typed) !== onlyReads(expected)) return undefined;
+  // Scripts and files can have the same effect in other words, and packages can be handled one at a time.
+  const isFree = /^(?:exec)?$/.test(typed.verb) || typed.program.startsWith('apt') || hasTerm(typed, '--dry-run', '--help');
+  const isRemoval = (typed.verb === 'delete' && expected.verb !== 'delete') || subjectsOf(typed).some((each) => each.endsWith('-'));
+  const isLook = onlyReads(typed) && (typed.verb !== expected.verb || !(ending.hasFailed || ending.foundNothing));
+  const alsoStarts = typed.verb === 'enable' && hasTerm(typed, '--now');
+  if (isFree || isRemoval || isLook || alsoStarts) return undefined;
+  const isShared = [...subjectsOf(typed), ...valuesOf(typed.terms, '--namespace')].some((each) => subjectsOf(expected).includes(each));
+  const differences = relevantDifferences(typed, expected, ending);
+  return isShared && differences.length > 0 ? { typed, expected, differences, isUncertain: true } : undefined;
+}
+
+/** A change has a solution's verb and values, but no solution makes it to that kind of object. */
+function changedKindOf(typed: Call, plan: Plan): Slip<Call> | undefined {
+  const hasValues = ({ terms }: Call): boolean => {
+    const values = terms.filter(({ key }) => !TARGETS.includes(key) && !/^(?:program|verb|--all|--selector|--overwrite)$/.test(key));
+    return values.length > 0 && values.every(({ key, value }) => valuesOf(typed.terms, key).includes(value));
+  };
+  const secret = plan.secret.filter((call) => call.verb === typed.verb && hasValues(call));
+  // Another kind of new object may solve the task too.
+  return onlyReads(typed) || /^(?:create|expose)$/.test(typed.verb) ? undefined : otherKindOf(typed, { ...plan, secret });
+}
+
 /** The call that the step asks for next. A learner may leave out those that only read or prepare. */
 function dueOf(ahead: readonly GivenCall[], calls: readonly Call[], hasFailed: boolean): GivenCall | undefined {
   const open = ahead.filter(({ isPiped }) => !isPiped);
@@ -330,15 +361,8 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =
     last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];
-  return {
-    calls,
-    hasFailed,
-    matched,
-    unknown,
-    slip,
-    doubt,
-    nearSolution,
-    skipped,
-    undoesUndo: calls.some((call) => undoesUndo(call, progress)),
-  };
+  const nearDue = unknown.flatMap((call) => nearDueOf(call, due, ending) ?? []).find((each) => !slip && !isUnrelated(each) && counts(each));
+  const otherKind = unknown.flatMap((call) => changedKindOf(call, plan) ?? []).find(counts);
+  const isSecondUndo = calls.some((call) => undoesUndo(call, progress));
+  return { calls, hasFailed, matched, unknown, slip, doubt, nearSolution, nearDue, otherKind, skipped, undoesUndo: isSecondUndo };
 }

@@ -228,6 +228,32 @@ test.each([
   expect(summaryOf(adviceAfter(planFor(`Do it.\n${block('solution', JSON.stringify(lines))}`), ...typed))).toBe(says);
 });
 
+test("a slip keeps its reset when the step's commands fail because of it", () => {
+  const [move, look] = ['ssh a mv /root/a.yaml /etc/kubernetes/manifests/', 'kubectl get configmaps'];
+  const lines = [move.replace('manifests/', ''), `${move} ⇒ mv: No such file or directory`, `${look} ⇒ error: connection refused`];
+  const plan = planFor(block('sh', `${move}\n${look}`));
+  for (const count of [1, 2, 3]) expect(adviceAfter(plan, ...lines.slice(0, count))).toMatchObject({ kind: 'slip', fix: { do: 'reset' } });
+});
+
+test.each([
+  ['sh', 'kubectl create job a --image=busybox -- echo 42 orders', 'k create job a --image=busybox', /^shorter/],
+  ['sh', 'kubectl replace --force -f a.yaml', 'k apply --force -f a.yaml', /^varied apply replace/],
+  ['sh', 'kubectl get events --field-selector reason=A', 'k get events --selector reason=A', /^varied --selector/],
+  ['sh', 'kubectl delete namespace shop', 'k delete pods --all -n shop', /^varied pods/],
+  ['solution', '- kubectl label pods --all -n blog team=blue', 'k label namespace blog team=blue', /^doubt Pod/],
+  ['solution', `- ${SCALE}`, 'k scale rs -l app=web --replicas=2', /^doubt Deployment/],
+])('it notices a valid command in place of (%s) %s', (kind, text, line, says) => {
+  const typed = new TypedLines();
+  typed.noteEnd(
+    { line, exitCode: 0, output: line.includes(' get ') ? 'No resources found in default namespace.' : 'done' },
+    0,
+    planFor(block(kind, text)),
+  );
+  expect(summaryOf(typed.adviceIn(0))).toMatch(says);
+  typed.forget(0);
+  expect(typed.adviceIn(0) !== undefined).toBe(line.includes(' job '));
+});
+
 test('a failed look is still marked if the step passes meanwhile', () => {
   const typed = new TypedLines();
   typed.noteEnd({ line: 'ss | grep :2397', exitCode: 1, output: '' }, 0, planFor(block('sh', 'ss | grep :2379')));

@@ -41,13 +41,14 @@
 
   const explanations = $derived(step.checks.flatMap((check) => view.explain(check) ?? []));
   const warning = $derived(explanations.find(({ isInterim }) => !isInterim)?.expected);
+  const revealsAdvice = $derived(now.advice?.kind === 'idle' ? now.advice.followsCommand === true : now.advice !== undefined);
 
   function keepInView(): void {
     const find = (selector: string): Element | null | undefined => root?.querySelector(selector);
     const latest = find(`[data-command="${view.runs.latest}"]`);
     const result =
       view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
-    if (now.advice && now.advice.kind !== 'idle') reveal(find('[data-coach]'));
+    if (revealsAdvice) reveal(find('[data-coach]'));
     else if (warning) reveal(find('[data-checks] li:has([data-explanation]:not(.interim))') ?? find('[data-checks]'));
     // The next command may be far away, and scrolling to it would hide the output.
     else if (view.lesson.isPage || latest?.closest('[data-disclosure]')) reveal(find('[data-state=waiting]') ?? latest, latest);
@@ -71,7 +72,7 @@
       view.hasResult,
       explanations.length,
       warning,
-      now.advice?.kind !== 'idle' && JSON.stringify(now.advice),
+      revealsAdvice && JSON.stringify(now.advice),
     ].join();
   });
   let shownProgress: string | undefined;
