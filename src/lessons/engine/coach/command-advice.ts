@@ -144,7 +144,11 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && /^(?:exists|fixed-pod|immutable)$/.test(reason))) {
     const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));
-    const fix = skipped.some(({ id }) => leftovers.spoiled.has(id))
+    // A skipped command can't find a file that has been moved since.
+    const moved = hasFailed
+      ? []
+      : matched.flatMap(({ program, terms }) => (program === 'mv' ? valuesOf(terms, 'argument').slice(0, -1) : []));
+    const fix = skipped.some(({ id, terms }) => leftovers.spoiled.has(id) || terms.some(({ value }) => moved.includes(value)))
       ? ({ do: 'reset', step: line.step } as const)
       : fixFor(
           plan.given.filter((call) => skipped.includes(call) || again.includes(call)),

@@ -213,7 +213,8 @@ function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
   }
   const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
   // Objects can be created in any order, but a script or the work on a machine may need what comes before it.
-  return usesFile || (call.program === 'sh' && earlier.verb === 'apply') || earlier.host !== WORKSTATION || earlier.verb === 'drain';
+  const isOnMachine = earlier.host !== WORKSTATION || earlier.program === 'scp';
+  return usesFile || (call.program === 'sh' && earlier.verb === 'apply') || isOnMachine || earlier.verb === 'drain';
 }
 
 function skippedBefore(

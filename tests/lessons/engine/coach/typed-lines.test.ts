@@ -471,3 +471,21 @@ test("the grammar agrees with kubectl's own tables about the lessons' flags", ()
   });
   expect(wrong).toEqual([]);
 });
+
+test.each([
+  ['ssh a sed -i s/x/y/ /root/etcd.yaml', 'reset'],
+  ['ssh a sed -i s/x/y/ /root/other.yaml', 'paste'],
+  ['scp key.yaml a:/etc/kubernetes/pki/', 'paste'],
+])('moving a file without %s offers a %s', (skipped, fix) => {
+  const move = 'ssh a mv /root/etcd.yaml /etc/kubernetes/manifests/';
+  expect(adviceAfter(planFor(block('sh', skipped) + block('sh', move)), move)).toMatchObject({ kind: 'skipped', fix: { do: fix } });
+});
+
+test("a slip stays marked when it passes the step with the step's own error", () => {
+  const typed = new TypedLines();
+  const plan = planFor(block('sh', 'kubectl replace -f ben.yaml') + block('output', 'fails: true'));
+  const output = 'Error from server (Conflict): error when replacing "anna.yaml": the object has been modified';
+  typed.noteEnd({ line: 'kubectl replace -f anna.yaml', exitCode: 1, output }, 0, plan);
+  typed.forget(0);
+  expect(summaryOf(typed.adviceIn(0))).toMatch(/anna.yaml.*ben.yaml/);
+});
