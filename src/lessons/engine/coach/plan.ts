@@ -75,3 +75,5 @@ export function planOf(lesson: Lesson, index: number, textOf: TextOf, isAnswered
     named: valuesIn([blocksText(shown, textOf), ...(isHidden ? [] : step.checks).map(({ says }) => lineText(says, textOf))]),
   };
 }
+
+export const isMeantToFail = (call: GivenCall, { meantToFail }: Plan): boolean => meantToFail.some(({ line }) => line.trim() === call.line);

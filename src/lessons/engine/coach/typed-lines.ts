@@ -9,7 +9,7 @@ import { adviceOn, effectsOf, fallbackOn, hasTakenEffect, type TypedLine } from 
 import { hasOtherTarget, isRepairable, type Leftovers } from './fixes.ts';
 import { isMisspelling } from './near-miss.ts';
 import { misreadingOf, note } from './notes.ts';
-import type { Plan } from './plan.ts';
+import { isMeantToFail, type Plan } from './plan.ts';
 import { filesWrittenBy, hasRun, isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
 /** How many lines, and how many requests of each, are remembered. */
@@ -26,8 +26,7 @@ const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argum
 /** A step can pass in spite of a misspelling or a forgotten flag, and its text may then describe another result. */
 function outlastsStep({ slip, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
   // The learner still hasn't seen the output that the text describes.
-  if (hasFailed)
-    return slip !== undefined && (onlyReads(slip.expected) || plan.meantToFail.some(({ line }) => line.trim() === slip.expected.line));
+  if (hasFailed) return slip !== undefined && (onlyReads(slip.expected) || isMeantToFail(slip.expected, plan));
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
   if (nearDue) return nearDue.typed.terms.every(({ key, value }) => valuesOf(nearDue.expected.terms, key).includes(value));
   if (!slip || (slip.isUncertain && !slip.differences.some(isMisspelling))) return false;

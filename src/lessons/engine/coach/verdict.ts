@@ -9,7 +9,7 @@ import { normalized } from './footprint.ts';
 import { isGarbled, textDifference } from './garbled.ts';
 import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending, type Slip } from './near-miss.ts';
 import { droppedStageOf } from './pipelines.ts';
-import { tokensIn, type GivenCall, type Plan } from './plan.ts';
+import { isMeantToFail, tokensIn, type GivenCall, type Plan } from './plan.ts';
 import { tryAt } from './resemblance.ts';
 
 /** What the learner has done so far. */
@@ -219,16 +219,16 @@ function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
 
 function skippedBefore(
   last: GivenCall,
-  { given, meantToFail }: Plan,
+  plan: Plan,
   isDone: (call: GivenCall) => boolean,
   { hasFailed, foundNothing, error }: Ending,
 ): GivenCall[] {
-  const before = given.slice(0, given.indexOf(last));
-  const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !meantToFail.some(({ line }) => line.trim() === call.line));
+  const before = plan.given.slice(0, plan.given.indexOf(last));
+  const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !isMeantToFail(call, plan));
   if (hasFailed) return open;
   // A step may give the same test before and after its change.
   if (onlyReads(last) && before.some(({ line }) => line === last.line)) return [];
-  const lacksError = !error && last.program === 'kubectl' && meantToFail.some(({ line }) => line.trim() === last.line);
+  const lacksError = !error && last.program === 'kubectl' && isMeantToFail(last, plan);
   return open.filter((call) => !onlyPrepares(call) && (lacksError || dependsOn(last, call, foundNothing)));
 }
 
