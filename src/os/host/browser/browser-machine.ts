@@ -1,7 +1,8 @@
 /** A machine in its worker: the body that stands on MessagePorts, IndexedDB and real time. */
 import { errorMessage } from '#stdlib';
 import { download } from '#loader';
-import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
+import { createMachine, type Machine } from '../machine/machine.ts';
+import type { MachineOptions } from '../machine/machine-parts.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
 import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';

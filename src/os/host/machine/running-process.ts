@@ -1,38 +1,25 @@
-/** A process that runs: its life, the facets it is given, its signals and its end. */
-import { processClock } from './process-clock.ts';
-
-import type { ComponentProcess, ProcessChange } from './component-events.ts';
-import type { BackedFiles } from '../storage/backed-files.ts';
-import { guardDisk } from './process-disk.ts';
-import type { Disk } from '../storage/disk.ts';
-import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
-import { FileError, type Files } from '../storage/files.ts';
-import { SIGNAL_NUMBERS, type Kernel } from './process.ts';
-import { createProcessGroup, type ProcessGroup } from './process-group.ts';
-import { processUsage } from './process-usage.ts';
-import type { MachineFacts, ProcessInfo } from './kernel.ts';
+/** The life of a process: its start, its signals and its end. */
+import type { ProcessChange } from './component-events.ts';
+import { FileError } from '../storage/files.ts';
+import {
+  SIGNAL_NUMBERS,
+  type CatchableSignal,
+  type Child,
+  type ExitStatus,
+  type Process,
+  type Signal,
+  type SpawnOptions,
+} from './process.ts';
+import { createProcessGroup } from './process-group.ts';
+import type { ProcessInfo } from './kernel.ts';
 import { chargeExhaustion, exhaustionText } from './exhaustion.ts';
 import { ProcessScope } from './process-scope.ts';
-
-import { withProcessFiles, type Viewer } from './process-files.ts';
-import type { PidNamespaces } from './pid-namespaces.ts';
-import type { CatchableSignal, Child, ExitStatus, Process, Program, Signal, SpawnOptions } from './process.ts';
-import type { MachineBody } from './machine-body.ts';
-import { PemError, type Crypto } from '../crypto/crypto.ts';
-import { withLoopbackFallback } from '../network/loopback-fallback.ts';
-import type { NetworkStack } from '../network/network-stack.ts';
-import type { Random } from './random.ts';
-import type { Recorder } from './recorder.ts';
-import type { RunQueue } from './run-queue.ts';
-import type { TimerHeap } from './timers.ts';
-import { filesOf, ROOT_CREDENTIALS, type Credentials } from '../storage/user-files.ts';
-import { BrokenPipeError, discardWriter, emptyReader, type ByteReader, type ByteWriter } from './streams.ts';
-import { createTelemetry } from './process-telemetry.ts';
-import type { Autosave } from '../snapshot/autosave.ts';
-import { savingWrites } from '../snapshot/saved-writes.ts';
-import { NO_CHECKPOINT } from '../snapshot/checkpoint.ts';
-import { ProcessCheckpoint, type CheckpointGroup } from '../snapshot/checkpoints.ts';
-import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/user-changes.ts';
+import { PemError } from '../crypto/crypto.ts';
+import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
+import { BrokenPipeError } from './streams.ts';
+import type { CheckpointGroup } from '../snapshot/checkpoints.ts';
+import { ChildProcess } from './process-guards.ts';
+import { placeOf, processFor, type ProcessParts, type Title } from './process-facets.ts';
 
 /** Exit code of a program that threw, as a Go panic. */
 const CRASH_EXIT_CODE = 2;
@@ -52,123 +39,6 @@ export interface RunningProcess {
   info(): ProcessInfo;
 }
 
-/** What a process is made from. The writable fields change when it becomes a daemon. */
-export interface ProcessParts {
-  readonly body: MachineBody;
-  readonly queue: RunQueue;
-  readonly timers: TimerHeap;
-  readonly random: Random;
-  readonly crypto: Crypto;
-  readonly stack: NetworkStack;
-  readonly recorder: Recorder;
-  readonly autosave: Autosave | undefined;
-  readonly durable: { readonly changeCount: number };
-  readonly disk: Disk;
-  readonly stores: BackedFiles;
-  readonly wallMs: () => number;
-  readonly facts: MachineFacts;
-  readonly kernel: Kernel;
-  readonly pidNamespaces: PidNamespaces;
-  readonly pid: number;
-  readonly parentPid: number;
-  /** No limit on files applies to it. */
-  isSystem: boolean;
-  /** How long it waits before its program starts. */
-  readonly delayMs: number;
-  readonly space: SpaceLedger;
-  /** Its own group if it has a `checkpointKey`, and otherwise its parent's. */
-  checkpoints: CheckpointGroup | undefined;
-  readonly program: Program;
-  spawnOptions: SpawnOptions;
-  readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
-  readonly load: Process['load'];
-  /** Returns the daemon's new checkpoint, if it needs one. */
-  readonly onDaemon: () => CheckpointGroup | undefined;
-  readonly onEnd: () => void;
-  readonly machineProgram: Process['machineProgram'];
-}
-
-const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader =>
-  reader.terminal?.forProcess(scope).input ?? { read: () => scope.guard(reader.read()), cancel: () => reader.cancel() };
-const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter =>
-  writer.terminal?.forProcess(scope).output ?? {
-    write: (chunk) => scope.guard(writer.write(chunk)),
-    close: () => writer.close(),
-    path: writer.path,
-  };
-
-function guardFiles(scope: ProcessScope, files: Files): Files {
-  return {
-    ...files,
-    watch(path, listener) {
-      const stop = files.watch(path, (changed) => scope.deliver(() => listener(changed)));
-      const letGo = scope.hold('file-watch', stop);
-      return () => {
-        letGo();
-        stop();
-      };
-    },
-    sync: () => scope.guard(files.sync()),
-  };
-}
-
-function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNullable<Process['uplink']>): typeof uplink {
-  return (request, signal) => {
-    const aborter = new AbortController();
-    const withdraw = (): void => aborter.abort();
-    const letGo = scope.hold('pipe', withdraw);
-    signal?.addEventListener('abort', withdraw, { once: true });
-    // The result comes from outside the machine, so it waits for the machine's next turn.
-    const nextTurn = (): Promise<void> => new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()));
-    return scope.guard(
-      uplink(request, aborter.signal)
-        .finally(letGo)
-        .then((result) => nextTurn().then(() => result)),
-    );
-  };
-}
-
-function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
-  return {
-    ...kernel,
-    wait: (pid) => scope.guard(kernel.wait(pid)),
-    overlay(base, mounts, options) {
-      const overlay = kernel.overlay(base, mounts, options);
-      const letGo = scope.hold('mount', overlay.discard);
-      return {
-        ...overlay,
-        discard() {
-          letGo();
-          overlay.discard();
-        },
-      };
-    },
-    spawnDetached(program, options) {
-      const child = kernel.spawnDetached(program, options);
-      return guardChild(scope, child);
-    },
-  };
-}
-
-/** A class, since an object with a getter of its own keeps its whole process from the collector of young garbage. */
-class ChildProcess implements Child {
-  constructor(
-    readonly pid: number,
-    readonly name: string,
-    readonly kill: Child['kill'],
-    readonly killGroup: Child['killGroup'],
-    readonly exit: Child['exit'],
-    private readonly scope: Pick<Child, 'state'>,
-  ) {}
-
-  get state(): Child['state'] {
-    return this.scope.state;
-  }
-}
-
-const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
-  new ChildProcess(pid, child.name, child.kill, child.killGroup, scope.guard(child.exit), child);
-
 /** What a program that threw leaves on its standard error: one line for a limit or an unusable file, a panic if it has a defect. */
 function crashMessage(name: string, error: unknown): string {
   const exhausted = exhaustionText(error);
@@ -177,182 +47,6 @@ function crashMessage(name: string, error: unknown): string {
   if (error instanceof PemError) return `${name}: ${error.message}`;
   return `panic: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
-
-const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
-
-/** Returns the file tree as a process with these credentials sees it. */
-function filesFor(
-  parts: ProcessParts,
-  credentials: Credentials,
-  { scope, place: { pid }, exit }: Pick<ProcessControl, 'scope' | 'place' | 'exit'>,
-): Files {
-  const { autosave, durable, spawnOptions, kernel, isSystem, space, pidNamespaces } = parts;
-  const given = spawnOptions.files ?? kernel.root;
-  const viewer: Viewer = {
-    pid,
-    options: spawnOptions,
-    pidNamespaces,
-    machineRoot: kernel.root,
-    guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
-    deliver: (callback) => scope.deliver(callback),
-  };
-  const writer = { isUser: spawnOptions.isUser === true, exit, changeCount: () => durable.changeCount };
-  const tree = isSystem
-    ? given
-    : withProcessFiles(withSpaceLimit(autosave ? savingWrites(given, autosave, writer) : given, space.measure), viewer);
-  // Root passes every permission check and owns what it creates, so it uses the tree directly.
-  return isPlainRoot(credentials) ? tree : filesOf(tree, credentials);
-}
-
-/** Where a process stands among others: its id and its children's ids as it knows them, and whom it sees. */
-function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: ProcessParts) {
-  if (pidNamespace === undefined) return { pid, peers: undefined, pidOf: (child: Child) => child.pid, leave: () => undefined };
-  return {
-    pid: pidNamespaces.enter(pidNamespace, pid),
-    peers: pidNamespaces.view(pidNamespace),
-    pidOf: (child: Child) => pidNamespaces.localPid(pidNamespace, child.pid) ?? child.pid,
-    leave: () => pidNamespaces.leave(pidNamespace, pid),
-  };
-}
-
-/** What a child inherits beside environment and directory. */
-const surroundingsOf = ({
-  kernel,
-  isSystem,
-  spawnOptions: {
-    unit,
-    files,
-    namespace,
-    hostname,
-    accounting,
-    pidNamespace,
-    credentials,
-    boundingCapabilities,
-    confinement,
-    isUser,
-    uplink,
-    userProcesses,
-    loopbackFallback,
-  },
-}: ProcessParts) => ({
-  ...(unit === undefined || isSystem ? {} : { unit }),
-  ...(isUser ? { isUser } : {}),
-  ...(uplink ? { uplink } : {}),
-  ...(userProcesses ? { userProcesses } : {}),
-  ...(loopbackFallback ? { loopbackFallback } : {}),
-  files: files ?? kernel.root,
-  namespace: namespace ?? 'host',
-  ...(hostname ? { hostname } : {}),
-  ...(credentials ? { credentials } : {}),
-  ...(boundingCapabilities ? { boundingCapabilities } : {}),
-  ...(confinement ? { confinement } : {}),
-  ...(accounting ? { accounting } : {}),
-  ...(pidNamespace === undefined ? {} : { pidNamespace }),
-});
-
-/** What a process calls itself. */
-interface Title {
-  readonly name: string;
-  readonly argv: readonly string[];
-  readonly title?: string;
-}
-
-/** What the machine keeps of a process. */
-interface ProcessControl {
-  readonly scope: ProcessScope;
-  readonly place: ReturnType<typeof placeOf>;
-  readonly group: ProcessGroup;
-  readonly handlers: Map<CatchableSignal, () => void>;
-  readonly source: ComponentProcess;
-  readonly exit: Promise<ExitStatus>;
-  readonly setTitle: (title: Title) => void;
-  readonly setDaemon: (component: string | undefined) => void;
-}
-
-/** Creates what a program is given. Only the program holds it, so a process that just waits, like nginx's workers, takes little memory. */
-function processFor(parts: ProcessParts, control: ProcessControl): Process {
-  const { scope, place, group, handlers, source, exit, setTitle } = control;
-  const { queue, timers, recorder, pid, spawnOptions: options } = parts;
-  const random = parts.random.fork(`process-${pid}-${options.name}`);
-  const clock = processClock(timers, queue, scope, parts.wallMs);
-  const credentials = options.credentials ?? ROOT_CREDENTIALS;
-  const { loopbackFallback } = options;
-  const network = parts.stack.networkFor(scope, options.namespace ?? 'host');
-  const facets: Process = {
-    pid: place.pid,
-    name: options.name,
-    installation: parts.facts.installation,
-    hostname: options.hostname ?? parts.facts.hostname,
-    argv: options.argv ?? [],
-    env: options.env ?? {},
-    cwd: options.cwd ?? '/',
-    stdin: guardReader(scope, options.stdin ?? emptyReader),
-    stdout: guardWriter(scope, options.stdout ?? discardWriter),
-    stderr: guardWriter(scope, options.stderr ?? discardWriter),
-    terminal: options.terminal?.forProcess(scope),
-    credentials,
-    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit })),
-    fileSpace: parts.space.measure,
-    disk: guardDisk(scope, parts.disk, parts.stores),
-    network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
-    uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
-    clock,
-    random,
-    crypto: parts.crypto,
-    telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit),
-    checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite) : NO_CHECKPOINT,
-    kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
-    ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
-    onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
-    spawn(program, childOptions) {
-      const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };
-      const child = parts.spawnAs(pid, program, { ...inherited, ...childOptions });
-      group.add(child);
-      return guardChild(scope, child, place.pidOf(child));
-    },
-    exec(program, as) {
-      setTitle(as);
-      return program({ ...process, ...as });
-    },
-    becomeDaemon: (component) => becomeDaemon(parts, control, component),
-    unit: options.unit,
-    peers: place.peers,
-    userProcesses: options.userProcesses,
-    yield: () => scope.guard(new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()))),
-    machineProgram: parts.machineProgram,
-    load: (importer) => scope.guard(parts.load(importer)),
-    asset: (name) => scope.guard(parts.body.asset(name)),
-  };
-  const process = options.isUser ? asUser(facets, recorder.noteChange) : facets;
-  return process;
-}
-
-function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: string | undefined): ReturnType<Process['becomeDaemon']> {
-  const first = component && parts.kernel.processes().find((info) => info.component === component && info.pid < parts.pid);
-  // Starting it is the user's change. What it does from now on isn't.
-  if (parts.spawnOptions.isUser) parts.recorder.noteChange();
-  parts.spawnOptions = { ...parts.spawnOptions, isUser: false, uplink: undefined };
-  parts.isSystem = true;
-  const own = parts.onDaemon();
-  own?.own(control.scope, parts.timers.nowMs);
-  parts.checkpoints = own ?? parts.checkpoints;
-  control.setDaemon(component);
-  const { files, network, kernel, telemetry, checkpoint, uplink } = processFor(parts, control);
-  // A second copy usually fails on a port that is in use. It must not replace what the first one has reported.
-  const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
-  const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
-  const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));
-  return { files, network, kernel, checkpoint, uplink, telemetry: { ...telemetry, facts, onInspect } };
-}
-
-/** Returns the same process with facets that report what it changes. */
-const asUser = (process: Process, noteChange: () => void): Process => ({
-  ...process,
-  files: reportingFiles(process.files, noteChange),
-  network: { ...process.network, noteChange },
-  kernel: process.kernel && reportingKernel(process.kernel, noteChange),
-  peers: process.peers && reportingPeers(process.peers, noteChange),
-});
 
 /** Starts a process: its program runs in the next turn of the machine. */
 export function createProcess(parts: ProcessParts): RunningProcess {

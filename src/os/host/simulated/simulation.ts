@@ -2,7 +2,8 @@
  * A whole data centre in one thread, on a virtual clock, from a seed: machines, links with faults, disks that outlive power cuts.
  * After each simulated instant every machine drains fully before the next, so one seed gives one history, and its trace hash.
  */
-import { createMachine, type Machine, type MachineOptions } from '../machine/machine.ts';
+import { createMachine, type Machine } from '../machine/machine.ts';
+import type { MachineOptions } from '../machine/machine-parts.ts';
 import type { LinkFaultState } from '../network/network-card.ts';
 import type { Address } from '../network/network.ts';
 import type { LinkFrame } from '../network/packets.ts';

@@ -1,0 +1,183 @@
+/** Assembles what a machine's kernel runs on: its clock, run queue, disk, files and network stack. */
+import { countingDisk, createUnderWay, type UnderWay } from '../storage/counted-disk.ts';
+import { BackedFiles } from '../storage/backed-files.ts';
+import { ByNumber } from './by-number.ts';
+import { loadingOnce } from './lazy-loading.ts';
+import type { management } from '#contracts';
+import type { Crypto } from '../crypto/crypto.ts';
+import { withDelayedWrites } from '../storage/delayed-writes.ts';
+import { createDurableFiles, WRITE_BACK_MS, type DurableFiles } from '../storage/file-persistence.ts';
+import type { Files } from '../storage/files.ts';
+import { createVerifyCache } from '../network/handshake.ts';
+import type { Process } from './process.ts';
+import type { MachineFacts } from './kernel.ts';
+import { createNetworkCard } from '../network/network-card.ts';
+import { createNetworkStack, type NetworkStack } from '../network/network-stack.ts';
+import type { Address } from '../network/network.ts';
+import type { MachineBody } from './machine-body.ts';
+import { KERNEL_PARAMETERS, readParameter } from './kernel-parameters.ts';
+import { createSpaceLedger, type SpaceLedger } from '../storage/file-space.ts';
+import type { RunningProcess } from './running-process.ts';
+import { createCrypto } from '../crypto/pure-crypto.ts';
+import { randomUid, seededRandom, type Random } from './random.ts';
+import { createRunQueue, type RunQueue } from './run-queue.ts';
+import { createRecorder, type Recorder } from './recorder.ts';
+import { createTimerHeap, type TimerHeap } from './timers.ts';
+import { withWriteBack, type WriteBackDisk } from '../storage/write-back.ts';
+import { Checkpoints } from '../snapshot/checkpoints.ts';
+import { DiskTracker } from '../snapshot/disk-tracker.ts';
+import { Autosave, type SavedMachine } from '../snapshot/autosave.ts';
+import type { MachineStart } from '../snapshot/memory-journal.ts';
+import { appendingAfterWrites } from '../snapshot/saved-writes.ts';
+import { FILES } from '../storage/stored-files.ts';
+import { savedKernelIn } from '../snapshot/machine-snapshots.ts';
+import type { Disk } from '../storage/disk.ts';
+
+/** Identity of a machine and of this life of it. */
+export interface MachineOptions extends MachineStart, Pick<management.BootMessage, 'startFirst'> {
+  readonly name: string;
+  readonly address: Address;
+  readonly zone: string;
+  readonly seed: string;
+  readonly incarnation: number;
+  /** Wall clock at power-on in lab milliseconds. */
+  readonly wallMs: number;
+  readonly cpus?: number;
+  readonly memoryBytes?: number;
+  readonly storageBytes?: number;
+}
+
+const DEFAULT_CPUS = 4;
+const DEFAULT_MEMORY_BYTES = 8 * 1024 ** 3;
+const DEFAULT_STORAGE_BYTES = 100 * 1024 ** 3;
+
+interface Table {
+  readonly processes: ByNumber<RunningProcess>;
+  nextPid: number;
+  /** The program of an executable file. */
+  ofFile: Process['machineProgram'];
+}
+
+export interface Parts {
+  readonly load: Process['load'];
+  readonly body: MachineBody;
+  readonly queue: RunQueue;
+  readonly timers: TimerHeap;
+  readonly random: Random;
+  readonly crypto: Crypto;
+  readonly stack: NetworkStack;
+  readonly durable: DurableFiles;
+  readonly space: SpaceLedger;
+  readonly recorder: Recorder;
+  readonly disk: Disk;
+  readonly stores: BackedFiles;
+  readonly table: Table;
+  readonly checkpoints: Checkpoints;
+  readonly autosave: Autosave | undefined;
+  readonly wallMs: () => number;
+}
+
+/** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
+function diskOf(
+  { disk, writeDelayMs }: MachineBody,
+  queue: RunQueue,
+  timers: TimerHeap,
+  underWay: UnderWay,
+  autosave?: Autosave,
+): WriteBackDisk {
+  const counted = countingDisk(disk, underWay);
+  const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
+  const delayed = writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted;
+  return withWriteBack(autosave ? appendingAfterWrites(delayed, autosave) : delayed, after);
+}
+
+const bootedWallMsOf = ({ wallMs, resume }: MachineOptions): number => wallMs - (resume?.uptimeMs ?? 0);
+
+/** The ID in /etc/machine-id comes first, because a prepared cluster resumes under another seed. */
+function machineIdOf({ seed, name }: MachineOptions, files: Files): string {
+  const path = '/etc/machine-id';
+  const stored = files.stat(path)?.kind === 'file' ? /^[\da-f]{32}$/m.exec(files.readText(path))?.[0] : undefined;
+  return stored ?? randomUid(seededRandom(`${seed}/${name}/machine-id`)).replaceAll('-', '');
+}
+
+/** What a machine tells of itself: its own id stays over all its boots, `bootId` is this boot's. */
+const factsOf = (options: MachineOptions, files: Files, bootId: string, hostname: string): MachineFacts => ({
+  hostname,
+  installation: {},
+  get machineId() {
+    return machineIdOf(options, files);
+  },
+  bootId,
+  address: options.address,
+  zone: options.zone,
+  cpus: options.cpus ?? DEFAULT_CPUS,
+  memoryBytes: options.memoryBytes ?? DEFAULT_MEMORY_BYTES,
+  storageBytes: options.storageBytes ?? DEFAULT_STORAGE_BYTES,
+  bootedWallMs: bootedWallMsOf(options),
+});
+
+/** Puts together everything that the kernel stands on. */
+export function createParts(
+  options: MachineOptions,
+  body: MachineBody,
+  memory: ReadonlyMap<string, string>,
+  state: Pick<SavedMachine, 'values' | 'volatileFiles'>,
+) {
+  const saved = savedKernelIn(memory);
+  const clock = { bootedWallMs: bootedWallMsOf(options), skewMs: options.resume?.skewMs ?? 0, isFrozen: false };
+  const autosave: Autosave | undefined =
+    options.saving &&
+    new Autosave(options.saving, {
+      ...state,
+      layerBytes: () => space.measure().usedBytes - durable.usedBytes,
+      clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
+      flush: () => durable.flush(),
+      put: (records) => underWay.count(body.disk.records(FILES).put(records)),
+      writeDelayMs: () => body.writeDelayMs?.() ?? 0,
+      after: body.afterRealTime,
+      afterLabTime: (ms, run) => void timers.set(ms, run),
+      nextTurn: () => underWay.count(new Promise((resolve) => body.afterRealTime(0, resolve))),
+      onFault: (error) => recorder.fault(error),
+    });
+  const timers = createTimerHeap(() => body.onTimerSet());
+  timers.moveTo(options.resume?.uptimeMs ?? 0);
+  const recorder = createRecorder(() => timers.nowMs, autosave?.noteChange);
+  const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
+  const wallMs = (): number => clock.bootedWallMs + timers.nowMs + clock.skewMs;
+  const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
+  const crypto = createCrypto(random.fork('crypto'));
+  const underWay = createUnderWay(() => queue.checkIdle());
+  const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
+  const writeBack = diskOf(body, queue, timers, underWay, autosave);
+  // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
+  const flushLater = (): void => void timers.set(WRITE_BACK_MS, () => void durable.flush().catch(recorder.fault));
+  const tracker = new DiskTracker(writeBack, () => body.readDisk(), saved !== undefined);
+  const stores = new BackedFiles({
+    disk: tracker.disk,
+    nowMs: wallMs,
+    tree: () => durable.files,
+    flush: () => durable.flush(),
+    after: (ms, run) => void timers.set(ms, () => queue.enqueue(() => void run().catch(recorder.fault))),
+  });
+  const durable: DurableFiles = createDurableFiles(writeBack, wallMs, flushLater, autosave, stores);
+  const card = createNetworkCard({
+    incarnation: options.incarnation,
+    queue,
+    timers,
+    random: random.fork('card'),
+    body,
+    gate: autosave?.afterWrites,
+    receive: (from, packet) => stack.receive(from, packet),
+    onLinkChange: (machine, change) => stack.onLinkChange(machine, change),
+  });
+  const isProcessFrozen = (pid: number): boolean => table.processes.get(pid)?.scope.state === 'stopped';
+  const allowsNonlocalBind = (): boolean => Number(readParameter(durable.files, KERNEL_PARAMETERS.nonlocalBind)) > 0;
+  const means = { address: options.address, queue, timers, wallMs, card, recorder, isProcessFrozen, allowsNonlocalBind };
+  const stack: NetworkStack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
+  const table: Table = { processes: new ByNumber(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
+  const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
+  const storage = { durable, space, disk, stores, checkpoints, autosave };
+  const parts: Parts = { ...storage, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
+  const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
+  return { parts, facts, clock, underWay, writeBack, card, tracker };
+}

@@ -1,0 +1,244 @@
+/** Builds the `Process` that a program is given, with its files, network, clock and children. */
+import { processClock } from './process-clock.ts';
+import type { ComponentProcess } from './component-events.ts';
+import type { BackedFiles } from '../storage/backed-files.ts';
+import { guardDisk } from './process-disk.ts';
+import type { Disk } from '../storage/disk.ts';
+import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
+import type { Files } from '../storage/files.ts';
+import type { Kernel, CatchableSignal, Child, ExitStatus, Process, Program, SpawnOptions } from './process.ts';
+import type { ProcessGroup } from './process-group.ts';
+import { processUsage } from './process-usage.ts';
+import type { MachineFacts } from './kernel.ts';
+import { ProcessScope } from './process-scope.ts';
+import { withProcessFiles, type Viewer } from './process-files.ts';
+import type { PidNamespaces } from './pid-namespaces.ts';
+import type { MachineBody } from './machine-body.ts';
+import type { Crypto } from '../crypto/crypto.ts';
+import { withLoopbackFallback } from '../network/loopback-fallback.ts';
+import type { NetworkStack } from '../network/network-stack.ts';
+import type { Random } from './random.ts';
+import type { Recorder } from './recorder.ts';
+import type { RunQueue } from './run-queue.ts';
+import type { TimerHeap } from './timers.ts';
+import { filesOf, ROOT_CREDENTIALS, type Credentials } from '../storage/user-files.ts';
+import { discardWriter, emptyReader } from './streams.ts';
+import { createTelemetry } from './process-telemetry.ts';
+import type { Autosave } from '../snapshot/autosave.ts';
+import { savingWrites } from '../snapshot/saved-writes.ts';
+import { NO_CHECKPOINT } from '../snapshot/checkpoint.ts';
+import { ProcessCheckpoint, type CheckpointGroup } from '../snapshot/checkpoints.ts';
+import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/user-changes.ts';
+import { guardReader, guardWriter, guardFiles, guardUplink, guardKernel, guardChild } from './process-guards.ts';
+
+/** What a process is made from. The writable fields change when it becomes a daemon. */
+export interface ProcessParts {
+  readonly body: MachineBody;
+  readonly queue: RunQueue;
+  readonly timers: TimerHeap;
+  readonly random: Random;
+  readonly crypto: Crypto;
+  readonly stack: NetworkStack;
+  readonly recorder: Recorder;
+  readonly autosave: Autosave | undefined;
+  readonly durable: { readonly changeCount: number };
+  readonly disk: Disk;
+  readonly stores: BackedFiles;
+  readonly wallMs: () => number;
+  readonly facts: MachineFacts;
+  readonly kernel: Kernel;
+  readonly pidNamespaces: PidNamespaces;
+  readonly pid: number;
+  readonly parentPid: number;
+  /** No limit on files applies to it. */
+  isSystem: boolean;
+  /** How long it waits before its program starts. */
+  readonly delayMs: number;
+  readonly space: SpaceLedger;
+  /** Its own group if it has a `checkpointKey`, and otherwise its parent's. */
+  checkpoints: CheckpointGroup | undefined;
+  readonly program: Program;
+  spawnOptions: SpawnOptions;
+  readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
+  readonly load: Process['load'];
+  /** Returns the daemon's new checkpoint, if it needs one. */
+  readonly onDaemon: () => CheckpointGroup | undefined;
+  readonly onEnd: () => void;
+  readonly machineProgram: Process['machineProgram'];
+}
+
+const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
+
+/** Returns the file tree as a process with these credentials sees it. */
+function filesFor(
+  parts: ProcessParts,
+  credentials: Credentials,
+  { scope, place: { pid }, exit }: Pick<ProcessControl, 'scope' | 'place' | 'exit'>,
+): Files {
+  const { autosave, durable, spawnOptions, kernel, isSystem, space, pidNamespaces } = parts;
+  const given = spawnOptions.files ?? kernel.root;
+  const viewer: Viewer = {
+    pid,
+    options: spawnOptions,
+    pidNamespaces,
+    machineRoot: kernel.root,
+    guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
+    deliver: (callback) => scope.deliver(callback),
+  };
+  const writer = { isUser: spawnOptions.isUser === true, exit, changeCount: () => durable.changeCount };
+  const tree = isSystem
+    ? given
+    : withProcessFiles(withSpaceLimit(autosave ? savingWrites(given, autosave, writer) : given, space.measure), viewer);
+  // Root passes every permission check and owns what it creates, so it uses the tree directly.
+  return isPlainRoot(credentials) ? tree : filesOf(tree, credentials);
+}
+
+/** Where a process stands among others: its id and its children's ids as it knows them, and whom it sees. */
+export function placeOf({ pid, pidNamespaces, spawnOptions: { pidNamespace } }: ProcessParts) {
+  if (pidNamespace === undefined) return { pid, peers: undefined, pidOf: (child: Child) => child.pid, leave: () => undefined };
+  return {
+    pid: pidNamespaces.enter(pidNamespace, pid),
+    peers: pidNamespaces.view(pidNamespace),
+    pidOf: (child: Child) => pidNamespaces.localPid(pidNamespace, child.pid) ?? child.pid,
+    leave: () => pidNamespaces.leave(pidNamespace, pid),
+  };
+}
+
+/** What a child inherits beside environment and directory. */
+const surroundingsOf = ({
+  kernel,
+  isSystem,
+  spawnOptions: {
+    unit,
+    files,
+    namespace,
+    hostname,
+    accounting,
+    pidNamespace,
+    credentials,
+    boundingCapabilities,
+    confinement,
+    isUser,
+    uplink,
+    userProcesses,
+    loopbackFallback,
+  },
+}: ProcessParts) => ({
+  ...(unit === undefined || isSystem ? {} : { unit }),
+  ...(isUser ? { isUser } : {}),
+  ...(uplink ? { uplink } : {}),
+  ...(userProcesses ? { userProcesses } : {}),
+  ...(loopbackFallback ? { loopbackFallback } : {}),
+  files: files ?? kernel.root,
+  namespace: namespace ?? 'host',
+  ...(hostname ? { hostname } : {}),
+  ...(credentials ? { credentials } : {}),
+  ...(boundingCapabilities ? { boundingCapabilities } : {}),
+  ...(confinement ? { confinement } : {}),
+  ...(accounting ? { accounting } : {}),
+  ...(pidNamespace === undefined ? {} : { pidNamespace }),
+});
+
+/** What a process calls itself. */
+export interface Title {
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly title?: string;
+}
+
+/** What the machine keeps of a process. */
+interface ProcessControl {
+  readonly scope: ProcessScope;
+  readonly place: ReturnType<typeof placeOf>;
+  readonly group: ProcessGroup;
+  readonly handlers: Map<CatchableSignal, () => void>;
+  readonly source: ComponentProcess;
+  readonly exit: Promise<ExitStatus>;
+  readonly setTitle: (title: Title) => void;
+  readonly setDaemon: (component: string | undefined) => void;
+}
+
+/** Creates what a program is given. Only the program holds it, so a process that just waits, like nginx's workers, takes little memory. */
+export function processFor(parts: ProcessParts, control: ProcessControl): Process {
+  const { scope, place, group, handlers, source, exit, setTitle } = control;
+  const { queue, timers, recorder, pid, spawnOptions: options } = parts;
+  const random = parts.random.fork(`process-${pid}-${options.name}`);
+  const clock = processClock(timers, queue, scope, parts.wallMs);
+  const credentials = options.credentials ?? ROOT_CREDENTIALS;
+  const { loopbackFallback } = options;
+  const network = parts.stack.networkFor(scope, options.namespace ?? 'host');
+  const facets: Process = {
+    pid: place.pid,
+    name: options.name,
+    installation: parts.facts.installation,
+    hostname: options.hostname ?? parts.facts.hostname,
+    argv: options.argv ?? [],
+    env: options.env ?? {},
+    cwd: options.cwd ?? '/',
+    stdin: guardReader(scope, options.stdin ?? emptyReader),
+    stdout: guardWriter(scope, options.stdout ?? discardWriter),
+    stderr: guardWriter(scope, options.stderr ?? discardWriter),
+    terminal: options.terminal?.forProcess(scope),
+    credentials,
+    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit })),
+    fileSpace: parts.space.measure,
+    disk: guardDisk(scope, parts.disk, parts.stores),
+    network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
+    uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
+    clock,
+    random,
+    crypto: parts.crypto,
+    telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit),
+    checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite) : NO_CHECKPOINT,
+    kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
+    ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
+    onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
+    spawn(program, childOptions) {
+      const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };
+      const child = parts.spawnAs(pid, program, { ...inherited, ...childOptions });
+      group.add(child);
+      return guardChild(scope, child, place.pidOf(child));
+    },
+    exec(program, as) {
+      setTitle(as);
+      return program({ ...process, ...as });
+    },
+    becomeDaemon: (component) => becomeDaemon(parts, control, component),
+    unit: options.unit,
+    peers: place.peers,
+    userProcesses: options.userProcesses,
+    yield: () => scope.guard(new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()))),
+    machineProgram: parts.machineProgram,
+    load: (importer) => scope.guard(parts.load(importer)),
+    asset: (name) => scope.guard(parts.body.asset(name)),
+  };
+  const process = options.isUser ? asUser(facets, recorder.noteChange) : facets;
+  return process;
+}
+
+function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: string | undefined): ReturnType<Process['becomeDaemon']> {
+  const first = component && parts.kernel.processes().find((info) => info.component === component && info.pid < parts.pid);
+  // Starting it is the user's change. What it does from now on isn't.
+  if (parts.spawnOptions.isUser) parts.recorder.noteChange();
+  parts.spawnOptions = { ...parts.spawnOptions, isUser: false, uplink: undefined };
+  parts.isSystem = true;
+  const own = parts.onDaemon();
+  own?.own(control.scope, parts.timers.nowMs);
+  parts.checkpoints = own ?? parts.checkpoints;
+  control.setDaemon(component);
+  const { files, network, kernel, telemetry, checkpoint, uplink } = processFor(parts, control);
+  // A second copy usually fails on a port that is in use. It must not replace what the first one has reported.
+  const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
+  const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
+  const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));
+  return { files, network, kernel, checkpoint, uplink, telemetry: { ...telemetry, facts, onInspect } };
+}
+
+/** Returns the same process with facets that report what it changes. */
+const asUser = (process: Process, noteChange: () => void): Process => ({
+  ...process,
+  files: reportingFiles(process.files, noteChange),
+  network: { ...process.network, noteChange },
+  kernel: process.kernel && reportingKernel(process.kernel, noteChange),
+  peers: process.peers && reportingPeers(process.peers, noteChange),
+});

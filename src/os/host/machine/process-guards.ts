@@ -1,0 +1,87 @@
+/** These wrappers tie resources to a process's scope, so their results wait while it's stopped and never arrive once it has ended. */
+import type { Files } from '../storage/files.ts';
+import type { Kernel, Child, Process } from './process.ts';
+import { ProcessScope } from './process-scope.ts';
+import type { RunQueue } from './run-queue.ts';
+import type { ByteReader, ByteWriter } from './streams.ts';
+
+export const guardReader = (scope: ProcessScope, reader: ByteReader): ByteReader =>
+  reader.terminal?.forProcess(scope).input ?? { read: () => scope.guard(reader.read()), cancel: () => reader.cancel() };
+export const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter =>
+  writer.terminal?.forProcess(scope).output ?? {
+    write: (chunk) => scope.guard(writer.write(chunk)),
+    close: () => writer.close(),
+    path: writer.path,
+  };
+
+export function guardFiles(scope: ProcessScope, files: Files): Files {
+  return {
+    ...files,
+    watch(path, listener) {
+      const stop = files.watch(path, (changed) => scope.deliver(() => listener(changed)));
+      const letGo = scope.hold('file-watch', stop);
+      return () => {
+        letGo();
+        stop();
+      };
+    },
+    sync: () => scope.guard(files.sync()),
+  };
+}
+
+export function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNullable<Process['uplink']>): typeof uplink {
+  return (request, signal) => {
+    const aborter = new AbortController();
+    const withdraw = (): void => aborter.abort();
+    const letGo = scope.hold('pipe', withdraw);
+    signal?.addEventListener('abort', withdraw, { once: true });
+    // The result comes from outside the machine, so it waits for the machine's next turn.
+    const nextTurn = (): Promise<void> => new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()));
+    return scope.guard(
+      uplink(request, aborter.signal)
+        .finally(letGo)
+        .then((result) => nextTurn().then(() => result)),
+    );
+  };
+}
+
+export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
+  return {
+    ...kernel,
+    wait: (pid) => scope.guard(kernel.wait(pid)),
+    overlay(base, mounts, options) {
+      const overlay = kernel.overlay(base, mounts, options);
+      const letGo = scope.hold('mount', overlay.discard);
+      return {
+        ...overlay,
+        discard() {
+          letGo();
+          overlay.discard();
+        },
+      };
+    },
+    spawnDetached(program, options) {
+      const child = kernel.spawnDetached(program, options);
+      return guardChild(scope, child);
+    },
+  };
+}
+
+/** A class, since an object with a getter of its own keeps its whole process from the collector of young garbage. */
+export class ChildProcess implements Child {
+  constructor(
+    readonly pid: number,
+    readonly name: string,
+    readonly kill: Child['kill'],
+    readonly killGroup: Child['killGroup'],
+    readonly exit: Child['exit'],
+    private readonly scope: Pick<Child, 'state'>,
+  ) {}
+
+  get state(): Child['state'] {
+    return this.scope.state;
+  }
+}
+
+export const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
+  new ChildProcess(pid, child.name, child.kill, child.killGroup, scope.guard(child.exit), child);

@@ -1,0 +1,111 @@
+/** The kernel of a running machine starts processes and serves the privileged ones. */
+import { createFileTree } from '../storage/file-tree.ts';
+import { DAEMON_CHECKPOINT, type Kernel, type Child, type ExitStatus, type Program, type SpawnOptions } from './process.ts';
+import type { MachineFacts, ProcessInfo } from './kernel.ts';
+import { createOverlay } from '../storage/overlay.ts';
+import { createProcessLimits } from './process-limits.ts';
+import { createPidNamespaces } from './pid-namespaces.ts';
+import { createProcess } from './running-process.ts';
+import { createUsageLedger } from './usage-ledger.ts';
+import type { MachineOptions, Parts } from './machine-parts.ts';
+
+function createKernel(
+  parts: Parts,
+  facts: MachineFacts,
+  spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child,
+): Kernel {
+  const { stack, table, durable } = parts;
+  return {
+    facts,
+    usage: createUsageLedger(facts.cpus, () => parts.timers.nowMs),
+    root: durable.files,
+    mounts: new Map(),
+    processes: (): readonly ProcessInfo[] => table.processes.values().map((running) => running.info()),
+    process: (pid) => table.processes.get(pid)?.info(),
+    signal(pid, signal) {
+      const running = table.processes.get(pid);
+      running?.signal(signal);
+      return running !== undefined;
+    },
+    async wait(pid): Promise<ExitStatus | undefined> {
+      return table.processes.get(pid)?.exit;
+    },
+    spawnDetached: (program, options) => spawnAs(1, program, options),
+    resumable: (prefix, namePrefix) => parts.checkpoints.resumable(prefix, namePrefix),
+    savedValue: (key, name) => parts.checkpoints.savedValue(key, name),
+    noteChange: parts.recorder.noteChange,
+    onComponentEvent: (listener) => parts.recorder.onComponentEvent(listener),
+    namespaces: {
+      create: (name, address) => stack.createNamespace(name, address),
+      remove: (name) => stack.removeNamespace(name),
+      list: () => stack.namespaces(),
+    },
+    podLinks: stack.podLinks,
+    setRoutes: (routes) => stack.routing.setManaged(routes),
+    routes: () => stack.routing.managed(),
+    setRouteTable: (routes) => stack.routing.setTable(routes),
+    addresses: stack.routing.addresses,
+    firewall: stack.firewall,
+    setServiceRules: (owner, rules) => stack.setServiceRules(owner, rules),
+    serviceRules: (owner) => stack.serviceRules(owner),
+    setTrafficPolicies: (policies) => stack.setTrafficPolicies(policies),
+    createTmpfs: () => createFileTree({ nowMs: parts.wallMs }),
+    layerBytes: (name) => parts.space.layerBytes(name),
+    overlay(base, mounts, overlayOptions) {
+      const { onGrowth, discard } = parts.space.addLayer(overlayOptions?.name);
+      return { ...createOverlay(base, mounts, parts.wallMs, { ...overlayOptions, onGrowth }), discard };
+    },
+  };
+}
+
+/** Returns the uptime at which a resumed process starts. Shims don't wait, because they start the components that come first. */
+function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidNamespace }: SpawnOptions): number {
+  const waits = component === undefined ? pidNamespace !== undefined : !startFirst?.components.includes(component);
+  return waits && startFirst && resume ? resume.uptimeMs + startFirst.aheadMs : 0;
+}
+
+/** Returns the kernel, and the function that starts a process as the child of another. */
+export function startKernel(parts: Parts, facts: MachineFacts, options: MachineOptions) {
+  const { table, checkpoints, timers } = parts;
+  const limits = createProcessLimits(table.processes);
+  const pidNamespaces = createPidNamespaces(table.processes);
+  const spawnAs = (parentPid: number, program: Program, spawnOptions: SpawnOptions): Child => {
+    const isSystem = parentPid === 0 || spawnOptions.component !== undefined || spawnOptions.isSystem === true;
+    const parent = table.processes.get(parentPid);
+    let own = spawnOptions.checkpointKey === undefined ? undefined : checkpoints.open(spawnOptions.checkpointKey);
+    const pid = own?.owner?.pid ?? spawnOptions.resumedPid ?? table.nextPid;
+    const admission = isSystem ? undefined : limits.admit(pid, parentPid, timers.nowMs, spawnOptions.unit !== undefined);
+    if (!own?.owner) table.nextPid++;
+    const running = createProcess({
+      ...parts,
+      pidNamespaces,
+      facts,
+      kernel,
+      pid,
+      parentPid,
+      program,
+      isSystem,
+      delayMs: Math.max(admission?.delayMs ?? 0, own?.owner ? resumeAtMs(options, spawnOptions) - timers.nowMs : 0),
+      checkpoints: own ?? (parent?.isSystem ? undefined : parent?.checkpoints),
+      spawnOptions,
+      spawnAs,
+      machineProgram: (text) => table.ofFile(text),
+      onDaemon() {
+        admission?.detach();
+        if (spawnOptions.unit !== undefined || own?.key.startsWith(DAEMON_CHECKPOINT)) return undefined;
+        if (own) checkpoints.close(own);
+        return (own = checkpoints.open(DAEMON_CHECKPOINT + pid));
+      },
+      onEnd() {
+        table.processes.delete(pid);
+        admission?.leave();
+        if (own) checkpoints.close(own);
+      },
+    });
+    table.processes.set(pid, running);
+    if (own?.owner?.isStopped) running.scope.stop();
+    return running.child;
+  };
+  const kernel: Kernel = createKernel(parts, facts, spawnAs);
+  return { kernel, spawnAs };
+}
