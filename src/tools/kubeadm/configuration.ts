@@ -1,4 +1,5 @@
 /** What kubeadm is told: the cluster (ClusterConfiguration of kubeadm.k8s.io/v1beta4, in the lab's plain form) and one machine of it. */
+import type { Process } from '#host';
 import type { Container, Node, Volume } from '#api';
 import { releaseNamed, type Release } from '#releases';
 import { ipv4Range, numberToIpv4 } from '#stdlib';
@@ -146,6 +147,8 @@ export interface EtcdMember {
 export interface GeneratedFile {
   readonly path: string;
   readonly content: string;
+  /** Does the slow part of creating the content without blocking the machine. */
+  readonly prepare?: ((process: Process) => Promise<void>) | undefined;
   readonly mode: number;
   /** A symbolic link to this path instead of a file with content. */
   readonly linkTo?: string;

@@ -36,7 +36,8 @@ export interface Changes {
 }
 
 /** The changes of one run. */
-export function changesOf({ files, stdout }: Process, isDryRun: boolean): Changes {
+export function changesOf(process: Process, isDryRun: boolean): Changes {
+  const { files, stdout } = process;
   if (isDryRun)
     return {
       isDryRun,
@@ -46,7 +47,8 @@ export function changesOf({ files, stdout }: Process, isDryRun: boolean): Change
     };
   return {
     isDryRun,
-    write(generated) {
+    async write(generated) {
+      for (const { prepare } of generated) if (prepare) await prepare(process);
       writeFiles(files, generated);
       return files.sync();
     },

@@ -4,7 +4,7 @@ import type { Crypto, Identity } from '#host';
 import { encodeBase64 } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { clusterServer, localEndpoint, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
-import { cryptoFor, issue, lazyFile, type ClusterPki, type KnownCa } from './pki.ts';
+import { issue, lazyFile, oneKeyCrypto, type ClusterPki, type KnownCa } from './pki.ts';
 
 /** The text of a kubeconfig for one user of one cluster, who proves himself with a token, a certificate, or what is in a file. */
 export function kubeconfigText(
@@ -56,13 +56,15 @@ function writeAll(
   cluster: ClusterConfiguration,
   accounts: readonly Account[],
 ): GeneratedFile[] {
-  return accounts.map(({ file, user, organizations, server }) =>
-    lazyFile(`/etc/kubernetes/${file}`, 0o600, () => {
+  return accounts.map(({ file, user, organizations, server }) => {
+    const generator = oneKeyCrypto(crypto, cluster);
+    const make = (): string => {
       const request = { commonName: user, organizations, usages: ['client auth'] as const };
-      const identity = issue(cryptoFor(crypto, cluster), nowMs, pki.ca, request, cluster.certificateValidityMs);
+      const identity = issue(generator, nowMs, pki.ca, request, cluster.certificateValidityMs);
       return kubeconfigText(crypto, cluster.clusterName, server, pki, user, identity);
-    }),
-  );
+    };
+    return lazyFile(`/etc/kubernetes/${file}`, 0o600, make, generator.prepare);
+  });
 }
 
 /** Where a kubelet keeps its certificates; the newest one is what the link leads to, as each is renewed before it expires. */

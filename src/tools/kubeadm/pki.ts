@@ -1,5 +1,5 @@
 /** The public key infrastructure of a cluster (kubeadm's phase certs): three authorities, the service account key, and the certificates of each machine. */
-import type { Certificate, CertificateTemplate, Crypto, Files, Identity, PrivateKey } from '#host';
+import type { Certificate, CertificateTemplate, Crypto, Files, Identity, PrivateKey, Process } from '#host';
 import { isDottedQuad, memoize } from '#stdlib';
 import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 
@@ -26,6 +26,8 @@ export interface ClusterPki {
   readonly frontProxyCa: Authority;
   readonly etcdCa: Authority;
   readonly serviceAccountKey: PrivateKey;
+  /** Generates a missing key, such as `etcd/ca` or `sa`, before its first use. */
+  readonly prepare?: (process: Process, name: string) => Promise<void>;
 }
 
 /** A cluster's authority as others know it: without its key. */
@@ -33,20 +35,39 @@ export interface KnownCa {
   readonly ca: Pick<Authority, 'certificate'>;
 }
 
-/** Returns cryptography whose new keys have the cluster's `encryptionAlgorithm`. */
-export function cryptoFor(crypto: Crypto, { encryptionAlgorithm = '' }: ClusterConfiguration): Crypto {
-  const bits = /^RSA-(\d+)$/.exec(encryptionAlgorithm)?.[1];
-  return bits ? { ...crypto, generateKey: () => crypto.generateRsaKey(Number(bits)) } : crypto;
+/** Cryptography for one new key. An RSA key takes long, so `prepare` generates it beforehand while the machine keeps running. */
+type OneKeyCrypto = Crypto & { readonly prepare: Prepare };
+type Prepare = NonNullable<GeneratedFile['prepare']>;
+
+/** The key has the cluster's `encryptionAlgorithm`. */
+export function oneKeyCrypto(crypto: Crypto, { encryptionAlgorithm = '' }: ClusterConfiguration): OneKeyCrypto {
+  const bits = Number(/^RSA-(\d+)$/.exec(encryptionAlgorithm)?.[1] ?? 0);
+  let key: PrivateKey | undefined;
+  return {
+    ...crypto,
+    generateKey: () => (key ??= bits ? crypto.generateRsaKey(bits) : crypto.generateKey()),
+    async prepare(process) {
+      if (bits) key ??= await crypto.generateRsaKeyInTurns(bits, () => process.yield());
+    },
+  };
+}
+
+/** Returns cryptography whose one new key is ready. */
+export async function prepareKey(process: Process, cluster: ClusterConfiguration): Promise<Crypto> {
+  const generator = oneKeyCrypto(process.crypto, cluster);
+  await generator.prepare(process);
+  return generator;
 }
 
 const once = <T>(make: () => T): (() => T) => memoize<void, T>(make);
 
 /** A phase writes only some of a node's files, and an RSA key takes long, so the content is created when it's first read. */
-export function lazyFile(path: string, mode: number, make: () => string): GeneratedFile {
+export function lazyFile(path: string, mode: number, make: () => string, prepare?: Prepare): GeneratedFile {
   const content = once(make);
   return {
     path,
     mode,
+    prepare,
     get content() {
       return content();
     },
@@ -127,24 +148,29 @@ export function issue(
   return { chain: [crypto.issueCertificate(template, key.publicKey, authority.key, authority.certificate)], key };
 }
 
-const file = (name: string, make: () => string, mode: number): GeneratedFile => lazyFile(`${PKI_DIRECTORY}/${name}`, mode, make);
-const pair = (crypto: Crypto, name: string, identity: () => Identity): GeneratedFile[] => [
-  file(`${name}.crt`, () => crypto.certificatesToPem(identity().chain), 0o644),
-  file(`${name}.key`, () => crypto.keyToPem(identity().key), 0o600),
+const file = (name: string, make: () => string, mode: number, prepare?: Prepare): GeneratedFile =>
+  lazyFile(`${PKI_DIRECTORY}/${name}`, mode, make, prepare);
+const pair = (crypto: Crypto, name: string, identity: () => Identity, prepare: Prepare): GeneratedFile[] => [
+  file(`${name}.crt`, () => crypto.certificatesToPem(identity().chain), 0o644, prepare),
+  file(`${name}.key`, () => crypto.keyToPem(identity().key), 0o600, prepare),
 ];
-const authorityFiles = (crypto: Crypto, name: string, authority: () => Authority): GeneratedFile[] =>
-  pair(crypto, name, () => ({ chain: [authority().certificate], key: authority().key }));
 
 /** The files control plane nodes share (kubeadm's upload-certs). With external etcd its authority's key stays away. */
 export function sharedPkiFiles(crypto: Crypto, pki: ClusterPki, withEtcdKey: boolean): GeneratedFile[] {
+  const preparing =
+    (name: string): Prepare =>
+    async (process) =>
+      pki.prepare?.(process, name);
+  const authorityFiles = (name: string, authority: () => Authority): GeneratedFile[] =>
+    pair(crypto, name, () => ({ chain: [authority().certificate], key: authority().key }), preparing(name));
   return [
-    ...authorityFiles(crypto, 'ca', () => pki.ca),
-    ...authorityFiles(crypto, 'front-proxy-ca', () => pki.frontProxyCa),
+    ...authorityFiles('ca', () => pki.ca),
+    ...authorityFiles('front-proxy-ca', () => pki.frontProxyCa),
     ...(withEtcdKey
-      ? authorityFiles(crypto, 'etcd/ca', () => pki.etcdCa)
+      ? authorityFiles('etcd/ca', () => pki.etcdCa)
       : [file('etcd/ca.crt', () => crypto.certificatesToPem([pki.etcdCa.certificate]), 0o644)]),
-    file('sa.key', () => crypto.keyToPem(pki.serviceAccountKey), 0o600),
-    file('sa.pub', () => crypto.publicKeyToPem(pki.serviceAccountKey.publicKey), 0o600),
+    file('sa.key', () => crypto.keyToPem(pki.serviceAccountKey), 0o600, preparing('sa')),
+    file('sa.pub', () => crypto.publicKeyToPem(pki.serviceAccountKey.publicKey), 0o600, preparing('sa')),
   ];
 }
 
@@ -202,13 +228,11 @@ export function etcdRequests({ extras }: ClusterConfiguration, { name, address }
 const signing =
   (plan: typeof apiServerRequests) =>
   (crypto: Crypto, nowMs: number, pki: ClusterPki, cluster: ClusterConfiguration, node: NodeConfiguration): GeneratedFile[] =>
-    plan(cluster, node).flatMap(([name, authority, request]) =>
-      pair(
-        crypto,
-        name,
-        once(() => issue(cryptoFor(crypto, cluster), nowMs, pki[authority], request, cluster.certificateValidityMs)),
-      ),
-    );
+    plan(cluster, node).flatMap(([name, authority, request]) => {
+      const generator = oneKeyCrypto(crypto, cluster);
+      const identity = once(() => issue(generator, nowMs, pki[authority], request, cluster.certificateValidityMs));
+      return pair(crypto, name, identity, generator.prepare);
+    });
 
 /** The certificates of a control plane's API server. */
 export const controlPlaneCertificates = signing(apiServerRequests);
@@ -240,10 +264,16 @@ export const readAuthority = (files: Files, crypto: Crypto, name: string): Autho
 /** Reads the shared authorities from a control plane node's files, and creates those that are missing. */
 export function readOrCreateClusterPki(files: Files, crypto: Crypto, nowMs: number, cluster: ClusterConfiguration): ClusterPki {
   const isThere = (name: string): boolean => files.stat(`${PKI_DIRECTORY}/${name}.key`) !== undefined;
-  const generator = cryptoFor(crypto, cluster);
-  return lazyPki(
+  const generatorOf = memoize<string, OneKeyCrypto>(() => oneKeyCrypto(crypto, cluster));
+  const pki = lazyPki(
     (name, commonName) =>
-      isThere(name) ? readAuthority(files, crypto, name) : createAuthority(generator, nowMs, commonName, cluster.caCertificateValidityMs),
-    () => (isThere('sa') ? crypto.keyFromPem(files.readText(`${PKI_DIRECTORY}/sa.key`)) : generator.generateKey()),
+      isThere(name)
+        ? readAuthority(files, crypto, name)
+        : createAuthority(generatorOf(name), nowMs, commonName, cluster.caCertificateValidityMs),
+    () => (isThere('sa') ? crypto.keyFromPem(files.readText(`${PKI_DIRECTORY}/sa.key`)) : generatorOf('sa').generateKey()),
   );
+  const prepare = async (process: Process, name: string): Promise<void> => {
+    if (!isThere(name)) await generatorOf(name).prepare(process);
+  };
+  return Object.assign(pki, { prepare });
 }

@@ -11,7 +11,7 @@ import { OUTPUT_FLAGS } from '../flags.ts';
 import { configuredCluster } from '../init/plan.ts';
 import { printerOf } from '../output.ts';
 import { readConfiguration } from '../upgrade/cluster-state.ts';
-import { cryptoFor, isExternalCa, issue, PKI_DIRECTORY, readAuthority, type Authority } from '../pki.ts';
+import { isExternalCa, issue, PKI_DIRECTORY, prepareKey, readAuthority, type Authority } from '../pki.ts';
 import { writeFiles } from '../apply.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
@@ -176,14 +176,14 @@ function renewedFiles({ files, crypto }: Process, item: Renewable, { chain, key 
 }
 
 /** Renews one certificate; gives kubeadm's line on it. */
-function renew(process: Process, cluster: ClusterConfiguration, item: Renewable): string {
+async function renew(process: Process, cluster: ClusterConfiguration, item: Renewable): Promise<string> {
   const present = certificateOf(process, item);
   if (!present) return `MISSING! ${item.about}\n`;
   if (isExternalCa(process.files, item.authority)) return `Detected external ${item.authority}, ${item.about} can't be renewed\n`;
   const { subject, usages, dnsNames, ipAddresses } = present;
   const request = { commonName: subject.commonName, organizations: subject.organizations, usages, dnsNames, ipAddresses };
   const identity = issue(
-    cryptoFor(process.crypto, cluster),
+    await prepareKey(process, cluster),
     process.clock.wallMs(),
     authorityAt(process, item.authority),
     request,
@@ -193,15 +193,17 @@ function renew(process: Process, cluster: ClusterConfiguration, item: Renewable)
   return `${item.about} renewed\n`;
 }
 
-/** Renews every certificate of this machine, as `certs renew all` and an upgrade do. */
-export function renewAll(process: Process, cluster: ClusterConfiguration): string {
-  return RENEWABLE.map((item) => renew(process, cluster, item)).join('');
+/** Renews the given certificates, or every one of this machine. */
+export async function renewAll(process: Process, cluster: ClusterConfiguration, items: readonly Renewable[] = RENEWABLE): Promise<string> {
+  let message = '';
+  for (const item of items) message += await renew(process, cluster, item);
+  return message;
 }
 
 async function runRenewal(invocation: Invocation, items: readonly Renewable[]): Promise<string> {
   const { process } = invocation;
   const cluster = await configurationOf(invocation, (text) => process.stdout.write(`[renew] ${text}`));
-  const message = items.map((item) => renew(process, cluster, item)).join('');
+  const message = await renewAll(process, cluster, items);
   await process.files.sync();
   return message;
 }

@@ -7,7 +7,7 @@ import { CommandError } from '../command-error.ts';
 import { clusterServer } from '../configuration.ts';
 import { configuredCluster } from '../init/plan.ts';
 import { controlPlaneAccounts, kubeconfigOf } from '../kubeconfigs.ts';
-import { cryptoFor, apiServerRequests, etcdRequests, PKI_DIRECTORY } from '../pki.ts';
+import { apiServerRequests, etcdRequests, PKI_DIRECTORY, prepareKey } from '../pki.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
 
@@ -19,9 +19,14 @@ const writePrivate = ({ files, cwd }: Process, path: string, content: string): v
   writeFiles(files, [{ path: resolvePath(cwd, path), content, mode: 0o600 }]);
 
 /** Writes `STEM.csr`, and returns the PEM of its new key. */
-function writeRequest(process: Process, cluster: ClusterConfiguration, stem: string, template: CertificateRequestTemplate): string {
+async function writeRequest(
+  process: Process,
+  cluster: ClusterConfiguration,
+  stem: string,
+  template: CertificateRequestTemplate,
+): Promise<string> {
   const { crypto } = process;
-  const key = cryptoFor(crypto, cluster).generateKey();
+  const key = (await prepareKey(process, cluster)).generateKey();
   writePrivate(process, `${stem}.csr`, crypto.certificateRequestToPem(template, key));
   return crypto.keyToPem(key);
 }
@@ -37,7 +42,7 @@ async function run({ process, flags }: Invocation): Promise<string> {
   ]) {
     const stem = `${certificates}/${name}`;
     for (const ending of ['key', 'csr']) requireAbsent(process, `${stem}.${ending}`, `key or CSR ${stem}`);
-    writePrivate(process, `${stem}.key`, writeRequest(process, cluster, stem, { subject: { commonName, organizations }, ...names }));
+    writePrivate(process, `${stem}.key`, await writeRequest(process, cluster, stem, { subject: { commonName, organizations }, ...names }));
     await stdout.write(`  ${name}\n`);
   }
   const kubeconfigs = flags.text('kubeconfig-dir') || '/etc/kubernetes';
@@ -52,7 +57,7 @@ async function run({ process, flags }: Invocation): Promise<string> {
     const path = `${kubeconfigs}/${file}`;
     requireAbsent(process, path, `kube config: ${path}`);
     requireAbsent(process, `${path}.csr`, `csr: ${path}`);
-    const key = writeRequest(process, cluster, path, { subject: { commonName: user, organizations } });
+    const key = await writeRequest(process, cluster, path, { subject: { commonName: user, organizations } });
     writePrivate(process, path, kubeconfigOf(cluster.clusterName, { server }, user, { 'client-key-data': encodeBase64(key) }));
     await stdout.write(`  ${file}\n`);
   }

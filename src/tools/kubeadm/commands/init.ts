@@ -17,10 +17,10 @@ import { caCertHash } from '../join/discovery.ts';
 import { workflowCommands } from '../workflow.ts';
 
 /** Words of the end: how to use the cluster and how others join it. */
-function farewell(run: InitRun): string {
+async function farewell(run: InitRun): Promise<string> {
   const { process, flags, cluster, node, token, certificateKey } = run;
   const endpoint = cluster.controlPlaneEndpoint || localEndpoint(node);
-  const join = `kubeadm join ${endpoint} --token ${flags.on('skip-token-print') ? '<value withheld>' : token} \\\n\t--discovery-token-ca-cert-hash ${caCertHash(process.crypto, caOf(run).publicKey)} `;
+  const join = `kubeadm join ${endpoint} --token ${flags.on('skip-token-print') ? '<value withheld>' : token} \\\n\t--discovery-token-ca-cert-hash ${caCertHash(process.crypto, (await caOf(run)).publicKey)} `;
   const hasUploaded = flags.on('upload-certs');
   const key = flags.on('skip-certificate-key-print') ? '<value withheld>' : certificateKey;
   const others = hasUploaded
@@ -34,7 +34,7 @@ function farewell(run: InitRun): string {
 const showJoinCommand: InitPhase = {
   name: 'show-join-command',
   about: 'Print the commands that other nodes join with',
-  run: (run) => run.changes.perform('print the join command', () => run.process.stdout.write(farewell(run))),
+  run: (run) => run.changes.perform('print the join command', async () => run.process.stdout.write(await farewell(run))),
 };
 
 export const initCommands = workflowCommands<InitRun>({

@@ -4,10 +4,10 @@ import { CommandError } from '../command-error.ts';
 import { clusterServer } from '../configuration.ts';
 import { configuredCluster } from '../init/plan.ts';
 import { kubeconfigText } from '../kubeconfigs.ts';
-import { cryptoFor, issue, PKI_DIRECTORY, readAuthority } from '../pki.ts';
+import { issue, PKI_DIRECTORY, prepareKey, readAuthority } from '../pki.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
-function run({ process, flags }: Invocation): string {
+async function run({ process, flags }: Invocation): Promise<string> {
   const { crypto, files, clock } = process;
   const name = flags.get('client-name');
   if (name === undefined) throw new CommandError('required flag(s) "client-name" not set');
@@ -24,7 +24,7 @@ function run({ process, flags }: Invocation): string {
   const validity = flags.get('validity-period');
   const request = { commonName: name, organizations: flags.list('org'), usages: ['client auth'] as const };
   const identity = issue(
-    cryptoFor(crypto, cluster),
+    await prepareKey(process, cluster),
     clock.wallMs(),
     ca,
     request,

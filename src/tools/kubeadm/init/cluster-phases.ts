@@ -87,11 +87,11 @@ export async function markAsControlPlane(
 }
 
 /** The cluster's CA. In a dry run it may exist only among the files that would be written. */
-export function caOf(run: InitRun): Certificate {
+export async function caOf(run: InitRun): Promise<Certificate> {
   const { files, crypto } = run.process;
   const path = `${PKI_DIRECTORY}/ca.crt`;
   if (!run.changes.isDryRun || files.stat(path)) return readCa(files, crypto);
-  return crypto.certificatesFromPem(run.files().find((file) => file.path === path)!.content)[0]!;
+  return crypto.certificatesFromPem((await run.files()).find((file) => file.path === path)!.content)[0]!;
 }
 
 export const markNode: InitPhase = {
@@ -111,7 +111,7 @@ export const bootstrapToken: InitPhase = {
     await stdout.write(
       `[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials\n[bootstrap-token] Configured RBAC rules to allow the csrapprover controller automatically approve CSRs from a Node Bootstrap Token\n[bootstrap-token] Configured RBAC rules to allow certificate rotation for all node client certificates in the cluster\n[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n`,
     );
-    const ca = { certificate: caOf(run) };
+    const ca = { certificate: await caOf(run) };
     await run.changes.apply(run.client, [
       ...bootstrapTokenObjects(crypto, { ca }, run.cluster, run.node, run.token, clock.wallMs(), run.tokenOptions),
       ...run.otherTokens.map((other) =>

@@ -76,7 +76,7 @@ async function makeCertificate(run: InitRun, path: string, authority: string | u
     return;
   }
   if (authority !== undefined) requireAuthority(run, authority);
-  const generated = run.files().filter((file) => [certificate, certificate.replace(/crt$/, 'key')].includes(file.path));
+  const generated = (await run.files()).filter((file) => [certificate, certificate.replace(/crt$/, 'key')].includes(file.path));
   await run.changes.write(generated);
   await stdout.write(generatedText(run.cluster, run.node, path));
 }
@@ -99,7 +99,7 @@ export const certs: InitPhase = {
       async run(run) {
         const { files, stdout } = run.process;
         if (files.stat(`${PKI_DIRECTORY}/sa.key`)) return stdout.write('[certs] Using the existing "sa" key\n');
-        await run.changes.write(run.files().filter(({ path }) => path.startsWith(`${PKI_DIRECTORY}/sa.`)));
+        await run.changes.write((await run.files()).filter(({ path }) => path.startsWith(`${PKI_DIRECTORY}/sa.`)));
         return stdout.write('[certs] Generating "sa" key and public key\n');
       },
     },
@@ -122,7 +122,7 @@ export const kubeconfigs: InitPhase = {
       if (files.stat(path)) return stdout.write(`[kubeconfig] Using existing kubeconfig file: "${path}"\n`);
       requireAuthority(run, 'ca');
       await run.changes.write(
-        run.files().filter((file) => file.path === path || (name === 'kubelet' && file.path.startsWith('/var/lib/kubelet/pki/'))),
+        (await run.files()).filter((file) => file.path === path || (name === 'kubelet' && file.path.startsWith('/var/lib/kubelet/pki/'))),
       );
       return stdout.write(`[kubeconfig] Writing "${name}.conf" kubeconfig file\n`);
     },
@@ -130,7 +130,7 @@ export const kubeconfigs: InitPhase = {
 };
 
 async function writeManifest(run: InitRun, name: string, message: string): Promise<void> {
-  const generated = run.files().filter(({ path }) => path === `${MANIFESTS_DIRECTORY}/${name}.yaml`);
+  const generated = (await run.files()).filter(({ path }) => path === `${MANIFESTS_DIRECTORY}/${name}.yaml`);
   if (generated.length === 0) return;
   await run.process.stdout.write(message);
   await run.changes.write(await run.patches.applyToFiles(generated));

@@ -47,7 +47,7 @@ export interface InitRun extends WorkflowRun {
   readonly certificateKey: string;
   readonly ignoredChecks: readonly string[];
   /** All that init writes to the machine. */
-  files(): readonly GeneratedFile[];
+  files(): Promise<readonly GeneratedFile[]>;
   readonly client: () => RestClient;
 }
 
@@ -152,10 +152,12 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
     certificateKey: flags.get('certificate-key') || init.certificateKey || newCertificateKey(process),
     ignoredChecks: ignoredChecksOf(flags, init.nodeRegistration?.ignorePreflightErrors),
     skipPhases: init.skipPhases ?? [],
-    files() {
+    async files() {
       if (generated) return generated;
       const nowMs = clock.wallMs();
       const pki = readOrCreateClusterPki(files, crypto, nowMs, cluster);
+      // The kubelet's certificate is signed right away.
+      await pki.prepare?.(process, 'ca');
       const etcd = cluster.etcd.kind === 'local' ? { members: [node], isJoining: false } : undefined;
       return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withSignerOf(files, cluster), node }, etcd));
     },

@@ -31,6 +31,7 @@ export async function controlPlaneFiles(run: JoinRun): Promise<GeneratedFile[]> 
   const [isStacked, nowMs] = [cluster.etcd.kind === 'local', clock.wallMs()];
   if (!changes.isDryRun) checkSharedCertificates(process, cluster);
   const input = { crypto, nowMs, pki: readOrCreateClusterPki(files, crypto, nowMs, cluster), cluster, node };
+  await input.pki.prepare?.(process, 'ca');
   if (isStacked) return provisionControlPlane(input, { members: [], isJoining: true });
   // The files for an external etcd come from its own CA.
   return provisionControlPlane(input, undefined).filter(({ path }) => !path.includes('etcd'));

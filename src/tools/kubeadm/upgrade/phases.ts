@@ -71,7 +71,7 @@ const controlPlane: UpgradePhase = {
       await stdout.write(
         `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${cluster.kubernetesVersion}" (timeout: ${formatDuration(timeoutMs)})...\n`,
       );
-      if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) renewAll(process, cluster);
+      if (flags.on('certificate-renewal', settings.certificateRenewal ?? true)) await renewAll(process, cluster);
       await process.files.sync();
       const replacement = { process, client: run.client(), node, backup: backupDirectory(process, 'backup-manifests'), timeoutMs };
       if (cluster.etcd.kind === 'local' && flags.on('etcd-upgrade', settings.etcdUpgrade ?? true))
