@@ -18,6 +18,8 @@ export interface ArchiveEntry {
   readonly mode: number;
   readonly modifiedSeconds: number;
   readonly target: string;
+  /** This file has the content of the earlier member `target`. */
+  readonly isHardLink?: true;
   readonly content: Uint8Array;
 }
 
@@ -99,13 +101,15 @@ const textAt = (block: Uint8Array, at: number, length: number): string => {
 };
 const numberAt = (block: Uint8Array, at: number, length: number): number => parseInt(textAt(block, at, length).trim() || '0', 8);
 
-/** The path in a pax header's records, each `length key=value` and a newline. */
-const paxPath = (records: string): string | undefined => /(?:^|\n)\d+ path=([^\n]*)/.exec(records)?.[1];
+/** A value in a pax header's records, each `length key=value` and a newline. */
+const paxValue = (records: Uint8Array, key: 'path' | 'linkpath'): string | undefined =>
+  [...new TextDecoder().decode(records).matchAll(/(?:^|\n)\d+ (\w+)=([^\n]*)/g)].find(([, name]) => name === key)?.[2];
 
 /** The members of an archive. Throws UsageError for what is none. */
 export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntry> {
   const blocks = new Blocks(reader);
   let longName: string | undefined;
+  let longTarget: string | undefined;
   for (let count = 0; ; count++) {
     const header = await blocks.take(BLOCK);
     if (!header && count === 0) throw new UsageError('This does not look like a tar archive');
@@ -117,18 +121,23 @@ export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntr
     const content = padding.subarray(0, size);
     const type = textAt(header, 156, 1) || '0';
     if (type === 'L') longName = textAt(content, 0, size);
-    else if (type === 'x') longName = paxPath(new TextDecoder().decode(content)) ?? longName;
-    else if (type !== 'g') {
+    else if (type === 'K') longTarget = textAt(content, 0, size);
+    else if (type === 'x') {
+      longName = paxValue(content, 'path') ?? longName;
+      longTarget = paxValue(content, 'linkpath') ?? longTarget;
+    } else if (type !== 'g') {
       const prefix = textAt(header, 345, 155);
       const name = longName ?? (prefix ? `${prefix}/${textAt(header, 0, 100)}` : textAt(header, 0, 100));
-      longName = undefined;
+      const target = longTarget ?? textAt(header, 157, 100);
+      longName = longTarget = undefined;
       const kind = type === '5' ? 'directory' : type === '2' ? 'link' : 'file';
       yield {
         name,
         kind,
         mode: numberAt(header, 100, 8) & 0o7777,
         modifiedSeconds: numberAt(header, 136, 12),
-        target: textAt(header, 157, 100),
+        target,
+        ...(type === '1' ? { isHardLink: true } : {}),
         content,
       };
     }
@@ -232,6 +241,21 @@ function unpackEntry(files: Files, directory: string, entry: ArchiveEntry, optio
   else files.symlink(entry.target, path);
 }
 
+/** The lab has no hard links, so one becomes a copy of its target. Returns undefined if the directory doesn't have the target. */
+function copyOfTarget(
+  files: Files,
+  directory: string,
+  entry: ArchiveEntry,
+  lateLinks: ReadonlyMap<string, string>,
+): ArchiveEntry | undefined {
+  const parts = entry.target.split('/');
+  const path = resolvePath(directory, ['.', ...parts.slice(parts.lastIndexOf('..') + 1)].join('/'));
+  const kind = files.stat(path, { follow: false })?.kind;
+  if (kind === 'file') return { ...entry, content: files.readBytes(path) };
+  const target = kind === 'symlink' ? files.readLink(path) : lateLinks.get(path);
+  return target === undefined ? undefined : { ...entry, kind: 'link', target };
+}
+
 /** GNU tar runs gzip as a child process, so both report a damaged archive. */
 async function decompress(process: Tool, bytes: Uint8Array): Promise<Uint8Array> {
   const { gunzip } = await process.load(loadGzip);
@@ -245,10 +269,11 @@ async function decompress(process: Tool, bytes: Uint8Array): Promise<Uint8Array>
   }
 }
 
-function longListing({ kind, mode, content, modifiedSeconds, name, target }: ArchiveEntry): string {
+function longListing({ kind, mode, content, modifiedSeconds, name, target, isHardLink }: ArchiveEntry): string {
   const permissions = [...'rwxrwxrwx'].map((letter, at) => (mode & (0o400 >> at) ? letter : '-')).join('');
   const time = new Date(modifiedSeconds * 1_000).toISOString().slice(0, 16).replace('T', ' ');
-  return `${kind === 'file' ? '-' : kind[0]}${permissions} root/root ${String(content.length).padStart(9)} ${time} ${name}${target && ` -> ${target}`}`;
+  const [type, arrow] = isHardLink ? ['h', 'link to'] : [kind === 'file' ? '-' : kind[0], '->'];
+  return `${type}${permissions} root/root ${String(content.length).padStart(9)} ${time} ${name}${target && ` ${arrow} ${target}`}`;
 }
 
 async function listOrExtract(process: Tool, reader: ByteReader, options: GivenOptions): Promise<number> {
@@ -257,22 +282,31 @@ async function listOrExtract(process: Tool, reader: ByteReader, options: GivenOp
   if (!/^\d+$/.test(strip)) throw new UsageError(`${strip}: Invalid number of elements`, 2);
   const covers = (given: string, name: string): boolean =>
     options.has('wildcards') || process.isBusybox ? matchesPattern(`${name}/`, `${given}/*`) : `${name}/`.startsWith(`${given}/`);
+  const stripped = (name: string): string => name.split('/').slice(Number(strip)).join('/');
   const missing = new Set(members);
+  const failures: string[] = [];
   const lateLinks = new Map<string, string>();
   for await (const entry of entriesOf(reader)) {
     const wanted = members.filter(({ name }) => covers(name.replace(/\/$/, ''), entry.name));
     for (const member of wanted) missing.delete(member);
     if ((members.length > 0 && wanted.length === 0) || isExcluded(options, entry.name)) continue;
     if (options.has('t')) await process.stdout.write(`${options.has('v') ? longListing(entry) : entry.name}\n`);
-    const name = entry.name.split('/').slice(Number(strip)).join('/');
+    const name = stripped(entry.name);
     if (options.has('t') || name === '') continue;
     if (options.has('v')) await (options.has('O') ? process.stderr : process.stdout).write(`${entry.name}\n`);
     if (options.has('O')) await process.stdout.write(entry.content);
-    else unpackEntry(process.files, wanted[0]?.directory ?? directory, { ...entry, name }, options, lateLinks);
+    else {
+      const into = wanted[0]?.directory ?? directory;
+      const target = stripped(entry.target);
+      const source = entry.isHardLink ? copyOfTarget(process.files, into, { ...entry, target }, lateLinks) : entry;
+      if (source) unpackEntry(process.files, into, { ...source, name }, options, lateLinks);
+      else failures.push(`${name}: Cannot hard link to '${target}': No such file or directory`);
+    }
   }
   for (const [path, target] of lateLinks) process.files.symlink(target, path);
-  for (const { name } of missing) await process.stderr.write(`tar: ${name}: Not found in archive\n`);
-  if (missing.size > 0) throw new UsageError('Exiting with failure status due to previous errors');
+  for (const { name } of missing) failures.push(`${name}: Not found in archive`);
+  for (const failure of failures) await process.stderr.write(`tar: ${failure}\n`);
+  if (failures.length > 0) throw new UsageError('Exiting with failure status due to previous errors');
   return 0;
 }
 
