@@ -79,6 +79,15 @@ describe('iptables', () => {
     expect([await reach(A, B, 80), await reach(A, B, 81)]).toEqual(expected);
   });
 
+  it('refuses address lists whose combinations exceed the limit, even in a check', async () => {
+    const { run } = await machines();
+    const list = (length: number): string => Array.from({ length }, (_, at) => `10.1.0.${at}`).join();
+    for (const verb of ['-A', '-C'])
+      expect(await run(A, `iptables ${verb} INPUT -s ${list(40)} -d ${list(26)} -j DROP`)).toContain('at most 1000 rules');
+    await run(A, `iptables -A INPUT -s ${list(2)} -d ${list(3)} -j DROP`);
+    expect((await run(A, 'iptables -S')).match(/^-A/gm)).toHaveLength(6);
+  });
+
   it('stalls an open connection, counts its packets, and loses nothing when the rule goes', async () => {
     const { run, connect } = await machines();
     const open = await connect(A, B);

@@ -2,6 +2,7 @@
 import { isCapable, prefixLengthOf, subnetRoute, type ExtraAddress, type Kernel, type Process } from '#host';
 import { ipv4Range, numberToIpv4 } from '#stdlib';
 import { applet, UsageError } from '../../applet.ts';
+import { addressesOf } from '../../resolve.ts';
 import { addressOf, IpError, printResult } from './ip-command.ts';
 
 /** An address is secondary if an earlier one has the same subnet. */
@@ -146,9 +147,31 @@ export const bridge = applet({ flags: 'sdoc' }, (process, options) =>
   }),
 );
 
-/** arp: neighbours; -n. */
-export const arp = applet({ flags: 'nave' }, async (process) => {
-  const rows = neighborsOf(process).map(([address, hardware]) => `? (${address}) at ${hardware} [ether]  on eth0\n`);
-  await process.stdout.write(rows.join(''));
+const arpRow = (address: string, type: string, hardware: string, flags: string, device: string): string =>
+  `${address.padEnd(25)}${type.padEnd(8)}${hardware.padEnd(20)}${flags.padEnd(22)}${device}\n`;
+
+/** arp lists all neighbors or one host, always by address. Like the real one, it reads only its first operand. */
+export const arp = applet({ flags: 'nave' }, async (process, options) => {
+  const { isBusybox, stdout, stderr } = process;
+  const [host] = options.operands;
+  const [wanted] = host === undefined ? [] : await addressesOf(process, host);
+  if (host !== undefined && wanted === undefined) {
+    if (isBusybox) throw new UsageError(`${host}: Unknown host`);
+    await stderr.write(`${host}: Host name lookup failure\n`);
+    return 255;
+  }
+  const all = neighborsOf(process);
+  const found = all.filter(([address]) => address === (wanted ?? address));
+  const isTable = !isBusybox && (options.has('e') || !options.has('a'));
+  const lines = found.map(([address, hardware]) =>
+    isTable ? arpRow(address, 'ether', hardware, 'C', 'eth0') : `? (${address}) at ${hardware} [ether] ${isBusybox ? ' ' : ''}on eth0\n`,
+  );
+  if (isTable && found.length > 0) lines.unshift(arpRow('Address', 'HWtype', 'HWaddress', 'Flags Mask', 'Iface'));
+  if (options.has('v')) lines.push(`Entries: ${all.length}\tSkipped: ${all.length - found.length}\tFound: ${found.length}\n`);
+  if (host !== undefined && found.length === 0) {
+    if (isBusybox) lines.push(`No match found in ${all.length} entries\n`);
+    else lines.push(options.has('a') ? `arp: in ${all.length} entries no match found.\n` : `${host} (${wanted!}) -- no entry\n`);
+  }
+  await stdout.write(lines.join(''));
   return 0;
 });
