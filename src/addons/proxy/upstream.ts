@@ -1,15 +1,5 @@
 /** Forwards a request straight to a Service's pods, as real controllers do, without using the cluster IP. It leaves out WebSockets and gRPC. */
-import {
-  createHttpClient,
-  header,
-  HTTP_REASONS,
-  NetworkError,
-  type BodyChunk,
-  type HeaderPairs,
-  type HttpAnswer,
-  type HttpResponse,
-  type Network,
-} from '#host';
+import { createHttpClient, header, HTTP_REASONS, NetworkError, relayBody, type HeaderPairs, type HttpAnswer, type Network } from '#host';
 import type { Endpoint } from './backends.ts';
 import { logAccess, logProblem, ownPage, type Visit } from './visit.ts';
 
@@ -58,19 +48,6 @@ export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Vis
   return [...Object.entries(own), ...headers.filter(([name]) => !NOT_PASSED_ON.test(name))];
 }
 
-async function* relayed(visit: Visit, response: HttpResponse, close: () => void): AsyncGenerator<BodyChunk> {
-  let bytes = 0;
-  try {
-    for await (const chunk of response.chunks()) {
-      bytes += chunk.length;
-      yield chunk;
-    }
-  } finally {
-    close();
-    await logAccess(visit, response.status, bytes);
-  }
-}
-
 /** One try at one pod. */
 async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: Endpoint): Promise<HttpAnswer | NetworkError> {
   const { path, usesTls = false, timeoutMs = READ_TIMEOUT_MS } = forwarding;
@@ -97,7 +74,11 @@ async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: E
     const response = await client.request({ method: request.method, path, headers, body }, { timeoutMs, signal: request.signal });
     const { status } = response;
     note(status, `${status} ${HTTP_REASONS[status] ?? ''}`);
-    return { status, headers: response.headers.filter(([name]) => name !== 'server'), body: relayed(visit, response, close) };
+    const relayed = relayBody(response, (bytes) => {
+      close();
+      return logAccess(visit, status, bytes);
+    });
+    return { status, headers: response.headers.filter(([name]) => name !== 'server'), body: relayed };
   } catch (error) {
     close();
     if (!(error instanceof NetworkError)) throw error;

@@ -1,14 +1,5 @@
 /** In HTTP mode, HAProxy serves its own pages and forwards each other request. It has no rules, and doesn't upgrade connections. */
-import {
-  createHttpClient,
-  HTTP_REASONS,
-  NetworkError,
-  type BodyChunk,
-  type HeaderPairs,
-  type HttpAnswer,
-  type HttpResponse,
-  type IncomingRequest,
-} from '#host';
+import { createHttpClient, HTTP_REASONS, NetworkError, relayBody, type HeaderPairs, type HttpAnswer, type IncomingRequest } from '#host';
 import { cidrContains } from '#stdlib';
 import { startSession, type Arrival, type EndSession } from './sessions.ts';
 import { statisticsPage } from './statistics-page.ts';
@@ -40,18 +31,6 @@ function forwardedFor({ frontend, client }: Arrival, backend: RunningProxy): Hea
   return [frontend, backend].some(isWanted) ? [['x-forwarded-for', client.address]] : [];
 }
 
-async function* relay(response: HttpResponse, onEnd: (bytes: number) => void): AsyncGenerator<BodyChunk> {
-  let bytes = 0;
-  try {
-    for await (const chunk of response.chunks()) {
-      bytes += chunk.length;
-      yield chunk;
-    }
-  } finally {
-    onEnd(bytes);
-  }
-}
-
 async function forward(
   arrival: Arrival,
   request: IncomingRequest,
@@ -68,7 +47,7 @@ async function forward(
   const headers = [...request.headers.filter(([name]) => name !== 'upgrade'), ...forwardedFor(arrival, backend)];
   try {
     const response = await client.request({ method, path, headers, body: request.chunks() }, { timeoutMs: serverMs || Infinity, signal });
-    const body = relay(response, (bytes) => {
+    const body = relayBody(response, (bytes) => {
       client.close();
       end('--', { status: response.status, bytes, requestLine: requestLineOf(request) });
     });

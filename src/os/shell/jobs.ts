@@ -1,19 +1,8 @@
 /** Jobs: a line (or a background command) with the processes it started, which signals reach together as a process group. */
-import { isCapable, type Child, type Process, type Signal, type Terminal } from '#host';
+import { isCapable, SIGNAL_NUMBERS as KERNEL_SIGNALS, type Child, type Process, type Signal, type Terminal } from '#host';
 
 /** Numbers of the signals a shell can send, as `kill -l` lists them. */
-export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = Object.freeze({
-  HUP: 1,
-  INT: 2,
-  QUIT: 3,
-  KILL: 9,
-  USR1: 10,
-  USR2: 12,
-  TERM: 15,
-  CONT: 18,
-  STOP: 19,
-  TSTP: 20,
-});
+export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { ...KERNEL_SIGNALS, TSTP: 20 };
 
 /** A signal, or 0, which only checks that a process exists. */
 export type SignalOrProbe = Signal | 0;

@@ -86,17 +86,19 @@ export function readResolverConfiguration(files: Files): ResolverConfiguration {
   return { servers: servers.slice(0, MAX_SERVERS), search, ndots };
 }
 
-/** Addresses of a name in /etc/hosts. */
-function addressesInHosts(files: Files, name: string): Address[] {
-  if (!files.stat('/etc/hosts')) return [];
+/** Returns the words of each IPv4 line in /etc/hosts that contains `text`: an address, and then its names. */
+export function readHosts(files: Files, text = ''): string[][] {
+  if (files.stat('/etc/hosts')?.kind !== 'file') return [];
   return files
     .readText('/etc/hosts')
     .split('\n')
-    .filter((line) => line.includes(name))
+    .filter((line) => line.includes(text))
     .map((line) => line.replace(/#.*/, '').trim().split(/\s+/))
-    .filter(([address, ...names]) => address !== undefined && isDottedQuad(address) && names.includes(name))
-    .map(([address]) => address!);
+    .filter(([address]) => isDottedQuad(address!));
 }
+
+const addressesInHosts = (files: Files, name: string): Address[] =>
+  readHosts(files, name).flatMap(([address, ...names]) => (names.includes(name) ? [address!] : []));
 
 /** The address of a host that can be told without a name server: an address itself, this machine, a line of /etc/hosts. */
 export function localAddressOf(files: Files, host: string): Address | undefined {

@@ -76,3 +76,16 @@ export function canonicalHeaderName(name: string): string {
   if (name === 'www-authenticate') return 'WWW-Authenticate';
   return /[A-Z]/.test(name) ? name : name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 }
+
+/** Passes a response's body on, as a proxy does. `onEnd` gets the size that was passed on, even if the transfer broke off. */
+export async function* relayBody(response: HttpResponse, onEnd: (bytes: number) => Promise<void> | void): AsyncGenerator<BodyChunk> {
+  let bytes = 0;
+  try {
+    for await (const chunk of response.chunks()) {
+      bytes += chunk.length;
+      yield chunk;
+    }
+  } finally {
+    await onEnd(bytes);
+  }
+}

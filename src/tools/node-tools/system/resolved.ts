@@ -1,14 +1,11 @@
 /** systemd-resolved's stub name server. The lab has no upstream server, so it answers only from /etc/hosts. */
-import { parentOf, RESOLVED_FILES, type DnsAnswer, type DnsQuery, type Files, type Program } from '#host';
-import { isDottedQuad } from '#stdlib';
-import { fileLines } from './accounts.ts';
+import { parentOf, readHosts, RESOLVED_FILES, type DnsAnswer, type DnsQuery, type Files, type Program } from '#host';
 
 const DNS_PORT = 53;
 
 function answer(files: Files, { id, name, type }: DnsQuery): DnsAnswer {
-  const records = fileLines(files, '/etc/hosts').flatMap((line) => {
-    const [address = '', ...names] = line.replace(/#.*/, '').toLowerCase().trim().split(/\s+/);
-    if (!isDottedQuad(address)) return [];
+  const records = readHosts(files).flatMap((words) => {
+    const [address = '', ...names] = words.map((word) => word.toLowerCase());
     if (names.includes(name)) return [{ type: 'A', data: address }];
     return name === `${address.split('.').reverse().join('.')}.in-addr.arpa` ? names.map((data) => ({ type: 'PTR', data })) : [];
   });
