@@ -6,23 +6,26 @@ import { parseStore, type LogBatch, type StoreContents, type Telemetry } from '#
 import { logAfter } from './bootstrap.ts';
 import { EntryApplier } from './entry-applier.ts';
 import { snapshotIn } from './snapshot.ts';
+import { firstStalledIndex } from './stalled-entries.ts';
 import { StartError } from './start-error.ts';
 import { decodeState, SnapshotCorruptError } from './state-image.ts';
 import type { StateMachine } from './state-machine.ts';
 import { WalCorruptError, walOf } from './wal.ts';
 
 /**
- * Applies a stopped member's log. The log learns of a commit only with its next write, so `all` is the only way to get every acknowledged
- * write. A single voter has committed whatever it has written.
+ * Applies a stopped member's log. The log learns of a commit only with its next write, so `committed` may lack acknowledged
+ * writes. `applied` has them, and stops where the member was waiting for a commit. A single voter has committed whatever it has written.
  */
-export function replay({ batches, records }: StoreContents, extent: 'all' | 'committed'): EntryApplier {
+export function replay({ batches, records }: StoreContents, extent: 'applied' | 'committed'): EntryApplier {
   const { snapshot, entries, hardState } = logAfter(snapshotIn(records), walOf(batches));
   const ignore = (): void => undefined;
   const listener = { requestApplied: ignore, changeApplied: ignore, stateReplaced: ignore };
   const applier = new EntryApplier((revision) => ({ clusterId: '0', memberId: '0', revision, raftTerm: 0 }), listener);
   if (snapshot) applier.restore(snapshot);
+  const stalled = firstStalledIndex(records);
+  const last = extent === 'committed' ? hardState.commit : stalled > hardState.commit ? stalled - 1 : Infinity;
   for (const entry of entries) {
-    if (extent === 'committed' && entry.index > hardState.commit && applier.state.membership.voters().length > 1) break;
+    if (entry.index > last && applier.state.membership.voters().length > 1) break;
     applier.apply(entry);
   }
   return applier;
@@ -33,7 +36,7 @@ export function stateInFile(text: string, checksHash = true): StateMachine {
   const parsed = parseStore(text);
   if (parsed.damage === 'foreign') return decodeState(text, checksHash);
   if (parsed.damage || parsed.batches.length === 0) throw new SnapshotCorruptError();
-  return replay(parsed, 'all').state;
+  return replay(parsed, 'applied').state;
 }
 
 /** A missing file has no text. */

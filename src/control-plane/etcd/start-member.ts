@@ -16,6 +16,7 @@ import { createMemberMetrics } from './metrics.ts';
 import { PEER_SILENCE_MS, PeerTransport, type Transport } from './peer-transport.ts';
 import { RaftLoop } from './raft-loop.ts';
 import { slowWorkWarning } from './slow-work.ts';
+import { StalledEntries } from './stalled-entries.ts';
 import { SnapshotCorruptError } from './state-image.ts';
 import { traceAppend, traceApply } from './tracing.ts';
 import { Wal, WalCorruptError } from './wal.ts';
@@ -173,7 +174,8 @@ export async function startMember(process: Process, config: EtcdConfig, dialOpti
     if (!config.initialCorruptCheck || start.isFirst || process.checkpoint.isResumed) return;
     checkCorruption(process, member, dialOptions).catch((error: unknown) => member.fatal('checkInitialHashKV failed', error));
   };
-  const started = await runMember(process, config, { start, directory, lifecycle, onReplayed }, (member) =>
+  const stalled = new StalledEntries(process, directory.store);
+  const started = await runMember(process, config, { start, directory, lifecycle, stalled, onReplayed }, (member) =>
     createTransport(process, config, start, member, dialOptions),
   );
   onRunning(started.member);
@@ -185,6 +187,7 @@ export interface MemberOrigin {
   readonly start: Bootstrap;
   readonly directory: Pick<DataDirectory, 'log' | 'snapshots'>;
   readonly lifecycle: MemberLifecycle;
+  readonly stalled?: StalledEntries;
   /** It's called once the member has applied the committed entries on its disk. */
   readonly onReplayed?: (member: EtcdMember) => void;
 }
@@ -206,7 +209,7 @@ function withKeptCommit({ checkpoint }: MemberGround, start: Bootstrap, view: ()
 export async function runMember(
   process: MemberGround,
   config: EtcdConfig,
-  { start: found, directory, lifecycle, onReplayed }: MemberOrigin,
+  { start: found, directory, lifecycle, stalled, onReplayed }: MemberOrigin,
   makeTransport: (member: EtcdMember) => Transport,
 ): Promise<StartedMember> {
   const { clock, telemetry } = process;
@@ -229,7 +232,10 @@ export async function runMember(
       catchUpEntries: config.snapshotCatchUpEntries,
       send: (messages) => transport.send(member.elections.sending(messages)),
       checkLeadership: () => member.checkLeadership(),
-      applied: (reads) => member.roundApplied(reads),
+      applied: (reads) => {
+        stalled?.onApplied(member.applier.appliedIndex);
+        member.roundApplied(reads);
+      },
       writing: (entries) => {
         const startedMs = clock.monotonicMs();
         const endSpans = traceAppend(member, entries);
@@ -238,6 +244,7 @@ export async function runMember(
           member.metrics.walFsync.observe(durationMs / 1000);
           warnOfSync(durationMs);
           endSpans();
+          stalled?.onWritten(entries);
         };
       },
       snapshotSaved: (index) => telemetry.log('info', 'saved snapshot', { 'snapshot-index': index }),

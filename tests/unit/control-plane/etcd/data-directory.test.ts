@@ -72,6 +72,31 @@ describe('a data directory', () => {
     expect(await member.get()).toBe('grün\n\udcff');
   });
 
+  it('has an entry in its database only once that is committed, also after a power cut', async () => {
+    const cluster = await createEtcdCluster(2, 'stalled');
+    const { simulation } = cluster;
+    const leader = await cluster.leader();
+    const name = memberName(leader);
+    const put = (value: string) => cluster.settle(cluster.client(leader).put({ key: 'color', value }, { timeoutMs: 1_000 }));
+    const stored = () => stateInFile(simulation.machine(name)!.files.readText(DB)).store.current('color')?.value;
+    await put('red');
+    const before = simulation.disk(name).writeCount;
+    await put('green');
+    expect(stored()).toBe('green');
+    await simulation.run(1_000);
+    expect(simulation.disk(name).writeCount - before).toBe(1);
+    simulation.partition([name], [memberName(3 - leader)]);
+    await expect(put('purple')).rejects.toThrow();
+    expect(stored()).toBe('green');
+    simulation.powerOff(name);
+    await cluster.start(leader);
+    await simulation.run(3_000);
+    expect(stored()).toBe('green');
+    simulation.heal();
+    await simulation.run(15_000);
+    expect(stored()).toBe('purple');
+  });
+
   it.each<[string, (files: Files) => void, number?, string?]>([
     ['no database', (files) => files.remove(DB)],
     ['no WAL', (files) => files.remove(WAL)],
