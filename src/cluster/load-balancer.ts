@@ -24,6 +24,8 @@ const CHECK_TIMEOUT_MS = 1_000;
 const FALL = 2;
 /** An API server says after two seconds that its etcd does not answer, and asks another member then: that alone is no reason to leave it. */
 const FALL_WHILE_SLOW = 3;
+/** An overloaded machine misses a few checks too. After this many in a row, it counts as gone. */
+const SILENCES_UNTIL_GONE = 10;
 
 /** What a check found, best first: ready; not ready; there, without an answer in time; the machine is there and nobody listens; silence. */
 type Finding = 'ready' | 'failing' | 'slow' | 'refused' | 'silent';
@@ -32,6 +34,10 @@ const WORST_FIRST: readonly Finding[] = Object.freeze(['silent', 'refused', 'slo
 interface BackendState extends Backend {
   /** What the last check found. */
   finding: Finding;
+  /** How many checks in a row have found silence. */
+  silences?: number;
+  /** It went down while another was up, and still has its sessions. */
+  isLeaving?: boolean;
   /** Each new reason for being down is logged once. */
   logged?: string;
   /** Its connection is kept for as long as the checks are good. */
@@ -99,6 +105,13 @@ function choose(backends: readonly BackendState[], turn: number): BackendState |
   return inTurn(equal, turn);
 }
 
+/** Sessions are ended so that they begin again at a better backend. Without one, they stay for as long as theirs may still answer. */
+function endsSessions({ isHealthy, isLeaving, finding, silences }: BackendState, all: readonly BackendState[]): boolean {
+  if (isHealthy) return false;
+  const hasBetter = all.some((other) => other.finding === 'ready');
+  return hasBetter ? isLeaving === true || finding === 'silent' : silences === SILENCES_UNTIL_GONE;
+}
+
 /**
  * Flags: `--listen=6443`, `--backend=ADDRESS:PORT` (repeated), `--backends-file=PATH` (one ADDRESS:PORT a line, followed as it changes),
  * `--check=readyz|tcp`.
@@ -138,26 +151,24 @@ export const loadBalancer: Program = async (process) => {
     },
     () => undefined,
   );
-  const isElsewhere = (): boolean => backends.some(({ isHealthy }) => isHealthy);
-  const markedDown = (backend: BackendState): void => {
-    // Sessions are ended so that they begin again elsewhere. With nowhere to go they stay and hear what the API server has to say.
-    if (isElsewhere() || backend.finding === 'silent') listener.resetHandedOver(backend.address);
-  };
   const checkBackend = async (backend: BackendState): Promise<void> => {
     const [result, portResult] = await probeBackend(process, backend, check);
     backend.finding = findingOf(result, portResult);
     const isGood = backend.finding === 'ready';
     if (!isGood) backend.checker?.close();
-    // While none was healthy, sessions may have begun at one that says nothing; they need not wait for it once there is a better one.
-    if (!backend.isHealthy && backend.finding === 'silent' && isElsewhere()) listener.resetHandedOver(backend.address);
     const hasChanged = recordCheck(backend, isGood, { rise: 1, fall: backend.finding === 'slow' ? FALL_WHILE_SLOW : FALL });
     const status = backend.isHealthy ? 'up' : `down, reason: ${describeCheck(result)}`;
     if (hasChanged || (!backend.isHealthy && status !== backend.logged))
       process.telemetry.log(backend.isHealthy ? 'info' : 'warning', `backend ${backend.address}:${backend.port} is ${status}`);
     backend.logged = status;
-    if (!hasChanged) return;
-    if (!isGood) markedDown(backend);
-    publishFacts();
+    const hasRebooted = backend.finding === 'refused' && Boolean(backend.silences);
+    backend.silences = backend.finding === 'silent' ? (backend.silences ?? 0) + 1 : 0;
+    if (hasChanged) backend.isLeaving = !isGood && backends.some(({ isHealthy }) => isHealthy);
+    if (hasRebooted || endsSessions(backend, backends)) {
+      backend.isLeaving = false;
+      listener.resetHandedOver(backend.address);
+    }
+    if (hasChanged) publishFacts();
   };
   publishFacts();
   const { clock } = process;

@@ -156,6 +156,26 @@ describe('the load balancer', () => {
     expect(well.endedBy()).toBeUndefined();
   });
 
+  it.each([[['1']], [['1', '2', '3']]])('keeps the sessions while all of %j miss their checks for a few seconds', async (names) => {
+    const { simulation, hold } = await site(names);
+    const sessions = [await hold(), await hold(), await hold()];
+    simulation.partition(['load-balancer'], names);
+    await simulation.run(5_000);
+    simulation.heal();
+    await simulation.run(15_000);
+    expect(sessions.flatMap((session) => session.endedBy() ?? [])).toEqual([]);
+  });
+
+  it.each(['stays off', 'comes back'])('ends the sessions of its only backend if that loses power and %s', async (outcome) => {
+    const { simulation, hold } = await site(['1']);
+    const session = await hold();
+    simulation.powerOff('1');
+    await simulation.run(4_000);
+    if (outcome === 'comes back') await simulation.powerOn({ name: '1', address: '10.0.0.11', zone: 'a' });
+    await simulation.run(8_000);
+    expect(session.endedBy()).toBe('ECONNRESET');
+  });
+
   it('has more patience with an API server that is slow to answer, as one is that asks a dead etcd member, but not for long', async () => {
     expect(await endedWhileSlow(2_050, 10_000)).toBe(0);
     expect(await endedWhileSlow(10_000, 2_500)).toBe(0);
