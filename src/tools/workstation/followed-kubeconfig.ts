@@ -13,6 +13,9 @@ const SETTLE_MS = 50;
 const REVIEW_TIMEOUT_MS = 1_000;
 /** While the file differs from what is in use, requests cause another check at most this often. */
 const RECHECK_MS = 2_000;
+/** A server that the file has just named may be about to come up. It's tried again without waiting for a request. */
+const RETRY_MS = 250;
+const RETRY_FOR_MS = 60_000;
 
 const authoritiesOf = ({ rootCas = [] }: RestConfig): string => rootCas.map(({ der }) => der.join()).join(' ');
 
@@ -63,6 +66,7 @@ export class FollowedKubeconfig {
   #mayDiffer = true;
   #checkedMs = -Infinity;
   #checks = 0;
+  #retryUntilMs = -Infinity;
 
   constructor(
     private readonly process: Process,
@@ -72,6 +76,7 @@ export class FollowedKubeconfig {
   ) {
     process.files.watch('/home', (changed) => {
       if (!path.startsWith(changed)) return;
+      this.#retryUntilMs = process.clock.monotonicMs() + RETRY_FOR_MS;
       const settling: Promise<void> = process.clock.sleep(SETTLE_MS).then(async () => {
         if (this.settling === settling) await this.#check();
         if (this.settling === settling) this.settling = undefined;
@@ -125,7 +130,13 @@ export class FollowedKubeconfig {
       if (check === this.#checks) this.#mayDiffer = false;
       return;
     }
-    if ((await isAdministrator(this.process, wanted)) && check === this.#checks) this.#use(wanted, true);
+    const { clock } = this.process;
+    try {
+      if ((await isAdministrator(this.process, wanted)) && check === this.#checks) this.#use(wanted, true);
+    } catch (error) {
+      if (clock.monotonicMs() >= this.#retryUntilMs) throw error;
+      clock.after(RETRY_MS, () => void (check === this.#checks && this.#check()));
+    }
   }
 
   #use(config: RestConfig, isOldUsable = false): void {

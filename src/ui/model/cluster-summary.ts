@@ -5,7 +5,7 @@ import { statusTexts } from '../i18n/en/status.ts';
 import { topologyTexts } from '../i18n/en/topology.ts';
 import { apiEndpoint, backendsOf, balancerOn } from './api-endpoint.ts';
 import { etcdMembers } from './etcd-members.ts';
-import { componentNames, isHost } from './machine-roles.ts';
+import { componentNames, isHost, kubeconfigServer } from './machine-roles.ts';
 import { stateStyle } from './state-styles.ts';
 
 /** `3 control plane nodes, stacked etcd, 3 workers`. */
@@ -60,6 +60,7 @@ export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
 /** Whether a machine tells the same as before but for figures, which move all the time: indexes, counts, countdowns. */
 export function differsOnlyInFigures(before: MachineInfo | undefined, after: MachineInfo): boolean {
   if (before?.state !== after.state || before.components.length !== after.components.length) return false;
+  if (kubeconfigServer([before]) !== kubeconfigServer([after])) return false;
   return after.components.every(({ name, state, leader, raft }, at) => {
     const old = before.components[at]!;
     return (

@@ -1,5 +1,6 @@
 /** `lab.fetch` follows the workstation's kubeconfig, unless that would cost it the view of the cluster. */
 import { expect, it } from 'vitest';
+import { kubeconfigServer } from '../../../src/ui/model/machine-roles.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../student.ts';
 
 it('follows a kubeconfig that appears or changes, but not a broken or restricted one', { timeout: BOOT_LIMIT_MS }, async () => {
@@ -34,5 +35,12 @@ it('follows a kubeconfig that appears or changes, but not a broken or restricted
   expect(await settle(ofScript)).toContain('after-switch');
   await powerOff('load-balancer');
   expect(await nodeCount()).toBe(2);
+
+  // The address comes up after the file has named it, and no request prompts another look.
+  await sh('cp good .kube/config; sleep 3');
+  expect(kubeconfigServer(await lab.machines.list())).toContain('10.0.0.11');
+  await settle(lab.machines.powerOn('load-balancer'));
+  await sh('sleep 2');
+  expect(kubeconfigServer(await lab.machines.list())).toContain('10.0.0.10');
   lab.close();
 });
