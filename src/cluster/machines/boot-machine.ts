@@ -22,6 +22,7 @@ import { componentLog } from './component-log.ts';
 import { followComponents, signalComponent, unitsRunning } from './components.ts';
 import { machineDaemons, type RuntimeFactory } from './machine-daemons.ts';
 import { setOutsideRoutes } from './outside-routes.ts';
+import { followRetiredRole } from './retired-role.ts';
 
 /** The part of the management contract that is the same on every host; links, disk faults and time are the host's own. */
 export type MachineControl = Pick<
@@ -142,6 +143,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   machine.setPrograms(rootShell(services, new Map([...daemons, ...programsOf(units)])).ofFile!);
   systemd.boot(installUnits(machine, units));
   resumeComponents(init);
+  followRetiredRole(machine, init, boot);
   return {
     ...(await kind.offers?.(init, cluster)),
     ...certificateControl({ machine, init, systemd, signersWith: cluster.signersWith }),

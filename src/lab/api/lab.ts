@@ -42,7 +42,7 @@ export interface MachineInfo {
   /** It stands in the lab's cloud. */
   readonly isInCloud?: true;
   readonly components: readonly ComponentInfo[];
-  /** The components that a `host` was running when it last lost its power. */
+  /** The components that a `host` or a repurposed machine was running when it last lost its power. */
   readonly ranBefore?: readonly string[];
 }
 

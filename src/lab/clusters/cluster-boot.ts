@@ -5,6 +5,7 @@ import type { ClusterParts } from '../machines/cluster-parts.ts';
 import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import { factEvent, LabError, remarksOn, remarksOnAddons } from '../spec/facts.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import { countVoters, runsApiServer, type VoterCount } from './boot-quorum.ts';
 import { continuationOf, continuationOnDisks, mayResume, type Continuation } from './continuation.ts';
 import { quorumOf } from '../spec/topology.ts';
 
@@ -12,6 +13,8 @@ import { quorumOf } from '../spec/topology.ts';
 const ANSWER_WITHIN_MS = 3_000;
 /** A stored cluster gets longer, because it may have been left in the middle of a restart. */
 const RECOVER_WITHIN_MS = 45_000;
+/** etcd gets this many seconds to start and report its members. */
+const REPORT_WITHIN_SECONDS = 10;
 
 /**
  * kubectl needs only these. Granted time moves on when every machine is idle, so they and a waiting command have the processors to
@@ -124,6 +127,8 @@ export class ClusterBoot {
       const resumed = await starting;
       demandCurrent();
       hasResumed = origin === 'stored' && resumed!.booted.length < on.length;
+      const isBooting = !resumed || resumed.booted.length > 0 || resumed.bootWallMs !== undefined;
+      if (hasCluster && on.length < plan().length) await this.#awaitMembers(on, isBooting ? REPORT_WITHIN_SECONDS : 0, demandCurrent);
       if (!hasCluster) await this.#awaitHosts();
       else if (hasResumed) await this.#awaitStored(on, resumed!.booted, demandCurrent);
       else if (resumed && resumed.bootWallMs === undefined) await this.#awaitAnswer(on);
@@ -291,6 +296,29 @@ export class ClusterBoot {
     for (const fact of remarksOnAddons(addons, report)) events.emit('notice', factEvent(fact));
   }
 
+  #countVoters(on: readonly PlannedMachine[]): VoterCount {
+    const { roster, state } = this.parts;
+    const all = [...roster.machines.values()].map(({ info }) => info);
+    return countVoters(
+      all,
+      on.map(({ name }) => name),
+      state.stored.spec.topology === 'stacked' ? 'control-plane' : 'etcd',
+    );
+  }
+
+  /** Only etcd knows whether the machines that are off are still its members. */
+  async #awaitMembers(on: readonly PlannedMachine[], seconds: number, demandCurrent: () => void): Promise<void> {
+    const { power, roster, time } = this.parts;
+    for (let waited = 0; ; waited++) {
+      await Promise.allSettled([...roster.machines.values()].map((machine) => machine.refresh()));
+      demandCurrent();
+      const canWait = waited < seconds && time.open.rate > 0 && roster.machines.get('workstation')?.state === 'running';
+      const { isReported, present } = this.#countVoters(on);
+      if (!canWait || isReported || present === 0) return;
+      await ignoreFailure(power.workstation().awaitAnswer(1_000, 0), 'the workstation may have been switched off');
+    }
+  }
+
   #requireWorking(on: readonly PlannedMachine[]): void {
     const problem = this.#whyUnready(on);
     if (problem) throw problem;
@@ -299,12 +327,11 @@ export class ClusterBoot {
 
   /** Without a quorum or a control plane the cluster can't answer, and nobody needs to wait for it. */
   #whyUnready(on: readonly PlannedMachine[]): LabError | undefined {
-    const { plan, state } = this.parts;
-    const isMember = ({ role }: PlannedMachine): boolean => role === (state.stored.spec.topology === 'stacked' ? 'control-plane' : 'etcd');
-    const [members, present] = [plan().filter(isMember).length, on.filter(isMember).length];
+    const { members, present } = this.#countVoters(on);
     const quorum = quorumOf(members);
     if (present < quorum) return new LabError({ what: 'no-quorum', present, members, quorum });
-    return on.some(({ role }) => role === 'control-plane') ? undefined : new LabError({ what: 'no-control-plane' });
+    const hasApiServer = [...this.parts.roster.machines.values()].some(({ info }) => runsApiServer(info));
+    return hasApiServer || on.some(({ role }) => role === 'control-plane') ? undefined : new LabError({ what: 'no-control-plane' });
   }
 }
 

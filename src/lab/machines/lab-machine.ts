@@ -20,7 +20,7 @@ function componentInfo(status: management.ComponentStatus): ComponentInfo {
   return { ...status, facts, ...(members !== undefined && { membership }) };
 }
 
-const HAS_ENDED = /^(stopped|exited|failed|back-off|removed)/;
+export const HAS_ENDED = /^(absent|stopped|exited|failed|back-off|removed)/;
 
 /** Lab time waits for a stuck machine, so a delay on the lab's clock could never end. The watchdog counts real rounds instead. */
 function rejectDelay(): never {
@@ -50,8 +50,10 @@ export class LabMachine {
         this.#worker?.terminate(this.#keepsWorker);
         this.#changeCount = 0;
         this.#worker = this.#freezing = undefined;
-        if (planned.role === 'host' && this.#components.size > 0)
-          this.#ranBefore = [...this.#components.values()].flatMap(({ name, state }) => (HAS_ENDED.test(state) ? [] : name));
+        const components = [...this.#components.values()];
+        const hasNoRole = planned.role === 'host' || components.some(({ facts }) => facts?.retired);
+        if (components.length > 0)
+          this.#ranBefore = hasNoRole ? components.flatMap(({ name, state }) => (HAS_ENDED.test(state) ? [] : name)) : undefined;
         this.#components.clear();
       },
       setFrozen: (isFrozen) => void (this.#freezing = this.#worker?.management?.signal(undefined, isFrozen ? 'STOP' : 'CONT')),
@@ -91,7 +93,7 @@ export class LabMachine {
       zone,
       ...(isInCloud && { isInCloud: true }),
       components,
-      ...(this.#ranBefore && { ranBefore: this.#ranBefore }),
+      ...(this.#ranBefore && (role === 'host' || components.length === 0) && { ranBefore: this.#ranBefore }),
     };
   }
 

@@ -34,10 +34,25 @@ function runningRole(machine: MachineInfo): MachineRole | undefined {
   return names.some((name) => FRONTS.includes(name)) ? 'load-balancer' : undefined;
 }
 
-/** Puts a host's present role first. A machine that the lab has set up keeps its role, unless it has become a control plane node. */
+/** A machine that has given up the lab's role is a host, without the ended components of that role. */
+function asRepurposed(machine: MachineInfo): MachineInfo | undefined {
+  const retired = machine.components.find(({ facts }) => facts?.retired)?.facts?.retired as readonly string[] | undefined;
+  if (!retired && !machine.ranBefore) return undefined;
+  const components = machine.components.filter(({ name, state }) => {
+    // The lab runs these in pods, so a unit that has stopped or failed is the learner's.
+    const wasPod = name === 'etcd' || CONTROL_PLANE.includes(name);
+    const hasEnded = ['absent', 'exited', 'removed', ...(wasPod ? [] : ['stopped', 'failed', 'back-off'])].includes(state);
+    return !hasEnded || !retired?.includes(name);
+  });
+  return { ...machine, roles: ['host'], components };
+}
+
+/** Puts a host's present role first. A machine that the lab has set up keeps its role until it's promoted or repurposed. */
 export function withRunningRole(machine: MachineInfo): MachineInfo {
   const role = runningRole(machine);
   if (isHost(machine)) return { ...machine, roles: role ? [role, 'host'] : ['host'] };
+  const repurposed = asRepurposed(machine);
+  if (repurposed) return withRunningRole(repurposed);
   const isPromoted = machine.roles.includes('worker') && componentNames(machine).includes('kube-apiserver');
   return isPromoted ? { ...machine, roles: ['control-plane'] } : machine;
 }

@@ -1,0 +1,67 @@
+/**
+ * Notices that a machine no longer has the role that the lab gave it: its setup is gone, and it has also lost the role's program or got
+ * another job. Either alone is a fault or an exercise, in which the map has to show what is missing.
+ */
+import type { management } from '#contracts';
+import type { Machine, Process } from '#host';
+import { LOCAL_UNITS } from '#systemd';
+
+/** kubeadm and apt change several files in a row. */
+const SETTLE_MS = 1_000;
+const KUBERNETES = '/etc/kubernetes';
+const KUBELET_CONF = `${KUBERNETES}/kubelet.conf`;
+const BINARIES = ['/usr/bin', '/usr/local/bin'];
+const OF_NODE = ['kubelet', 'containerd', 'kube-proxy', 'node-network', 'coredns'];
+const OTHER_JOBS = ['etcd', 'kube-apiserver', 'haproxy', 'keepalived'];
+
+interface Role {
+  readonly program: string;
+  /** The machine is set up while it has any of these files. */
+  readonly setup: readonly string[];
+  readonly components: readonly string[];
+}
+
+const ROLES: Readonly<Partial<Record<management.BootMessage['role'], Role>>> = {
+  'control-plane': {
+    program: 'kubelet',
+    setup: [`${KUBERNETES}/manifests/kube-apiserver.yaml`, `${KUBERNETES}/pki/apiserver.crt`, `${KUBERNETES}/scheduler.conf`],
+    components: ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'],
+  },
+  etcd: { program: 'kubelet', setup: [`${KUBERNETES}/manifests/etcd.yaml`, `${KUBERNETES}/pki/etcd/server.crt`], components: ['etcd'] },
+  worker: { program: 'kubelet', setup: [KUBELET_CONF, `${KUBERNETES}/pki/ca.crt`], components: [] },
+  'load-balancer': {
+    program: 'load-balancer',
+    setup: [`${LOCAL_UNITS}/multi-user.target.wants/load-balancer.service`],
+    components: ['load-balancer'],
+  },
+};
+
+/** The fact `retired` of the role's program lists the components that are no longer expected. */
+export function followRetiredRole({ files, recorder }: Machine, init: Process, boot: management.BootMessage): void {
+  const role = ROLES[boot.role];
+  if (!role) return;
+  const { program, setup, components } = role;
+  const binaries = BINARIES.map((directory) => `${directory}/${program}`);
+  const exists = (path: string): boolean => files.stat(path) !== undefined;
+  let isPending = false;
+  function check(): void {
+    isPending = false;
+    const all = recorder.components();
+    const own = all.find(({ name }) => name === program);
+    const hasOtherJob = all.some(({ name, state }) => OTHER_JOBS.includes(name) && !['exited', 'removed'].includes(state));
+    const isRetired = !setup.some(exists) && (hasOtherJob || exists(KUBELET_CONF) || !binaries.some(exists));
+    const retired = isRetired ? [...components, ...(exists(KUBELET_CONF) ? [] : OF_NODE)] : undefined;
+    if (JSON.stringify(retired) !== JSON.stringify(own?.facts.retired)) recorder.publishState(program, own?.state ?? 'absent', { retired });
+  }
+  function checkSoon(): void {
+    if (!isPending) init.clock.after(SETTLE_MS, check);
+    isPending = true;
+  }
+  const paths = [...setup, ...binaries, KUBELET_CONF];
+  for (const top of ['/etc', '/usr'])
+    init.files.watch(top, (changed) => void (paths.some((path) => path.startsWith(changed)) && checkSoon()));
+  init.kernel!.onComponentEvent(({ type }, { component }) => {
+    if ((type === 'started' || type === 'exited') && OTHER_JOBS.includes(component) && !setup.some(exists)) checkSoon();
+  });
+  check();
+}
