@@ -4,7 +4,7 @@
  */
 import type { management } from '#contracts';
 import type { Machine, Process } from '#host';
-import { LOCAL_UNITS } from '#systemd';
+import { LOCAL_UNITS, textAt } from '#systemd';
 
 /** kubeadm and apt change several files in a row. */
 const SETTLE_MS = 1_000;
@@ -42,7 +42,7 @@ export function followRetiredRole({ files, recorder }: Machine, init: Process, b
   if (!role) return;
   const { program, setup, components } = role;
   const binaries = BINARIES.map((directory) => `${directory}/${program}`);
-  const exists = (path: string): boolean => files.stat(path) !== undefined;
+  const exists = (path: string): boolean => textAt(files, path) !== undefined;
   let isPending = false;
   function check(): void {
     isPending = false;
