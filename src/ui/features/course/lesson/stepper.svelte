@@ -20,9 +20,16 @@
       learning.course?.progress.all.lessons.get(lesson.id)?.passed.length === lesson.steps.length,
   );
   const go = (at: number): unknown => (at > reached ? view.attempt(() => learning.course?.yourTurn()) : view.show(at));
+
+  /** On a phone, the row can be wider than the screen. */
+  function revealCurrent(row: HTMLElement): void {
+    // The check mark widens the last button.
+    void isEndPassed;
+    row.scrollLeft = ((row.scrollWidth - row.clientWidth) * view.at) / lesson.steps.length;
+  }
 </script>
 
-<ol class="plain-list" aria-label={texts.lesson.steps}>
+<ol class="plain-list" aria-label={texts.lesson.steps} {@attach revealCurrent}>
   {#each [...lesson.steps, undefined] as step, at (at)}
     {@const isPassed = step ? at < reached : isEndPassed}
     {@const name = step ? `${texts.step.of(at + 1, lesson.steps.length)}: ${step.title}` : endName}
