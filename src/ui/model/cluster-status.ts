@@ -114,7 +114,8 @@ export function clusterStatus({
   if (apiEndpoint(all)?.holders.length === 0) return statusOf('bad', texts.notReady, texts.noHolder, ...named);
   if (wrong.length > 0) return statusOf('limited', texts.worksWith(wrong.length), ...named);
   const { ready, all: registered } = readyNodes(nodes);
-  if (registered === 0 && isHandBuilt(all)) return statusOf('waits', texts.noNodes);
+  if (registered === 0 && isHandBuilt(all))
+    return isApiReachable ? statusOf('waits', texts.noNodes) : statusOf('limited', texts.notConnected, texts.tryKubectl);
   if (ready < registered) return statusOf('limited', texts.degraded);
   return pods.length > 0 && dnsPods(pods).length === 0
     ? statusOf('limited', texts.withoutDns, texts.noDnsPods)

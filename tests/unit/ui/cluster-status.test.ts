@@ -97,3 +97,10 @@ test.each([
     'ok · Healthy · 2 of 2 nodes Ready, w-1 cordoned · etcd leader: cp-1 · not saved',
   ],
 ])('%s', (_, line, expected) => expect(line).toBe(expected));
+
+test('says that a cluster built by hand has no nodes only if its API server answers', () => {
+  const components = [{ name: 'cluster', state: 'running', facts: { server: 'https://cp-1:6443' } }];
+  const machines = [plane(1, { roles: ['control-plane', 'host'] }), plane(2, { roles: ['workstation'], components })];
+  expect(told(machines, { nodes: [] })).toContain('No nodes yet');
+  expect(told(machines, { nodes: [], isApiReachable: false })).toContain('Not connected');
+});

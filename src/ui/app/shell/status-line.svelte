@@ -24,7 +24,7 @@
         faults: lab.faults,
         nodes: [...lab.nodes.items.values()],
         pods: lab.pods.all,
-        isApiReachable: lab.nodes.state !== 'broken',
+        isApiReachable: lab.nodes.state === 'waiting' ? !lab.nodes.problem : lab.nodes.state === 'watching',
         isInMemory: isTemporary(views),
       }),
   );

@@ -11,7 +11,7 @@ export const clusterScene: Catalogue['clusterScene'] = {
     missing: {
       everything: 'Auf diesen Maschinen kannst du einen Cluster bauen',
       apiServer: 'Es läuft noch kein API-Server',
-      kubeconfig: 'Lege ~/.kube/config auf der Workstation an, um Nodes und Pods zu sehen',
+      kubeconfig: 'Nodes und Pods siehst du mit einer gültigen ~/.kube/config auf der Workstation',
     },
     noLeader: 'etcd hat keinen Leader. Laufende Pods laufen weiter.',
     noApi: 'Kein API-Server ist bereit. Laufende Pods laufen weiter.',

@@ -75,7 +75,7 @@ export const dashboard: Catalogue['dashboard'] = {
     apiServer:
       'Diese Ansicht zeigt die Objekte deines Clusters. Starte einen API-Server und speichere dann eine Admin-kubeconfig als ~/.kube/config auf der Workstation.',
     kubeconfig:
-      'Speichere eine Admin-kubeconfig als ~/.kube/config auf der Workstation. Diese Ansicht verbindet sich dann mit deinem API-Server.',
+      'Speichere eine Admin-kubeconfig als ~/.kube/config auf der Workstation. Diese Ansicht verbindet sich, sobald kubectl dort funktioniert. Eine Kopie samt Zertifikaten liefert kubectl config view --flatten.',
   },
   broken: {
     noAnswer: 'Der API-Server antwortet nicht',

@@ -17,6 +17,8 @@ export const status: Catalogue['status'] = {
   noDnsPods: 'CoreDNS hat keine Pods',
   missing: { everything: 'Noch kein Cluster', apiServer: 'Noch kein API-Server', kubeconfig: 'Noch keine kubeconfig' },
   noNodes: 'Noch keine Nodes',
+  notConnected: 'Nicht verbunden',
+  tryKubectl: 'teste kubectl auf der Workstation',
   noHolder: 'keine Maschine hält die virtuelle IP',
   noQuorum: 'Kein Quorum',
   noLeader: 'Kein etcd-Leader',

@@ -4,7 +4,7 @@ import type { Catalogue } from '../catalogue.ts';
 const decimal = (number: number | string): string => String(number).replace('.', ',');
 const seconds = (ms: number): string => decimal((Math.max(0, ms) / 1_000).toFixed(1));
 const tooFew = (together: number, members: number, quorum: number): string =>
-  `Nur ${together} von ${members} Membern ${together === 1 ? 'ist' : 'sind'} verfügbar, das Quorum liegt bei ${quorum}. etcd kann weder einen Leader wählen noch schreiben, bis genug Member zurück sind.`;
+  `${together === 0 ? 'Kein Member' : `Nur ${together} von ${members} Membern`} ${together <= 1 ? 'ist' : 'sind'} verfügbar, das Quorum liegt bei ${quorum}. etcd kann weder einen Leader wählen noch schreiben, bis genug Member zurück sind.`;
 
 const lost = {
   power: (machine: string, term: number) => `${machine}, der etcd-Leader in Term ${term}, hat keinen Strom mehr.`,

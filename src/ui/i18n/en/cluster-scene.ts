@@ -11,7 +11,7 @@ export const english = {
     missing: {
       everything: 'These machines are ready for you to build a cluster',
       apiServer: 'No API server is running yet',
-      kubeconfig: 'To see nodes and pods, create ~/.kube/config on the workstation',
+      kubeconfig: 'To see nodes and pods, put a working ~/.kube/config on the workstation',
     },
     noLeader: 'etcd has no leader. Running pods keep running.',
     noApi: 'No API server is ready. Running pods keep running.',

@@ -74,7 +74,8 @@ export const english = {
   handBuilt: {
     apiServer:
       'This view shows the objects of your cluster. Start an API server, then save an administrator’s kubeconfig as ~/.kube/config on the workstation.',
-    kubeconfig: 'Save an administrator’s kubeconfig as ~/.kube/config on the workstation. This view then connects to your API server.',
+    kubeconfig:
+      'Save an administrator’s kubeconfig as ~/.kube/config on the workstation. This view connects once kubectl works there. To include the certificates in a copy, use kubectl config view --flatten.',
   },
   broken: {
     noAnswer: 'The API server isn’t responding',

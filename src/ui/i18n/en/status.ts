@@ -17,6 +17,8 @@ export const english = {
   noDnsPods: 'CoreDNS has no pods',
   missing: { everything: 'No cluster yet', apiServer: 'No API server yet', kubeconfig: 'No kubeconfig yet' },
   noNodes: 'No nodes yet',
+  notConnected: 'Not connected',
+  tryKubectl: 'try kubectl on the workstation',
   noHolder: 'no machine holds the virtual IP',
   noQuorum: 'No quorum',
   noLeader: 'No etcd leader',

@@ -3,7 +3,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 
 const seconds = (ms: number): string => (Math.max(0, ms) / 1_000).toFixed(1);
 const tooFew = (together: number, members: number, quorum: number): string =>
-  `Only ${together} of ${members} members are available, and quorum is ${quorum}. etcd can't elect a leader or accept writes until enough members return.`;
+  `${together === 0 ? 'No member is' : `Only ${together} of ${members} members are`} available, and quorum is ${quorum}. etcd can't elect a leader or accept writes until enough members return.`;
 
 /** By how the leader was lost. */
 const lost = {

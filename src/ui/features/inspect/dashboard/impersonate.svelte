@@ -8,9 +8,10 @@
   import { Api } from './api.svelte.ts';
   import { follow } from './follow.svelte.ts';
 
-  const ADMINISTRATOR = 'kubernetes-admin';
   const { lab } = getViews();
   const { api } = getDashboard();
+  /** In a cluster built by hand, the learner has chosen the administrator's name. */
+  const administrator = $derived(lab.spec?.controlPlanes === 0 ? '~/.kube/config' : 'kubernetes-admin');
   const accounts = new WatchedList<KubeObject>('/api/v1/serviceaccounts', lab);
   const users = $derived(
     [...accounts.items.values()]
@@ -28,7 +29,7 @@
 <label class="flex-row fine-print"
   >{dashboardTexts().nav.as}
   <select class="control" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
-    <option value="">{ADMINISTRATOR}</option>
+    <option value="">{administrator}</option>
     {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
     <!-- An account that was deleted is still the one that asks. -->
     {#if api.user !== '' && !users.some(({ user }) => user === api.user)}<option value={api.user}>{api.user}</option>{/if}

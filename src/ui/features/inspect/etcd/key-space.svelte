@@ -63,7 +63,7 @@
       </p>
       <code class="bad">{reasonOf(failure)}</code>
       <div class="ways">
-        {#if parameters.panels.includes('map')}
+        {#if parameters.panels.includes('map') && !(isHandBuilt && hasQuorum)}
           <Button variant="primary" onclick={() => router.go('map')}>{broken.showOnMap}</Button>
         {/if}
         {#if !hasQuorum && endpoint && !isCopyWanted}
