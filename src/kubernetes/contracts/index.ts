@@ -9,3 +9,4 @@ export type * as management from './management.ts';
 export type * as workstation from './workstation.ts';
 export type * as page from './page.ts';
 export type * as downloads from './downloads.ts';
+export type * as load from './load.ts';

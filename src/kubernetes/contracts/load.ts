@@ -1,0 +1,51 @@
+/**
+ * An API server's load, as it answers `inspect`. The counts run from the start of its process, so a reader gets rates from the difference
+ * between two answers that have the same `startedMs`.
+ */
+
+/** What became of some requests. */
+export interface RequestCounts {
+  /** All that arrived, including those that were rejected later. */
+  readonly requests: number;
+  readonly rejected: number;
+  /** The sum of the time spent in queues by those that have left them. */
+  readonly waitedMs: number;
+}
+
+/** The requests of one user at one priority level. */
+export interface ClientLoad extends RequestCounts {
+  readonly user: string;
+  /** This is empty if API Priority and Fairness is off. */
+  readonly level: string;
+  readonly flowSchema: string;
+  /** The pods whose tokens were used in the last minute, as `namespace/name`. */
+  readonly pods: readonly string[];
+  /** What most of the recent requests were. For a request without a resource, `resource` is the path. */
+  readonly verb: string;
+  readonly resource: string;
+}
+
+export interface LevelLoad extends RequestCounts {
+  readonly name: string;
+  readonly type: 'Exempt' | 'Queue' | 'Reject';
+  readonly nominalSeats: number;
+  /** The limit after lending and borrowing. */
+  readonly limitSeats: number;
+  readonly seatsInUse: number;
+  readonly executing: number;
+  readonly waiting: number;
+  readonly queues: number;
+  readonly queueLengthLimit: number;
+  /** The lengths of the queues that aren't empty. */
+  readonly queueLengths: readonly number[];
+}
+
+export interface ApiLoad {
+  /** Both times are on the machine's monotonic clock. */
+  readonly startedMs: number;
+  readonly atMs: number;
+  /** The list is bounded: a new client replaces the one that has been quiet for longest. */
+  readonly clients: readonly ClientLoad[];
+  /** This is empty if API Priority and Fairness is off. */
+  readonly levels: readonly LevelLoad[];
+}
