@@ -7,7 +7,10 @@ import type { Process } from './process.ts';
 const REQUEST_CPU_MS = 1;
 
 /** Tells the sum of both whenever it changes. A process without work has no timer. */
-export function processUsage(clock: Process['clock'], report: (usage: ResourceUsage) => void): Pick<Process, 'declareUsage' | 'spendCpu'> {
+export function processUsage(
+  clock: Process['clock'],
+  report: (usage: ResourceUsage) => void,
+): Pick<Process, 'declareUsage' | 'spendCpu' | 'holdMemory'> {
   let declared: ResourceUsage = { cpuMillis: 0, memoryBytes: 0 };
   let [lastMs, spentMs] = [0, 0];
   const declareUsage = (usage: ResourceUsage): void => {
@@ -24,6 +27,12 @@ export function processUsage(clock: Process['clock'], report: (usage: ResourceUs
     spendCpu(ms) {
       if (ms > 0 && lastMs + spentMs === 0) clock.after(1_000, turn);
       spentMs += ms;
+      return undefined;
+    },
+    holdMemory(bytes) {
+      const add = (more: number): void => declareUsage({ ...declared, memoryBytes: declared.memoryBytes + more });
+      add(bytes);
+      return () => add(-bytes);
     },
   };
 }

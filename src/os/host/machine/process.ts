@@ -168,6 +168,12 @@ export interface Child {
   readonly state: 'running' | 'stopped' | 'dead';
 }
 
+/** Work that is waiting for CPU time. It resolves when it's done, and never rejects. */
+export interface CpuWork extends Promise<void> {
+  /** Drops the rest of the work, for example when its client has left, and resolves the promise. */
+  readonly cancel: () => void;
+}
+
 /** Everything a program may touch. */
 export interface Process {
   /** Its id in its container, or on the machine outside of containers. */
@@ -205,8 +211,10 @@ export interface Process {
   readonly kernel: Kernel | undefined;
   /** Says what this process uses from now on, beside what its image is taken to use anyway. */
   declareUsage(usage: ResourceUsage): void;
-  /** Says that a piece of work took that much processor time; it counts on top of what is declared. */
-  spendCpu(ms: number): void;
+  /** Charges one thread's CPU time. Returns undefined while there is CPU to spare, and otherwise the work to wait for. */
+  spendCpu(ms: number): CpuWork | undefined;
+  /** Holds memory until the returned function is called or the process ends. The OOM killer may end the process for it. */
+  holdMemory(bytes: number): () => void;
   /** Without a handler, the signal has its default effect again. */
   onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
   /** Throws ProcessLimitError where there is no room for another process. */
