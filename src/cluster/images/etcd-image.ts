@@ -55,6 +55,7 @@ const unreported = ({ metrics }: Telemetry): Telemetry => ({
   takeLifecycle: discard,
   facts: discard,
   onInspect: discard,
+  onLoad: discard,
 });
 
 const workloadEtcdImage = (etcd: Program): CatalogImage => ({

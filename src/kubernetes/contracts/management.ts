@@ -99,6 +99,18 @@ export interface TelemetryBatch {
   readonly powerRequest?: PowerRequest;
 }
 
+/** A component's counters since the start of its process. */
+export interface LoadReading<Load = unknown> {
+  readonly pid: number;
+  readonly load: Load;
+}
+
+/** The counters of a machine's running components at one time on its monotonic clock. `inspect('load', sinceMs)` lists these. */
+export interface LoadSample {
+  readonly atMs: number;
+  readonly components: Readonly<Record<string, LoadReading>>;
+}
+
 export type PowerRequest = 'poweroff' | 'reboot';
 
 /** Frames that a machine sent to and received from the machine at an address. */

@@ -295,6 +295,7 @@ export class Cluster {
       trackLifecycle: () => silence,
       facts: silence,
       onInspect: silence,
+      onLoad: silence,
     };
   }
 

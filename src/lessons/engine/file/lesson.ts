@@ -173,7 +173,7 @@ export interface Hint {
   readonly text: readonly Block[];
 }
 
-export const SCENES = ['cluster', 'node', 'service', 'access', 'scheduling', 'workloads', 'output', 'dashboard', 'etcd'] as const;
+export const SCENES = ['cluster', 'node', 'service', 'access', 'scheduling', 'workloads', 'load', 'output', 'dashboard', 'etcd'] as const;
 export const REPLAYS = ['election', 'request'] as const;
 
 /** What the page shows beside a step. */

@@ -231,7 +231,8 @@ function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: s
   const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
   const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
   const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));
-  return { files, network, kernel, checkpoint, uplink, telemetry: { ...telemetry, facts, onInspect } };
+  const onLoad: typeof telemetry.onLoad = (read) => void (isFirst() && telemetry.onLoad(read));
+  return { files, network, kernel, checkpoint, uplink, telemetry: { ...telemetry, facts, onInspect, onLoad } };
 }
 
 /** Returns the same process with facets that report what it changes. */

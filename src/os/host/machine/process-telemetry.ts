@@ -1,4 +1,5 @@
 /** Connects one process's logs, spans, facts and lifecycles to its machine's recorder. */
+import type { management } from '#contracts';
 import type { Clock } from './clock.ts';
 import type { ComponentProcess } from './component-events.ts';
 import { createMetrics } from './metrics.ts';
@@ -44,6 +45,12 @@ export function createTelemetry(
     onInspect(answer) {
       recorder.inspectors.set(component, answer);
       void exit.then(() => recorder.inspectors.get(component) === answer && recorder.inspectors.delete(component));
+    },
+    onLoad(read) {
+      const { readers } = recorder.loadHistory;
+      const reader = (): management.LoadReading => ({ pid, load: read() });
+      readers.set(component, reader);
+      void exit.then(() => readers.get(component) === reader && readers.delete(component));
     },
     span(name, attributes = {}, parent): Span {
       const [, parentTrace, parentSpanId] = parent?.split('-') ?? [];

@@ -1,6 +1,7 @@
 /** What a machine's processes say of themselves, gathered for the management channel in bounded buffers. */
 import type { management } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
+import { LoadHistory } from './load-history.ts';
 import type { ComponentFacts } from './telemetry.ts';
 
 /** A finished span. Times are the machine's monotonic milliseconds. */
@@ -61,6 +62,7 @@ const JOURNALS_MAX = 256;
 export interface Recorder {
   /** Who answers questions about a component's inside, by its name. */
   readonly inspectors: Map<string, (question: unknown) => unknown>;
+  readonly loadHistory: LoadHistory;
   /** The state machines that run on this machine. Each function describes one. */
   readonly lifecycles: Set<() => unknown>;
   /** Lists the lifecycle of a process that has exited, or nothing if it's undefined. Returns the one that it replaces. */
@@ -96,6 +98,7 @@ export function createRecorder(nowMs: () => number, onActivity?: () => void): Re
   const endedLifecycles = new Map<string, () => unknown>();
   const journals = new Map<string, RecordedLog[]>();
   const orders = new WeakMap<RecordedLog, number>();
+  const loadHistory = new LoadHistory();
   let said = 0;
   let changed = new Set<string>();
   let spans: RecordedSpan[] = [];
@@ -144,7 +147,8 @@ export function createRecorder(nowMs: () => number, onActivity?: () => void): Re
       for (const { name, state, facts } of saved) recorder.publishState(name, state, facts);
       for (const [order, log] of journal.toSorted(([one], [other]) => one - other)) addToJournal(order, log);
     },
-    inspectors: new Map(),
+    inspectors: new Map([['load', (sinceMs) => loadHistory.since(Number(sinceMs ?? 0), nowMs())]]),
+    loadHistory,
     lifecycles: new Set(),
     swapEndedLifecycle(key, lifecycle) {
       const previous = endedLifecycles.get(key);
@@ -157,6 +161,7 @@ export function createRecorder(nowMs: () => number, onActivity?: () => void): Re
     emitComponentEvent: (event, source) => componentListeners.forEach((each) => each(event, source)),
     onComponentEvent: (each) => void componentListeners.push(each),
     span(span) {
+      loadHistory.sampleIfDue(span.endMs);
       keep(spans, span);
       listener?.({ span });
     },
@@ -174,6 +179,7 @@ export function createRecorder(nowMs: () => number, onActivity?: () => void): Re
       listener?.();
     },
     facts(component, facts) {
+      loadHistory.sampleIfDue(nowMs());
       const record = componentOf(component);
       record.facts = { ...record.facts, ...facts };
       listener?.({ facts });

@@ -20,7 +20,7 @@ export interface DashboardRoute {
 export const STAGES = ['learn', 'practice', 'task', 'map', 'dashboard', 'etcd', 'files', 'compare', 'help', 'handbook'] as const;
 export type Stage = (typeof STAGES)[number];
 
-export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service'] as const;
+export const SCENE_NAMES = ['cluster', 'access', 'scheduling', 'workloads', 'node', 'service', 'load'] as const;
 
 /** What the map's stage draws. A scene chooses for itself whatever isn't named here. */
 export interface Scene {
