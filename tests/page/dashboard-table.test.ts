@@ -1,20 +1,8 @@
 /** The dashboard over a lab of pretence: a table of 5,000 pods under a watch, and a part that is added as CONTRIBUTING says. */
 import type { BrowserContext, JSHandle, Page } from 'playwright';
-import type { Plugin } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
-
-const FILE = '<script lang="ts">const { shown } = $props();</script><p>Hello, {shown.name}</p>';
-const LINE = `{ title: () => 'Greeting', place: 'main', kinds: ['Pod'], load: () => import('./greeting.svelte') },`;
-
-const newPart: Plugin = {
-  name: 'a new part',
-  enforce: 'pre',
-  resolveId: (id, importer) => (id === './greeting.svelte' ? importer?.replace('index.ts', 'greeting.svelte') : undefined),
-  load: (id) => (id.endsWith('/greeting.svelte') ? FILE : undefined),
-  transform: (code, id) => (id.endsWith('dashboard/details/index.ts') ? code.replace(/const PARTS.*= \[/, `$&${LINE}`) : undefined),
-};
 
 /** In the page: the namespace `many` has pod-1000 to pod-5999. Gives what sends events of its watch. */
 function serveManyPods() {
@@ -55,11 +43,11 @@ describe('the dashboard', () => {
   const focused = () => page.evaluate(() => document.activeElement?.ariaLabel);
 
   beforeAll(async () => {
-    served = await servePretence(newPart);
+    served = await servePretence();
     profile = await createProfile();
     ({ context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } }));
     errors = collectErrors(page);
-    await page.goto(served.url);
+    await page.goto(`${served.url}?additions`);
     await page.locator('.machine').first().waitFor();
     watch = await page.evaluateHandle(serveManyPods);
     await tick(1_000).waitFor();

@@ -1,24 +1,10 @@
-/** What CONTRIBUTING.md promises: a new panel is one file and one line. Both are added here while the page is built. */
-import { fileURLToPath } from 'node:url';
-import { normalizePath, type Plugin } from 'vite';
+/** What CONTRIBUTING.md promises: a new panel is one file and one line. `ui/additions.ts` adds both. */
 import { expect, onTestFinished, test } from 'vitest';
 import { createProfile } from './chromium.ts';
 import { servePretence } from './ui/serve.ts';
 
-const path = normalizePath(fileURLToPath(new URL('../../src/ui/app/shell/zones.svelte', import.meta.url)));
-const file = `<script>import { getViews } from '../../state/context.ts'; const { lab } = getViews();</script><h2>{lab.spec?.zones} zones</h2>`;
-const line = `{ name: 'zones', title: { en: 'Zones', de: 'Zonen' }, load: () => import('./zones.svelte') },`;
-
-const onePanelMore: Plugin = {
-  name: 'one-panel-more',
-  enforce: 'pre',
-  resolveId: (id) => (id === './zones.svelte' ? path : undefined),
-  load: (id) => (normalizePath(id) === path ? file : undefined),
-  transform: (code, id) => (id.endsWith('src/ui/app/shell/panels.ts') ? code.replace(/\];\s*$/, `${line}];`) : undefined),
-};
-
 test('a new panel gets its tab and its address, is fetched when first opened, and says so where it cannot be', async () => {
-  const served = await servePretence(onePanelMore);
+  const served = await servePretence();
   const profile = await createProfile();
   const { context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } });
   onTestFinished(async () => {
@@ -26,7 +12,7 @@ test('a new panel gets its tab and its address, is fetched when first opened, an
     await profile.remove();
     await served.close();
   });
-  await page.goto(served.url);
+  await page.goto(`${served.url}?additions`);
   const tab = page.getByRole('tab', { name: 'Zones' });
   await tab.waitFor();
   await page.route('**/zones-*.js', (route) => route.abort());

@@ -3,18 +3,18 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { build, type Plugin } from 'vite';
+import { build } from 'vite';
 import { inject } from 'vitest';
 import { serveFolder } from '../../../scripts/static-server.mjs';
+import { additions } from './additions.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Marks a build as whole: another file of tests may be at work on one. */
 const DONE = 'done';
 
-async function builtWith(additions: readonly Plugin[]): Promise<string> {
-  const builds = join(inject('builds'), ['page', ...additions.map(({ name }) => name)].join('+'));
-  mkdirSync(builds, { recursive: true });
+async function builtFolder(): Promise<string> {
+  const builds = inject('builds');
   const done = readdirSync(builds).find((name) => existsSync(join(builds, name, DONE)));
   if (done) return join(builds, done);
   const folder = mkdtempSync(join(builds, 'build-'));
@@ -37,8 +37,8 @@ async function builtWith(additions: readonly Plugin[]): Promise<string> {
   return folder;
 }
 
-/** Resolves to the page's address. `additions` change sources while they are built; tests with the same ones share a build. */
-export async function servePretence(...additions: readonly Plugin[]): Promise<{ url: string; close(): Promise<void> }> {
-  const server = await serveFolder({ folder: await builtWith(additions) });
+/** Resolves to the page's address. */
+export async function servePretence(): Promise<{ url: string; close(): Promise<void> }> {
+  const server = await serveFolder({ folder: await builtFolder() });
   return { url: `${server.url}tests/page/ui/index.html`, close: () => server.close() };
 }

@@ -1,4 +1,4 @@
-/** Gives a run of page tests one folder for the pages that it builds, and deletes it afterwards. */
+/** Gives a run of page tests one folder for the page that it builds, and deletes it afterwards. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
