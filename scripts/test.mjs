@@ -1,6 +1,7 @@
 // @ts-check
 /** Runs the checks and tests, shows their progress, and ends with the failures and `N passed, N failed`. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CORES } from './testing/cores.mjs';
@@ -50,6 +51,9 @@ function readOptions() {
 
 const { steps, namePattern, results, earlierSeconds } = readOptions();
 mkdirSync(RESULTS_FOLDER, { recursive: true });
+// tests/simulation/student.ts keeps its prepared clusters here. The next run may have other sources.
+const clusters = (process.env['SHARED_CLUSTERS'] = mkdtempSync(join(tmpdir(), 'tabernetes-clusters-')));
+process.once('exit', () => rmSync(clusters, { recursive: true, force: true }));
 rmSync(LAST_RUN, { force: true });
 const missing = installMissing([...new Set(steps.flatMap(({ needs = [] }) => needs))], console.log);
 results['programs'] = resultOfMissing(missing, isCI, ['npm test --', ...process.argv.slice(2)].join(' ').replace(/ --$| --continue/, ''));
@@ -72,6 +76,7 @@ async function runStep(step) {
   const hasFailed = result.failed.length > 0;
   const verdict = isSkipped ? 'skip' : hasFailed ? 'FAIL' : 'ok  ';
   console.log(`${ERASE_LINE}${verdict} ${step.name}: ${countsOf(result)} (${durationText(process.uptime() - started)})`);
+  if (run.slowFiles.length > 0) console.log(indented(run.slowFiles.join('\n')));
   if (hasFailed || step.showsOutput) console.log(indented(run.output.replace(/^ +✓ .*\n/gm, '').trim()));
 }
 

@@ -16,6 +16,11 @@ export const NOTHING = { passed: 0, failed: [], skipped: [] };
 /** Only so many failures come with their message. All of them are named. */
 const EXPLAINED_FAILURES = 20;
 
+const SLOW_FILE_MS = 45_000;
+
+/** @type {(file: string) => string} */
+const shortPath = (file) => relative(root, file).replaceAll('\\', '/');
+
 /** @type {(text: string) => string} */
 export const indented = (text) => text.replace(/^/gm, '    ');
 
@@ -37,7 +42,7 @@ const commandFor = (file, suite = '') =>
 
 /** @type {(file: ReportedFile) => Result} */
 function resultOfFile({ name, status, message, assertionResults: tests }) {
-  const file = relative(root, name).replaceAll('\\', '/');
+  const file = shortPath(name);
   /** @type {(test: ReportedTest) => string} */
   const nameOf = ({ ancestorTitles, title }) => [file, ...ancestorTitles, title].join(' > ');
   const failed = tests
@@ -69,6 +74,18 @@ export const countsOf = ({ passed, failed, skipped }) =>
 
 /** @type {(seconds: number) => string} */
 export const durationText = (seconds) => `${seconds < 60 ? '' : `${Math.floor(seconds / 60)} min `}${Math.floor(seconds % 60)} s`;
+
+/**
+ * Lists the slowest first. Vitest measures from a file's first test to its last.
+ *
+ * @type {(files: { name: string, startTime: number, endTime: number }[]) => string[]}
+ */
+export const slowFilesOf = (files) =>
+  files
+    .map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime }))
+    .filter(({ ms }) => ms >= SLOW_FILE_MS)
+    .sort((one, other) => other.ms - one.ms)
+    .map(({ name, ms }) => `${shortPath(name)} took ${durationText(ms / 1_000)}`);
 
 /** @type {(total: Required<Result>, seconds: number) => string} */
 export function summaryOf(total, seconds) {

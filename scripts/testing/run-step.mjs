@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { STARTUP_FLAGS } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
-import { NOTHING, resultOfReport } from './results.mjs';
+import { NOTHING, resultOfReport, slowFilesOf } from './results.mjs';
 
 /** @import { Result } from './results.mjs' */
 /** @import { Step } from './steps.mjs' */
@@ -16,6 +16,8 @@ const FINISHED_FILE = /^ [✓❯↓] \|/gm;
 
 export class StepRun {
   output = '';
+  /** @type {string[]} */
+  slowFiles = [];
 
   /**
    * @param {Step} step
@@ -64,6 +66,7 @@ export class StepRun {
       ...(this.namePattern === undefined ? [] : ['-t', this.namePattern]),
     ]);
     const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
+    this.slowFiles = slowFilesOf(report?.testResults ?? []);
     const reason = this.output.split(/⎯+ (?:Unhandled|Uncaught|Startup) \w+ ⎯+/).at(-1) ?? '';
     const { passed, failed, skipped } = resultOfReport(report, hasSucceeded, this.#failure(reason.trim()));
     return {

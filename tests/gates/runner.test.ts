@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { installMissing, resultOfMissing } from '../../scripts/testing/programs.mjs';
-import { countsOf, resultOfReport, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
+import { countsOf, resultOfReport, slowFilesOf, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
 import { StepRun } from '../../scripts/testing/run-step.mjs';
 import { filesIn } from '../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../scripts/testing/steps.mjs';
@@ -60,6 +60,11 @@ describe('a report', () => {
     const result = resultOfReport(green, true, crash);
     expect(countsOf(sumOf([result, result]))).toBe('2 passed, 0 failed, 4 skipped');
     expect(countsOf({ ...result, skipped: [] })).toBe('1 passed, 0 failed');
+  });
+
+  test('names its slow files, the slowest first', () => {
+    const files = [50, 2, 70].map((seconds) => ({ name: resolve(`${seconds}.ts`), startTime: 0, endTime: seconds * 1_000 }));
+    expect(slowFilesOf(files)).toEqual(['70.ts took 1 min 10 s', '50.ts took 50 s']);
   });
 
   test('is a failure if it was never written, or if Vitest failed outside of any test', () => {

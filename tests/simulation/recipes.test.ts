@@ -14,7 +14,8 @@ import type { bootedCluster, Student } from './student.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const copy = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-recipes-')));
 const ENTRY = 'tests/simulation/student.ts';
-const COPIED = ['src', 'scripts/api-facts.mjs', 'package.json', 'config/tsconfig.core.json', ENTRY, 'tests/simulation/data-centre.ts'];
+const IMPORTED = ['tests/simulation/data-centre.ts', 'tests/simulation/shared-clusters.ts', 'scripts/whole-build.mjs'];
+const COPIED = ['src', 'scripts/api-facts.mjs', 'package.json', 'config/tsconfig.core.json', ENTRY, ...IMPORTED];
 /** Controllers get this much lab time to act on each command. */
 const PAUSE_MS = 3_000;
 

@@ -2,6 +2,7 @@
 import type { ClusterSpec, LabStore, RunOutput } from '#lab';
 import { createPreparedClusters } from '#lab/simulated';
 import { simulatedLab, type SimulatedLab } from './data-centre.ts';
+import { sharedThrough } from './shared-clusters.ts';
 
 /** The parts of an API object that tests look at. */
 export interface Seen {
@@ -120,8 +121,10 @@ export const BOOT_LIMIT_MS = 120_000;
 /** Lab time within which a cluster has to become ready. */
 export const READY_LIMIT_MS = 120_000;
 
-/** The test files of one process share this module, so each shape boots once. */
-export const prepared = createPreparedClusters();
+const { SHARED_CLUSTERS } = process.env;
+
+/** Each shape boots once in a process, or once in a whole run of `npm test`, which names a folder for them. */
+export const prepared = SHARED_CLUSTERS ? sharedThrough(SHARED_CLUSTERS, createPreparedClusters()) : createPreparedClusters();
 
 /** Starts a cluster as the page does: from a prepared one, unless the spec names a seed. `wallMs` is the device's date. */
 export async function resumedCluster(seed: string, spec: Partial<ClusterSpec> = {}, wallMs?: number): Promise<Student> {

@@ -2,8 +2,7 @@
 import { simulatedLab } from '#lab/simulated';
 import { expect, test } from 'vitest';
 import { SIMULATED_START_MS } from '../../../src/lab/simulated/simulated-lab.ts';
-import { atTheKeyboard, type Student } from '../student.ts';
-import { prepared } from './resumed.ts';
+import { atTheKeyboard, prepared, type Student } from '../student.ts';
 
 const DAY_MS = 86_400_000;
 

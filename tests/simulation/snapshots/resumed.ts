@@ -1,12 +1,9 @@
 /** What the snapshot tests share: clusters that start at once, and ways to compare a resumed cluster with the one that was copied. */
 import { stripVTControlCharacters } from 'node:util';
 import type { ClusterSpec, SnapshotInfo } from '#lab';
-import { createPreparedClusters, simulatedLab } from '#lab/simulated';
+import { simulatedLab } from '#lab/simulated';
 import type { SimulatedLab } from '../data-centre.ts';
-import { atTheKeyboard, type Student } from '../student.ts';
-
-/** Each shape boots once for all the tests of a process. */
-export const prepared = createPreparedClusters();
+import { atTheKeyboard, prepared, type Student } from '../student.ts';
 
 /** A student who can go back. */
 export interface Traveler extends Student {

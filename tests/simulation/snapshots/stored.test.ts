@@ -6,7 +6,8 @@ import { simulatedLab } from '#lab/simulated';
 import { CURRENT } from '#releases';
 import type { SimulatedLab } from '../data-centre.ts';
 import { isSampled } from '../sample.ts';
-import { busybox, prepared, travelerAt, versionsOf, type Traveler } from './resumed.ts';
+import { prepared } from '../student.ts';
+import { busybox, travelerAt, versionsOf, type Traveler } from './resumed.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const HOST_VOLUME = '{name: data, hostPath: {path: /data, type: DirectoryOrCreate}}';

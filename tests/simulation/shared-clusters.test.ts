@@ -1,0 +1,23 @@
+/** A test's history must not depend on which process has prepared its cluster. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { PreparedClusterCache } from '#lab';
+import { createPreparedClusters, simulatedLab } from '#lab/simulated';
+import { sharedThrough } from './shared-clusters.ts';
+
+test('a cluster from the shared folder has the same history as the original, without another boot', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'tabernetes-clusters-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  async function traceWith(source: PreparedClusterCache): Promise<string> {
+    const spec = { controlPlanes: 1, workers: 0, kubernetesVersion: '1.35' };
+    const { lab, settle, simulation } = await simulatedLab('shared', spec, undefined, { prepared: sharedThrough(folder, source) });
+    await settle(lab.ready);
+    await simulation.run(15_000);
+    lab.close();
+    return simulation.trace.value;
+  }
+  const original = await traceWith(createPreparedClusters());
+  expect(await traceWith({ get: () => expect.fail('It booted again.') })).toBe(original);
+});
