@@ -60,7 +60,7 @@ export const SEEDED = {
   node: named('unit/control-plane/raft', 'interleavings'),
   simulation: [
     ...named('simulation', 'seeds snapshots/stored load-balancing/power-loss'),
-    ...named('practice', 'architecture applications'),
+    ...named('practice', 'architecture applications incidents'),
   ],
   page: named('page', 'random-user resume'),
 };

@@ -25,5 +25,5 @@ export async function withCopy<T>({ student, session: { task, baseline } }: Atte
   return withSession(copy, new TaskSession(copy.lab, task, 0, structuredClone(baseline)), work);
 }
 
-const withSession = <T>(student: Student, session: TaskSession, work: Work<T>): Promise<T> =>
+export const withSession = <T>(student: Student, session: TaskSession, work: Work<T>): Promise<T> =>
   attemptTask(student, session, (attempt) => work({ ...attempt, student }));

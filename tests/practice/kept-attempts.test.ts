@@ -319,6 +319,7 @@ test.each([
   const ids = (await practice.examHeads()).map(({ id }) => id);
   expect(
     (await taskHeads())
+      .filter(({ isIncident }) => !isIncident)
       .map(({ id }) => id)
       .filter((id) => !ids.includes(id))
       .sort(),

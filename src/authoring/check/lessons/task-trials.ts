@@ -19,8 +19,13 @@ export async function attemptTask<T>(
   session: TaskSession,
   work: (attempt: Attempt) => Promise<T>,
 ): Promise<T> {
+  const { setup, incident } = session.task;
   try {
-    await located(['setup:'], session.task.setup, settle(session.setUp(), LIMIT_MS, 'the setup'));
+    await located(
+      [incident && setup.length === 0 ? 'incident:' : 'setup:'],
+      [...setup, ...(incident?.cause ?? [])],
+      settle(session.setUp(), LIMIT_MS, 'the setup'),
+    );
     return await work({
       session,
       play: (plays) => settle(session.play(plays), LIMIT_MS, 'the actions'),

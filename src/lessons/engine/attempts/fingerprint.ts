@@ -36,7 +36,7 @@ function detailsOf(file: Lesson | Task): unknown {
 
 export function fingerprintOf(file: Lesson | Task): number {
   const checks = 'steps' in file ? allSteps(file).map((step) => [step.guess?.id, step.act?.plays, conditionsOf(step)]) : conditionsOf(file);
-  const parts = [shapeOf(file.cluster), file.setup, checks];
+  const parts = [shapeOf(file.cluster), file.setup, checks, ...('incident' in file ? [file.incident?.cause] : [])];
   return isOwnLesson(file.id) ? SECOND_FORMAT + hashOf([parts, detailsOf(file)]) : hashOf(parts);
 }
 

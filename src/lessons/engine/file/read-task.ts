@@ -10,10 +10,10 @@ import { hasLaterSyntax, plainText, splitFile } from './file-text.ts';
 import { asText, asTexts, headFields, isMisspelling, readCommonHead, readHead } from './front-matter.ts';
 import type { Place } from './lesson-error.ts';
 import type { Inline, Play } from './lesson.ts';
-import { readPlays } from './plays.ts';
+import { readDuration, readPlays } from './plays.ts';
 import { readOptional, readWhole, report } from './reading.ts';
 import { fieldsOf, lacks, readFirstHeading, readSections, type Section } from './sections.ts';
-import { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './task.ts';
+import { COLLATERAL, type Incident, type Task, type TaskCheck, type TaskHead } from './task.ts';
 import { readTranslatedVariant, readVariant } from './variants.ts';
 import { CHECK_FIELDS, readCommonCheck, translateChecks } from './checks.ts';
 
@@ -30,6 +30,7 @@ const HEAD = [
   'exam',
   'cluster',
   'setup',
+  'incident',
   'expendable',
   'resources',
 ] as const;
@@ -57,18 +58,20 @@ function taskFields(head: Field): Fields {
 
 function headOf(fields: Fields, common: ReturnType<typeof readCommonHead>): TaskHead {
   const lesson = readOptional(fields.lesson, asText);
+  const isInExams = readOptional(fields.exam, (exam) => exam.flag()) ?? !fields.incident;
   return {
     ...common,
     domain: readOptional(fields.domain, (domain) => domain.oneOf(DOMAINS)) ?? DOMAINS[0],
     competencies: readCompetencies(fields.competencies),
     ...(lesson !== undefined && { lesson }),
-    ...(readOptional(fields.exam, (exam) => exam.flag()) === false && { isPracticeOnly: true }),
+    ...(!isInExams && { isPracticeOnly: true }),
+    ...(fields.incident && { isIncident: true }),
   };
 }
 
 function readCheck([id, field]: readonly [string, Field]): TaskCheck {
   if (id === COLLATERAL) field.fail(`every task has a check "${id}" already`);
-  const { points, penalty, missed, mark, ...needed } = field.fields(...CHECK_FIELDS, 'points', 'penalty', 'missed', 'mark');
+  const { points, penalty, holds, missed, mark, ...needed } = field.fields(...CHECK_FIELDS, 'points', 'penalty', 'holds', 'missed', 'mark');
   if (points && penalty) report(penalty.place, 'a check has either points or a penalty');
   const when = field.need(needed, 'when');
   const history = HISTORIES.find((name) => namesIn(when.text()).has(name));
@@ -77,6 +80,7 @@ function readCheck([id, field]: readonly [string, Field]): TaskCheck {
     ...readCommonCheck(id, field, needed),
     points: points?.number(1) ?? (penalty ? 0 : 1),
     penalty: penalty?.number(1) ?? 0,
+    ...(holds && { holdsMs: readDuration(holds) }),
     ...(missed ? { missed: line(missed) } : {}),
     ...(mark ? { mark: mark.text() } : {}),
   };
@@ -87,6 +91,11 @@ function readActions(field: Field): Play[] {
   const wrong = plays.find((play) => ['guess', 'act', 'cluster'].includes(play.do));
   if (wrong) report(field.place, `a task can't use the action "${wrong.do}"`);
   return plays;
+}
+
+function readIncident(field: Field): Incident {
+  const fields = field.fields('says', 'cause');
+  return { says: line(field.need(fields, 'says')), cause: readActions(field.need(fields, 'cause')) };
 }
 
 function checksBlock(section: Section, allowed: readonly Fenced[]): Field | undefined {
@@ -109,10 +118,12 @@ function readPlain(text: string, start: Place): Omit<Task, 'warnings'> {
   const { head, firstHeading, introduction, steps, resources } = readSections(text, start, { isTask: true });
   const [section, fields] = [steps[0]!, readOptional(head, taskFields) ?? {}];
   if (lacks(section, 'solution')) report(section.place, 'a task needs a "solution" block');
+  const incident = readOptional(fields.incident, readIncident);
   return {
     ...headOf(fields, readCommonHead(fields, text, start.file, firstHeading)),
     cluster: readOptional(fields.cluster, readCluster) ?? {},
     setup: readOptional(fields.setup, readActions) ?? [],
+    ...(incident && { incident }),
     text: [...introduction, ...section.text],
     checks: readOptional(checksBlock(section, ['checks', 'solution', 'trick']), readChecks) ?? [],
     hints: section.hints,
@@ -132,11 +143,17 @@ export const readTask = (text: string, file: string, seed = 0): Task =>
     return { ...value, warnings };
   });
 
+/** Empties the fields that may have a variant's values, which aren't valid YAML until they're filled in. */
+const withoutLongFields = (text: string, file: string): string =>
+  plainText(text, file).replace(
+    /^(setup:|expendable:|incident:)(.*\n(?:(?:(?:[ #]|- ).*)?\n)*)/gm,
+    (_field, name: string, value: string) => name + value.replace(/.+/g, ''),
+  );
+
 /** Reads only the front matter's single-line fields, which is quick and needs no variant. */
 export function readTaskHead(text: string, file: string): TaskHead {
   const start = { file, line: 1 };
-  const short = plainText(text, file).replace(/^(?:setup|expendable):.*\n(?:(?:(?:[ #]|- ).*)?\n)*/gm, (field) => field.replace(/.+/g, ''));
-  const fields = taskFields(readHead(short, start));
+  const fields = taskFields(readHead(withoutLongFields(text, file), start));
   return headOf(
     fields,
     readCommonHead(fields, text, file, () => readFirstHeading(text, start)),
@@ -145,18 +162,20 @@ export function readTaskHead(text: string, file: string): TaskHead {
 
 export function translateTaskHead<Head extends TaskHead>(task: Head, text: string, file: string): Head {
   const start = { file, line: 1 };
-  const fields = headFields(readHead(text, start), ['title', 'lang']);
+  const fields = headFields(readHead(withoutLongFields(text, file), start), ['title', 'lang', 'incident']);
   const { title, lang } = readCommonHead(fields, text, file, () => readFirstHeading(text, start));
   return { ...task, title, ...(lang && { lang }) };
 }
 
 function translatePlain(task: Task, text: string, start: Place): Task {
-  const { introduction, steps } = readSections(text, start, { isTask: true });
+  const { head, introduction, steps } = readSections(text, start, { isTask: true });
   const section = steps[0]!;
   if (section.hints.length !== task.hints.length || section.why.length > 0 !== task.why.length > 0)
     report(section.place, "the translation doesn't have the same hints and Why as the task");
+  const says = task.incident && readOptional(head, (field) => line(field.need(Object.fromEntries(field.entries()), 'incident')));
   return {
     ...translateTaskHead(task, text, start.file),
+    ...(task.incident && says && { incident: { ...task.incident, says } }),
     text: [...introduction, ...section.text],
     checks: readOptional(checksBlock(section, ['checks']), (checks) => translateChecks(task.checks, checks)) ?? [],
     hints: section.hints,

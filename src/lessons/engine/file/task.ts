@@ -13,21 +13,32 @@ export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes' | 
   readonly lesson?: string;
   /** Mock exams never draw it. */
   readonly isPracticeOnly?: boolean;
+  readonly isIncident?: boolean;
 }
 
 /** A goal, which earns `points`, or a guard, which is true from the start and costs `penalty` when it's false. */
 export interface TaskCheck extends CommonCheck {
   readonly points: number;
   readonly penalty: number;
+  /** How long it has to stay true while the task is graded. */
+  readonly holdsMs?: number;
   /** An explanation for a learner who has failed it. */
   readonly missed?: readonly Inline[];
   /** The lines of the model solution that contain this text would have passed it. */
   readonly mark?: string;
 }
 
+/** An outage that begins after the setup, on a healthy cluster. */
+export interface Incident {
+  /** The cause in one sentence, which starts the timeline. */
+  readonly says: readonly Inline[];
+  readonly cause: readonly Play[];
+}
+
 export interface Task extends TaskHead {
   readonly cluster: Partial<ClusterSpec>;
   readonly setup: readonly Play[];
+  readonly incident?: Incident;
   readonly text: readonly Block[];
   readonly checks: readonly TaskCheck[];
   readonly hints: readonly Hint[];

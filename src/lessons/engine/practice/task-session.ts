@@ -24,12 +24,17 @@ export interface Baseline {
   readonly inventory: Inventory;
 }
 
+/** The checks that are false, with what they saw if that explains anything. */
+type Failures = Map<TaskCheck, Values | undefined>;
+
 /** Lab time that the lists and each probe may take. */
 const ANSWER_WITHIN_MS = 20_000;
 /** Lab time that the cluster gets to act on the learner's last command. */
 const SETTLE_MS = 30_000;
 /** What a valid solution has restarted may need longer, and must not count as damage. */
 const RECOVER_MS = 90_000;
+/** Lab time between two tests of a check that has to hold. */
+const HOLD_STEP_MS = 5_000;
 
 /** A probe means the default namespace, whichever one the learner has made current. A later `-n` overrides this one. */
 const IN_DEFAULT_NAMESPACE = 'kubectl() { command kubectl -n default "$@"; }';
@@ -75,21 +80,23 @@ export class TaskSession {
   async setUp(): Promise<void> {
     await this.lab.ready;
     if (this.#baseline) return;
-    const { setup, text, hints, why, checks, solutions, tricks } = this.task;
+    const { setup, incident, text, hints, why, checks, solutions, tricks } = this.task;
     const remembered = this.#pluralsIn([text, hints, why, checks, solutions, tricks]);
-    await this.#observing([...remembered, ...this.#pluralsIn(setup)], async (observer) => {
+    await this.#observing([...remembered, ...this.#pluralsIn([setup, incident])], async (observer) => {
+      const values: Values = (name) => (name === 'seed' ? this.seed : observer.value(name));
       // A resumed cluster answers before its last member has reported.
       await this.#waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
       const kinds = await this.#inTime((signal) => discoverKinds(this.lab, signal));
       const watched = await watchKinds(this.lab, kinds, async (lists) => {
         await this.#waits.until(() => lists.isListed, LISTED_WITHIN_MS);
         await observer.begin();
-        await this.#playAll(setup, 'lesson', (name) => (name === 'seed' ? this.seed : observer.value(name)));
+        await this.#playAll(setup, 'lesson', values);
       });
       const [state, listed] = await this.#read(remembered);
       // If the setup has broken the API server, the watches know what it last had.
       const objects = Object.fromEntries(remembered.map((plural) => [plural, state.objects[plural] ?? observer.value(plural)])) as Lists;
       this.#baseline = { before: { ...state, objects }, inventory: inventoryOf({ ...watched, ...listed }, state.machines) };
+      if (incident) await this.#playAll(incident.cause, 'lesson', values);
     });
   }
 
@@ -163,7 +170,7 @@ export class TaskSession {
 
   /** Reads what a check with this expression would see now. */
   async valuesFor(expression: string): Promise<Values> {
-    const [state] = await this.#hurried(() => this.#read(this.#pluralsIn(expression), new Set()));
+    const state = await this.#hurried(() => this.#readState(this.#pluralsIn(expression)));
     return this.#valuesIn(state);
   }
 
@@ -177,23 +184,52 @@ export class TaskSession {
       [...new Set(['pods', ...TEMPLATE_OWNERS, ...this.#pluralsIn(task.checks)])],
       kindsIn(inventory),
     );
-    const values = this.#valuesIn(state);
-    const passed = new Set<string>();
-    const details: Record<string, CheckDetails> = {};
-    // Probes take turns, because one may use a file or a port that another uses too.
-    for (const check of task.checks) {
-      const printed = await this.#probe(check, values);
-      const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
-      if (isTrue(check.when, known)) passed.add(check.id);
-      // While the API server is down, every object would seem to be missing.
-      else if (state.objects['pods'] || this.#pluralsIn(check).length === 0) details[check.id] = explainCheck(check, task, known, language);
-    }
+    const failed = await this.#failuresOf(task.checks, state);
+    for (const [check, values] of await this.#hold(
+      task.checks.filter((each) => !failed.has(each)),
+      state,
+    ))
+      failed.set(check, values);
     this.#demandOpen();
-    return gradeOf(task, passed, damageOf(inventory, listed, state.machines, task.expendable), this.textOf, details);
+    const details: Record<string, CheckDetails> = {};
+    for (const [check, values] of failed) if (values) details[check.id] = explainCheck(check, task, values, language);
+    const passed = new Set(task.checks.filter((check) => !failed.has(check)).map(({ id }) => id));
+    // While an incident lasts, it stops things by itself.
+    const isOngoing = task.incident && [...failed.keys()].some(({ points }) => points > 0);
+    const damage = damageOf(inventory, listed, state.machines, task.expendable).filter(({ what }) => !isOngoing || what === 'deleted');
+    return gradeOf(task, passed, damage, this.textOf, details);
   }
 
-  #valuesIn(state: ClusterState): Values {
-    const before = flattened(this.#demandBaseline().before);
+  /** A check with `holds` sees `heldFrom` as `before`. */
+  async #failuresOf(checks: readonly TaskCheck[], state: ClusterState, heldFrom = state): Promise<Failures> {
+    const failed: Failures = new Map();
+    // Probes take turns, because one may use a file or a port that another uses too.
+    for (const check of checks) {
+      const values = this.#valuesIn(state, check.holdsMs ? heldFrom : undefined);
+      const printed = await this.#probe(check, values);
+      const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
+      // While the API server is down, every object would seem to be missing.
+      const isListed = this.#pluralsIn(check).every((plural) => state.objects[plural]);
+      if (!isTrue(check.when, known)) failed.set(check, isListed ? known : undefined);
+    }
+    return failed;
+  }
+
+  /** Tests checks that were true in `from` again and again, until each has failed or has held for long enough. */
+  async #hold(checks: readonly TaskCheck[], from: ClusterState): Promise<Failures> {
+    const failed: Failures = new Map();
+    const startMs = this.lab.time.now;
+    const isOpen = (check: TaskCheck): boolean => !failed.has(check) && this.lab.time.now - startMs < (check.holdsMs ?? 0);
+    for (let open = checks.filter(isOpen); open.length > 0; open = open.filter(isOpen)) {
+      await this.#letPass(HOLD_STEP_MS);
+      const state = await this.#readState(this.#pluralsIn(open));
+      for (const [check, values] of await this.#failuresOf(open, state, from)) failed.set(check, values);
+    }
+    return failed;
+  }
+
+  #valuesIn(state: ClusterState, earlier = this.#demandBaseline().before): Values {
+    const before = flattened(earlier);
     const known: Record<string, unknown> = { ...flattened(state), before, seed: this.seed, faults: this.lab.faults.list() };
     return (name) => {
       if (known[name] === undefined) throw new CelError(`the API server didn't return the ${name}`);
@@ -203,7 +239,11 @@ export class TaskSession {
 
   /** Reads `plurals` for the task's expressions, and `kinds` for the inventory. */
   #read(plurals: readonly string[], kinds?: ReadonlySet<string>): Promise<[ClusterState, Lists]> {
-    return this.#inTime((signal) => Promise.all([readState(this.lab, plurals, signal), listKinds(this.lab, signal, kinds)]));
+    return Promise.all([this.#readState(plurals), this.#inTime((signal) => listKinds(this.lab, signal, kinds))]);
+  }
+
+  #readState(plurals: readonly string[]): Promise<ClusterState> {
+    return this.#inTime((signal) => readState(this.lab, plurals, signal));
   }
 
   async #probe({ id, probe }: TaskCheck, values: Values): Promise<Printed> {
