@@ -2,6 +2,7 @@
 export { logAgent } from './logging/agent.ts';
 export { logStore } from './logging/store.ts';
 export { metricsServer } from './metrics-server/metrics-server.ts';
+export { noisyClient } from './noisy-client/noisy-client.ts';
 export { addonManifests } from './manifests.ts';
 export { kubeRbacProxy } from './prometheus/exporters/kube-rbac-proxy.ts';
 export { kubeStateMetrics } from './prometheus/exporters/kube-state-metrics.ts';

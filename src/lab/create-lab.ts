@@ -35,6 +35,7 @@ import { Capture } from './snapshots/capture.ts';
 import { wipeDisks } from './snapshots/disks.ts';
 import { awaitingPrepared } from './snapshots/prepared.ts';
 import { createStuckCalls } from './machines/stuck-calls.ts';
+import { createNoisyClient } from './workstation/noisy-client.ts';
 import { createTerminals } from './workstation/terminals.ts';
 import { survives, type TopologyFacts } from './spec/topology.ts';
 import { answerWorkstation } from './workstation/workstation-requests.ts';
@@ -133,8 +134,10 @@ class RunningLab implements Lab {
     });
     this.network = this.#changing(this.#links.network);
     this.disk = this.#changing(this.#links.disk);
+    const noisyClient = createNoisyClient(this, this.#state, this.#onFaults);
     this.faults = {
-      list: () => [...this.#certificates.faults(), ...this.#links.faults.list(), ...this.#skews.faults()],
+      list: () => [...this.#certificates.faults(), ...this.#links.faults.list(), ...this.#skews.faults(), ...noisyClient.faults()],
+      setNoisyClient: noisyClient.set,
       ...faultActs(this),
     };
     this.#roster = this.#createRoster();

@@ -151,6 +151,15 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     memoryBytes: 8 * MIB,
   },
   {
+    repository: 'tabernetes.example/noisy-client',
+    versions: ['v1.0.0'],
+    path: '/noisy-client',
+    program: lazyAddon('noisyClient'),
+    sizeBytes: 6_800_000,
+    cpuMillis: 5,
+    memoryBytes: 16 * MIB,
+  },
+  {
     repository: 'tabernetes.example/log-store',
     versions: ['v1.0.0'],
     path: '/log-store',

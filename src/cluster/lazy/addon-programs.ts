@@ -10,5 +10,6 @@ export {
   logStore,
   metricsServer,
   nodeExporter,
+  noisyClient,
   webhookCertgen,
 } from '#addons';

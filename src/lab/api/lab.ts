@@ -110,7 +110,9 @@ export type LabFault =
   | { readonly kind: 'link'; readonly from: string; readonly to: string; readonly fault: management.LinkFault }
   | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault }
   | { readonly kind: 'clock'; readonly machine: string; readonly skewMs: number }
-  | { readonly kind: 'certificates'; readonly machine: string };
+  | { readonly kind: 'certificates'; readonly machine: string }
+  /** The noisy client's Deployment. */
+  | { readonly kind: 'client'; readonly namespace: string; readonly name: string };
 
 /** Where a fault is put in: a machine, one of its components, its link to one other machine. */
 export interface FaultPlace {
@@ -240,12 +242,14 @@ export interface Lab {
     list(): readonly LabFault[];
     /**
      * Puts in any fault by its name: `power-off`, `freeze-machine`, `kill`, `stop`, `freeze`, `isolate`, `cut-one-way`, `slow-links`,
-     * `lossy-links`, `slow-disk`, `full-disk`, `read-only-disk`, `damaged-disk`, `skew-clock`, and `expire-certificates`, which affects
-     * the whole cluster and needs no place. Rejects for another one with all names.
+     * `lossy-links`, `slow-disk`, `full-disk`, `read-only-disk`, `damaged-disk`, `skew-clock`, and `expire-certificates` and `noisy-client`,
+     * which affect the whole cluster and need no place. Rejects for another one with all names.
      */
     begin(name: string, place?: FaultPlace): Promise<void>;
     /** The way out of it. */
     end(name: string, place?: FaultPlace): Promise<void>;
+    /** Deploys or removes the application of `noisy-client`. This needs a working kubectl, and lab time has to pass. */
+    setNoisyClient(isDeployed: boolean): Promise<void>;
   };
   readonly time: {
     /** Lab wall clock, milliseconds since the epoch. */

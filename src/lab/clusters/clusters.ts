@@ -321,7 +321,18 @@ export class Clusters {
     const createdWallMs = Math.ceil(time.nowMs);
     const certificates = freshCertificates(createdWallMs);
     const origin = mayBePrepared && options.prepared?.(spec) ? awaitingPrepared(machines, namesOf(plan)) : { isUnprepared: undefined };
-    await state.save({ spec, createdWallMs, certificates, links: {}, disks: {}, plan, removed: [], replaces: undefined, ...origin });
+    await state.save({
+      spec,
+      createdWallMs,
+      certificates,
+      links: {},
+      hasNoisyClient: undefined,
+      disks: {},
+      plan,
+      removed: [],
+      replaces: undefined,
+      ...origin,
+    });
     this.#startAnother();
   }
 }

@@ -11,6 +11,7 @@ import { fullDisk } from './full-disk.ts';
 import { isolate } from './isolate.ts';
 import { kill } from './kill.ts';
 import { lossyLinks } from './lossy-links.ts';
+import { noisyClient } from './noisy-client.ts';
 import { powerOff } from './power-off.ts';
 import { readOnlyDisk } from './read-only-disk.ts';
 import { skewClock } from './skew-clock.ts';
@@ -39,6 +40,7 @@ export const faults: readonly Fault[] = [
   damagedDisk,
   skewClock,
   expireCertificates,
+  noisyClient,
 ];
 
 /** The place of a fault that affects the whole cluster. */

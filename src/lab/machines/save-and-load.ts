@@ -54,6 +54,7 @@ export function savedStateOf(stored: StoredLab, plan: readonly PlannedMachine[],
     links,
     disks,
     ...(certificates && { certificates }),
+    ...(stored.hasNoisyClient && { hasNoisyClient: true }),
   };
 }
 

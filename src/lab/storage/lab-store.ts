@@ -56,6 +56,8 @@ export interface StoredLab {
   readonly disks?: Readonly<Record<string, DiskFault>>;
   /** Absent in labs that were stored before certificates were renewed. */
   readonly certificates?: StoredCertificates;
+  /** The application of the fault `noisy-client` is deployed. */
+  readonly hasNoisyClient?: true | undefined;
   /** Only in the middle of a load: the machines of the cluster before, whose disks have yet to give way to those of the journal. */
   readonly replaces?: readonly string[] | undefined;
   /** Each machine has two disks, and each restore of a snapshot switches between them. */
@@ -77,7 +79,7 @@ export const diskName = ({ usesSecondDisks }: StoredLab, machine: string): strin
 export type SavedState = Required<
   Pick<StoredLab, 'spec' | 'createdWallMs' | 'lastWallMs' | 'machines' | 'plan' | 'removed' | 'links' | 'disks'>
 > &
-  Pick<StoredLab, 'certificates'>;
+  Pick<StoredLab, 'hasNoisyClient' | 'certificates'>;
 
 /** Where it is remembered. Bodies: IndexedDB, and memory for ephemeral labs. */
 export interface LabStore {

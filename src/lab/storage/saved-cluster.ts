@@ -88,6 +88,7 @@ const STATE: Readonly<Record<keyof SavedState, Check>> = {
     having({ down: oneOf(true, false, undefined), latencyMs: optional(number), jitterMs: optional(number), loss: optional(number) }),
   ),
   disks: mapOf(machineName, oneOf('full', 'slow', 'read-only', 'corrupt-tail')),
+  hasNoisyClient: oneOf(true, undefined),
   certificates: optional(
     having({
       issuedWallMs: optional(number),

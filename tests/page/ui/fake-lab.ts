@@ -222,7 +222,16 @@ export function createFakeLab(options: FakeOptions): Lab {
           ...(fault === 'none' ? [] : [{ kind: 'disk' as const, machine, fault }]),
         ]),
     },
-    faults: { list: () => faults, begin: () => Promise.resolve(), end: () => Promise.resolve() },
+    faults: {
+      list: () => faults,
+      begin: () => Promise.resolve(),
+      end: () => Promise.resolve(),
+      setNoisyClient: (isDeployed) =>
+        setFaults([
+          ...faults.filter(({ kind }) => kind !== 'client'),
+          ...(isDeployed ? [{ kind: 'client', namespace: 'noisy-client', name: 'stock-sync' } as const] : []),
+        ]),
+    },
     time: {
       get now() {
         return now;

@@ -33,7 +33,7 @@ export type Departure = { readonly fix: Fix } & (
   | { readonly kind: 'component'; readonly machine: string; readonly component: string; readonly state: 'frozen' | 'stopped' }
   | {
       readonly kind: 'fault';
-      readonly of: 'link' | 'disk' | 'clock' | 'certificates';
+      readonly of: 'link' | 'disk' | 'clock' | 'certificates' | 'client';
       readonly machine: string;
       readonly isMisplaced: boolean;
     }

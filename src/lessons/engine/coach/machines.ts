@@ -46,6 +46,7 @@ export function outagesOf(machines: readonly MachineInfo[], faults: readonly Lab
     ...removed.map((machine) => ({ key: machine, machine, state: 'removed' as const })),
     ...machines.flatMap(ofMachine),
     ...faults.map((fault) => {
+      if (fault.kind === 'client') return { key: `client ${fault.name}`, machine: '', state: fault.kind };
       if (fault.kind !== 'link') return { key: `${fault.kind} ${fault.machine}`, machine: fault.machine, state: fault.kind };
       // Isolating a machine also cuts the links that start at the others.
       const [machine, peer] = [fault.from, fault.to].sort((a, b) => links.get(b)! - links.get(a)!);

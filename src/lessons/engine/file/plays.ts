@@ -27,7 +27,7 @@ function readFault(kind: 'fault' | 'end', field: Field): Play {
   return {
     do: kind,
     name,
-    machine: template(field.need(fields, 'machine')),
+    machine: fault.of === 'cluster' && !fields.machine ? [] : template(field.need(fields, 'machine')),
     ...(fields.component ? { component: fields.component.text() } : {}),
     ...(fields.other ? { other: template(fields.other) } : {}),
   };

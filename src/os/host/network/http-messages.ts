@@ -16,6 +16,8 @@ export interface HttpRequestHead {
 
 /** A request to send: a body that is there, or one that streams. */
 export interface HttpRequest extends HttpRequestHead {
+  /** The client won't read a successful response's body. The server does all of its work, but a whole body isn't copied between machines. */
+  readonly discardsResult?: boolean;
   readonly body?: BodyChunk | AsyncIterable<BodyChunk>;
 }
 

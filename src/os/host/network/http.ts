@@ -14,7 +14,6 @@ import {
   type HeaderPairs,
   type HttpHandler,
   type HttpRequest,
-  type HttpRequestHead,
   type HttpResponse,
   type IncomingRequest,
 } from './http-messages.ts';
@@ -89,7 +88,7 @@ function duplexOf(stream: WireStream): Duplex {
 }
 
 async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler, first?: object): Promise<void> {
-  const head = (first ?? (await stream.receive())) as (HttpRequestHead & { readonly body?: string }) | undefined;
+  const head = (first ?? (await stream.receive())) as (HttpRequest & { readonly body?: string }) | undefined;
   if (!head) return stream.cancel('no request');
   // A gRPC client has dialed the wrong port.
   if (head.path === undefined) return stream.end();
@@ -99,7 +98,8 @@ async function serveExchange(stream: WireStream, connection: Connection, handler
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
   const answer = await handler({ method, path, headers: head.headers, text, chunks, peer: connection.peer, signal: aborter.signal });
   const { status, headers, body = '' } = answer;
-  if ((typeof body === 'string' || body instanceof Uint8Array) && !answer.upgrade) return stream.send({ status, headers, body }, true);
+  if ((typeof body === 'string' || body instanceof Uint8Array) && !answer.upgrade)
+    return stream.send({ status, headers, body: head.discardsResult && status < 400 ? '' : body }, true);
   await stream.send({ status, headers });
   await (answer.upgrade ? answer.upgrade(duplexOf(stream)) : sendBody(stream, body));
 }
@@ -175,7 +175,8 @@ async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): P
   // A request to upgrade has no body: its direction stays open for what is said after the answer 101.
   const wantsUpgrade = header(headers, 'upgrade') !== undefined;
   const isWhole = typeof body === 'string' && !wantsUpgrade;
-  await stream.send(isWhole ? { method, path, headers, body } : { method, path, headers }, isWhole);
+  const first = isWhole ? { method, path, headers, body } : { method, path, headers };
+  await stream.send(request.discardsResult ? { ...first, discardsResult: true } : first, isWhole);
   // The answer may come before the whole body was taken, so the body goes out beside waiting for the head.
   if (!isWhole && !wantsUpgrade) sendBody(stream, body).catch((error: unknown) => stream.cancel(errorMessage(error)));
   const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: BodyChunk } | undefined;

@@ -27,6 +27,7 @@ export const coach: Catalogue['coach'] = {
     disk: (machine) => `${machine} hat eine Festplattenstörung`,
     clock: (machine) => `Die Uhr auf ${machine} geht falsch`,
     certificates: (machine) => `Die Zertifikate auf ${machine} sind abgelaufen`,
+    client: () => 'Ein Client überflutet den API-Server',
   },
   deleted: {
     title: (name) => `${name} wurde gelöscht`,

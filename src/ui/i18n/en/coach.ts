@@ -27,6 +27,7 @@ export const english = {
     disk: (machine: string) => `${machine} has a disk fault`,
     clock: (machine: string) => `The clock on ${machine} is wrong`,
     certificates: (machine: string) => `The certificates on ${machine} have expired`,
+    client: () => 'A noisy client is flooding the API server',
   },
   deleted: {
     title: (name: string) => `${name} has been deleted`,

@@ -80,7 +80,10 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'component':
       return { title: texts.component[advice.state](advice.component, advice.machine), sentences: [texts.machine.needed] };
     case 'fault':
-      return { title: texts.fault[advice.of](advice.machine), sentences: [texts.machine[advice.isMisplaced ? 'other' : 'needed']] };
+      return {
+        title: texts.fault[advice.of](advice.machine),
+        sentences: advice.of === 'client' ? [] : [texts.machine[advice.isMisplaced ? 'other' : 'needed']],
+      };
     case 'deleted':
       return { title: texts.deleted.title(advice.name), sentences: [texts.deleted.text(`${advice.resource}/${plain(advice.name)}`)] };
     case 'misnamed': {

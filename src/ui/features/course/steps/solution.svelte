@@ -22,6 +22,10 @@
   {:else}
     {@const fault = faults.find(({ name }) => name === play.name)!}
     {@const place = [textOf(play.machine), play.component, play.other && textOf(play.other)]}
-    <p>{inActiveLanguage((play.do === 'end' ? fault.remedy! : fault).texts).title}: <code>{place.filter(Boolean).join(', ')}</code></p>
+    <p>
+      {inActiveLanguage((play.do === 'end' ? fault.remedy! : fault).texts).title}{#if fault.of !== 'cluster'}: <code
+          >{place.filter(Boolean).join(', ')}</code
+        >{/if}
+    </p>
   {/if}
 {/each}

@@ -1,0 +1,97 @@
+/** Deploys and removes the application of the fault `noisy-client`. It's an ordinary workload, so the user can also delete it. */
+import { ignoreFailure } from '#stdlib';
+import type { Lab, LabFault } from '../api/lab.ts';
+import type { LabState } from '../state/lab-state.ts';
+
+const NAMESPACE = 'noisy-client';
+const NAME = 'stock-sync';
+const NAMESPACE_PATH = `/api/v1/namespaces/${NAMESPACE}`;
+const DEPLOYMENT_PATH = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments/${NAME}`;
+const METADATA = `metadata: {name: ${NAME}, namespace: ${NAMESPACE}}`;
+const CONTROL_PLANE = 'key: node-role.kubernetes.io/control-plane';
+
+/** A pod keeps one connection, so each has to be able to overload an API server. It runs on a control plane node only as a last resort. */
+const MANIFEST = `apiVersion: v1
+kind: List
+items:
+- {apiVersion: v1, kind: Namespace, metadata: {name: ${NAMESPACE}}}
+- {apiVersion: v1, kind: ServiceAccount, ${METADATA}}
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  ${METADATA}
+  rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, create, update]}]
+- apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  ${METADATA}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ${NAME}}
+  subjects: [{kind: ServiceAccount, name: ${NAME}, namespace: ${NAMESPACE}}]
+- apiVersion: apps/v1
+  kind: Deployment
+  ${METADATA}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: ${NAME}}}
+    template:
+      metadata: {labels: {app: ${NAME}}}
+      spec:
+        serviceAccountName: ${NAME}
+        tolerations: [{${CONTROL_PLANE}, effect: NoSchedule}]
+        affinity:
+          nodeAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, preference: {matchExpressions: [{${CONTROL_PLANE}, operator: DoesNotExist}]}}
+        containers:
+        - name: ${NAME}
+          image: tabernetes.example/noisy-client:v1.0.0
+          args: [--namespace=${NAMESPACE}, --objects=20, --size=200000, --qps=200, --concurrency=1000, --ignore-retry-after]
+`;
+
+export interface NoisyClient {
+  faults(): LabFault[];
+  readonly set: Lab['faults']['setNoisyClient'];
+}
+
+export function createNoisyClient(lab: Pick<Lab, 'run' | 'fetch' | 'on'>, state: LabState, onFaults: () => void): NoisyClient {
+  /** It changes with every call of `set` and every new cluster, which makes a check that is still in progress obsolete. */
+  let generation = 0;
+  const kubectl = async (args: string, stdin = ''): Promise<void> => {
+    const { exitCode, stderr } = await lab.run(`kubectl ${args}`, { session: 'lab', stdin });
+    if (exitCode !== 0) throw new Error(`kubectl ${args} failed: ${stderr.trim()}`);
+  };
+  const presenceOf = async (path: string): Promise<'missing' | 'terminating' | undefined> => {
+    const response = await lab.fetch(path);
+    const text = await response.text();
+    if (response.status === 404) return 'missing';
+    return text.includes('"deletionTimestamp":') ? 'terminating' : undefined;
+  };
+  const save = (isDeployed: boolean): Promise<void> => {
+    generation++;
+    const saved = state.save({ hasNoisyClient: isDeployed || undefined });
+    onFaults();
+    return saved;
+  };
+  const noticeDeletion = async (): Promise<void> => {
+    const before = generation;
+    const isGone = (await presenceOf(NAMESPACE_PATH)) ?? (await presenceOf(DEPLOYMENT_PATH));
+    if (isGone && generation === before) await save(false);
+  };
+  lab.on('cluster', () => generation++);
+  lab.on('change', () => {
+    if (state.stored.hasNoisyClient) ignoreFailure(noticeDeletion(), 'the fault stays listed until the next change');
+  });
+  return {
+    faults: () => (state.stored.hasNoisyClient ? [{ kind: 'client', namespace: NAMESPACE, name: NAME }] : []),
+    async set(isDeployed) {
+      if (isDeployed) {
+        if ((await presenceOf(NAMESPACE_PATH)) === 'terminating') await kubectl(`wait --for=delete namespace/${NAMESPACE} --timeout=1m`);
+        await kubectl('apply -f -', MANIFEST);
+      } else if (state.stored.hasNoisyClient) {
+        // Without its RoleBinding, the client's requests are cheap at once, even if no controller or kubelet can stop its pods.
+        await kubectl(
+          `delete -n ${NAMESPACE} rolebinding/${NAME} deployment/${NAME} namespace/${NAMESPACE} --ignore-not-found --wait=false`,
+        );
+      }
+      await save(isDeployed);
+    },
+  };
+}
