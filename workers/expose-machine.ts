@@ -95,7 +95,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
       booted().host.machine.card.setFault(peerAddress, fault);
       booted().host.machine.queue.enqueue(() => undefined);
     },
-    diskFault: (fault: Parameters<BrowserMachine['setDiskFault']>[0]): void => booted().host.setDiskFault(fault),
+    diskFault: (...fault: Parameters<BrowserMachine['setDiskFault']>): void => booted().host.setDiskFault(...fault),
   };
   Comlink.expose(api);
 }

@@ -184,7 +184,7 @@ function ordeal(cluster: EtcdCluster, members: readonly number[], random: Random
   const thaw = (): void => {
     for (const at of members) {
       simulation.machine(memberName(at))?.signal(undefined, 'CONT');
-      simulation.disk(memberName(at)).setFault('none');
+      simulation.machine(memberName(at))?.setDiskLatency(0);
     }
     simulation.heal();
   };
@@ -215,7 +215,7 @@ function ordeal(cluster: EtcdCluster, members: readonly number[], random: Random
         jitterMs: random.below(200),
         loss: random.next() * 0.4,
       }),
-    slowDisk: (_, name) => simulation.disk(name).setFault('slow'),
+    slowDisk: (_, name) => simulation.machine(name)?.setDiskLatency(400),
     heal: thaw,
   };
   return {

@@ -46,7 +46,7 @@ describe('etcd killed between a disk write and its completion', () => {
     const { simulation } = cluster;
     await cluster.leader();
     await cluster.settle(cluster.client(1).put({ key: 'before', value: '1' }));
-    simulation.disk(memberName(1)).setFault('slow');
+    simulation.machine(memberName(1))?.setDiskLatency(400);
     const put = outcome(cluster.client(1).put({ key: 'during', value: '1' }, { timeoutMs: 5_000 }));
     await untilWriting(cluster, 1);
     const sent = packetsFrom(cluster, memberName(1));
@@ -55,7 +55,7 @@ describe('etcd killed between a disk write and its completion', () => {
     await simulation.run(5_000);
     expect(simulation.disk(memberName(1)).underWayCount).toBe(0);
     expect(sent.filter((kind) => kind !== 'reset' && kind !== 'refused')).toEqual([]);
-    simulation.disk(memberName(1)).setFault('none');
+    simulation.machine(memberName(1))?.setDiskLatency(0);
     await cluster.start(1);
     await cluster.leader();
     const read = await cluster.settle(cluster.client(1).range({ key: 'before' }));
@@ -72,7 +72,7 @@ describe('etcd killed between a disk write and its completion', () => {
     await simulation.run(500);
     const newest = Math.max(...confirmed);
     expect(newest).toBeGreaterThan(0);
-    simulation.disk(memberName(follower)).setFault('slow');
+    simulation.machine(memberName(follower))?.setDiskLatency(400);
     const put = outcome(cluster.client(leader).put({ key: 'during', value: '1' }, { timeoutMs: 5_000 }));
     await untilWriting(cluster, follower);
     const sent = packetsFrom(cluster, memberName(follower));
@@ -87,7 +87,7 @@ describe('etcd killed between a disk write and its completion', () => {
     const cluster = await createEtcdCluster(1, 'power cut while writing');
     const { simulation } = cluster;
     await cluster.leader();
-    simulation.disk(memberName(1)).setFault('slow');
+    simulation.machine(memberName(1))?.setDiskLatency(400);
     const put = outcome(cluster.client(1).put({ key: 'during', value: '1' }, { timeoutMs: 5_000 }));
     await untilWriting(cluster, 1);
     const sent = packetsFrom(cluster, memberName(1));

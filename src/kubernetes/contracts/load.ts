@@ -49,3 +49,16 @@ export interface ApiLoad {
   /** This is empty if API Priority and Fairness is off. */
   readonly levels: readonly LevelLoad[];
 }
+
+/** An etcd member's load. The counts run from the start of its process. */
+export interface EtcdLoad {
+  readonly startedMs: number;
+  readonly atMs: number;
+  /** The entries that it has written to its log. */
+  readonly writes: number;
+  readonly fsyncs: number;
+  /** The sum of the time that they took. */
+  readonly fsyncMs: number;
+  /** How long the current fsync has been running, or 0. */
+  readonly pendingFsyncMs: number;
+}

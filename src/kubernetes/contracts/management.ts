@@ -219,7 +219,7 @@ export interface HeldMachine {
 export interface MachineManagement {
   /** Applies at this machine's network card, to frames that arrive from the machine at `peerAddress`. Resolves when in force. */
   linkFault(peerAddress: string, fault: LinkFault): Promise<void>;
-  diskFault(fault: 'full' | 'slow' | 'read-only' | 'corrupt-tail' | 'none'): Promise<void>;
+  diskFault(fault: 'full' | 'read-only' | 'corrupt-tail' | 'none', latencyMs: number): Promise<void>;
   clockSkew(skewMs: number): Promise<void>;
   /** Rewrites the certificates, and restarts the components that have to load them. Resolves when the files are durable. */
   changeCertificates(order: CertificateOrder): Promise<void>;

@@ -108,7 +108,7 @@ export type { DiskFault, SnapshotInfo };
 /** A fault that was put in and not yet healed: of one direction of a link, or of a machine's disk, clock or certificates. Switched-off machines are no faults of this kind. */
 export type LabFault =
   | { readonly kind: 'link'; readonly from: string; readonly to: string; readonly fault: management.LinkFault }
-  | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault }
+  | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault; readonly latencyMs?: number }
   | { readonly kind: 'clock'; readonly machine: string; readonly skewMs: number }
   | { readonly kind: 'certificates'; readonly machine: string }
   /** The noisy client's Deployment. */
@@ -119,6 +119,8 @@ export interface FaultPlace {
   readonly machine: string;
   readonly component?: string;
   readonly other?: string;
+  /** Only `slow-disk` takes it. The default is 400. */
+  readonly latencyMs?: number;
 }
 
 /** Events of the lab, by name. */
@@ -236,6 +238,8 @@ export interface Lab {
   readonly disk: {
     /** Of a machine that is off, the fault is there, or gone, when it is switched on. */
     fault(machine: string, fault: DiskFault | 'none'): Promise<void>;
+    /** Makes the disk `slow`, with up to 60,000 ms for each synced write. 0 ends that. */
+    latency(machine: string, ms: number): Promise<void>;
   };
   readonly faults: {
     /** The faults of links, disks, certificates and clocks that there are now. All but those of clocks outlive a reload. */

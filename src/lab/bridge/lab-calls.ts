@@ -75,6 +75,7 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   'disk.fault': changes('string, string', (lab, machine: string, fault: Parameters<Lab['disk']['fault']>[1]) =>
     lab.disk.fault(machine, fault),
   ),
+  'disk.latency': changes('string, number', (lab, machine: string, ms: number) => lab.disk.latency(machine, ms)),
   'faults.list': reads('', (lab) => lab.faults.list()),
   'faults.begin': changes('string, object?', (lab, name: string, place: Parameters<Lab['faults']['begin']>[1]) =>
     lab.faults.begin(name, place),

@@ -47,6 +47,8 @@ export interface Fault extends FaultAct {
   readonly name: string;
   /** What it befalls: everything on a machine, one component, all links of a machine or the one to `other`, a disk, a clock, every machine. */
   readonly of: 'machine' | 'component' | 'links' | 'disk' | 'clock' | 'cluster';
+  /** The largest `latencyMs` that its place may have. Without this, it takes none. */
+  readonly maxLatencyMs?: number;
   /** What is told where it is done to a single link; absent where it cannot be. */
   readonly onLink?: InEachLanguage<ActTexts>;
   /** What is said of a link or a machine that has it, as `lab.faults.list()` tells it: `+300 ms`, `disk full`. */

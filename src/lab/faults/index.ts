@@ -52,6 +52,7 @@ function faultNamed(name: string, place: FaultPlace): Fault {
   if (found.of !== 'cluster' && place === EVERYWHERE) throw new Error(`${name} needs a place, such as { machine: "worker-1" }`);
   if (found.of === 'component' && place.component === undefined)
     throw new Error(`${name} affects a component, so it needs both a machine and a component`);
+  if (place.latencyMs !== undefined && !found.maxLatencyMs) throw new Error(`${name} doesn't take latencyMs`);
   return found;
 }
 

@@ -1,4 +1,5 @@
 /** Every write to a disk takes much longer. */
+import { DISK_LATENCY_MAX_MS, SLOW_DISK_MS } from '../spec/disk-latency.ts';
 import { diskFault, drawnDisk } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 
@@ -11,5 +12,7 @@ export const slowDisk: Fault = {
       de: { title: 'Festplatte verlangsamen', does: 'Jeder Schreibvorgang dauert viel länger. Das verzögert die Commits von etcd.' },
     },
   }),
+  maxLatencyMs: DISK_LATENCY_MAX_MS,
+  act: (lab, { machine, latencyMs = SLOW_DISK_MS }) => lab.disk.latency(machine, latencyMs),
   draw: drawnDisk('slow'),
 };

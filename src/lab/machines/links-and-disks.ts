@@ -2,6 +2,8 @@
 import type { management } from '#contracts';
 import type { Lab } from '../api/lab.ts';
 import type { LabState } from '../state/lab-state.ts';
+import { DISK_LATENCY_MAX_MS, isDiskLatency } from '../spec/disk-latency.ts';
+import { diskSettingsOf, type DiskFault } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
 
 /** What the lab offers of them, and what its power switches need. */
@@ -27,7 +29,12 @@ export function createLinksAndDisks(state: LabState, power: () => Power, onFault
         const [from = '', to = ''] = link.split('>');
         return { kind: 'link' as const, from, to, fault };
       }),
-      ...Object.entries(state.stored.disks ?? {}).map(([machine, fault]) => ({ kind: 'disk' as const, machine, fault })),
+      ...Object.entries(state.stored.disks ?? {}).map(([machine, fault]) => ({
+        kind: 'disk' as const,
+        machine,
+        fault,
+        ...(fault === 'slow' && { latencyMs: diskSettingsOf(state.stored, machine)[1] }),
+      })),
     ],
   };
   /** Each link as it is now, whatever it was when this was begun. */
@@ -66,14 +73,31 @@ export function createLinksAndDisks(state: LabState, power: () => Power, onFault
       link: async (a, b, fault) => setLinks({ ...state.stored.links, [linkOf(named(a), named(b))]: fault }),
       heal: () => setLinks({}),
     },
-    disk: {
-      async fault(machine, fault) {
-        const { [named(machine)]: _healed, ...others } = state.stored.disks ?? {};
-        const saved = state.save({ disks: fault === 'none' ? others : { ...others, [machine]: fault } });
-        await power().running.get(machine)?.diskFault(fault);
-        await saved;
-        onFaults();
-      },
+    disk: diskControls(state, power, onFaults),
+  };
+}
+
+function diskControls(state: LabState, power: () => Power, onFaults: () => void): Lab['disk'] {
+  async function set(machine: string, fault: DiskFault | 'none', latencyMs?: number): Promise<void> {
+    const { name } = power().machine(machine).planned;
+    const { [name]: _fault, ...disks } = state.stored.disks ?? {};
+    const { [name]: _latency, ...diskLatencies } = state.stored.diskLatencies ?? {};
+    const saved = state.save({
+      disks: fault === 'none' ? disks : { ...disks, [name]: fault },
+      diskLatencies: latencyMs ? { ...diskLatencies, [name]: latencyMs } : diskLatencies,
+    });
+    await power()
+      .running.get(name)
+      ?.diskFault(...diskSettingsOf(state.stored, name));
+    await saved;
+    onFaults();
+  }
+  return {
+    fault: (machine, fault) => set(machine, fault),
+    async latency(machine, ms) {
+      if (!isDiskLatency(ms)) throw new Error(`a disk's latency must be a number from 0 to ${DISK_LATENCY_MAX_MS} ms, not ${String(ms)}`);
+      // Taking the latency away doesn't repair another fault.
+      await set(machine, ms > 0 ? 'slow' : diskSettingsOf(state.stored, machine)[0], ms);
     },
   };
 }

@@ -4,7 +4,7 @@ import type { BootRequest } from '#lifecycle';
 import { errorMessage } from '#stdlib';
 import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import { LabError } from '../spec/facts.ts';
-import type { DiskFault } from '../api/lab.ts';
+import { diskSettingsOf } from '../storage/lab-store.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import type { LabState } from '../state/lab-state.ts';
 import type { StuckCalls } from './stuck-calls.ts';
@@ -102,10 +102,10 @@ export class MachineWorker {
     });
     this.#throwIfTerminated();
     // The stored fault can change while it is being applied, and a booting machine isn't notified of that.
-    let applied: DiskFault | undefined;
-    while (applied !== state.stored.disks?.[name]) {
-      applied = state.stored.disks?.[name];
-      await machine.diskFault(applied ?? 'none');
+    let applied: ReturnType<typeof diskSettingsOf> = ['none', 0];
+    while (applied.join() !== diskSettingsOf(state.stored, name).join()) {
+      applied = diskSettingsOf(state.stored, name);
+      await machine.diskFault(...applied);
       this.#throwIfTerminated();
     }
     this.#management = dataCentre.onSilence ? stuck.guard(name, machine) : machine;

@@ -43,7 +43,7 @@ export async function copyDisks(
 
 /** What a saved cluster or a snapshot keeps of the lab's state. */
 export function savedStateOf(stored: StoredLab, plan: readonly PlannedMachine[], nowMs: number): SavedState {
-  const { spec, createdWallMs, machines, links, disks = {}, removed = [], certificates } = stored;
+  const { spec, createdWallMs, machines, links, disks = {}, removed = [], certificates, diskLatencies } = stored;
   return {
     spec,
     createdWallMs,
@@ -53,6 +53,7 @@ export function savedStateOf(stored: StoredLab, plan: readonly PlannedMachine[],
     removed,
     links,
     disks,
+    ...(diskLatencies && { diskLatencies }),
     ...(certificates && { certificates }),
     ...(stored.hasNoisyClient && { hasNoisyClient: true }),
   };

@@ -54,7 +54,7 @@ export function createStuckCalls(stuckNames: () => readonly string[]): StuckCall
         linkFault: (peerAddress, fault) => leave(machine.linkFault(peerAddress, fault)),
         release: () => leave(machine.release()),
         startSaving: () => leave(machine.startSaving()),
-        diskFault: (fault) => leave(machine.diskFault(fault)),
+        diskFault: (...fault) => leave(machine.diskFault(...fault)),
         planChanged: (provisioning) => leave(machine.planChanged(provisioning)),
       };
       return Object.setPrototypeOf(guarded, machine) as typeof machine;

@@ -58,7 +58,8 @@ export function simulatedDataCentre(simulation: Simulation): management.DataCent
           machine.card.setFault(peerAddress, fault);
           return Promise.resolve();
         },
-        diskFault(fault: Parameters<management.MachineManagement['diskFault']>[0]) {
+        diskFault(fault: Parameters<management.MachineManagement['diskFault']>[0], latencyMs: number) {
+          machine.setDiskLatency(latencyMs);
           simulation.disk(disk).setFault(fault);
           return Promise.resolve();
         },

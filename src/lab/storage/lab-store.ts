@@ -1,5 +1,6 @@
 /** What the data centre remembers over a reload: the cluster's spec, which machines are on, their lives, the faults, the clock. */
 import type { management } from '#contracts';
+import { SLOW_DISK_MS } from '../spec/disk-latency.ts';
 import type { PlannedMachine } from '../spec/cluster-spec.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
@@ -54,6 +55,8 @@ export interface StoredLab {
   readonly links: Readonly<Record<string, management.LinkFault>>;
   /** Faults of disks by machine; labs stored before there were any have none. */
   readonly disks?: Readonly<Record<string, DiskFault>>;
+  /** In milliseconds. A slow disk that isn't listed has the default. */
+  readonly diskLatencies?: Readonly<Record<string, number>> | undefined;
   /** Absent in labs that were stored before certificates were renewed. */
   readonly certificates?: StoredCertificates;
   /** The application of the fault `noisy-client` is deployed. */
@@ -80,6 +83,12 @@ export type SavedState = Required<
   Pick<StoredLab, 'spec' | 'createdWallMs' | 'lastWallMs' | 'machines' | 'plan' | 'removed' | 'links' | 'disks'>
 > &
   Pick<StoredLab, 'hasNoisyClient' | 'certificates'>;
+
+/** Returns a disk's fault as its machine takes it. */
+export function diskSettingsOf(stored: StoredLab, machine: string): Parameters<management.MachineManagement['diskFault']> {
+  const fault = stored.disks?.[machine] ?? 'none';
+  return fault === 'slow' ? ['none', stored.diskLatencies?.[machine] ?? SLOW_DISK_MS] : [fault, 0];
+}
 
 /** Where it is remembered. Bodies: IndexedDB, and memory for ephemeral labs. */
 export interface LabStore {

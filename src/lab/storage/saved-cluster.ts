@@ -3,6 +3,7 @@ import type { management } from '#contracts';
 import { MINORS } from '#releases';
 import { checkBase64 } from '#stdlib';
 import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, withVersion, type ClusterSpec } from '../spec/cluster-spec.ts';
+import { isDiskLatency } from '../spec/disk-latency.ts';
 import { LabError } from '../spec/facts.ts';
 import type { SavedState } from './lab-store.ts';
 
@@ -89,6 +90,7 @@ const STATE: Readonly<Record<keyof SavedState, Check>> = {
   ),
   disks: mapOf(machineName, oneOf('full', 'slow', 'read-only', 'corrupt-tail')),
   hasNoisyClient: oneOf(true, undefined),
+  diskLatencies: optional(mapOf(machineName, isDiskLatency)),
   certificates: optional(
     having({
       issuedWallMs: optional(number),

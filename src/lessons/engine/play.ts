@@ -81,6 +81,7 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
         machine: filled(play.machine, values),
         ...(play.component ? { component: play.component } : {}),
         ...(play.other ? { other: filled(play.other, values) } : {}),
+        ...(play.latencyMs === undefined ? {} : { latencyMs: play.latencyMs }),
       };
       // A learner may have switched it on already, and the rest of the button's work still has to be done.
       if (play.do === 'end' && play.name === 'power-off' && (await isRunning(lab, place.machine))) return;

@@ -216,6 +216,11 @@ export function createFakeLab(options: FakeOptions): Lab {
       heal: () => setFaults(faults.filter(({ kind }) => kind !== 'link')),
     },
     disk: {
+      latency: (machine, latencyMs) =>
+        setFaults([
+          ...faults.filter((each) => each.kind !== 'disk' || each.machine !== machine),
+          ...(latencyMs === 0 ? [] : [{ kind: 'disk' as const, machine, fault: 'slow' as const, latencyMs }]),
+        ]),
       fault: (machine, fault) =>
         setFaults([
           ...faults.filter((each) => each.kind !== 'disk' || each.machine !== machine),

@@ -47,6 +47,8 @@ export interface Site {
   readonly url: string;
   readonly disk: SimulatedDisk;
   readonly config: EtcdConfig;
+  /** It's added inside the disk, so that a power cut finds writes under way. */
+  diskLatencyMs: number;
   life: Life | undefined;
   lives: number;
   /** Who it joins an existing cluster as; undefined for one of the first members. */
@@ -111,9 +113,9 @@ export class Cluster {
     );
     const disk = createSimulatedDisk(name, world.random.fork(`disk/${name}`), world.trace, (ms, run) => {
       const { life } = site;
-      world.after(ms, () => life?.run(run));
+      world.after(ms + site.diskLatencyMs, () => life?.run(run));
     });
-    const damage = { isDamaged: false, isToBeDamaged: false };
+    const damage = { isDamaged: false, isToBeDamaged: false, diskLatencyMs: 0 };
     const site: Site = {
       name,
       url: urlOf(name),

@@ -89,8 +89,12 @@ export function befall(cluster: Cluster, administrator: Administrator, fault: Fa
   };
   const disk = (kind: 'slow' | 'full' | 'failing'): void => {
     marks[`disk ${kind}`]++;
-    site.disk.setFault(kind);
-    later(() => site.disk.setFault('none'));
+    if (kind === 'slow') site.diskLatencyMs = 400;
+    else site.disk.setFault(kind);
+    later(() => {
+      site.diskLatencyMs = 0;
+      site.disk.setFault('none');
+    });
   };
   const cut = (from: Site, to: Site): void => {
     world.cut(from.name, to.name);
@@ -179,6 +183,7 @@ function damage(cluster: Cluster, administrator: Administrator, site: Site, faul
 export function healAll(cluster: Cluster): void {
   cluster.world.mendAll();
   for (const site of cluster.sites) {
+    site.diskLatencyMs = 0;
     site.disk.setFault('none');
     site.life?.thaw();
     cluster.start(site);

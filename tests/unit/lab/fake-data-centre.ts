@@ -70,7 +70,8 @@ export function fakeDataCentre(): FakeDataCentre {
         const machine = {
           linkFault: (peer: string, fault: object) =>
             Promise.resolve(void centre.told.push(`${name} link ${peer} ${JSON.stringify(fault)}`)),
-          diskFault: (fault: string) => Promise.resolve(void centre.told.push(`${name} disk ${fault}`)),
+          diskFault: (fault: string, latencyMs: number) =>
+            Promise.resolve(void centre.told.push(`${name} disk ${latencyMs > 0 ? 'slow' : fault}`)),
           clockSkew: (ms: number) => Promise.resolve(void centre.told.push(`${name} clock ${ms}`)),
           changeCertificates: ({ action }: management.CertificateOrder) =>
             Promise.resolve(void centre.told.push(`${name} certificates ${action}`)),

@@ -33,7 +33,7 @@ test('a load brings back disks, switches and faults, and leaves nothing of its o
   expect(dataCentre.disks.get('worker-1')).toEqual(diskOf('saved ü \ud800'));
   expect([...dataCentre.disks.keys()]).toEqual(['load-balancer', 'control-plane', 'worker-1', 'workstation']);
   expect(dataCentre.running).toEqual(['load-balancer', 'control-plane', 'workstation']);
-  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow' }]);
+  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow', latencyMs: 400 }]);
   expect(JSON.stringify(await store.load())).not.toContain('replaces');
 });
 

@@ -97,6 +97,7 @@ export type Play =
       readonly machine: Template;
       readonly component?: string;
       readonly other?: Template;
+      readonly latencyMs?: number;
     }
   /** Takes a machine away for good. */
   | { readonly do: 'remove'; readonly machine: Template }

@@ -18,18 +18,22 @@ export function readDuration(field: Field): number {
 const template = (field: Field) => readTemplate(field.text(), field.place);
 
 function readFault(kind: 'fault' | 'end', field: Field): Play {
-  const fields = field.fields(kind, 'machine', 'component', 'other');
+  const fields = field.fields(kind, 'machine', 'component', 'other', 'latency');
   const name = field.need(fields, kind).text();
   const fault = faults.find((each) => each.name === name);
   if (!fault) return field.fail(`there is no fault "${name}"; there are ${faults.map((each) => each.name).join(', ')}`);
   if (fault.of === 'component' && !fields.component) field.fail(`${name} affects a component: add the field "component"`);
   if (kind === 'end' && !fault.remedy) field.fail(`${name} is over at once: there is nothing to end`);
+  const latencyMs = fields.latency && readDuration(fields.latency);
+  if (fields.latency && (kind === 'end' || !fault.maxLatencyMs)) field.fail(`"${kind}: ${name}" doesn't take a latency`);
+  if (latencyMs && latencyMs > fault.maxLatencyMs!) field.fail(`the latency can be at most ${fault.maxLatencyMs! / 1_000}s`);
   return {
     do: kind,
     name,
     machine: fault.of === 'cluster' && !fields.machine ? [] : template(field.need(fields, 'machine')),
     ...(fields.component ? { component: fields.component.text() } : {}),
     ...(fields.other ? { other: template(fields.other) } : {}),
+    ...(latencyMs === undefined ? {} : { latencyMs }),
   };
 }
 

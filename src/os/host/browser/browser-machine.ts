@@ -5,7 +5,7 @@ import { createMachine, type Machine } from '../machine/machine.ts';
 import type { MachineOptions } from '../machine/machine-parts.ts';
 import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
-import { SLOW_MS, type BrowserDiskFault } from './disk-fault.ts';
+import type { BrowserDiskFault } from './disk-fault.ts';
 import { DiskError } from '../storage/disk.ts';
 import { openIndexedDbDisk, STORAGE_FULL, type BrowserDisk } from './indexeddb-disk.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
@@ -39,7 +39,7 @@ export interface BrowserMachine {
   attachTime(port: MessagePort, onMode?: () => void): void;
   /** Whether lab time passes as real time does. */
   isRealTime(): boolean;
-  setDiskFault(fault: BrowserDiskFault): void;
+  setDiskFault(fault: BrowserDiskFault, latencyMs: number): void;
   /** Ends the machine and closes everything that it holds, so that the worker can run another one. */
   shutDown(): void;
 }
@@ -118,7 +118,6 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   // A resumed machine's own clock continues where it was.
   const driver = createTimeDriver(() => machine, options.nowLabMs - (start.resume?.uptimeMs ?? 0), turns);
   const assets = new Map<string, Promise<string>>();
-  let isDiskSlow = false;
   const atTheRightTime = (callback: () => void) => (): void => {
     driver.onWork();
     callback();
@@ -133,7 +132,6 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     afterRealTime: (ms, run) => (ms === 0 ? turns.turn(run) : void setTimeout(run, ms)),
     disk,
     readDisk: () => disk.logsAndRecords(),
-    writeDelayMs: () => (isDiskSlow ? SLOW_MS : 0),
     transmit: links.send,
     requestLink: options.requestLink,
     asset(name) {
@@ -177,8 +175,8 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     },
     attachTime: (port, onMode) => driver.attach(port, onMode),
     isRealTime: driver.isRealTime,
-    setDiskFault(fault) {
-      isDiskSlow = fault === 'slow';
+    setDiskFault(fault, latencyMs) {
+      machine.setDiskLatency(latencyMs);
       disk.setFault(fault);
     },
   };

@@ -2,10 +2,7 @@
 import { DiskError } from '../storage/disk.ts';
 
 /** The faults of a disk. */
-export type BrowserDiskFault = 'none' | 'full' | 'slow' | 'read-only' | 'corrupt-tail';
-
-/** Lab time that each write to a slow disk waits. */
-export const SLOW_MS = 400;
+export type BrowserDiskFault = 'none' | 'full' | 'read-only' | 'corrupt-tail';
 
 /** Throws DiskError where the fault refuses a write. */
 export function admitWrite(fault: BrowserDiskFault): void {

@@ -16,6 +16,8 @@ export interface ProcessInfo {
   readonly title?: string;
   readonly state: 'running' | 'stopped';
   readonly startedMs: number;
+  /** What it and its exited children have written to the disk. */
+  readonly writtenBytes?: number;
   /** Whom it runs as. */
   readonly uid: number;
   readonly component: string | undefined;

@@ -18,8 +18,6 @@ export interface MachineBody {
   readonly disk: Disk;
   /** Reads the disk's logs and records, but not its files, as they are after the writes that have begun. */
   readDisk(): Promise<DiskImage>;
-  /** Lab time that a write has to wait now, for a disk that knows no lab time itself. */
-  readonly writeDelayMs?: () => number;
   /** Puts a frame on the link to the machine at `address`; returns false if there is no link (yet): the card keeps the frame and asks for one. */
   transmit(address: Address, frame: LinkFrame): boolean;
   /** Asks the data centre for a link; `machine.link` is called when it is there. */

@@ -1,11 +1,11 @@
 /** Assembles what a machine's kernel runs on: its clock, run queue, disk, files and network stack. */
-import { countingDisk, createUnderWay, type UnderWay } from '../storage/counted-disk.ts';
+import { countingDisk, createUnderWay } from '../storage/counted-disk.ts';
 import { BackedFiles } from '../storage/backed-files.ts';
 import { ByNumber } from './by-number.ts';
 import { loadingOnce } from './lazy-loading.ts';
 import type { management } from '#contracts';
 import type { Crypto } from '../crypto/crypto.ts';
-import { withDelayedWrites } from '../storage/delayed-writes.ts';
+import { DiskQueue, queuedDisk } from '../storage/disk-queue.ts';
 import { createDurableFiles, WRITE_BACK_MS, type DurableFiles } from '../storage/file-persistence.ts';
 import type { Files } from '../storage/files.ts';
 import { createVerifyCache } from '../network/handshake.ts';
@@ -70,6 +70,7 @@ export interface Parts {
   readonly space: SpaceLedger;
   readonly recorder: Recorder;
   readonly disk: Disk;
+  readonly diskQueue: DiskQueue;
   readonly stores: BackedFiles;
   readonly table: Table;
   readonly checkpoints: Checkpoints;
@@ -77,18 +78,12 @@ export interface Parts {
   readonly wallMs: () => number;
 }
 
-/** The disk as the machine's processes have it: counted, and with logs that wait for no fsync. */
-function diskOf(
-  { disk, writeDelayMs }: MachineBody,
-  queue: RunQueue,
-  timers: TimerHeap,
-  underWay: UnderWay,
-  autosave?: Autosave,
-): WriteBackDisk {
-  const counted = countingDisk(disk, underWay);
-  const after = (ms: number, run: () => void): void => void timers.set(ms, () => queue.enqueue(run));
-  const delayed = writeDelayMs ? withDelayedWrites(counted, writeDelayMs, after) : counted;
-  return withWriteBack(autosave ? appendingAfterWrites(delayed, autosave) : delayed, after);
+/** The disk as the machine's processes have it: behind its queue, and with logs that wait for no fsync. */
+function diskOf(disk: Disk, queue: RunQueue, timers: TimerHeap, autosave?: Autosave): { diskQueue: DiskQueue; writeBack: WriteBackDisk } {
+  const after = (ms: number, run: () => void): (() => void) => timers.set(ms, () => queue.enqueue(run));
+  const diskQueue = new DiskQueue(() => timers.nowMs, after);
+  const queued = queuedDisk(disk, diskQueue);
+  return { diskQueue, writeBack: withWriteBack(autosave ? appendingAfterWrites(queued, autosave) : queued, after) };
 }
 
 const bootedWallMsOf = ({ wallMs, resume }: MachineOptions): number => wallMs - (resume?.uptimeMs ?? 0);
@@ -133,7 +128,6 @@ export function createParts(
       clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
       flush: () => durable.flush(),
       put: (records) => underWay.count(body.disk.records(FILES).put(records)),
-      writeDelayMs: () => body.writeDelayMs?.() ?? 0,
       after: body.afterRealTime,
       afterLabTime: (ms, run) => void timers.set(ms, run),
       nextTurn: () => underWay.count(new Promise((resolve) => body.afterRealTime(0, resolve))),
@@ -148,7 +142,8 @@ export function createParts(
   const crypto = createCrypto(random.fork('crypto'));
   const underWay = createUnderWay(() => queue.checkIdle());
   const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
-  const writeBack = diskOf(body, queue, timers, underWay, autosave);
+  const counted = countingDisk(body.disk, underWay);
+  const { diskQueue, writeBack } = diskOf(counted, queue, timers, autosave);
   // A failed write-back is told to whoever syncs; the paths stay dirty and are tried again with the next change.
   const flushLater = (): void => void timers.set(WRITE_BACK_MS, () => void durable.flush().catch(recorder.fault));
   const tracker = new DiskTracker(writeBack, () => body.readDisk(), saved !== undefined);
@@ -159,7 +154,7 @@ export function createParts(
     flush: () => durable.flush(),
     after: (ms, run) => void timers.set(ms, () => queue.enqueue(() => void run().catch(recorder.fault))),
   });
-  const durable: DurableFiles = createDurableFiles(writeBack, wallMs, flushLater, autosave, stores);
+  const durable: DurableFiles = createDurableFiles(counted, wallMs, flushLater, autosave, stores);
   const card = createNetworkCard({
     incarnation: options.incarnation,
     queue,
@@ -176,7 +171,7 @@ export function createParts(
   const stack: NetworkStack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
   const table: Table = { processes: new ByNumber(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
   const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
-  const storage = { durable, space, disk, stores, checkpoints, autosave };
+  const storage = { durable, space, disk, diskQueue, stores, checkpoints, autosave };
   const parts: Parts = { ...storage, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
   const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
   return { parts, facts, clock, underWay, writeBack, card, tracker };

@@ -79,6 +79,7 @@ export interface Machine {
   readonly card: NetworkCard;
   /** Says which programs the executable files of this machine stand for. */
   setPrograms(ofFile: Process['machineProgram']): void;
+  setDiskLatency(latencyMs: number): void;
   setClockSkew(skewMs: number): void;
   /** Takes the lifecycle states, spans and logs since the last call. */
   takeTelemetry(): TelemetryRecords;
@@ -191,6 +192,7 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
       return clock.isFrozen;
     },
     setPrograms: (ofFile) => void (table.ofFile = ofFile),
+    setDiskLatency: (ms) => parts.diskQueue.setLatency(ms),
     setClockSkew(ms) {
       clock.skewMs = ms;
       autosave?.noteChange();

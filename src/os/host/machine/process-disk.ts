@@ -2,9 +2,14 @@
 import type { BackedFiles, FileStores, OpenStore } from '../storage/backed-files.ts';
 import type { Disk, Log, Records } from '../storage/disk.ts';
 import type { ProcessScope } from './process-scope.ts';
+import type { ProcessWrites } from './process-writes.ts';
+import { lengthOfAll } from '../storage/disk-queue.ts';
 
-const guardLog = (scope: ProcessScope, log: Log): Log => ({
-  append: (firstIndex, entries, meta) => scope.guard(log.append(firstIndex, entries, meta)),
+const guardLog = (scope: ProcessScope, log: Log, writes: ProcessWrites): Log => ({
+  append(firstIndex, entries, meta) {
+    writes.bytes += lengthOfAll(entries);
+    return scope.guard(log.append(firstIndex, entries, meta));
+  },
   compactTo: (index) => scope.guard(log.compactTo(index)),
   read: () => scope.guard(log.read()),
 });
@@ -16,7 +21,7 @@ const guardRecords = (scope: ProcessScope, records: Records): Records => ({
   keys: (prefix) => scope.guard(records.keys(prefix)),
 });
 
-export function guardDisk(scope: ProcessScope, disk: Disk, stores: BackedFiles): Disk & FileStores {
+export function guardDisk(scope: ProcessScope, disk: Disk, stores: BackedFiles, writes: ProcessWrites): Disk & FileStores {
   function open(name: string): OpenStore | undefined {
     const store = stores.open(name);
     if (!store) return undefined;
@@ -24,14 +29,14 @@ export function guardDisk(scope: ProcessScope, disk: Disk, stores: BackedFiles):
     return {
       ...store,
       records: guardRecords(scope, store.records),
-      log: (durability) => guardLog(scope, store.log(durability)),
+      log: (durability) => guardLog(scope, store.log(durability), writes),
       load: () => scope.guard(store.load()),
       discard: () => scope.guard(store.discard()),
       onOverwrite: (listener) => store.onOverwrite((backing) => scope.deliver(() => listener(backing))),
     };
   }
   return {
-    log: (name, durability) => guardLog(scope, disk.log(name, durability)),
+    log: (name, durability) => guardLog(scope, disk.log(name, durability), writes),
     records: (name) => guardRecords(scope, disk.records(name)),
     remove: (name) => scope.guard(disk.remove(name)),
     openStore: open,

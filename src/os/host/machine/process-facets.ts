@@ -3,6 +3,8 @@ import { processClock } from './process-clock.ts';
 import type { ComponentProcess } from './component-events.ts';
 import type { BackedFiles } from '../storage/backed-files.ts';
 import { guardDisk } from './process-disk.ts';
+import type { ProcessWrites } from './process-writes.ts';
+import type { DiskQueue } from '../storage/disk-queue.ts';
 import type { Disk } from '../storage/disk.ts';
 import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
 import type { Files } from '../storage/files.ts';
@@ -43,6 +45,7 @@ export interface ProcessParts {
   readonly autosave: Autosave | undefined;
   readonly durable: { readonly changeCount: number };
   readonly disk: Disk;
+  readonly diskQueue: DiskQueue;
   readonly stores: BackedFiles;
   readonly wallMs: () => number;
   readonly facts: MachineFacts;
@@ -151,6 +154,7 @@ interface ProcessControl {
   readonly scope: ProcessScope;
   readonly place: ReturnType<typeof placeOf>;
   readonly group: ProcessGroup;
+  readonly writes: ProcessWrites;
   readonly handlers: Map<CatchableSignal, () => void>;
   readonly source: ComponentProcess;
   readonly exit: Promise<ExitStatus>;
@@ -180,9 +184,10 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     stderr: guardWriter(scope, options.stderr ?? discardWriter),
     terminal: options.terminal?.forProcess(scope),
     credentials,
-    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit })),
+    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit }), control.writes),
     fileSpace: parts.space.measure,
-    disk: guardDisk(scope, parts.disk, parts.stores),
+    disk: guardDisk(scope, parts.disk, parts.stores, control.writes),
+    diskDevice: control.writes,
     network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
     uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
     clock,

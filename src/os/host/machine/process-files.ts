@@ -74,6 +74,7 @@ function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isVi
   const command = info.name === options.name ? (options.command ?? info.name) : info.name;
   add('/cmdline', terminated(info.title === undefined ? [command, ...info.argv] : [info.title]));
   add('/comm', `${info.name.slice(0, NAME_LENGTH_MAX)}\n`);
+  add('/io', `read_bytes: 0\nwrite_bytes: ${info.writtenBytes ?? 0}\ncancelled_write_bytes: 0\n`, 0o400);
   add('/environ', terminated(Object.entries(options.env ?? {}).map((entry) => entry.join('='))), 0o400);
   add('/status', statusText(info, options, isViewer));
   if (root.stat('/proc/mounts')) add('/mounts', root.readText('/proc/mounts'));

@@ -2,6 +2,7 @@
 import type { Files } from '../storage/files.ts';
 import type { Kernel, Child, Process } from './process.ts';
 import { ProcessScope } from './process-scope.ts';
+import type { ProcessWrites } from './process-writes.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { ByteReader, ByteWriter } from './streams.ts';
 
@@ -14,9 +15,17 @@ export const guardWriter = (scope: ProcessScope, writer: ByteWriter): ByteWriter
     path: writer.path,
   };
 
-export function guardFiles(scope: ProcessScope, files: Files): Files {
+export function guardFiles(scope: ProcessScope, files: Files, writes: ProcessWrites): Files {
   return {
     ...files,
+    write(path, content, options) {
+      files.write(path, content, options);
+      writes.noteFileWrite(path, content.length);
+    },
+    append(path, content, options) {
+      files.append(path, content, options);
+      writes.noteFileWrite(path, content.length);
+    },
     watch(path, listener) {
       const stop = files.watch(path, (changed) => scope.deliver(() => listener(changed)));
       const letGo = scope.hold('file-watch', stop);
@@ -25,7 +34,7 @@ export function guardFiles(scope: ProcessScope, files: Files): Files {
         stop();
       };
     },
-    sync: () => scope.guard(files.sync()),
+    sync: () => scope.guard(writes.sync(() => files.sync())),
   };
 }
 

@@ -9,6 +9,7 @@ import type { ComponentListener } from './component-events.ts';
 import type { Clock } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import type { FileStores } from '../storage/backed-files.ts';
+import type { DiskDevice } from './process-writes.ts';
 import type { Disk } from '../storage/disk.ts';
 import type { FileSpace } from '../storage/file-space.ts';
 import type { Files, Mount } from '../storage/files.ts';
@@ -198,6 +199,7 @@ export interface Process {
   /** The size and use of its machine's space for files (statfs). */
   readonly fileSpace: () => FileSpace;
   readonly disk: Disk & FileStores;
+  readonly diskDevice: DiskDevice;
   /** Its network namespace. */
   readonly network: Network;
   /** Asks the lab for a file from outside. Pods and services have none. The end of the process withdraws its requests. */

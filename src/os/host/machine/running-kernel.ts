@@ -97,6 +97,7 @@ export function startKernel(parts: Parts, facts: MachineFacts, options: MachineO
         return (own = checkpoints.open(DAEMON_CHECKPOINT + pid));
       },
       onEnd() {
+        if (parent) parent.writes.bytes += running.writes.bytes;
         table.processes.delete(pid);
         admission?.leave();
         if (own) checkpoints.close(own);

@@ -14,6 +14,7 @@ import { createProcessGroup } from './process-group.ts';
 import type { ProcessInfo } from './kernel.ts';
 import { chargeExhaustion, exhaustionText } from './exhaustion.ts';
 import { ProcessScope } from './process-scope.ts';
+import { ProcessWrites } from './process-writes.ts';
 import { PemError } from '../crypto/crypto.ts';
 import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
 import { BrokenPipeError } from './streams.ts';
@@ -29,6 +30,7 @@ export interface RunningProcess {
   readonly child: Child;
   readonly options: SpawnOptions;
   readonly scope: ProcessScope;
+  readonly writes: ProcessWrites;
   component: string | undefined;
   isSystem: boolean;
   readonly checkpoints: CheckpointGroup | undefined;
@@ -84,6 +86,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   };
   const onResult = options.isUser ? (): void => void (parts.isSystem || parts.autosave?.noteChange()) : undefined;
   const scope = new ProcessScope(queue, { pid, name: options.name }, crash, onResult);
+  const writes = new ProcessWrites(parts.diskQueue, scope);
   const signal = (name: Signal): void => {
     if (scope.state === 'dead') return;
     if (name === 'STOP') scope.stop();
@@ -106,6 +109,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     scope,
     place,
     group,
+    writes,
     handlers,
     source,
     exit,
@@ -135,6 +139,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
   else queue.enqueue(begin);
   const running: RunningProcess = {
     scope,
+    writes,
     options,
     component: undefined,
     isSystem: parts.isSystem,
@@ -151,6 +156,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       ...(title.title === undefined ? {} : { title: title.title }),
       state: scope.state === 'stopped' ? 'stopped' : 'running',
       startedMs,
+      writtenBytes: writes.bytes,
       uid: (options.credentials ?? ROOT_CREDENTIALS).uid + (options.confinement?.firstHostId ?? 0),
       component: running.component,
       ...(options.unit === undefined ? {} : { unit: options.unit }),

@@ -1,6 +1,6 @@
 /**
  * The simulated disk: what is durable outlives the machine; what is under way at a power cut is kept or lost by the seed, whole
- * transactions in order, as IndexedDB does. Faults: full, read-only, slow, failing, and a corrupt tail at the next read.
+ * transactions in order, as IndexedDB does. Faults: full, read-only, failing, and a corrupt tail at the next read.
  */
 import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import { imageOf, type DiskImage, withoutSet } from '../storage/disk-image.ts';
@@ -9,7 +9,7 @@ import type { Random } from '../machine/random.ts';
 import type { TraceHash } from './plain-clone.ts';
 
 /** What a simulated disk may suffer. */
-export type SimulatedDiskFault = 'none' | 'full' | 'slow' | 'read-only' | 'failing' | 'corrupt-tail';
+export type SimulatedDiskFault = 'none' | 'full' | 'read-only' | 'failing' | 'corrupt-tail';
 
 /** What is durable, by log and record set. */
 interface Platter {
@@ -38,7 +38,7 @@ export interface SimulatedDisk {
 }
 
 /** How long a strict transaction takes, lab milliseconds. */
-const WRITE_MS = { least: 0.4, spread: 1.2, slow: 400 } as const;
+const WRITE_MS = { least: 0.4, spread: 1.2 } as const;
 
 function fill({ logs, records }: Platter, image: DiskImage): void {
   for (const { log, ...batch } of image.batches) {
@@ -67,7 +67,7 @@ export function createSimulatedDisk(
     return new Promise((resolve, reject) => {
       const failing = fault === 'failing' && random.next() < 0.5;
       underWay.push(apply);
-      const delayMs = fault === 'slow' ? WRITE_MS.slow : WRITE_MS.least + random.next() * WRITE_MS.spread;
+      const delayMs = WRITE_MS.least + random.next() * WRITE_MS.spread;
       after(delayMs, () => {
         if (born !== generation) return;
         const at = underWay.indexOf(apply);

@@ -31,7 +31,6 @@ export interface SavedMachine {
   flush(): Promise<void>;
   /** A slow disk doesn't delay this, because lab time may be paused. */
   put(records: RecordChanges): Promise<void>;
-  writeDelayMs(): number;
   /** Counts the device's time, so a paused lab is saved too. */
   after(ms: number, run: () => void): void;
   afterLabTime(ms: number, run: () => void): void;
@@ -132,13 +131,6 @@ export class Autosave implements FlushCompanion {
     if (this.#waiting) this.#waiting.push(send);
     else send();
   };
-
-  /** A program that syncs still notices a slow disk. */
-  async sync(): Promise<void> {
-    const delayMs = this.machine.writeDelayMs();
-    if (delayMs > 0) await new Promise<void>((resolve) => this.machine.afterLabTime(delayMs, resolve));
-    await this.machine.flush();
-  }
 
   /** A program's state is only whole between two turns. */
   untilSettled(): Promise<void> {

@@ -52,7 +52,6 @@ function addStandardDirectories(files: FileTree, modifiedMs: number): void {
 export interface FlushCompanion {
   readonly hasChanges: boolean;
   noteChange(): void;
-  sync(): Promise<void>;
   /** A flush waits for this before it reads the tree. */
   untilSettled(): Promise<void>;
   write: Records['put'];
@@ -90,7 +89,7 @@ export function createDurableFiles(
     onDirectoryGone(path) {
       if (!isVolatile(path)) gone.add(path);
     },
-    sync: () => companion?.sync() ?? flush(),
+    sync: () => flush(),
   });
   const records = disk.records(FILES);
   const journal: FileJournal = new FileJournal(

@@ -55,6 +55,7 @@ export const yes: Program = async (process) => {
 
 /** sync: what was written reaches the disk. */
 export const sync = applet({ flags: 'df' }, async (process) => {
+  process.diskDevice.adoptDirty();
   await process.files.sync();
   return 0;
 });

@@ -106,7 +106,7 @@ function healAll({ simulation }: EtcdCluster): void {
   simulation.heal();
   for (const at of [1, 2, 3]) {
     simulation.machine(memberName(at))?.signal(undefined, 'CONT');
-    simulation.disk(memberName(at)).setFault('none');
+    simulation.machine(memberName(at))?.setDiskLatency(0);
   }
 }
 
@@ -137,7 +137,7 @@ async function ordeal(seed: string, rounds: number): Promise<{ acknowledged: num
       simulation.machine(name)?.signal(undefined, 'STOP');
     } else if (kind === 3) {
       // A slow disk leaves much under way when the power goes.
-      simulation.disk(name).setFault('slow');
+      simulation.machine(name)?.setDiskLatency(400);
     } else if (kind === 4) {
       // The whole data centre goes dark, and comes back at once.
       for (const at of [1, 2, 3]) if (!off.has(at)) simulation.powerOff(memberName(at));

@@ -1,0 +1,7 @@
+/** The latencies that a disk can be given. */
+
+/** The latency of a disk that is `slow` without a figure. */
+export const SLOW_DISK_MS = 400;
+export const DISK_LATENCY_MAX_MS = 60_000;
+
+export const isDiskLatency = (ms: unknown): boolean => typeof ms === 'number' && ms >= 0 && ms <= DISK_LATENCY_MAX_MS;

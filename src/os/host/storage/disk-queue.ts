@@ -1,0 +1,133 @@
+/**
+ * How long a machine's synced writes take in lab time. They pass through one queue at the disk's throughput, so a small write waits for
+ * the large ones before it. Each then takes the disk's latency. Reads, the background write-back and the lab's own saves take no part.
+ */
+import type { Stop } from '../machine/clock.ts';
+import type { Disk } from './disk.ts';
+import { WRITE_BACK_MS } from './file-persistence.ts';
+
+/** 25 MiB/s is chosen, as for a small cloud disk. */
+const BYTES_PER_MS = (25 * 1024 ** 2) / 1_000;
+/** A rested disk takes this much of its throughput at once. */
+const BURST_MS = 1_000;
+
+/** The totals since the machine started or resumed. */
+export interface DiskTotals {
+  readonly sinceMs: number;
+  readonly writes: number;
+  readonly bytes: number;
+  /** The sum of the time that those writes took. */
+  readonly waitedMs: number;
+  /** The time during which at least one write was waiting. */
+  readonly busyMs: number;
+}
+
+interface QueuedWrite {
+  readonly bytes: number;
+  readonly issuedMs: number;
+  readonly transferredMs: number;
+  readonly done: () => void;
+}
+
+export class DiskQueue {
+  readonly #waiting: QueuedWrite[] = [];
+  readonly #totals;
+  #latencyMs = 0;
+  /** When all bytes so far have been transferred. A time in the past is credit for a burst. */
+  #transferredMs = -Infinity;
+  #busySinceMs = 0;
+  #stopTimer: Stop | undefined;
+  #dirtyBytes = 0;
+  #dirtyUntilMs = 0;
+
+  constructor(
+    private readonly nowMs: () => number,
+    private readonly after: (ms: number, run: () => void) => Stop,
+  ) {
+    this.#totals = { sinceMs: nowMs(), writes: 0, bytes: 0, waitedMs: 0, busyMs: 0 };
+  }
+
+  get isBusy(): boolean {
+    return this.#waiting.length > 0;
+  }
+
+  totals(): DiskTotals {
+    return { ...this.#totals, busyMs: this.#totals.busyMs + (this.isBusy ? this.nowMs() - this.#busySinceMs : 0) };
+  }
+
+  /** It also applies to the writes that are waiting, so a repair takes effect at once. */
+  setLatency(ms: number): void {
+    this.#latencyMs = ms;
+    this.#schedule();
+  }
+
+  /** Notes bytes that are only in the page cache. They cost nothing unless they're synced before the write-back. */
+  addDirty(bytes: number): void {
+    this.#dirtyBytes = this.takeDirty(Infinity) + bytes;
+    if (this.#dirtyBytes === bytes) this.#dirtyUntilMs = this.nowMs() + WRITE_BACK_MS;
+  }
+
+  takeDirty(maxBytes: number): number {
+    if (this.nowMs() > this.#dirtyUntilMs) this.#dirtyBytes = 0;
+    const bytes = Math.min(maxBytes, this.#dirtyBytes);
+    this.#dirtyBytes -= bytes;
+    return bytes;
+  }
+
+  /** Calls `write` when the disk has got through these bytes, which is at once below saturation. Writes keep their order. */
+  submit<T extends Promise<void> | undefined>(bytes: number, write: () => T): Promise<void> | T {
+    const issuedMs = this.nowMs();
+    this.#transferredMs = Math.max(this.#transferredMs, issuedMs - BURST_MS) + bytes / BYTES_PER_MS;
+    const transferredMs = Math.max(this.#transferredMs, issuedMs);
+    if (!this.isBusy && transferredMs + this.#latencyMs === issuedMs) {
+      this.#count(bytes, 0);
+      return write();
+    }
+    return new Promise<void>((resolve) => {
+      if (this.#waiting.push({ bytes, issuedMs, transferredMs, done: () => resolve(write()) }) > 1) return;
+      this.#busySinceMs = issuedMs;
+      this.#schedule();
+    });
+  }
+
+  #count(bytes: number, waitedMs: number): void {
+    this.#totals.writes++;
+    this.#totals.bytes += bytes;
+    this.#totals.waitedMs += waitedMs;
+  }
+
+  #schedule(): void {
+    this.#stopTimer?.();
+    const [first] = this.#waiting;
+    this.#stopTimer = first && this.after(Math.max(0, first.transferredMs + this.#latencyMs - this.nowMs()), () => this.#finish(first));
+  }
+
+  #finish(write: QueuedWrite): void {
+    // A change of the latency can set a second timer for a write whose first one has just fired.
+    if (this.#waiting[0] !== write) return;
+    this.#waiting.shift();
+    this.#count(write.bytes, this.nowMs() - write.issuedMs);
+    if (!this.isBusy) this.#totals.busyMs += this.nowMs() - this.#busySinceMs;
+    this.#schedule();
+    write.done();
+  }
+}
+
+export const lengthOfAll = (entries: readonly string[]): number => entries.reduce((sum, entry) => sum + entry.length, 0);
+
+/** Returns the same disk behind the queue. Records count no bytes, because the lab rewrites whole what a real database changes in place. */
+export const queuedDisk = (disk: Disk, queue: DiskQueue): Disk => ({
+  log(name) {
+    const log = disk.log(name);
+    return {
+      ...log,
+      append: (firstIndex, entries, meta) => queue.submit(lengthOfAll(entries), () => log.append(firstIndex, entries, meta)),
+      compactTo: (index) => queue.submit(0, () => log.compactTo(index)),
+    };
+  },
+  records(name) {
+    const records = disk.records(name);
+    return { ...records, put: (entries) => queue.submit(0, () => records.put(entries)) };
+  },
+  remove: (name) => queue.submit(0, () => disk.remove(name)),
+});
