@@ -58,6 +58,7 @@ export interface ApiServerConfig {
   /** --max-requests-inflight and --max-mutating-requests-inflight. */
   readonly maxInFlight: number;
   readonly maxMutatingInFlight: number;
+  readonly hasPriorityAndFairness: boolean;
   /** --event-ttl. */
   readonly eventTtlSeconds: number;
   /** --default-not-ready-toleration-seconds, --default-unreachable-toleration-seconds. */
@@ -97,6 +98,7 @@ export const defaultConfig: ApiServerConfig = {
   minRequestTimeoutSeconds: 1800,
   maxInFlight: 400,
   maxMutatingInFlight: 200,
+  hasPriorityAndFairness: true,
   eventTtlSeconds: 3600,
   notReadyTolerationSeconds: 300,
   unreachableTolerationSeconds: 300,

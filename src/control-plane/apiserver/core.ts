@@ -32,6 +32,7 @@ import type { TokenVerifier } from './authentication/service-account-token.ts';
 import type { Authorizer } from './authorization/authorizer.ts';
 import type { RbacRules } from './authorization/rbac.ts';
 import type { ApiServerConfig } from './config.ts';
+import type { Level } from './flowcontrol/level.ts';
 import type { HealthChecks } from './health/checks.ts';
 import type { ServerMetrics } from './health/server-metrics.ts';
 import type { OpenApiDocuments } from './openapi/documents.ts';
@@ -117,6 +118,7 @@ export interface Core extends ApiServerOptions {
   readonly podLimit: PodLimit;
   readonly health: HealthChecks;
   readonly serverMetrics: ServerMetrics;
+  priorityLevels(): readonly Level[];
   openApi(): Promise<OpenApiDocuments>;
   /** Of the one request that this copy of the core serves, where it is followed. */
   readonly trace?: Trace;

@@ -8,6 +8,7 @@ import { serveDiscovery } from './discovery/index.ts';
 import { serveOpenId } from './discovery/openid.ts';
 import { serveOpenApi } from './openapi/serve.ts';
 import { isServedGroupVersion, serveResource } from './registry/resources.ts';
+import { loadEndpoints } from './subresources/index.ts';
 
 /** What Go's mux answers for a path nobody registered. */
 const pageNotFound: HttpAnswer = {
@@ -19,14 +20,20 @@ const pageNotFound: HttpAnswer = {
   body: '404 page not found\n',
 };
 
+async function metricsText({ load, metrics, config, priorityLevels }: Core): Promise<string> {
+  const { flowGauges } = await load(loadEndpoints);
+  return metrics.text() + flowGauges(priorityLevels(), config.hasPriorityAndFairness) + featureMetric(config.release);
+}
+
 async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const { path, query } = exchange.info;
   const health = await core.health.serve(path, query);
   if (health) return health;
-  const { release, flagz } = core.config;
+  const { flagz, hasPriorityAndFairness } = core.config;
+  if (path.startsWith('/debug/') && hasPriorityAndFairness)
+    return (await core.load(loadEndpoints)).serveFlowDump(core.priorityLevels(), core.clock, exchange.info) ?? pageNotFound;
   if (path === '/flagz' && flagz) return { status: 200, headers: [['content-type', 'text/plain; charset=utf-8']], body: flagz };
-  const metrics =
-    path === '/metrics' ? core.metrics.text() + featureMetric(release) : path === '/metrics/slis' ? core.health.metricsText() : undefined;
+  const metrics = path === '/metrics' ? await metricsText(core) : path === '/metrics/slis' ? core.health.metricsText() : undefined;
   if (metrics !== undefined) return { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: metrics };
   const remote = /^\/apis(\/[^/]+)?\/?$/.test(path) ? await remoteVersions(core) : [];
   return (

@@ -70,6 +70,7 @@ audit-webhook-mode|string|"batch"|batch, blocking, blocking-strict
 Features flags:
 contention-profiling|||profile blocking
 debug-socket-path|string||socket for profiling without authentication
+enable-priority-and-fairness||true|divide the sum of the two inflight limits among priority levels
 profiling||true|profiling at host:port/debug/pprof/
 Authentication flags:
 anonymous-auth||true|take requests without credentials as system:anonymous

@@ -121,6 +121,17 @@ function missingFlagErrors(flags: Flags): string[] {
   ].filter((error) => error !== false);
 }
 
+function inFlightErrors({ maxInFlight, maxMutatingInFlight, hasPriorityAndFairness }: ApiServerConfig): string[] {
+  return [
+    maxInFlight < 0 && '--max-requests-inflight can not be negative value',
+    maxMutatingInFlight < 0 && '--max-mutating-requests-inflight can not be negative value',
+    hasPriorityAndFairness &&
+      maxInFlight === 0 &&
+      maxMutatingInFlight === 0 &&
+      'invalid configuration: MaxRequestsInFlight=0 and MaxMutatingRequestsInFlight=0; they must add up to something positive',
+  ].filter((error) => error !== false);
+}
+
 /** Returns the warnings about the defaults of flags that weren't given. */
 const defaultWarnings = (flags: Flags, config: ApiServerConfig): string[] =>
   [
@@ -176,6 +187,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
     minRequestTimeoutSeconds: flags.number('min-request-timeout', defaultConfig.minRequestTimeoutSeconds),
     maxInFlight: flags.number('max-requests-inflight', defaultConfig.maxInFlight),
     maxMutatingInFlight: flags.number('max-mutating-requests-inflight', defaultConfig.maxMutatingInFlight),
+    hasPriorityAndFairness: flags.on('enable-priority-and-fairness', true),
     eventTtlSeconds: flags.durationMs('event-ttl', defaultConfig.eventTtlSeconds * 1000) / 1000,
     notReadyTolerationSeconds: flags.number('default-not-ready-toleration-seconds', 300),
     unreachableTolerationSeconds: flags.number('default-unreachable-toleration-seconds', 300),
@@ -241,6 +253,7 @@ export async function readSettings(process: Process, log: (message: string) => v
     ...(isRange ? [] : ['service-cluster-ip-range[0] is not a valid cidr']),
     ...authorizationModeErrors(config.authorizationModes, authorizationFiles),
     ...admissionFlagErrors(config),
+    ...inFlightErrors(config),
   ];
   if (errors.length > 0) throw new Error(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]);
   const storageMedia = flags.get('storage-media-type');

@@ -1,9 +1,7 @@
-/** What keeps a server from drowning: requests in flight, request time, body size. */
-import { formatJson, requestEntityTooLarge, timeout, tooManyRequests } from '#apimachinery';
+/** Limits a request's time and the size of its body. */
+import { formatJson, requestEntityTooLarge, timeout } from '#apimachinery';
 import { header, type Clock, type IncomingRequest } from '#host';
-import type { ApiServerConfig } from './config.ts';
 import { isProtobuf, loadProtobuf } from './media-types.ts';
-import type { ServerMetrics } from './health/server-metrics.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { ApiServerOptions } from './core.ts';
 
@@ -16,6 +14,8 @@ const longRunningSubresources = new Set(['log', 'exec', 'attach', 'portforward',
 export function isLongRunning(info: RequestInfo): boolean {
   return info.verb === 'watch' || longRunningSubresources.has(info.subresource);
 }
+
+export const isReadOnly = ({ method }: RequestInfo): boolean => method === 'GET' || method === 'HEAD';
 
 const tooLarge = (): Error => requestEntityTooLarge(`limit is ${BODY_BYTES_MAX}`);
 
@@ -66,29 +66,4 @@ export function withTimeout<T>(clock: Clock, ms: number, work: Promise<T>, onTim
       },
     );
   });
-}
-
-/** Counts requests under way. */
-export interface InFlight {
-  /** Takes a place; answers how to give it back. Throws 429. */
-  enter(info: RequestInfo, isPrivileged: boolean): () => void;
-}
-
-/** The gate of --max-requests-inflight and --max-mutating-requests-inflight. */
-export function createInFlight(config: ApiServerConfig, metrics: ServerMetrics): InFlight {
-  const counts = { readOnly: 0, mutating: 0 };
-  return {
-    enter(info, isPrivileged) {
-      if (isLongRunning(info)) return () => undefined;
-      const kind = info.method === 'GET' || info.method === 'HEAD' ? 'readOnly' : 'mutating';
-      const max = kind === 'readOnly' ? config.maxInFlight : config.maxMutatingInFlight;
-      if (counts[kind] >= max && !isPrivileged) throw tooManyRequests('Too many requests, please try again later.', 1);
-      counts[kind]++;
-      metrics.inFlight(kind, counts[kind]);
-      return () => {
-        counts[kind]--;
-        metrics.inFlight(kind, counts[kind]);
-      };
-    },
-  };
 }

@@ -97,6 +97,7 @@ function makeServer(
     onReadiness,
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
   });
+  telemetry.onLoad(() => server.load());
   if (settings.encryption && settings.reloadsEncryption) pollEncryption(server.core, settings.encryption);
   const stopCompaction = startCompaction(etcd, clock, (message) => log('info', message));
   return {

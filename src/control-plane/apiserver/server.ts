@@ -4,6 +4,7 @@
  */
 import { kindOf, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
+import type { load } from '#contracts';
 import {
   FOR_OUTAGES,
   header,
@@ -27,17 +28,17 @@ import { createAuthorizer } from './authorization/authorizer.ts';
 import { createRbac } from './authorization/rbac.ts';
 import { startBootstrap, type Bootstrap } from './bootstrap/index.ts';
 import { authenticate } from './chain/1-authentication.ts';
-import { authorize } from './chain/2-authorization.ts';
+import { actingUser, authorize } from './chain/2-authorization.ts';
 import type { User } from './authentication/user.ts';
 import type { ApiServerOptions, Core, Exchange } from './core.ts';
 import { bridgeConnectionOf, clientAttributes, isBridgeCommand, podOf } from './clients.ts';
 import { dispatch } from './dispatch.ts';
-import { createClassifier } from './flowcontrol/classification.ts';
+import { FlowControl } from './flowcontrol/flow-control.ts';
 import { createPodLimit } from './pod-limit.ts';
 import { createHealthChecks } from './health/checks.ts';
 import { etcdCheck, sharedProbe } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
-import { createInFlight, isLongRunning, type InFlight, readLimitedBody, withTimeout } from './limits.ts';
+import { isLongRunning, readLimitedBody, withTimeout } from './limits.ts';
 import { mediaOfError } from './media-types.ts';
 import type { Descriptions } from './openapi/schemas.ts';
 import { renderError } from './render.ts';
@@ -58,6 +59,7 @@ export interface ApiServer {
   start(): Promise<void>;
   /** Ends watches, takes the server out of the `kubernetes` Service. */
   stop(): Promise<void>;
+  load(): load.ApiLoad;
   readonly core: Core;
 }
 
@@ -94,7 +96,7 @@ function spanAttributes(request: IncomingRequest, info: RequestInfo): Record<str
   };
 }
 
-function createCore(options: ApiServerOptions): Core {
+function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLevels']): Core {
   const { etcd, clock, random, crypto, config, metrics } = options;
   const serverMetrics = createServerMetrics(metrics);
   const caches = createWatchCaches(etcd, clock, config.release, options.checkpoint?.within(FOR_OUTAGES));
@@ -138,6 +140,7 @@ function createCore(options: ApiServerOptions): Core {
     podLimit: createPodLimit(() => caches.of(kindOf('v1', 'Pod')!)),
     health,
     serverMetrics,
+    priorityLevels,
     async openApi() {
       const { createOpenApiDocuments } = await options.load(loadEndpoints);
       return (documents ??= createOpenApiDocuments(crypto, clock, config.release, served, () => descriptionsOf(options), startedMs));
@@ -152,14 +155,15 @@ function createCore(options: ApiServerOptions): Core {
 interface SpanDetails {
   isWatchExpired?: boolean;
   user?: User;
+  flowHeaders?: HeaderPairs | undefined;
   written?: KubeObject;
-  trace?: Trace;
+  trace?: Trace | undefined;
 }
 
 /** The stages in order. `spanDetails` learns who asks even where a later stage refuses. */
 async function runChain(
   core: Core,
-  inFlight: InFlight,
+  flowControl: FlowControl,
   request: IncomingRequest,
   info: RequestInfo,
   warnings: Set<string>,
@@ -170,9 +174,17 @@ async function runChain(
   spanDetails.user = caller;
   if (podOf(caller)) spanDetails.trace ??= createTrace(info.query.has('dryRun'));
   const { trace } = spanDetails;
-  const leave = inFlight.enter(info, caller.groups.includes('system:masters'));
+  const user = actingUser(core, request.headers, caller, trace);
+  const admission = flowControl.admit(info, user, request.signal);
+  spanDetails.flowHeaders = admission?.route.headers;
+  if (admission?.waiting) await admission.waiting;
+  if (admission?.refusal) {
+    // There is no decision about access to show.
+    spanDetails.trace = undefined;
+    return admission.refusal;
+  }
   try {
-    const user = stagedAtOnce(trace, 'authorization', () => authorize(core, info, request.headers, caller, trace));
+    stagedAtOnce(trace, 'authorization', () => authorize(core, info, user, trace));
     const exchange: Exchange = {
       info,
       release: core.config.release,
@@ -180,7 +192,7 @@ async function runChain(
       peer: request.peer,
       signal: request.signal,
       user,
-      nowMs,
+      nowMs: admission?.waiting ? core.clock.wallMs() : nowMs,
       warnings,
       ...(trace ? { trace } : {}),
       wrote: (object) => (spanDetails.written = object),
@@ -196,15 +208,15 @@ async function runChain(
     const work = dispatch({ ...core, store: core.store.during(context, trace), ...(trace ? { trace } : {}) }, exchange);
     return await withTimeout(core.clock, core.config.requestTimeoutMs, work, cancel);
   } finally {
-    leave();
+    const released = admission && flowControl.release(admission);
+    if (released) await released;
   }
 }
 
 /** Makes a server; it serves at once, and is ready after `start`. */
 export function createApiServer(options: ApiServerOptions): ApiServer {
-  const core = createCore(options);
-  const inFlight = createInFlight(core.config, core.serverMetrics);
-  const flowHeaders = createClassifier(core);
+  const core: Core = createCore(options, () => flowControl.router.levels);
+  const flowControl = new FlowControl(core);
   let bootstrap: Bootstrap | undefined;
 
   const handler: HttpHandler = async (request) => {
@@ -222,7 +234,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     const receivedMs = core.clock.wallMs();
     let answer: HttpAnswer;
     try {
-      answer = await runChain(core, inFlight, audited?.request ?? request, info, warnings, receivedMs, spanDetails);
+      answer = await runChain(core, flowControl, audited?.request ?? request, info, warnings, receivedMs, spanDetails);
     } catch (error) {
       answer = renderError(error, mediaOfError(request.headers, info.query));
       // The error for an invalid patch quotes the whole object.
@@ -240,13 +252,14 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
     });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);
-    const whole = withCommonHeaders(answer, auditId, spanDetails.user ? flowHeaders(info, spanDetails.user) : [], warnings);
+    const whole = withCommonHeaders(answer, auditId, spanDetails.flowHeaders ?? [], warnings);
     return audited?.finish(whole, auditFacts(core.authorizer, request, { info, auditId, receivedMs, user: spanDetails.user })) ?? whole;
   };
 
   return {
     core,
     handler,
+    load: () => flowControl.load(),
     async start() {
       bootstrap = startBootstrap(core);
       const informers = core.caches.startAll().then(() => core.health.hookDone('generic-apiserver-start-informers'));

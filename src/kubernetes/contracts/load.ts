@@ -1,5 +1,5 @@
 /**
- * An API server's load, as it answers `inspect`. The counts run from the start of its process, so a reader gets rates from the difference
+ * An API server's load, as it gives it to `telemetry.onLoad`. The counts run from the start of its process, so a reader gets rates from the difference
  * between two answers that have the same `startedMs`.
  */
 
@@ -10,6 +10,9 @@ export interface RequestCounts {
   readonly rejected: number;
   /** The sum of the time spent in queues by those that have left them. */
   readonly waitedMs: number;
+  readonly finished: number;
+  /** The sum of the time for which the finished requests held their seats. */
+  readonly executedMs: number;
 }
 
 /** The requests of one user at one priority level. */

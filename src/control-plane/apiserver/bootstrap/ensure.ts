@@ -1,9 +1,8 @@
 /** Making what must be there: looked up in the cache, created through the chain's own stages, and no error when another server was faster. */
 import { applyDefaults, beforeCreate, kindOf, storageKey } from '#api';
-import { deepCopy, fieldsOf, invalidObject, isAlreadyExists, isNotFound, type KubeObject } from '#apimachinery';
+import { deepCopy, fieldsOf, invalidObject, isAlreadyExists, type KubeObject } from '#apimachinery';
 import type { Core } from '../core.ts';
 import { createObject } from '../registry/create.ts';
-import { deleteObject } from '../registry/delete.ts';
 import { updateObject } from '../registry/update.ts';
 import { fieldWriteOf, loopbackContext, recordManagedFields } from '../registry/write-context.ts';
 import { completedPolicy } from './reconcile.ts';
@@ -47,20 +46,6 @@ export async function ensureReported(core: Core, object: KubeObject, manager: st
   if (status !== undefined) recordManagedFields(kind, created, withStatus, fieldWriteOf(kind, subresource, context));
   // Somebody who was faster wrote the same.
   await core.store.create(kind, key, withStatus);
-}
-
-/** Deletes a default object of an earlier release, unless an administrator took it over by changing its annotations. */
-export async function ensureRetired(core: Core, { apiVersion, kind: kindName, metadata }: KubeObject): Promise<void> {
-  const kind = kindOf(apiVersion, kindName)!;
-  const cache = core.caches.of(kind);
-  await cache.start();
-  const stored = cache.get(storageKey(kind, metadata.name))?.object.metadata;
-  if (!stored || Object.entries(metadata.annotations ?? {}).some(([key, value]) => stored.annotations?.[key] !== value)) return;
-  try {
-    await deleteObject(core, kind, '', metadata.name, { dryRun: false }, loopbackContext(core));
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
 }
 
 /** Creates every object that is missing, all at once: etcd writes them in few batches. */

@@ -10,11 +10,12 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureInShares, ensureObjects, ensureReported, ensureRetired } from './ensure.ts';
-import { CONFIGURATION_MANAGER, defaultFlowSchemas, defaultPriorityLevels, isRetiredIn, reported } from '../flowcontrol/configuration.ts';
+import { ensureInShares, ensureObjects, ensureReported } from './ensure.ts';
+import { ensureFlowControl, UPKEEP_INTERVAL_MS } from '../flowcontrol/upkeep.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
 import { inRelease } from './policy.ts';
+import { repeat } from './repeat.ts';
 import { startStatusLoop } from './status-loop.ts';
 import { namespaceNamed, systemNamespaces, systemPriorityClasses } from './system-objects.ts';
 import { userBindings, userRoles } from './user-roles.ts';
@@ -66,30 +67,21 @@ function createHookRunner(core: Core): { run(name: string, work: () => Promise<v
   };
 }
 
-async function ensureFlowControl(core: Core): Promise<void> {
-  const now = formatTime(core.clock.wallMs());
-  const objects = [
-    ...defaultPriorityLevels.map((level) => ({ ...level, status: {} })),
-    ...defaultFlowSchemas.map((schema) => reported(schema, now)),
-  ];
-  await Promise.all(
-    objects.map((object) =>
-      isRetiredIn(core.config.release, object.metadata.name)
-        ? ensureRetired(core, object)
-        : ensureReported(core, object, CONFIGURATION_MANAGER),
-    ),
-  );
-}
-
 function ensureServiceRange(core: Core): Promise<void> {
   const range = defaultServiceRange(core.config.serviceClusterIpRange, formatTime(core.clock.wallMs()));
   return ensureReported(core, range, 'kubernetes-service-cidr-controller');
 }
 
-/** The two checks share a loop, so that an idle server wakes up only once for them. */
-function watchConditions(core: Core): { stop(): void } {
+/** Starts the periodic care of flow control objects and ServiceCIDRs. The conditions share a loop, so an idle server wakes up once for both. */
+function startUpkeep(core: Core): Stop {
   const check = (): Promise<unknown> => Promise.all([checkFlowSchemas(core), checkServiceCidrs(core)]);
-  return startStatusLoop(core, 'conditions of FlowSchemas and ServiceCIDRs', [...flowControlKinds, serviceCidrKind], check);
+  const conditions = startStatusLoop(core, 'conditions of FlowSchemas and ServiceCIDRs', [...flowControlKinds, serviceCidrKind], check);
+  const warn = (message: string): void => core.log('warning', `default flow control objects: ${message}`);
+  const stopDefaults = repeat(core.clock, UPKEEP_INTERVAL_MS, () => ensureFlowControl(core), warn);
+  return () => {
+    conditions.stop();
+    stopDefaults();
+  };
 }
 
 /** The hooks that have something to do; other parts of the real server are done at once. */
@@ -118,7 +110,7 @@ export function startBootstrap(core: Core): Bootstrap {
   const identity = createIdentityLease(core);
   let definitions: { stop(): void } | undefined;
   let availability: { stop(): void } | undefined;
-  const conditions = watchConditions(core);
+  const stopUpkeep = startUpkeep(core);
   const namespaces = once('start-system-namespaces-controller', () => ensureObjects(core, systemNamespaces.map(namespaceNamed)));
   const afterNamespaces = (work: () => Promise<void>) => async (): Promise<void> => {
     await namespaces;
@@ -173,7 +165,7 @@ export function startBootstrap(core: Core): Bootstrap {
       hooks.stop();
       definitions?.stop();
       availability?.stop();
-      conditions.stop();
+      stopUpkeep();
       identity.stop();
       await kubernetesService.stop();
     },

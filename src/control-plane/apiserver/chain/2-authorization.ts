@@ -7,15 +7,25 @@ import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
 import type { RequestInfo } from '../request-info.ts';
 import { recordOf } from '../authorization/record.ts';
-import type { Trace } from '../trace.ts';
+import { stagedAtOnce, type Trace } from '../trace.ts';
 
-/** The user the request acts as, who may do what it asks. Throws 403. */
-export function authorize(core: Core, info: RequestInfo, headers: HeaderPairs, caller: User, trace?: Trace): User {
-  const user = impersonatedUser(headers, caller, core.authorizer);
+/** Returns the user that the request acts as. Flow control needs it before this stage, but a trace shows its 403 here. */
+export function actingUser(core: Core, headers: HeaderPairs, caller: User, trace?: Trace): User {
+  try {
+    return impersonatedUser(headers, caller, core.authorizer);
+  } catch (error) {
+    return stagedAtOnce(trace, 'authorization', () => {
+      throw error;
+    });
+  }
+}
+
+/** Throws 403 unless the user may do what the request asks. */
+export function authorize(core: Core, info: RequestInfo, user: User, trace?: Trace): void {
   const attributes = attributesOf(info, user);
   const decision = core.authorizer.authorize(attributes);
   if (trace) trace.decision.authorization = recordOf(attributes, decision, core.rules);
-  if (decision.allowed) return user;
+  if (decision.allowed) return;
   const resource = { group: info.group, resource: info.resource };
   throw forbidden(resource, info.name, forbiddenDetail(attributes, decision.reason));
 }

@@ -1,18 +1,11 @@
-/**
- * Which flow schema a request belongs to (apiserver util/flowcontrol): the one of lowest precedence, then name, that has a rule for its user
- * and what it asks. Answers name the schema and its level in headers; admission itself is by two counters (limits.ts).
- */
-import { kindByGroupKind, storageKey, type FlowSchema } from '#api';
-import type { HeaderPairs } from '#host';
+/** Decides which FlowSchema a request belongs to, and which flow it has within that schema. */
+import type { FlowSchema } from '#api';
 import type { User } from '../authentication/user.ts';
-import type { Core } from '../core.ts';
 import type { RequestInfo } from '../request-info.ts';
 
 type Rule = NonNullable<NonNullable<FlowSchema['spec']>['rules']>[number];
 type FlowSubject = Rule['subjects'][number];
 
-const schemas = kindByGroupKind('flowcontrol.apiserver.k8s.io', 'FlowSchema')!;
-const levels = kindByGroupKind('flowcontrol.apiserver.k8s.io', 'PriorityLevelConfiguration')!;
 const accountPrefix = 'system:serviceaccount:';
 
 function isSubject(subject: FlowSubject, user: User): boolean {
@@ -26,8 +19,9 @@ function isSubject(subject: FlowSubject, user: User): boolean {
 
 const has = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
 
+/** Unlike in RBAC, a URL also covers everything below it without a final asterisk. */
 function isPath(urls: readonly string[], path: string): boolean {
-  return urls.some((url) => url === '*' || url === path || (url.endsWith('/*') && path.startsWith(url.slice(0, -1))));
+  return urls.some((url) => url === '*' || url === path || path.startsWith(url.replace(/\/?\*?$/, '/')));
 }
 
 function matchesRule(rule: Rule, info: RequestInfo): boolean {
@@ -43,33 +37,15 @@ function matchesRule(rule: Rule, info: RequestInfo): boolean {
   );
 }
 
-/** Whether a schema is about a request. */
-function matches({ spec }: FlowSchema, info: RequestInfo, user: User): boolean {
+export function matchesSchema({ spec }: FlowSchema, info: RequestInfo, user: User): boolean {
   return (spec?.rules ?? []).some((rule) => rule.subjects.some((subject) => isSubject(subject, user)) && matchesRule(rule, info));
 }
 
-const byPrecedence = (a: FlowSchema, b: FlowSchema): number =>
+/** The first schema that matches in this order wins. */
+export const byPrecedence = (a: FlowSchema, b: FlowSchema): number =>
   (a.spec?.matchingPrecedence ?? 0) - (b.spec?.matchingPrecedence ?? 0) || (a.metadata.name < b.metadata.name ? -1 : 1);
 
-/** Tells the headers of a request's answer; none while the server does not know the schemas yet. */
-export function createClassifier(core: Core): (info: RequestInfo, user: User) => HeaderPairs {
-  let sorted: FlowSchema[] = [];
-  let generation = -1;
-  return (info, user) => {
-    const cache = core.caches.of(schemas);
-    if (cache.generation !== generation) {
-      generation = cache.generation;
-      sorted = cache
-        .list()
-        .map(({ object }) => object as unknown as FlowSchema)
-        .sort(byPrecedence);
-    }
-    const found = sorted.find((schema) => matches(schema, info, user));
-    if (!found) return [];
-    const level = core.caches.of(levels).get(storageKey(levels, found.spec?.priorityLevelConfiguration.name ?? ''));
-    return [
-      ['x-kubernetes-pf-flowschema-uid', found.metadata.uid ?? ''],
-      ['x-kubernetes-pf-prioritylevel-uid', level?.object.metadata.uid ?? ''],
-    ];
-  };
+export function distinguisherOf({ spec }: FlowSchema, info: RequestInfo, user: User): string {
+  const method = spec?.distinguisherMethod?.type;
+  return method === 'ByUser' ? user.name : method === 'ByNamespace' ? info.namespace : '';
 }

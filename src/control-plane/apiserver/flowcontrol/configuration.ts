@@ -10,13 +10,14 @@ type Rules = NonNullable<NonNullable<FlowSchema['spec']>['rules']>;
 type FlowSubject = Rules[number]['subjects'][number];
 type ResourceRule = NonNullable<Rules[number]['resourceRules']>[number];
 
-/** Who writes them. */
-export const CONFIGURATION_MANAGER = 'api-priority-and-fairness-config-producer-v1';
+export const AUTO_UPDATE = 'apf.kubernetes.io/autoupdate-spec';
+
+export const isMandatory = (name: string): boolean => name === 'exempt' || name === 'catch-all';
 
 const apiVersion = 'flowcontrol.apiserver.k8s.io/v1';
 const meta = (name: string): { name: string; annotations: Record<string, string> } => ({
   name,
-  annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' },
+  annotations: { [AUTO_UPDATE]: 'true' },
 });
 
 const users = (...names: string[]): FlowSubject[] => names.map((name) => ({ kind: 'User', user: { name } }));

@@ -11,7 +11,6 @@ const latencyBuckets: readonly number[] = [
 export interface ServerMetrics {
   request(info: RequestInfo, code: number, seconds: number): void;
   etcdRequest(operation: string, ms: number): void;
-  inFlight(kind: 'readOnly' | 'mutating', count: number): void;
   watchBegan(kind: Kind): void;
   watchEnded(kind: Kind): void;
 }
@@ -41,9 +40,6 @@ export function createServerMetrics(metrics: Metrics): ServerMetrics {
     'operation',
   ]);
   const etcdTotal = metrics.counter('etcd_requests_total', 'Calls that this API server has made to etcd.', ['operation']);
-  const inFlight = metrics.gauge('apiserver_current_inflight_requests', 'Requests in progress that count toward the concurrency limits.', [
-    'request_kind',
-  ]);
   const longRunning = metrics.gauge('apiserver_longrunning_requests', 'Requests that stay open, such as watches.', [
     'verb',
     'group',
@@ -77,7 +73,6 @@ export function createServerMetrics(metrics: Metrics): ServerMetrics {
       etcdDuration.observe(ms / 1000, operation);
       etcdTotal.add(1, operation);
     },
-    inFlight: (kind, count) => inFlight.set(count, kind),
     watchBegan: (kind) => countWatch(kind, 1),
     watchEnded: (kind) => countWatch(kind, -1),
   };

@@ -32,6 +32,8 @@ export interface WatchCache {
   readonly generation: number;
   /** How many objects it holds. */
   readonly size: number;
+  /** The stored size of all its objects. */
+  readonly bytes: number;
   get(key: string): StoredVersion | undefined;
   list(scope?: WatchScope): Version[];
   /** Resolves when everything up to `revision` is in the cache; rejects after three seconds: 504, or 429 before the cache was filled. */
@@ -206,6 +208,9 @@ class Cache implements WatchCache {
   }
   get size(): number {
     return this.snapshot.size;
+  }
+  get bytes(): number {
+    return this.snapshot.bytes;
   }
   list(scope: WatchScope = {}): Version[] {
     return this.snapshot.list(scope);

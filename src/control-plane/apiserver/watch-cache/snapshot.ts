@@ -13,6 +13,7 @@ export interface Snapshot {
   entries(): Iterable<readonly [key: string, version: StoredVersion]>;
   keys(): IterableIterator<string>;
   readonly size: number;
+  readonly bytes: number;
 }
 
 type Shelf = Map<string, Map<string, StoredVersion>>;
@@ -36,9 +37,11 @@ export function createSnapshot(): Snapshot {
   const nodes: Shelf = new Map();
   /** Sorted list of everything, thrown away at each change. */
   let sorted: StoredVersion[] | undefined;
+  let bytes = 0;
   const drop = (key: string): StoredVersion | undefined => {
     const old = all.get(key);
     if (!old) return undefined;
+    bytes -= old.text.length;
     unshelve(namespaces, old.namespace, key);
     unshelve(nodes, old.nodeName, key);
     return old;
@@ -48,6 +51,7 @@ export function createSnapshot(): Snapshot {
     put(version) {
       const old = drop(version.key);
       all.set(version.key, version);
+      bytes += version.text.length;
       shelve(namespaces, version.namespace, version);
       shelve(nodes, version.nodeName, version);
       sorted = undefined;
@@ -61,6 +65,7 @@ export function createSnapshot(): Snapshot {
     },
     clear() {
       all.clear();
+      bytes = 0;
       namespaces.clear();
       nodes.clear();
       sorted = undefined;
@@ -75,6 +80,9 @@ export function createSnapshot(): Snapshot {
     },
     entries: () => all,
     keys: () => all.keys(),
+    get bytes() {
+      return bytes;
+    },
     get size() {
       return all.size;
     },

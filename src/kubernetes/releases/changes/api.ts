@@ -24,4 +24,6 @@ export const API_CHANGES = {
   deprecatesPreferClose: '1.35',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
+  /** A list's seats follow its bytes instead of its objects, and a watch's initial events count as a list. */
+  estimatesListsBySize: '1.34',
 } as const satisfies Changes;

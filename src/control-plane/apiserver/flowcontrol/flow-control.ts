@@ -1,0 +1,121 @@
+/**
+ * API Priority and Fairness, between authentication and authorization. A request holds seats of its priority level until its response is
+ * ready, which for a watch is when its initial events are.
+ */
+import type { load } from '#contracts';
+import type { HttpAnswer, Stop } from '#host';
+import type { User } from '../authentication/user.ts';
+import type { Core } from '../core.ts';
+import type { RequestInfo } from '../request-info.ts';
+import { distinguisherOf } from './classification.ts';
+import type { Ticket, Verdict } from './level.ts';
+import { ClientTable, levelLoad, type ClientCounts } from './load.ts';
+import { createFlowMetrics, type FlowMetrics } from './metrics.ts';
+import { createInFlightRouter, PriorityRouter, type Route, type Router } from './router.ts';
+import { estimateSeats } from './seat-estimate.ts';
+
+/** A request may spend this part of its time limit in a queue. */
+const WAIT_PART = 0.25;
+const WAIT_MS_MAX = 60_000;
+/** While requests wait, the limits are checked this often even if no other request arrives. */
+const REFRESH_MS = 1_000;
+
+export interface Admission extends Ticket {
+  readonly route: Route;
+  readonly client: ClientCounts;
+  /** It's there if the request is queued, and settles when the request has its seats or its `refusal`. */
+  waiting?: Promise<void>;
+  refusal?: HttpAnswer;
+}
+
+/** The body is plain text, because a real server refuses before it looks at what the client accepts. */
+const tooManyRequests = (retrySeconds: number): HttpAnswer => ({
+  status: 429,
+  headers: [
+    ['content-type', 'text/plain; charset=utf-8'],
+    ['retry-after', String(retrySeconds)],
+    ['x-content-type-options', 'nosniff'],
+  ],
+  body: 'Too many requests, please try again later.\n',
+});
+
+export class FlowControl {
+  readonly router: Router;
+  private readonly metrics: FlowMetrics | undefined;
+  private readonly clients = new ClientTable();
+  private readonly startedMs: number;
+  private waitingCount = 0;
+  private stopRefreshing: Stop | undefined;
+
+  constructor(private readonly core: Core) {
+    const { hasPriorityAndFairness } = core.config;
+    this.router = hasPriorityAndFairness ? new PriorityRouter(core) : createInFlightRouter(core);
+    this.metrics = hasPriorityAndFairness ? createFlowMetrics(core.metrics) : undefined;
+    this.startedMs = core.clock.monotonicMs();
+  }
+
+  /** Returns nothing for a request that isn't limited. Any other has to be released unless it's refused. */
+  admit(info: RequestInfo, user: User, signal: AbortSignal): Admission | undefined {
+    const route = this.router.route(info, user);
+    if (!route) return undefined;
+    const { level, schema } = route;
+    const schemaName = schema?.metadata.name ?? '';
+    const arrivedMs = this.core.clock.monotonicMs();
+    const admission: Admission = {
+      route,
+      info,
+      user,
+      schema: schemaName,
+      distinguisher: schema && (level.queuing?.queues ?? 0) > 1 ? distinguisherOf(schema, info, user) : '',
+      seats: schema ? estimateSeats(this.core, info, level) : 1,
+      arrivedMs,
+      client: this.clients.count(info, user, schemaName, level.name, arrivedMs),
+    };
+    const verdict = level.enter(admission);
+    if (verdict) this.decide(admission, verdict, 0);
+    else admission.waiting = this.wait(admission, signal);
+    return admission;
+  }
+
+  /** Frees the seats. It returns a promise if the response has to wait for the rest of its service time. */
+  release(admission: Admission): Promise<void> | undefined {
+    const { clock } = this.core;
+    const remainingMs = admission.dueMs === undefined ? 0 : admission.dueMs - clock.monotonicMs();
+    if (remainingMs > 0) return clock.sleep(remainingMs).then(() => this.finish(admission));
+    this.finish(admission);
+    return undefined;
+  }
+
+  load(): load.ApiLoad {
+    const atMs = this.core.clock.monotonicMs();
+    const levels = this.core.config.hasPriorityAndFairness ? this.router.levels.map(levelLoad) : [];
+    return { startedMs: this.startedMs, atMs, clients: this.clients.list(atMs), levels };
+  }
+
+  private async wait(admission: Admission, signal: AbortSignal): Promise<void> {
+    const { clock, config } = this.core;
+    if (this.waitingCount++ === 0) this.stopRefreshing = clock.every(REFRESH_MS, () => this.router.refresh());
+    const limitMs = Math.min(WAIT_MS_MAX, WAIT_PART * config.requestTimeoutMs);
+    const verdict = await admission.route.level.wait(admission, limitMs, signal);
+    if (--this.waitingCount === 0) this.stopRefreshing?.();
+    this.decide(admission, verdict, clock.monotonicMs() - admission.arrivedMs);
+  }
+
+  private decide(admission: Admission, verdict: Verdict, waitedMs: number): void {
+    const { level, schema } = admission.route;
+    const { shown } = admission.client;
+    this.metrics?.decided(admission, level.name, verdict, waitedMs);
+    shown.waitedMs += waitedMs;
+    if (verdict === 'dispatched') return;
+    shown.rejected++;
+    admission.refusal = tooManyRequests(schema ? level.retryAfter.next(admission.arrivedMs + waitedMs) : 1);
+  }
+
+  private finish(admission: Admission): void {
+    const { level } = admission.route;
+    const durationMs = level.finish(admission);
+    admission.client.shown.finished++;
+    admission.client.shown.executedMs += durationMs;
+    this.metrics?.finished(admission, level.name, durationMs);
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * One priority level at work. It gives a request its seats, queues it or rejects it.
+ *
+ * On a server with CPU to spare, a request takes almost no lab time, so even a burst would never fill a level. A level therefore counts
+ * the seats that it gave out within one service time. Once those would fill half of it, its requests really take that time.
+ */
+import type { Clock } from '#host';
+import type { User } from '../authentication/user.ts';
+import type { RequestInfo } from '../request-info.ts';
+import { DemandMeter, type Demand, type SeatBounds, type Shares } from './borrowing.ts';
+import { FairQueues, type Queue, type Queuing } from './fair-queues.ts';
+import { RetryAfter } from './retry-after.ts';
+
+/** A small request holds its seat about this long on a real server. */
+const SERVICE_MS = 5;
+
+export type Refusal = 'concurrency-limit' | 'queue-full' | 'time-out' | 'cancelled';
+export type Verdict = 'dispatched' | Refusal;
+
+/** One request at a level. The level fills in the optional fields. */
+export interface Ticket {
+  readonly info: RequestInfo;
+  readonly user: User;
+  readonly schema: string;
+  readonly distinguisher: string;
+  readonly seats: number;
+  readonly arrivedMs: number;
+  queue?: Queue<Ticket> | undefined;
+  startedMs?: number;
+  /** The response mustn't be sent before this time. */
+  dueMs?: number;
+  leaveQueue?: (verdict: Verdict) => void;
+}
+
+export class Level {
+  /** The names of the FlowSchemas that lead here. */
+  schemas: readonly string[] = [];
+  shares: Shares = {};
+  queuing: Queuing | undefined;
+  bounds: SeatBounds = { nominal: 0, lower: 0, upper: 0 };
+  demand: Demand = { peak: 0, average: 0, deviation: 0, smoothed: 0 };
+  /** Its object is gone, and it only finishes the requests that it has. */
+  isQuiescing = false;
+  seatsInUse = 0;
+  readonly executing = new Set<Ticket>();
+  readonly queues = new FairQueues<Ticket>();
+  readonly meter: DemandMeter;
+  readonly retryAfter = new RetryAfter();
+  readonly counts = { requests: 0, dispatched: 0, rejected: 0, timedOut: 0, cancelled: 0, waitedMs: 0, executedMs: 0 };
+  private burstSinceMs = 0;
+  private burstSeats = 0;
+
+  constructor(
+    readonly name: string,
+    private readonly clock: Clock,
+    public limit = 0,
+  ) {
+    this.meter = new DemandMeter(clock.monotonicMs());
+  }
+
+  get isExempt(): boolean {
+    return this.name === 'exempt';
+  }
+
+  /** An idle level takes any request, so even one without seats serves one at a time. */
+  get isIdle(): boolean {
+    return this.executing.size === 0;
+  }
+
+  setLimit(seats: number): void {
+    this.limit = seats;
+    this.dispatch();
+  }
+
+  /** Returns nothing if the request has to `wait`. */
+  enter(ticket: Ticket): Verdict | undefined {
+    const { queuing, queues } = this;
+    this.counts.requests++;
+    ticket.queue = queuing && queues.choose(`${ticket.schema}/${ticket.distinguisher}`, queuing);
+    const mayStart = queues.waitingCount === 0 && this.hasRoomFor(ticket);
+    if (!mayStart && (!queuing || ticket.queue!.waiting.length >= queuing.queueLengthLimit)) {
+      this.counts.rejected++;
+      return queuing ? 'queue-full' : 'concurrency-limit';
+    }
+    this.meter.add(ticket.seats, ticket.arrivedMs);
+    if (!mayStart) return undefined;
+    this.start(ticket, ticket.arrivedMs);
+    return 'dispatched';
+  }
+
+  wait(ticket: Ticket, limitMs: number, signal: AbortSignal): Promise<Verdict> {
+    return new Promise((resolve) => {
+      const cancel = (): void => this.giveUp(ticket, 'cancelled');
+      const stopTimer = this.clock.after(limitMs, () => this.giveUp(ticket, 'time-out'));
+      signal.addEventListener('abort', cancel);
+      ticket.leaveQueue = (verdict) => {
+        stopTimer();
+        signal.removeEventListener('abort', cancel);
+        this.queues.remove(ticket.queue!, ticket);
+        this.counts.waitedMs += this.clock.monotonicMs() - ticket.arrivedMs;
+        resolve(verdict);
+      };
+      this.queues.add(ticket.queue!, ticket);
+      if (signal.aborted) cancel();
+      else this.dispatch();
+    });
+  }
+
+  /** Frees a dispatched request's seats, and returns how long it held them. */
+  finish(ticket: Ticket): number {
+    const nowMs = this.clock.monotonicMs();
+    const durationMs = nowMs - ticket.startedMs!;
+    this.executing.delete(ticket);
+    this.seatsInUse -= ticket.seats;
+    this.counts.executedMs += durationMs;
+    this.meter.add(-ticket.seats, nowMs);
+    if (ticket.queue) this.queues.finish(ticket.queue, ticket, durationMs);
+    this.dispatch();
+    return durationMs;
+  }
+
+  private hasRoomFor({ seats }: Ticket): boolean {
+    return this.seatsInUse + seats <= this.limit || this.isIdle || this.isExempt;
+  }
+
+  private start(ticket: Ticket, nowMs: number): void {
+    ticket.startedMs = nowMs;
+    this.executing.add(ticket);
+    this.seatsInUse += ticket.seats;
+    this.counts.dispatched++;
+    if (ticket.queue) this.queues.start(ticket.queue, ticket);
+    if (nowMs - this.burstSinceMs > SERVICE_MS) {
+      this.burstSinceMs = nowMs;
+      this.burstSeats = 0;
+    }
+    this.burstSeats += ticket.seats;
+    if (!this.isExempt && 2 * Math.max(this.burstSeats, this.seatsInUse) >= this.limit) ticket.dueMs = nowMs + SERVICE_MS;
+  }
+
+  private giveUp(ticket: Ticket, reason: Refusal): void {
+    ticket.leaveQueue!(reason);
+    this.counts.rejected++;
+    this.counts[reason === 'cancelled' ? 'cancelled' : 'timedOut']++;
+    this.meter.add(-ticket.seats, this.clock.monotonicMs());
+    this.dispatch();
+  }
+
+  /** A wide request whose turn has come holds up the narrow ones behind it, or it would never get its seats. */
+  private dispatch(): void {
+    for (let next = this.queues.peek(); next && this.hasRoomFor(next); next = this.queues.peek()) {
+      this.start(next, this.clock.monotonicMs());
+      next.leaveQueue!('dispatched');
+    }
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Keeps the default FlowSchemas and PriorityLevelConfigurations as this release defines them. An administrator takes over a suggested one
+ * by setting its autoupdate annotation to false. Any other object whose annotation is true counts as a former default, and is deleted.
+ */
+import type { Kind } from '#api';
+import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, type KubeObject } from '#apimachinery';
+import { ensureReported } from '../bootstrap/ensure.ts';
+import type { Core } from '../core.ts';
+import { deleteObject } from '../registry/delete.ts';
+import { updateObject } from '../registry/update.ts';
+import { loopbackContext } from '../registry/write-context.ts';
+import { AUTO_UPDATE, defaultFlowSchemas, defaultPriorityLevels, isMandatory, isRetiredIn, reported } from './configuration.ts';
+import { flowControlKinds } from './dangling.ts';
+
+export const UPKEEP_INTERVAL_MS = 60_000;
+const MANAGER = 'api-priority-and-fairness-config-producer-v1';
+
+type Configuration = KubeObject & { readonly spec?: object };
+
+/** Returns nothing if the annotation is missing or isn't a boolean. */
+function autoUpdateOf({ metadata }: KubeObject): boolean | undefined {
+  const text = metadata.annotations?.[AUTO_UPDATE] ?? '';
+  return /^(1|t|true)$/i.test(text) ? true : /^(0|f|false)$/i.test(text) ? false : undefined;
+}
+
+/** Returns the stored object itself if it needs no change. */
+function revised(stored: Configuration, wanted: Configuration): Configuration {
+  const { metadata } = stored;
+  const isOurs = isMandatory(metadata.name) || (autoUpdateOf(stored) ?? metadata.generation === 1);
+  // The exempt level's shares always belong to the administrator.
+  const { spec } = isOurs && !('exempt' in wanted.spec!) ? wanted : stored;
+  if (autoUpdateOf(stored) === isOurs && deepEqual(spec, stored.spec)) return stored;
+  return { ...stored, metadata: { ...metadata, annotations: { ...metadata.annotations, [AUTO_UPDATE]: String(isOurs) } }, spec };
+}
+
+async function correct(core: Core, kind: Kind, stored: Configuration, wanted: Configuration | undefined): Promise<void> {
+  if (wanted ? revised(stored, wanted) === stored : !autoUpdateOf(stored)) return;
+  const { name } = stored.metadata;
+  const context = { ...loopbackContext(core), manager: MANAGER };
+  try {
+    if (wanted) await updateObject(core, { kind, namespace: '', name, make: (now = stored) => deepCopy(revised(now, wanted)) }, context);
+    else await deleteObject(core, kind, '', name, { dryRun: false }, context);
+  } catch (error) {
+    // Another server was faster. The next round sees what it left.
+    if (!isConflict(error) && !isNotFound(error)) throw error;
+  }
+}
+
+async function maintain(core: Core, kind: Kind, defaults: readonly Configuration[]): Promise<void> {
+  const cache = core.caches.of(kind);
+  await cache.start();
+  const wanted = new Map(defaults.map((object) => [object.metadata.name, object]));
+  await Promise.all([
+    ...defaults.map((object) => ensureReported(core, object, MANAGER)),
+    ...cache.list().map(({ object }) => correct(core, kind, object, wanted.get(object.metadata.name))),
+  ]);
+}
+
+export async function ensureFlowControl(core: Core): Promise<void> {
+  const now = formatTime(core.clock.wallMs());
+  const [schemaKind, levelKind] = flowControlKinds;
+  const schemas = defaultFlowSchemas.filter(({ metadata }) => !isRetiredIn(core.config.release, metadata.name)).map((schema) => reported(schema, now));
+  const levels = defaultPriorityLevels.map((level) => ({ ...level, status: {} }));
+  await Promise.all([maintain(core, schemaKind, schemas), maintain(core, levelKind, levels)]);
+}
