@@ -40,6 +40,9 @@ export interface PodSandboxConfig {
   readonly memoryLimitBytes?: number;
   /** All containers together have to stay within these pod-level limits. */
   readonly sharedLimits?: Limits;
+  readonly sharedCpuRequestMillis?: number;
+  /** It decides which slice holds the pod's control group. */
+  readonly qosClass?: string;
   readonly dnsServers: readonly string[];
   readonly dnsSearches: readonly string[];
   readonly dnsOptions: readonly string[];
@@ -118,6 +121,7 @@ export interface ContainerConfig {
   readonly privileged: boolean;
   readonly security?: ContainerSecurity;
   readonly cpuRequestMillis: number;
+  readonly oomScoreAdj?: number;
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
   /** The lab's addition: plain data for the image. Neither the kubelet nor the runtime reads it. */
@@ -127,6 +131,7 @@ export interface ContainerConfig {
 /** `Runtime/UpdateContainerResources`: other limits for a container that runs, and annotations that say so. */
 export interface UpdateContainerRequest {
   readonly containerId: string;
+  readonly cpuRequestMillis: number;
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
   readonly annotations: Readonly<Record<string, string>>;
@@ -229,6 +234,13 @@ export interface Image {
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
+/** How often and how long a CPU limit has held a container back. */
+export interface CpuThrottling {
+  readonly periods: number;
+  readonly throttledPeriods: number;
+  readonly throttledSeconds: number;
+}
+
 /** What a container uses: CPU time since its start, and bytes now. */
 export interface ContainerStats {
   readonly id: string;
@@ -236,6 +248,8 @@ export interface ContainerStats {
   readonly labels: Readonly<Record<string, string>>;
   readonly timestampMs: number;
   readonly cpuUsageNanoseconds: number;
+  /** Only a container with a CPU limit has this. */
+  readonly throttling?: CpuThrottling;
   readonly memoryWorkingSetBytes: number;
   readonly rootFsUsedBytes: number;
 }

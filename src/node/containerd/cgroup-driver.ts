@@ -1,4 +1,4 @@
-/** What happens when runc and the kubelet use different cgroup drivers. The lab has no cgroups, so only the symptoms are modeled. */
+/** What happens when runc and the kubelet use different cgroup drivers. Only the symptoms are modeled. */
 import type { Process } from '#host';
 import type { ContainerdSettings } from './configuration.ts';
 import type { PodSandboxConfig } from './cri-types.ts';

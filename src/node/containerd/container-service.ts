@@ -1,6 +1,7 @@
 /** Containers: created in a sandbox, started through its shim, stopped with TERM and then KILL, recovered after containerd or the machine was away. */
 import { RpcError, type Process } from '#host';
 import { environmentOf, type ResolvedImage } from '#containerd/oci';
+import { ignoreFailure } from '#stdlib';
 import type {
   Container,
   ContainerEvent,
@@ -18,7 +19,7 @@ import { idFrom, logDirectoryOf, matchesLabels, podUidOf, type ContainerRecord, 
 import type { RecordStore } from './record-store.ts';
 import { resolvConfOf } from './sandbox-service.ts';
 import type { Shims } from './shims.ts';
-import { createUsages } from './stats.ts';
+import { groupNameOf, podGroupOf, throttlingOf } from './control-group.ts';
 import type { CreateTaskRequest, StartTaskResponse, TaskState } from './task.ts';
 import { demandProfiles } from './confinement.ts';
 
@@ -87,7 +88,9 @@ function taskOf(
     ...(config.security ? { security: config.security } : {}),
     cpuLimitMillis: config.cpuLimitMillis,
     memoryLimitBytes: config.memoryLimitBytes,
-    ...(sandbox.config.sharedLimits && { podMemoryLimitBytes: sandbox.config.sharedLimits.memoryLimitBytes }),
+    cpuRequestMillis: config.cpuRequestMillis,
+    oomScoreAdj: config.oomScoreAdj ?? 0,
+    ...podGroupOf(sandbox.config),
     stdin: config.stdin,
     ...(config.stdinOnce ? { stdinOnce: true } : {}),
     tty: config.tty,
@@ -99,30 +102,34 @@ function taskOf(
 const withLocalImage = (images: ImageService, mount: CriMount): CriMount =>
   mount.image ? { ...mount, image: { ...mount.image, reference: nameOf(images.require(mount.image.reference).record) } } : mount;
 
+/** The directories and files that the runtime itself adds to a writable layer. */
+const EMPTY_LAYER_BYTES = 24_576;
+
+function statsOf({ kernel, clock }: Process, { id, config }: ContainerRecord): ContainerStats {
+  const usage = kernel!.usage.readGroup(groupNameOf(id));
+  return {
+    id,
+    metadata: config.metadata,
+    labels: config.labels,
+    timestampMs: clock.wallMs(),
+    cpuUsageNanoseconds: Math.round((usage?.cpuMs ?? 0) * 1e6),
+    ...(usage && config.cpuLimitMillis > 0 && { throttling: throttlingOf(usage, config.cpuLimitMillis) }),
+    memoryWorkingSetBytes: usage?.memoryBytes ?? 0,
+    rootFsUsedBytes: EMPTY_LAYER_BYTES + kernel!.layerBytes(id),
+  };
+}
+
 /** Makes the container service. */
 export function createContainerService(options: ContainerServiceOptions): ContainerService {
   const { process, store, images, shims, emit } = options;
   const waiting = new Map<string, Set<() => void>>();
-  const usages = createUsages(images, (id) => process.kernel!.layerBytes(id));
   const require = (id: string): ContainerRecord => {
     const record = store.get(id);
     if (!record) throw new RpcError('NotFound', `an error occurred when try to find container "${id}": not found`);
     return record;
   };
-  const charge = (record: ContainerRecord): void => {
-    const { podSandboxId, podCpuLimitMillis } = record;
-    // After a reboot, the other records still say that they're running, and their images aren't loaded.
-    const sharing = podCpuLimitMillis && record.reason !== 'Unknown' ? matching({ podSandboxId, state: 'CONTAINER_RUNNING' }) : [];
-    if (podCpuLimitMillis) usages.throttle(sharing, podCpuLimitMillis, process.clock.wallMs());
-    for (const each of [record, ...sharing])
-      process.kernel?.usage.charge(each.id, each.state === 'CONTAINER_RUNNING' ? usages.current(each) : undefined);
-  };
-  const put = (record: ContainerRecord): void => {
-    store.put(record);
-    charge(record);
-  };
   const ended = (record: ContainerRecord, exitCode: number, finishedAt: number, reason: string, message = ''): void => {
-    put({ ...record, state: 'CONTAINER_EXITED', exitCode, finishedAt, reason, message, pid: 0 });
+    store.put({ ...record, state: 'CONTAINER_EXITED', exitCode, finishedAt, reason, message, pid: 0 });
     emit('CONTAINER_STOPPED_EVENT', record.id, record.podSandboxId);
     for (const wake of waiting.get(record.id) ?? []) wake();
     waiting.delete(record.id);
@@ -149,10 +156,9 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const client = shims.client(sandbox);
     if (!client) throw new RpcError('Unknown', `failed to get the shim of sandbox "${sandbox.id}": not found`);
     await client.call('Task/Create', { ...task, mounts: task.mounts.map((mount) => withLocalImage(images, mount)) });
-    put({
+    store.put({
       id,
       podSandboxId: sandbox.id,
-      ...(sandbox.config.sharedLimits && { podCpuLimitMillis: sandbox.config.sharedLimits.cpuLimitMillis }),
       config,
       image: reference,
       imageRef: image.repoDigests[0]!,
@@ -199,11 +205,16 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     await client.call('Task/Kill', { containerId: id, signal: 'KILL' });
     await exited;
   };
-  const update = async ({ containerId, cpuLimitMillis, memoryLimitBytes, annotations }: UpdateContainerRequest): Promise<object> => {
+  const updateTask = async (record: ContainerRecord): Promise<void> => {
+    const { cpuRequestMillis, cpuLimitMillis, memoryLimitBytes } = record.config;
+    const pod = podGroupOf(options.sandboxOf(record.podSandboxId).config);
+    await clientOf(record).call('Task/Update', { containerId: record.id, cpuRequestMillis, cpuLimitMillis, memoryLimitBytes, ...pod });
+  };
+  const update = async ({ containerId, annotations, ...resources }: UpdateContainerRequest): Promise<object> => {
     const record = require(containerId);
-    await clientOf(record).call('Task/Update', { containerId, cpuLimitMillis, memoryLimitBytes });
-    const { config } = record;
-    put({ ...record, config: { ...config, cpuLimitMillis, memoryLimitBytes, annotations: { ...config.annotations, ...annotations } } });
+    const config = { ...record.config, ...resources, annotations: { ...record.config.annotations, ...annotations } };
+    await updateTask({ ...record, config });
+    store.put({ ...require(containerId), config });
     return {};
   };
   const remove = async (id: string): Promise<void> => {
@@ -212,7 +223,6 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     if (record.state === 'CONTAINER_RUNNING') await stop(id, 0);
     await shims.client(options.sandboxOf(record.podSandboxId))?.call('Task/Delete', { containerId: id });
     store.remove(id);
-    usages.forget(id);
     emit('CONTAINER_DELETED_EVENT', id, record.podSandboxId);
   };
   const onTask = (state: TaskState): void => {
@@ -220,11 +230,11 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     if (!record || record.state === 'CONTAINER_EXITED') return;
     if (state.state === 'running' && record.state === 'CONTAINER_CREATED') {
       const { startedAt, pid, user } = state;
-      put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
+      store.put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
-    } else if (state.state === 'running' && state.usage) {
-      usages.declared(record, state.usage, process.clock.wallMs());
-      charge(record);
+    } else if (state.state === 'running' && record.config.oomScoreAdj === undefined) {
+      // A shim from an earlier version's snapshot knows neither the container's request nor its pod's CPU limit.
+      ignoreFailure(updateTask(record), 'a task that has ended needs no update');
     } else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';
       ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason, state.message);
@@ -236,7 +246,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const ended = { startedAt, finishedAt, exitCode, reason, message };
     return { ...toContainer(record), ...ended, mounts: config.mounts, logPath, ...(user ? { user } : {}) };
   };
-  const stats = (record: ContainerRecord): ContainerStats => usages.stats(record, process.clock.wallMs());
+  const stats = (record: ContainerRecord): ContainerStats => statsOf(process, record);
   const matching = (filter: ContainerFilter): ContainerRecord[] =>
     store
       .list()
@@ -282,7 +292,6 @@ export function createContainerService(options: ContainerServiceOptions): Contai
         return { status: statusOf(require(containerId)) };
       },
       'Runtime/ContainerStats': async ({ containerId }: ContainerReference) => {
-        await images.prepare(require(containerId).image);
         return { stats: stats(require(containerId)) };
       },
       'Runtime/ListContainerStats': async (filter: ContainerFilter) => ({

@@ -1,6 +1,7 @@
-/** The control group of a container (cgroup v2 with memory.oom.group, as the kubelet sets it): what its processes say they use, and the end of all of them beyond the memory limit. */
+/** The control groups of pods and containers, as the kubelet and runc lay them out with systemd, and their files. The kernel enforces them. */
 import type { cri } from '#contracts';
-import { TEXT_LENGTH_MAX, type Accounting, type ResourceUsage } from '#host';
+import { CPU_LIMIT_MIN_MILLIS, CPU_PERIOD_MS, TEXT_LENGTH_MAX, type GroupSettings, type GroupUsage, type Kernel } from '#host';
+import type { CreateTaskRequest, PodGroup } from './task.ts';
 
 /** runc's init process joins the group before the container's program starts, and it needs about this much. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
@@ -8,8 +9,7 @@ const RUNC_INIT_BYTES = 4 * 1024 ** 2;
 const ROOMY_LIMIT_BYTES = 2 * TEXT_LENGTH_MAX;
 const CAP_NOTICE = "A program reached the lab's own cap on memory, which counts as exceeding any memory limit.";
 const PAGE_BYTES = 4096;
-const CPU_PERIOD_MICROS = 100_000;
-const CPU_QUOTA_MIN_MICROS = 1_000;
+const SANDBOX_OOM_SCORE_ADJ = -998;
 
 /** Returns runc's error if it can't start any process under a memory limit. A limit of 0 means none. */
 export const initFailure = (memoryLimitBytes: number): string | undefined =>
@@ -17,83 +17,68 @@ export const initFailure = (memoryLimitBytes: number): string | undefined =>
     ? 'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?): unknown'
     : undefined;
 
-/** What a group is made of. */
-export interface ControlGroupOptions {
-  /** A limit of 0 means none. */
-  readonly limits: cri.Limits;
-  /** What the container's image is taken to use beside what its processes say. */
-  readonly baseMemoryBytes: number;
-  /** The sum has changed. */
-  readonly onUsage: (usage: ResourceUsage) => void;
-  /** The group needs another amount of memory, within its own limit. */
-  readonly onMemory: () => void;
-  /** The group has gone beyond its limit; called once. It gets a notice if a real container might have survived. */
-  readonly onOutOfMemory: (notice?: string) => void;
-}
+const sharesOf = (millis: number): number => Math.floor((millis * 1024) / 1000);
 
-/** A group whose limit may change while it lives. */
-export interface ControlGroup extends Accounting {
-  setLimits(limits: cri.Limits): void;
-  /** Returns the values of its files in /sys/fs/cgroup, by name. */
-  files(): Record<string, string | number>;
-  /** Returns the memory that its processes have declared, with the image's. It's 0 if they have declared none, or have been killed. */
-  neededBytes(): number;
-  killForMemory(): void;
-  /** The processes that run in it, by their ids on the machine. */
-  readonly members: ReadonlySet<number>;
-}
+export const groupNameOf = (containerId: string): string => `cri-containerd-${containerId}.scope`;
 
-/** Makes the group of one container. */
-export function createControlGroup({ limits, baseMemoryBytes, onUsage, onMemory, onOutOfMemory }: ControlGroupOptions): ControlGroup {
-  let { cpuLimitMillis, memoryLimitBytes } = limits;
-  const byProcess = new Map<number, ResourceUsage>();
-  const members = new Set<number>();
-  let isOver = false;
-  let hasUsage = false;
-  let neededBytes = 0;
-  const killForMemory = (): void => {
-    isOver = true;
-    onOutOfMemory(neededBytes === Infinity && memoryLimitBytes > ROOMY_LIMIT_BYTES ? CAP_NOTICE : undefined);
-  };
+export const podGroupOf = ({ metadata, qosClass, sharedLimits, sharedCpuRequestMillis }: cri.PodSandboxConfig): PodGroup => ({
+  ...(qosClass && { qosClass, podUid: metadata.uid }),
+  ...(sharedLimits && { podCpuLimitMillis: sharedLimits.cpuLimitMillis, podMemoryLimitBytes: sharedLimits.memoryLimitBytes }),
+  ...(sharedCpuRequestMillis ? { podCpuRequestMillis: sharedCpuRequestMillis } : {}),
+});
+
+function podSettings({ facts }: Kernel, request: CreateTaskRequest): GroupSettings {
+  const { qosClass = 'Burstable', podUid = request.sandboxId, podCpuRequestMillis } = request;
+  const allPods: GroupSettings = { name: 'kubepods.slice', cpuShares: sharesOf(facts.cpus * 1000) };
+  const parent = qosClass === 'Guaranteed' ? allPods : { name: `kubepods-${qosClass.toLowerCase()}.slice`, parent: allPods };
   return {
-    members,
-    killForMemory,
-    neededBytes: () => (isOver ? 0 : neededBytes),
-    entered: (pid) => void members.add(pid),
-    setLimits(changed) {
-      ({ cpuLimitMillis, memoryLimitBytes } = changed);
-    },
-    files: () => ({
-      'cgroup.controllers': 'cpu memory pids',
-      'cpu.max': `${cpuLimitMillis ? Math.max(CPU_QUOTA_MIN_MICROS, (cpuLimitMillis * CPU_PERIOD_MICROS) / 1000) : 'max'} ${CPU_PERIOD_MICROS}`,
-      'memory.current': Math.round([...byProcess.values()].reduce((sum, { memoryBytes }) => sum + memoryBytes, baseMemoryBytes)),
-      'memory.max': memoryLimitBytes - (memoryLimitBytes % PAGE_BYTES) || 'max',
-      'memory.oom.group': 1,
-      'memory.swap.max': 0,
-      'pids.current': members.size,
-    }),
-    used(pid, usage) {
-      if (!usage) members.delete(pid);
-      if (!usage && !byProcess.has(pid)) return;
-      if (usage) byProcess.set(pid, usage);
-      else byProcess.delete(pid);
-      const sum = { cpuMillis: 0, memoryBytes: 0 };
-      for (const { cpuMillis, memoryBytes } of byProcess.values()) {
-        sum.cpuMillis += cpuMillis;
-        sum.memoryBytes += memoryBytes;
-      }
-      hasUsage ||= sum.cpuMillis + sum.memoryBytes > 0;
-      if (hasUsage) onUsage(sum);
-      neededBytes = Math.max(usage?.minimumMemoryBytes ?? 0, sum.memoryBytes === 0 ? 0 : sum.memoryBytes + baseMemoryBytes);
-      if (isOver) return;
-      if (memoryLimitBytes > 0 && neededBytes > memoryLimitBytes) killForMemory();
-      else onMemory();
-    },
+    name: parent.name.replace('.', `-pod${podUid.replaceAll('-', '_')}.`),
+    parent,
+    cpuShares: podCpuRequestMillis && sharesOf(podCpuRequestMillis),
+    cpuLimitMillis: request.podCpuLimitMillis,
+    memoryLimitBytes: request.podMemoryLimitBytes,
   };
 }
 
-/** If a pod's containers together exceed its memory limit, the kernel kills the largest one. */
-export function enforcePodLimit(groups: readonly ControlGroup[], limitBytes: number): void {
-  if (groups.reduce((sum, group) => sum + group.neededBytes(), 0) <= limitBytes) return;
-  groups.reduce((largest, group) => (group.neededBytes() > largest.neededBytes() ? group : largest)).killForMemory();
+/** Describes a container's group. `onOutOfMemory` gets a notice if a real container might have survived. */
+export const groupSettings = (kernel: Kernel, request: CreateTaskRequest, onOutOfMemory: (notice?: string) => void): GroupSettings => ({
+  name: groupNameOf(request.containerId),
+  parent: podSettings(kernel, request),
+  cpuShares: sharesOf(request.cpuRequestMillis ?? 0),
+  cpuLimitMillis: request.cpuLimitMillis,
+  memoryLimitBytes: request.memoryLimitBytes,
+  oomScoreAdj: request.oomScoreAdj ?? (request.containerId === request.sandboxId ? SANDBOX_OOM_SCORE_ADJ : 0),
+  onOutOfMemory: (neededBytes) =>
+    onOutOfMemory(neededBytes === Infinity && request.memoryLimitBytes > ROOMY_LIMIT_BYTES ? CAP_NOTICE : undefined),
+});
+
+/** Bursts take no time in the model, so a group has been active for at least as many periods as its CPU time needs. */
+export const throttlingOf = ({ cpuMs, activeMs, limitedMs, throttledMs }: GroupUsage, limitMillis: number): cri.CpuThrottling => ({
+  periods: limitMillis && Math.ceil(Math.max(activeMs, (cpuMs * 1000) / Math.max(CPU_LIMIT_MIN_MILLIS, limitMillis)) / CPU_PERIOD_MS),
+  throttledPeriods: Math.ceil(limitedMs / CPU_PERIOD_MS),
+  throttledSeconds: throttledMs / 1000,
+});
+
+/** Returns the values of a group's files in /sys/fs/cgroup, by name. */
+export function groupFiles(
+  kernel: Kernel,
+  { name, cpuLimitMillis = 0, memoryLimitBytes = 0 }: GroupSettings,
+): Record<string, string | number> {
+  const usage = kernel.usage.readGroup(name);
+  if (!usage) return {};
+  const { periods, throttledPeriods, throttledSeconds } = throttlingOf(usage, cpuLimitMillis);
+  const micros = Math.round(usage.cpuMs * 1000);
+  return {
+    'cgroup.controllers': 'cpu memory pids',
+    'cpu.max': `${cpuLimitMillis ? Math.max(CPU_LIMIT_MIN_MILLIS, cpuLimitMillis) * CPU_PERIOD_MS : 'max'} ${CPU_PERIOD_MS * 1000}`,
+    'cpu.stat': `usage_usec ${micros}\nuser_usec ${micros}\nsystem_usec 0\nnr_periods ${periods}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${Math.round(throttledSeconds * 1e6)}`,
+    'cpu.weight': usage.cpuWeight,
+    'memory.current': usage.memoryBytes,
+    // Nothing can be reclaimed, so the first event kills the whole group, and no process is left to read another value.
+    'memory.events': 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0',
+    'memory.max': memoryLimitBytes - (memoryLimitBytes % PAGE_BYTES) || 'max',
+    'memory.oom.group': 1,
+    'memory.swap.max': 0,
+    'pids.current': usage.pids.length,
+  };
 }

@@ -44,10 +44,10 @@ async function run(
       hostname,
       resolvConf: files.stat('/etc/resolv.conf') ? files.readText('/etc/resolv.conf') : '',
       memoryLimitBytes: 0,
+      oomScoreAdj: 0,
       stdinOnce: true,
       logPath: '',
     },
-    () => undefined,
   );
   task.start();
   await task.attach({ containerId, command: [], stdin: request.stdin, stdout: true, stderr: true, tty: request.tty }, stream);

@@ -1,6 +1,5 @@
 /** /proc and /sys of a container, as far as people read them: its mounts, its limits and its pod's kernel parameters. The kernel adds the processes. */
-import { cleanPath, isWithin, networkMountAt, type Files, type Kernel, type Mount } from '#host';
-import type { ControlGroup } from './control-group.ts';
+import { cleanPath, isWithin, networkMountAt, USAGE_FILES, type Files, type Kernel, type Mount } from '#host';
 import { LazyMount, textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
@@ -44,6 +43,7 @@ function mountsText(kernel: Kernel, { mounts, security }: CreateTaskRequest): st
 }
 
 type Texts = Record<string, string>;
+type GroupFiles = () => Record<string, string | number>;
 
 function sysctlTexts({ hostname, sysctls }: CreateTaskRequest): Texts {
   const all = Object.entries({ ...DEFAULT_SYSCTLS, 'kernel.hostname': hostname, ...sysctls });
@@ -54,30 +54,13 @@ const machineTexts = (kernel: Kernel): Texts => ({
   '/cpuinfo': Array.from({ length: kernel.facts.cpus }, (_, at) => `processor\t: ${at}\nmodel name\t: Virtual CPU\n\n`).join(''),
   '/partitions': `major minor  #blocks  name\n\n 253        1 ${String(Math.floor(kernel.facts.storageBytes / 1024)).padStart(10)} vda1\n`,
   '/version': 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n',
-  '/loadavg': '0.00 0.00 0.00 1/64 1\n',
 });
-
-/** As on Linux, this covers the whole machine. Its work is spread evenly over its processors, and counted in hundredths of a second. */
-function statText({ usage, facts }: Kernel): string {
-  const { userSeconds, systemSeconds, idleSeconds } = usage.read();
-  const times = (name: string, shares: number): string =>
-    `cpu${name} ${[userSeconds, 0, systemSeconds, idleSeconds].map((seconds) => Math.floor((seconds * 100) / shares)).join(' ')} 0 0 0 0 0 0\n`;
-  const each = Array.from({ length: facts.cpus }, (_, at) => times(String(at), facts.cpus));
-  return `${times(' ', 1)}${each.join('')}btime ${Math.floor(facts.bootedWallMs / 1000)}\n`;
-}
-
-function meminfoText({ usage, facts }: Kernel): string {
-  const free = Math.max(0, facts.memoryBytes - usage.read().memoryBytes);
-  return Object.entries({ MemTotal: facts.memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0 })
-    .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
-    .join('');
-}
 
 /** Mounts a file whose text is generated on each access. */
 const liveFile = (kernel: Kernel, name: string, text: () => string): Mount =>
   new LazyMount(kernel, `/proc/${name}`, `/${name}`, (files) => files.write(`/${name}`, text(), { mode: 0o444 }), true);
 
-function cgroupMount(kernel: Kernel, values: ControlGroup['files']): Mount {
+function cgroupMount(kernel: Kernel, values: GroupFiles): Mount {
   const fill = (files: Files): void => {
     for (const [name, value] of Object.entries(values())) files.write(`/${name}`, `${value}\n`, { mode: 0o444 });
   };
@@ -85,10 +68,9 @@ function cgroupMount(kernel: Kernel, values: ControlGroup['files']): Mount {
 }
 
 /** The mounts that make up /proc and /sys. */
-export const procMounts = (kernel: Kernel, request: CreateTaskRequest, cgroupFiles: ControlGroup['files']): Mount[] => [
+export const procMounts = (kernel: Kernel, request: CreateTaskRequest, cgroupFiles: GroupFiles): Mount[] => [
   textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
-  liveFile(kernel, 'stat', () => statText(kernel)),
-  liveFile(kernel, 'meminfo', () => meminfoText(kernel)),
+  ...[...USAGE_FILES].map(([name, text]) => liveFile(kernel, name, () => text(kernel))),
   liveFile(kernel, 'mounts', () => mountsText(kernel, request)),
   Object.assign(
     textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),

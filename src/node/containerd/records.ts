@@ -30,8 +30,6 @@ export interface SandboxRecord {
 export interface ContainerRecord {
   readonly id: string;
   readonly podSandboxId: string;
-  /** The pod's containers share this limit. */
-  readonly podCpuLimitMillis?: number;
   readonly config: ContainerConfig;
   /** Canonical reference: docker.io/library/nginx:latest. */
   readonly image: string;

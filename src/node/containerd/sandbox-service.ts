@@ -4,7 +4,7 @@ import { errorMessage } from '#stdlib';
 import { cgroupPathProblem, isForeignCgroup } from './cgroup-driver.ts';
 import type { Cni, CniEnvironment } from './cni.ts';
 import { PAUSE_IMAGE, type ContainerdSettings } from './configuration.ts';
-import { initFailure } from './control-group.ts';
+import { initFailure, podGroupOf } from './control-group.ts';
 import type {
   PodSandbox,
   PodSandboxConfig,
@@ -121,6 +121,7 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     privileged: false,
     sandboxId: record.id,
     memoryLimitBytes: 0,
+    ...podGroupOf(record.config),
     stdin: false,
     tty: false,
     logPath: '',

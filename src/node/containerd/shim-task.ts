@@ -20,7 +20,7 @@ import {
 } from '#host';
 import { RpcError } from '#host';
 import { environmentOf, type Catalog, type ContainerSetup, type ResolvedImage } from '#containerd/oci';
-import { createControlGroup, initFailure, type ControlGroup } from './control-group.ts';
+import { groupFiles, groupSettings, initFailure } from './control-group.ts';
 import { userOf } from './container-user.ts';
 import { openContainerLog, throttledOutput } from './container-log.ts';
 import type { CriMount, ExecMessage, ExecRequest } from './cri-types.ts';
@@ -37,7 +37,7 @@ import {
   type Executable,
 } from './root-filesystem.ts';
 import { resuming } from './resumed-command.ts';
-import type { CreateTaskRequest, TaskState, TaskExecRequest } from './task.ts';
+import type { CreateTaskRequest, TaskState, TaskExecRequest, UpdateTaskRequest } from './task.ts';
 import { confine } from './confinement.ts';
 
 /** A task in a snapshot. Its layers are the root file system's, followed by those of the image's volumes. */
@@ -53,7 +53,7 @@ export interface ShimTask {
   layers(): readonly unknown[];
   /** Throws RpcError with runc's text where the command leads to no program. */
   start(): number;
-  readonly group: ControlGroup;
+  update(resources: UpdateTaskRequest): void;
   kill(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'HUP' | 'INT'): void;
   exec(request: TaskExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void>;
   attach(request: ExecRequest, stream: RpcStream<ExecMessage, ExecMessage>): Promise<void>;
@@ -72,6 +72,8 @@ const execFailed = (id: string, message: string): string =>
 const SIZE_WAIT_MS = 100;
 /** An OOM kill ends a container with this code, even if its program exits before the signal arrives. */
 const KILLED_EXIT_CODE = 137;
+/** An image that declares nothing uses this much. */
+const DEFAULT_USAGE = { cpuMillis: 1, memoryBytes: 8 * 1024 ** 2 } as const;
 
 /** These are both ends of a process's standard streams. */
 interface Streams {
@@ -179,7 +181,7 @@ function resolveImage({ catalog, process, namespace }: TaskSurroundings, referen
 }
 
 /** Makes a task in state created, or continues a saved one. A running task's command starts again, with the files that it had written. */
-export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, onMemory: () => void, saved?: SavedTask): ShimTask {
+export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, saved?: SavedTask): ShimTask {
   const { process, kernel, namespace, onChange } = surroundings;
   const clock: Clock = process.clock;
   const resolved = resolveImage(surroundings, request.image);
@@ -194,7 +196,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     base,
     [
       ...volumes,
-      ...procMounts(kernel, request, () => accounting.files()),
+      ...procMounts(kernel, request, () => groupFiles(kernel, controlGroup)),
       ...sandboxMounts(kernel, request, request.mounts),
       ...setupMounts(kernel, setup),
       ...request.mounts.map((mount) => mountOf(surroundings, mount)),
@@ -207,22 +209,13 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
   let wasKilled = false;
   const main = createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
-  const accounting: ControlGroup = createControlGroup({
-    limits: { cpuLimitMillis: request.cpuLimitMillis ?? 0, memoryLimitBytes: request.memoryLimitBytes },
-    baseMemoryBytes: resolved.image.usage?.memoryBytes ?? 0,
-    onUsage(usage) {
-      if (state.state !== 'running') return;
-      state = { ...state, usage };
-      onChange(state);
-    },
-    onMemory,
-    onOutOfMemory(message) {
-      state = { ...state, isOutOfMemory: true, message };
-      child?.kill('KILL');
-    },
-  });
+  const onOutOfMemory = (message?: string): void => void (state = { ...state, isOutOfMemory: true, message });
+  let controlGroup = groupSettings(kernel, request, onOutOfMemory);
+  const update = (resources: UpdateTaskRequest): void => {
+    controlGroup = groupSettings(kernel, { ...request, ...resources }, onOutOfMemory);
+    kernel.usage.configure(controlGroup);
+  };
   const spawnOptions = {
-    accounting,
     credentials,
     boundingCapabilities: capabilities,
     pidNamespace: pidNamespaceOf(request),
@@ -264,11 +257,13 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
         },
       ).then(() => lines?.end());
     });
-    const { isSystem = false, networkDaemon } = resolved.image;
+    const { isSystem = false, networkDaemon, usage = DEFAULT_USAGE } = resolved.image;
     const isDaemon = request.argv[0] === networkDaemon;
     const component = networkDaemon && !isDaemon ? undefined : (resolved.image.component ?? mountedComponent(executable, namespace));
     child = process.spawn(state.state === 'running' ? resuming(executable.program, root, state) : executable.program, {
       ...spawnOptions,
+      controlGroup,
+      baseUsage: { cpuMillis: usage.cpuMillis, memoryBytes: Math.min(usage.memoryBytes, controlGroup.memoryLimitBytes || Infinity) },
       command: executable.argv[0]!,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
@@ -285,7 +280,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     onChange(state);
     void child.exit.then(async (status) => {
       // Nothing in a container survives its main process.
-      for (const member of accounting.members) kernel.signal(member, 'KILL');
+      for (const member of kernel.usage.readGroup(controlGroup.name)?.pids ?? []) kernel.signal(member, 'KILL');
       root.discard();
       for (const { files } of volumes) files.discard();
       for (const [, { writer }] of main.outputs) writer.close();
@@ -319,6 +314,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     const { program } = executable;
     const started: Child = process.spawn(sized ? (own) => sized.then(own.yield).then(() => program(own)) : program, {
       ...spawnOptions,
+      controlGroup,
       env: wanted.tty ? { ...env, TERM: 'xterm' } : env,
       isUser: wanted.isUser === true,
       name: baseName(executable.argv[0]!),
@@ -396,5 +392,5 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     wasKilled = true;
     child?.kill(signal);
   };
-  return { request, layers, group: accounting, state: () => state, start, kill, exec, attach };
+  return { request, layers, update, state: () => state, start, kill, exec, attach };
 }

@@ -1,9 +1,7 @@
 /** The tasks of one shim, and how they get into a snapshot and back. */
-import type { cri } from '#contracts';
 import type { SavedLayer } from '#host';
 import { createTask, type SavedTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
-import type { CreateTaskRequest, TaskState } from './task.ts';
-import { enforcePodLimit } from './control-group.ts';
+import type { CreateTaskRequest, TaskState, UpdateTaskRequest } from './task.ts';
 
 /** The shim's tasks by container ID. */
 export class ShimTasks {
@@ -44,12 +42,7 @@ export class ShimTasks {
   }
 
   #add(request: CreateTaskRequest, saved?: SavedTask): void {
-    const onMemory = (): void => {
-      if (!request.podMemoryLimitBytes) return;
-      const groups = [...this.#tasks.values()].map(({ group }) => group);
-      enforcePodLimit(groups, request.podMemoryLimitBytes);
-    };
-    this.#tasks.set(request.containerId, createTask(this.#surroundings, request, onMemory, saved));
+    this.#tasks.set(request.containerId, createTask(this.#surroundings, request, saved));
   }
 
   get(containerId: string): ShimTask | undefined {
@@ -65,9 +58,9 @@ export class ShimTasks {
     this.#requests.set(request.containerId, request);
   }
 
-  setLimits(task: ShimTask, limits: cri.Limits): void {
-    task.group.setLimits(limits);
-    this.#requests.set(task.request.containerId, { ...task.request, ...limits });
+  update(task: ShimTask, resources: UpdateTaskRequest): void {
+    task.update(resources);
+    this.#requests.set(task.request.containerId, { ...task.request, ...resources });
   }
 
   delete(containerId: string): void {

@@ -95,8 +95,8 @@ async function shimService({ process, kernel, catalog, namespace, shutDown }: Sh
         taskOf(containerId).kill(signal);
         return {};
       },
-      'Task/Update': async ({ containerId, ...limits }: UpdateTaskRequest) => {
-        tasks.setLimits(taskOf(containerId), limits);
+      'Task/Update': async (request: UpdateTaskRequest) => {
+        tasks.update(taskOf(request.containerId), request);
         return {};
       },
       'Task/Delete': async ({ containerId }: TaskReference) => {

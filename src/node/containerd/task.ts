@@ -1,9 +1,17 @@
 /** The wire between containerd and the shim of a sandbox (containerd's task service v2 in the lab's form), and the record of one task. Types only. */
-import type { ResourceUsage } from '#host';
 import type { ContainerSecurity, ContainerUser, CriMount, ExecRequest } from './cri-types.ts';
 
+/** The control group that a pod's containers share. */
+export interface PodGroup {
+  readonly podUid?: string;
+  readonly qosClass?: string;
+  readonly podCpuRequestMillis?: number;
+  readonly podCpuLimitMillis?: number;
+  readonly podMemoryLimitBytes?: number;
+}
+
 /** `Task/Create`: everything needed to start a container. */
-export interface CreateTaskRequest {
+export interface CreateTaskRequest extends PodGroup {
   readonly containerId: string;
   /** Name as `ps` shows it. */
   readonly name: string;
@@ -24,8 +32,8 @@ export interface CreateTaskRequest {
   /** 0: none. */
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillis?: number;
-  /** The pod's containers share this limit. */
-  readonly podMemoryLimitBytes?: number;
+  readonly cpuRequestMillis?: number;
+  readonly oomScoreAdj?: number;
   readonly stdin: boolean;
   readonly stdinOnce?: boolean;
   readonly tty: boolean;
@@ -33,8 +41,9 @@ export interface CreateTaskRequest {
   readonly logPath: string;
 }
 /** `Task/Update`: other limits; 0: none. */
-export interface UpdateTaskRequest {
+export interface UpdateTaskRequest extends PodGroup {
   readonly containerId: string;
+  readonly cpuRequestMillis: number;
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
 }
@@ -64,8 +73,6 @@ export interface TaskState {
   /** This says that a limit of the lab ended the task. */
   readonly message?: string | undefined;
   readonly user?: ContainerUser;
-  /** What its processes say they use, where they say anything. */
-  readonly usage?: ResourceUsage;
 }
 /** First message of the `Task/PortForward` stream. */
 export interface TaskPortForward {

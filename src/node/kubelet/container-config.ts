@@ -1,8 +1,9 @@
 /** The CRI's configuration of a sandbox and of a container, from the pod's spec: DNS, environment, command, mounts, resources. */
 import { podQosClass, type Container, type Pod, type VolumeMount } from '#api';
-import { milliValue, quantityValue } from '#apimachinery';
+import { milliValue } from '#apimachinery';
 import type { cri } from '#contracts';
 import type { Files } from '#host';
+import { cpuRequestOf, limitsOf, oomScoreAdjOf } from './container-resources.ts';
 import { podDirectory, type KubeletContext } from './context.ts';
 import {
   ANNOTATION_GRACE_PERIOD,
@@ -110,6 +111,8 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
     ...(portMappings.length ? { portMappings } : {}),
     ...(limits.includes(0) ? {} : { memoryLimitBytes: limits.reduce((total, limit) => total + limit, 0) }),
     ...(pod.spec?.resources?.limits && { sharedLimits: limitsOf(pod) }),
+    ...(pod.spec?.resources?.requests && { sharedCpuRequestMillis: milliValue(pod.spec.resources.requests['cpu'] ?? 0) }),
+    qosClass: podQosClass(pod.spec),
     ...(sysctls?.length ? { sysctls: Object.fromEntries(sysctls.map(({ name: key, value }) => [key, value])) } : {}),
     ...dnsOf(pod, settings, files),
   };
@@ -198,12 +201,6 @@ function mountsOf(
   return mounts;
 }
 
-/** Returns a container's limits, which default to those of its pod. Without a container, it returns the pod's. */
-export function limitsOf({ spec }: Pod, container?: Container): cri.Limits {
-  const { cpu = 0, memory = 0 } = { ...spec?.resources?.limits, ...container?.resources?.limits };
-  return { cpuLimitMillis: milliValue(cpu), memoryLimitBytes: quantityValue(memory) };
-}
-
 /** Path on the machine of a container's termination message. */
 export function terminationMessagePathOf(uid: string, name: string, attempt: number): string {
   return `${podDirectory(uid)}/containers/${name}/${attempt}`;
@@ -221,7 +218,6 @@ export async function containerConfigOf(
 ): Promise<cri.ContainerConfig> {
   const env = await makeEnvironment(pod, container, context.api, facts, fileKeyReader(context.process, volumes, pod));
   const { name, namespace = '', uid = '' } = pod.metadata;
-  const { resources } = container;
   const status = await context.cri.imageStatus(image);
   const isUserUnknown = status !== undefined && status.username === undefined;
   const nonRootUid = isUserUnknown && rootProblem(pod, container, status) ? context.imageHooks.nonRootUid?.(status) : undefined;
@@ -262,7 +258,8 @@ export async function containerConfigOf(
       ...(pod.spec?.hostUsers === false ? { firstHostId: firstHostIdOf(context.process.files, uid) } : {}),
     },
     ...(imageData === undefined ? {} : { imageData }),
-    cpuRequestMillis: resources?.requests?.['cpu'] === undefined ? 0 : milliValue(resources.requests['cpu']),
+    cpuRequestMillis: cpuRequestOf(container),
+    oomScoreAdj: oomScoreAdjOf(pod, container, context.process.kernel!.facts.memoryBytes),
     ...limitsOf(pod, container),
   };
 }

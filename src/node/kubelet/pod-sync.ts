@@ -11,7 +11,8 @@ import { affinityProblem, hasUncheckedAffinity } from './admission.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import { removeContainerLog } from './container-logs.ts';
 import { createContainerStarter } from './container-start.ts';
-import { limitsOf, sandboxConfigOf } from './container-config.ts';
+import { sandboxConfigOf } from './container-config.ts';
+import { cpuRequestOf, limitsOf } from './container-resources.ts';
 import type { KubeletContext } from './context.ts';
 import { ANNOTATION_RESOURCES, LABEL_CONTAINER_NAME, rpcText, type RuntimePod } from './cri-client.ts';
 import type { NodeFacts } from './field-values.ts';
@@ -203,6 +204,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     for (const container of plan.toUpdate)
       await cri.updateContainer({
         containerId: newest(runtime, container.name)!.id,
+        cpuRequestMillis: cpuRequestOf(container),
         ...limitsOf(plan.pod, container),
         annotations: { [ANNOTATION_RESOURCES]: resourcesText(container) },
       });

@@ -3,7 +3,7 @@ import type { Pod } from '#api';
 import { formatTime } from '#apimachinery';
 import { featureMetric } from '#client';
 import type { cri } from '#contracts';
-import { diskSpace, SYSTEM_USAGE } from '#host';
+import { diskSpace } from '#host';
 import { LABEL_CONTAINER_NAME, LABEL_POD_NAME, LABEL_POD_NAMESPACE, LABEL_POD_UID } from './cri-client.ts';
 import type { KubeletContext } from './context.ts';
 
@@ -17,11 +17,11 @@ const sum = (stats: readonly cri.ContainerStats[]): Usage => ({
   cpuNanoseconds: stats.reduce((total, stat) => total + stat.cpuUsageNanoseconds, 0),
 });
 
-function nodeUsage(context: KubeletContext, stats: readonly cri.ContainerStats[]): Usage {
+function nodeUsage(context: KubeletContext): Usage {
   // From the kernel: a sum over containers would shrink when one of them ends.
-  const { userSeconds, systemSeconds } = context.process.kernel!.usage.read();
+  const { userSeconds, systemSeconds, memoryBytes } = context.process.kernel!.usage.read();
   return {
-    memoryBytes: sum(stats).memoryBytes + SYSTEM_USAGE.memoryBytes,
+    memoryBytes,
     cpuNanoseconds: Math.round((userSeconds + systemSeconds) * 1e9),
   };
 }
@@ -37,7 +37,7 @@ export async function statsSummary(context: KubeletContext, pods: readonly Pod[]
     cpu: { time, usageCoreNanoSeconds: cpuNanoseconds },
     memory: { time, usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes },
   });
-  const node = nodeUsage(context, stats);
+  const node = nodeUsage(context);
   return {
     node: {
       nodeName: context.settings.nodeName,
@@ -70,7 +70,7 @@ export async function statsSummary(context: KubeletContext, pods: readonly Pod[]
 /** /metrics/resource, as metrics-server scrapes it. */
 export async function resourceMetrics(context: KubeletContext): Promise<string> {
   const stats = await context.cri.listStats();
-  const node = nodeUsage(context, stats);
+  const node = nodeUsage(context);
   const labels = (stat: cri.ContainerStats): string =>
     `container="${stat.labels[LABEL_CONTAINER_NAME]}",namespace="${stat.labels[LABEL_POD_NAMESPACE]}",pod="${stat.labels[LABEL_POD_NAME]}"`;
   const family = (name: string, type: string, help: string, lines: readonly string[]): string =>

@@ -18,23 +18,21 @@ const BUSY_AFTER_TURNS = 64;
 const WAIT_MAX_MS = 20;
 /** Lab time between two turns that shows that a program waited for something else. */
 const REST_MS = 30;
-const MILLIS_PER_CPU = 1000;
 
 /** The pace of a process, which all its work shares. */
 export function createPace(process: Process): Pace {
   let units = 0;
   let turns = 0;
   let lastMs = process.clock.monotonicMs();
-  const declare = (cpuMillis: number): void => process.declareUsage({ cpuMillis, memoryBytes: 0 });
   const wait = async (): Promise<void> => {
-    if (process.clock.monotonicMs() - lastMs > REST_MS) {
-      if (turns > BUSY_AFTER_TURNS) declare(0);
-      turns = 0;
-    }
+    if (process.clock.monotonicMs() - lastMs > REST_MS) turns = 0;
     if (++turns < BUSY_AFTER_TURNS) await process.yield();
     else {
-      if (turns === BUSY_AFTER_TURNS + 1) declare(MILLIS_PER_CPU);
-      await process.clock.sleep(Math.min(WAIT_MAX_MS, Math.ceil((turns - BUSY_AFTER_TURNS) / BUSY_AFTER_TURNS) || 1));
+      const turnMs = Math.min(WAIT_MAX_MS, Math.ceil((turns - BUSY_AFTER_TURNS) / BUSY_AFTER_TURNS) || 1);
+      // A turn keeps one CPU busy, so it takes longer under a limit or on a full machine.
+      const work = process.spendCpu(turnMs);
+      await process.clock.sleep(turnMs);
+      if (work) await work;
     }
     lastMs = process.clock.monotonicMs();
   };

@@ -1,6 +1,6 @@
 /** The eviction manager: looks at memory and disk every ten seconds, sets the node's pressure conditions, and evicts one pod at a time until there is room. */
 import type { Pod } from '#api';
-import { FILE_SPACE_BYTES, hasFreeSpace, SYSTEM_DISK_BYTES, SYSTEM_USAGE } from '#host';
+import { FILE_SPACE_BYTES, hasFreeSpace, SYSTEM_DISK_BYTES } from '#host';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from '../context.ts';
 import { LABEL_CONTAINER_NAME, LABEL_POD_UID } from '../cri-client.ts';
@@ -54,7 +54,7 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
 
   const look = async (): Promise<{ available: Availability; usageOf: (pod: Pod) => ContainerUsage[] }> => {
     const stats = await cri.listStats();
-    const used = stats.reduce((sum, { memoryWorkingSetBytes }) => sum + memoryWorkingSetBytes, SYSTEM_USAGE.memoryBytes);
+    const used = process.kernel!.usage.read().memoryBytes;
     // The space for files is smaller than the disk that the node reports, so the share that `df` shows is what counts.
     const freeShare = (await hasFreeSpace(probe)) ? process.fileSpace().availableBytes / FILE_SPACE_BYTES : 0;
     const diskBytes = Math.floor((facts.storageBytes - SYSTEM_DISK_BYTES) * freeShare);
@@ -118,6 +118,9 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
     conditions: () => conditions,
     refusal: (pod) => admissionRefusal(pod, conditions),
     start() {
+      process.kernel!.onSystemOom(({ name, pid }) =>
+        recorder.event(nodeSubject, 'Warning', 'SystemOOM', `System OOM encountered, victim process: ${name}, pid: ${pid}`),
+      );
       let isBusy = false;
       clock.every(MONITORING_INTERVAL_MS, () => {
         if (isBusy) return;

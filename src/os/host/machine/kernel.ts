@@ -2,6 +2,7 @@
  * What the machine's kernel keeps: the process table, network namespaces, routes, the service address rules kube-proxy writes, facts
  * of the machine. It models what Linux offers to root (`Kernel` in process.ts); it knows no Kubernetes.
  */
+import type { ProcessUsage } from '../capacity/usage.ts';
 import type { Address } from '../network/network.ts';
 import type { ExtraAddress } from '../network/routes.ts';
 import type { Files } from '../storage/files.ts';
@@ -22,6 +23,7 @@ export interface ProcessInfo {
   readonly uid: number;
   readonly component: string | undefined;
   readonly unit?: string;
+  readonly usage?: ProcessUsage;
   readonly namespace: string;
 }
 

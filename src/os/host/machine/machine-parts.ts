@@ -1,6 +1,7 @@
 /** Assembles what a machine's kernel runs on: its clock, run queue, disk, files and network stack. */
 import { countingDisk, createUnderWay } from '../storage/counted-disk.ts';
 import { BackedFiles } from '../storage/backed-files.ts';
+import { Capacity } from '../capacity/capacity.ts';
 import { ByNumber } from './by-number.ts';
 import { loadingOnce } from './lazy-loading.ts';
 import type { management } from '#contracts';
@@ -73,6 +74,7 @@ export interface Parts {
   readonly diskQueue: DiskQueue;
   readonly stores: BackedFiles;
   readonly table: Table;
+  readonly capacity: Capacity;
   readonly checkpoints: Checkpoints;
   readonly autosave: Autosave | undefined;
   readonly wallMs: () => number;
@@ -172,7 +174,8 @@ export function createParts(
   const table: Table = { processes: new ByNumber(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
   const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
   const storage = { durable, space, disk, diskQueue, stores, checkpoints, autosave };
-  const parts: Parts = { ...storage, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
   const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
+  const capacity = new Capacity(facts, { timers, queue, recorder }, saved?.usage);
+  const parts: Parts = { ...storage, capacity, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
   return { parts, facts, clock, underWay, writeBack, card, tracker };
 }

@@ -106,7 +106,6 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
   const snapshots: MachineSnapshots = new MachineSnapshots({
     ...parts,
     files: durable.files,
-    usage: kernel.usage,
     disk: tracker,
     identity,
   });

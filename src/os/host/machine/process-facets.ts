@@ -10,7 +10,8 @@ import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
 import type { Files } from '../storage/files.ts';
 import type { Kernel, CatchableSignal, Child, ExitStatus, Process, Program, SpawnOptions } from './process.ts';
 import type { ProcessGroup } from './process-group.ts';
-import { processUsage } from './process-usage.ts';
+import type { Capacity } from '../capacity/capacity.ts';
+import type { ProcessAccount } from '../capacity/process-account.ts';
 import type { MachineFacts } from './kernel.ts';
 import { ProcessScope } from './process-scope.ts';
 import { withProcessFiles, type Viewer } from './process-files.ts';
@@ -50,6 +51,7 @@ export interface ProcessParts {
   readonly wallMs: () => number;
   readonly facts: MachineFacts;
   readonly kernel: Kernel;
+  readonly capacity: Capacity;
   readonly pidNamespaces: PidNamespaces;
   readonly pid: number;
   readonly parentPid: number;
@@ -84,7 +86,7 @@ function filesFor(
     pid,
     options: spawnOptions,
     pidNamespaces,
-    machineRoot: kernel.root,
+    kernel,
     guard: ({ reader, writer }) => ({ reader: reader && guardReader(scope, reader), writer: writer && guardWriter(scope, writer) }),
     deliver: (callback) => scope.deliver(callback),
   };
@@ -116,7 +118,7 @@ const surroundingsOf = ({
     files,
     namespace,
     hostname,
-    accounting,
+    controlGroup,
     pidNamespace,
     credentials,
     boundingCapabilities,
@@ -138,7 +140,7 @@ const surroundingsOf = ({
   ...(credentials ? { credentials } : {}),
   ...(boundingCapabilities ? { boundingCapabilities } : {}),
   ...(confinement ? { confinement } : {}),
-  ...(accounting ? { accounting } : {}),
+  ...(controlGroup ? { controlGroup } : {}),
   ...(pidNamespace === undefined ? {} : { pidNamespace }),
 });
 
@@ -155,6 +157,7 @@ interface ProcessControl {
   readonly place: ReturnType<typeof placeOf>;
   readonly group: ProcessGroup;
   readonly writes: ProcessWrites;
+  readonly usage: ProcessAccount;
   readonly handlers: Map<CatchableSignal, () => void>;
   readonly source: ComponentProcess;
   readonly exit: Promise<ExitStatus>;
@@ -196,7 +199,11 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit),
     checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite) : NO_CHECKPOINT,
     kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
-    ...processUsage(clock, (usage) => options.accounting?.used(pid, usage)),
+    declareUsage: (usage) => control.usage.declare(usage),
+    spendCpu: (ms) => control.usage.spend(ms),
+    holdMemory: (bytes) => control.usage.hold(bytes),
+    usage: () => control.usage.read(),
+    machineUsage: () => parts.capacity.read(),
     onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
     spawn(program, childOptions) {
       const inherited = { env: process.env, cwd: process.cwd, ...surroundingsOf(parts) };

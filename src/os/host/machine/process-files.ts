@@ -1,11 +1,12 @@
 /** The files that depend on which process looks at them: /proc/PID, /proc/self, and the names of standard streams, such as /dev/stdout. */
+import { USAGE_FILES } from '../capacity/usage-files.ts';
 import { createFileTree } from '../storage/file-tree.ts';
 import { FileError, type Files, type FileStat, type StreamFile } from '../storage/files.ts';
 import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
 import { ALL_CAPABILITIES, capabilityMask } from './capabilities.ts';
 import type { ProcessInfo } from './kernel.ts';
 import { MACHINE_PROCESSES, type PidNamespaces } from './pid-namespaces.ts';
-import type { SpawnOptions } from './process.ts';
+import type { Kernel, SpawnOptions } from './process.ts';
 import { BrokenPipeError, discardWriter, emptyReader, type ByteWriter } from './streams.ts';
 
 /** The process that looks at the files. */
@@ -14,7 +15,7 @@ export interface Viewer {
   readonly pid: number;
   readonly options: SpawnOptions;
   readonly pidNamespaces: PidNamespaces;
-  readonly machineRoot: Files;
+  readonly kernel: Kernel;
   /** Ties a stream to the life of the process. */
   guard(stream: StreamFile): StreamFile;
   /** Runs a callback as part of the process, which ends if the callback throws. */
@@ -85,8 +86,19 @@ function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isVi
   for (const path of ['/uid_map', '/gid_map']) add(path, `${mapping}\n`);
   directory.symlink(`user:[${MACHINE_USER_NAMESPACE + firstId / USER_NAMESPACE_IDS}]`, '/ns/user');
   if (options.confinement) add('/cgroup', '0::/\n');
+  if (options.controlGroup) add('/oom_score_adj', `${options.controlGroup.oomScoreAdj ?? 0}\n`);
   directory.symlink('/', '/root');
   return directory;
+}
+
+/** Returns a tree with the current text of a file such as /proc/loadavg. A container has these files among its mounts. */
+function usageFileAt(path: string, { kernel, options }: Viewer): Files | undefined {
+  const text = path.startsWith('/proc/') && !options.controlGroup && USAGE_FILES.get(path.slice('/proc/'.length));
+  if (!text) return undefined;
+  const tree = kernel.createTmpfs();
+  tree.makeDirectory('/proc');
+  tree.write(path, text(kernel), { mode: 0o444 });
+  return tree;
 }
 
 /** Only root and a process's own user may use its streams and its root directory. */
@@ -122,12 +134,12 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
   /** Calls `read` with the tree that holds a path, and with the path in that tree. */
   function at<T>(path: string, read: (tree: Files, path: string) => T, follow = true): T {
     const match = PROCESS_PATH.exec(path);
-    if (!match) return read(files, path);
+    if (!match) return read(usageFileAt(path, viewer) ?? files, path);
     const [, name, rest = '/'] = match;
     const pid = name === 'self' ? viewer.pid : Number(name);
     const [info, options] = [processesOf(viewer).find((one) => one.pid === pid), optionsOf(viewer, pid)];
     if (!info || !options) return read(files, path);
-    const root = options.files ?? viewer.machineRoot;
+    const root = options.files ?? viewer.kernel.root;
     if (!rest.startsWith('/root/') && !(rest === '/root' && follow))
       return read(directoryOf(info, options, root, pid === viewer.pid), rest);
     demandAccess(viewer, options, path);
@@ -157,7 +169,9 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
     readLink: (path) => at(path, (tree, inner) => tree.readLink(inner), false),
     list(path) {
       const names = at(path, (tree, inner) => tree.list(inner));
-      return path === '/proc' ? [...names, 'self', ...processesOf(viewer).map(({ pid }) => String(pid))].sort() : names;
+      return path === '/proc'
+        ? [...new Set([...names, ...USAGE_FILES.keys()]), 'self', ...processesOf(viewer).map(({ pid }) => String(pid))].sort()
+        : names;
     },
     makeDirectory(path, options) {
       if (streamAt(path, viewer)) throw new FileError('EEXIST', path);

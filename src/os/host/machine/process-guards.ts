@@ -58,6 +58,11 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
   return {
     ...kernel,
     wait: (pid) => scope.guard(kernel.wait(pid)),
+    onSystemOom(listener) {
+      const stop = kernel.onSystemOom((victim) => scope.deliver(() => listener(victim)));
+      scope.hold('file-watch', stop);
+      return stop;
+    },
     overlay(base, mounts, options) {
       const overlay = kernel.overlay(base, mounts, options);
       const letGo = scope.hold('mount', overlay.discard);

@@ -6,7 +6,7 @@ import type { Firewall } from '../network/filter-table.ts';
 import type { Route } from '../network/routes.ts';
 import type { downloads } from '#contracts';
 import type { ComponentListener } from './component-events.ts';
-import type { Clock } from './clock.ts';
+import type { Clock, Stop } from './clock.ts';
 import type { Crypto } from '../crypto/crypto.ts';
 import type { FileStores } from '../storage/backed-files.ts';
 import type { DiskDevice } from './process-writes.ts';
@@ -29,7 +29,7 @@ import type { LoopbackFallback } from '../network/loopback-fallback.ts';
 import type { Random } from './random.ts';
 import type { ByteReader, ByteWriter, Terminal } from './streams.ts';
 import type { Telemetry } from './telemetry.ts';
-import type { ResourceUsage, UsageLedger } from './usage-ledger.ts';
+import type { CpuWork, GroupSettings, KernelUsage, MachineUsage, OomVictim, ProcessUsage, ResourceUsage } from '../capacity/usage.ts';
 import type { Checkpoint } from '../snapshot/checkpoint.ts';
 import type { Change } from '../storage/stored-files.ts';
 
@@ -63,13 +63,6 @@ export const DAEMON_CHECKPOINT = 'daemon/';
 export interface ExitStatus {
   readonly code: number;
   readonly signal?: Signal;
-}
-
-/** Hears what the processes of a control group say they use; undefined: the process has ended. */
-export interface Accounting {
-  used(pid: number, usage: ResourceUsage | undefined): void;
-  /** A process has started in the group. */
-  entered?(pid: number): void;
 }
 
 /** The runtime restricts a container's processes in these ways, and /proc shows them. */
@@ -106,7 +99,9 @@ export interface SpawnOptions {
   /** Pid namespace (a container's id); default the parent's. */
   readonly pidNamespace?: string;
   /** The control group the child and its children are accounted to; default the parent's. */
-  readonly accounting?: Accounting;
+  readonly controlGroup?: GroupSettings;
+  /** What the child uses besides what it declares. It isn't inherited. */
+  readonly baseUsage?: ResourceUsage;
   /** Whom the child runs as; default the parent's user. */
   readonly credentials?: Credentials;
   /** The capabilities of its container, which /proc shows. Children inherit them. The default is all. */
@@ -169,12 +164,6 @@ export interface Child {
   readonly state: 'running' | 'stopped' | 'dead';
 }
 
-/** Work that is waiting for CPU time. It resolves when it's done, and never rejects. */
-export interface CpuWork extends Promise<void> {
-  /** Drops the rest of the work, for example when its client has left, and resolves the promise. */
-  readonly cancel: () => void;
-}
-
 /** Everything a program may touch. */
 export interface Process {
   /** Its id in its container, or on the machine outside of containers. */
@@ -217,6 +206,8 @@ export interface Process {
   spendCpu(ms: number): CpuWork | undefined;
   /** Holds memory until the returned function is called or the process ends. The OOM killer may end the process for it. */
   holdMemory(bytes: number): () => void;
+  usage(): ProcessUsage;
+  machineUsage(): MachineUsage;
   /** Without a handler, the signal has its default effect again. */
   onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
   /** Throws ProcessLimitError where there is no room for another process. */
@@ -265,7 +256,9 @@ export interface Overlay extends Files {
 /** The kernel facet of a privileged process. */
 export interface Kernel {
   readonly facts: MachineFacts;
-  readonly usage: UsageLedger;
+  readonly usage: KernelUsage;
+  /** Subscribes to the kills that happen because the whole machine is out of memory. */
+  onSystemOom(listener: (victim: OomVictim) => void): Stop;
   processes(): readonly ProcessInfo[];
   /** The line of one process; undefined where there is none. */
   process(pid: number): ProcessInfo | undefined;

@@ -6,7 +6,6 @@ import { createOverlay } from '../storage/overlay.ts';
 import { createProcessLimits } from './process-limits.ts';
 import { createPidNamespaces } from './pid-namespaces.ts';
 import { createProcess } from './running-process.ts';
-import { createUsageLedger } from './usage-ledger.ts';
 import type { MachineOptions, Parts } from './machine-parts.ts';
 
 function createKernel(
@@ -17,7 +16,11 @@ function createKernel(
   const { stack, table, durable } = parts;
   return {
     facts,
-    usage: createUsageLedger(facts.cpus, () => parts.timers.nowMs),
+    usage: parts.capacity,
+    onSystemOom(listener) {
+      parts.capacity.oomListeners.add(listener);
+      return () => void parts.capacity.oomListeners.delete(listener);
+    },
     root: durable.files,
     mounts: new Map(),
     processes: (): readonly ProcessInfo[] => table.processes.values().map((running) => running.info()),

@@ -1,5 +1,6 @@
 /** The life of a process: its start, its signals and its end. */
 import type { ProcessChange } from './component-events.ts';
+import { defaultGroup } from '../capacity/capacity.ts';
 import { FileError } from '../storage/files.ts';
 import {
   SIGNAL_NUMBERS,
@@ -66,14 +67,14 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     if (scope.state === 'dead') return;
     scope.end();
     parts.onEnd();
-    options.accounting?.used(pid, undefined);
+    usage.close();
     place.leave();
     emit({ type: 'exited', exitCode: status.code });
     settleExit(status);
   };
   const crash = (error: unknown): void => {
     if (scope.state === 'dead') return;
-    chargeExhaustion({ declareUsage: (usage) => options.accounting?.used(pid, usage) }, error);
+    chargeExhaustion({ declareUsage: (declared) => usage.declare(declared) }, error);
     const message = crashMessage(title.name, error);
     recorder.log({ component: source.component, level: 'error', atMs: timers.nowMs, message });
     const written = options.stderr?.write(`${message}\n`) ?? Promise.resolve();
@@ -105,11 +106,18 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     emit({ type: 'started' });
   };
   const group = createProcessGroup(signal, (name) => handlers.has(name));
+  const usage = parts.capacity.open(options.controlGroup ?? defaultGroup(options.unit, parts.isSystem), {
+    scope,
+    baseUsage: options.baseUsage,
+    identity: () => running.info(),
+    kill: () => signal('KILL'),
+  });
   let unstarted: Process | undefined = processFor(parts, {
     scope,
     place,
     group,
     writes,
+    usage,
     handlers,
     source,
     exit,
@@ -134,7 +142,6 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       (error: unknown) => crash(error),
     );
   };
-  options.accounting?.entered?.(pid);
   if (parts.delayMs > 0) unstarted.clock.after(parts.delayMs, begin);
   else queue.enqueue(begin);
   const running: RunningProcess = {
@@ -157,6 +164,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       state: scope.state === 'stopped' ? 'stopped' : 'running',
       startedMs,
       writtenBytes: writes.bytes,
+      usage: usage.read(),
       uid: (options.credentials ?? ROOT_CREDENTIALS).uid + (options.confinement?.firstHostId ?? 0),
       component: running.component,
       ...(options.unit === undefined ? {} : { unit: options.unit }),
@@ -164,5 +172,6 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     }),
   };
   if (options.component) setDaemon(options.component);
+  if (options.baseUsage) usage.declare();
   return running;
 }

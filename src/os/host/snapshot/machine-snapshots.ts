@@ -5,7 +5,7 @@
  */
 import type { Recorder, RecordedLog, ComponentRecord } from '../machine/recorder.ts';
 import type { TimerHeap } from '../machine/timers.ts';
-import type { SavedUsage, UsageLedger } from '../machine/usage-ledger.ts';
+import type { Capacity, SavedUsage } from '../capacity/capacity.ts';
 import type { NetworkStack, SavedNetwork } from '../network/network-stack.ts';
 import { isVolatile, leadsToVolatile } from '../storage/file-persistence.ts';
 import type { FileTree } from '../storage/file-tree.ts';
@@ -35,7 +35,7 @@ export interface SnapshotParts {
   readonly timers: TimerHeap;
   readonly recorder: Recorder;
   readonly stack: NetworkStack;
-  readonly usage: UsageLedger;
+  readonly capacity: Capacity;
   readonly disk: DiskTracker;
   readonly checkpoints: Checkpoints;
   readonly identity: () => Pick<SavedKernel, 'bootId' | 'hostname' | 'nextPid'>;
@@ -58,10 +58,9 @@ export class MachineSnapshots {
 
   /** Puts back what was in memory. The durable files have been loaded, and no process has started. The journal keeps its dates over `pausedMs`. */
   resume(entries: ReadonlyMap<string, string>, pausedMs: number): void {
-    const { files, recorder, stack, usage } = this.#parts;
+    const { files, recorder, stack } = this.#parts;
     for (const file of filesIn(entries)) replay(files, file);
     const kernel = savedKernelIn(entries)!;
-    usage.restore(kernel.usage);
     stack.restore(JSON.parse(entries.get(NETWORK)!) as SavedNetwork);
     const lines = [...entries].filter(([key]) => key.startsWith(JOURNAL_LINE));
     recorder.restore(
@@ -114,8 +113,8 @@ export class MachineSnapshots {
 
   /** Returns everything in memory but the files. */
   values(): Values {
-    const { recorder, stack, usage, checkpoints, identity } = this.#parts;
-    const kernel: SavedKernel = { ...identity(), usage: usage.save(), components: recorder.components() };
+    const { recorder, stack, capacity, checkpoints, identity } = this.#parts;
+    const kernel: SavedKernel = { ...identity(), usage: capacity.save(), components: recorder.components() };
     const values: Values = new Map([
       [KERNEL, new SavedText(JSON.stringify(kernel))],
       [NETWORK, new SavedText(JSON.stringify(stack.save()))],

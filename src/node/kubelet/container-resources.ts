@@ -1,0 +1,27 @@
+/** What the kubelet tells the runtime about a container's CPU and memory: its limits, its request, and its place in the OOM killer's order. */
+import { podQosClass, type Container, type Pod } from '#api';
+import { milliValue, quantityValue } from '#apimachinery';
+import type { cri } from '#contracts';
+
+const OOM_SCORE_ADJ = { guaranteed: -997, burstableMin: 3, burstableMax: 999, bestEffort: 1000 } as const;
+
+/** Returns a container's limits, which default to those of its pod. Without a container, it returns the pod's. */
+export function limitsOf({ spec }: Pod, container?: Container): cri.Limits {
+  const { cpu = 0, memory = 0 } = { ...spec?.resources?.limits, ...container?.resources?.limits };
+  return { cpuLimitMillis: milliValue(cpu), memoryLimitBytes: quantityValue(memory) };
+}
+
+const requestOf = ({ resources }: Container, name: string): string | number =>
+  resources?.requests?.[name] ?? resources?.limits?.[name] ?? 0;
+
+export const cpuRequestOf = (container: Container): number => milliValue(requestOf(container, 'cpu'));
+
+/** The more of the machine's memory a Burstable container requests, the later it's killed. */
+export function oomScoreAdjOf({ spec }: Pod, container: Container, machineBytes: number): number {
+  const { guaranteed, burstableMin, burstableMax, bestEffort } = OOM_SCORE_ADJ;
+  const qosClass = podQosClass(spec);
+  if (qosClass === 'Guaranteed' || spec?.priorityClassName === 'system-node-critical') return guaranteed;
+  if (qosClass === 'BestEffort') return bestEffort;
+  const thousandths = Math.floor((1000 * quantityValue(requestOf(container, 'memory'))) / machineBytes);
+  return Math.min(burstableMax, Math.max(burstableMin, bestEffort - thousandths));
+}

@@ -1,0 +1,183 @@
+/** A machine's CPUs and memory: its control groups, the accounts of its processes, and one timer, which runs only while work is waiting. */
+import type { Stop } from '../machine/clock.ts';
+import type { Recorder } from '../machine/recorder.ts';
+import type { RunQueue } from '../machine/run-queue.ts';
+import type { TimerHeap } from '../machine/timers.ts';
+import { ControlGroup } from './control-group.ts';
+import { LoadAverage } from './load-average.ts';
+import { enforceMemoryLimits, type OomHost } from './oom-killer.ts';
+import { ProcessAccount, type AccountHost, type AccountOwner } from './process-account.ts';
+import type { CpuTimes, GroupSettings, GroupUsage, KernelUsage, MachineUsage, OomVictim, ResourceUsage } from './usage.ts';
+
+/** What the kernel, containerd and the kubelet use together. */
+const SYSTEM_USAGE: ResourceUsage = { cpuMillis: 30, memoryBytes: 384 * 1024 ** 2 };
+/** These shares give systemd's default weight of 100. */
+const DEFAULT_SHARES = 2_600;
+const SYSTEM_SLICE: GroupSettings = { name: 'system.slice', cpuShares: DEFAULT_SHARES };
+const USER_SLICE: GroupSettings = { name: 'user.slice', cpuShares: DEFAULT_SHARES };
+const INIT_SCOPE: GroupSettings = { name: 'init.scope', cpuShares: DEFAULT_SHARES };
+/** A group that hasn't come back this long after a resume loses its saved times. */
+const RESUME_MS = 60_000;
+
+/** Returns the group of a process outside containers. */
+export function defaultGroup(unit: string | undefined, isSystem: boolean): GroupSettings {
+  if (unit !== undefined) return { name: `${unit}.service`, parent: SYSTEM_SLICE, cpuShares: DEFAULT_SHARES };
+  return isSystem ? INIT_SCOPE : USER_SLICE;
+}
+
+/** A snapshot holds only counters, because resumed programs declare their usage again. */
+export interface SavedUsage {
+  /** It's always empty. Earlier versions, which read the same format, need the list. */
+  readonly groups: readonly unknown[];
+  readonly userSeconds: number;
+  readonly idleSeconds: number;
+  readonly loadAverages?: readonly number[];
+  readonly times?: readonly (readonly [name: string, times: Partial<CpuTimes>])[];
+}
+
+export class Capacity implements KernelUsage, AccountHost, OomHost {
+  readonly cpus: number;
+  readonly timers: TimerHeap;
+  readonly waiting = new Set<ProcessAccount>();
+  readonly oomListeners = new Set<(victim: OomVictim) => void>();
+  readonly #root: ControlGroup;
+  readonly #groups = new Map<string, ControlGroup>();
+  readonly #accounts = new Map<ControlGroup, ProcessAccount>();
+  readonly #load: LoadAverage;
+  readonly #savedTimes: Map<string, Partial<CpuTimes>>;
+  readonly #startedMs: number;
+  #idleSeconds: number;
+  #dueMs = Infinity;
+  #stopTimer: Stop | undefined;
+
+  constructor(
+    { cpus, memoryBytes }: { readonly cpus: number; readonly memoryBytes: number },
+    private readonly parts: { readonly timers: TimerHeap; readonly queue: RunQueue; readonly recorder: Recorder },
+    saved?: SavedUsage,
+  ) {
+    const { nowMs } = parts.timers;
+    this.cpus = cpus;
+    this.timers = parts.timers;
+    this.#startedMs = nowMs;
+    this.#savedTimes = new Map(saved?.times);
+    this.#idleSeconds = saved?.idleSeconds ?? 0;
+    this.#load = new LoadAverage(nowMs, saved?.loadAverages);
+    const cpuMs = (saved?.userSeconds ?? 0) * 1000 + (SYSTEM_USAGE.cpuMillis * nowMs) / 1000;
+    this.#root = new ControlGroup({ name: '', cpuLimitMillis: cpus * 1000, memoryLimitBytes: memoryBytes }, undefined, nowMs, { cpuMs });
+    const system = new ControlGroup({ name: 'kernel', cpuShares: DEFAULT_SHARES }, this.#root, nowMs);
+    system.addMemory(SYSTEM_USAGE.memoryBytes);
+    system.addDemand(SYSTEM_USAGE.cpuMillis, nowMs);
+    this.reschedule();
+  }
+
+  /** Opens the account of a new process, and creates its groups if they don't exist. */
+  open(settings: GroupSettings, owner: AccountOwner): ProcessAccount {
+    const leaf = this.#create({ name: String(owner.scope.owner.pid) }, this.#groupFor(settings));
+    const account = new ProcessAccount(this, leaf, owner);
+    this.#accounts.set(leaf, account);
+    return account;
+  }
+
+  release({ leaf }: ProcessAccount): void {
+    this.#accounts.delete(leaf);
+    for (let group = leaf; group.parent && group.children.size === 0; group = group.parent) {
+      group.remove();
+      this.#groups.delete(group.settings.name);
+    }
+  }
+
+  configure(settings: GroupSettings): void {
+    this.#groups.get(settings.name)?.configure(settings, this.timers.nowMs);
+    if (settings.parent) this.configure(settings.parent);
+    else this.reschedule();
+  }
+
+  readGroup(name: string): GroupUsage | undefined {
+    const group = this.#groups.get(name);
+    if (!group) return undefined;
+    const memoryBytes = Math.min(group.memoryBytes, group.settings.memoryLimitBytes || Infinity);
+    const pids = this.accountsIn(group).map(({ owner }) => owner.scope.owner.pid);
+    return { ...group.timesAt(this.timers.nowMs), cpuWeight: group.weight, memoryBytes, pids };
+  }
+
+  read(): MachineUsage {
+    const { nowMs } = this.timers;
+    const busySeconds = this.#root.timesAt(nowMs).cpuMs / 1000;
+    const systemSeconds = (SYSTEM_USAGE.cpuMillis * nowMs) / 1e6;
+    // A burst uses time that has already passed as idle, but a counter must not shrink.
+    this.#idleSeconds = Math.max(this.#idleSeconds, (this.cpus * nowMs) / 1000 - busySeconds);
+    return {
+      systemSeconds,
+      userSeconds: Math.max(0, Math.round((busySeconds - systemSeconds) * 1e6) / 1e6),
+      idleSeconds: this.#idleSeconds,
+      busyShare: Math.min(1, this.#root.busyCpusAt(nowMs) / this.cpus),
+      loadAverages: this.#load.at(nowMs),
+      memoryBytes: this.#root.memoryBytes,
+    };
+  }
+
+  save(): SavedUsage {
+    const { nowMs } = this.timers;
+    if (nowMs - this.#startedMs > RESUME_MS) this.#savedTimes.clear();
+    const times = new Map(this.#savedTimes);
+    for (const leaf of this.#accounts.keys()) {
+      const [{ cpuMs }, ofGroup] = [leaf.timesAt(nowMs), leaf.parent!.timesAt(nowMs)];
+      if (cpuMs > 0) times.set(leaf.settings.name, { cpuMs });
+      if (ofGroup.cpuMs > 0) times.set(leaf.parent!.settings.name, ofGroup);
+    }
+    const { userSeconds, idleSeconds, loadAverages } = this.read();
+    return { groups: [], userSeconds, idleSeconds, loadAverages, times: [...times] };
+  }
+
+  noteBurst(ms: number): void {
+    this.#load.note(this.timers.nowMs, this.#root.wanted / 1000, ms);
+  }
+
+  /** Divides the CPUs again, and sets the timer for the next piece of work that ends. */
+  reschedule(): void {
+    const { nowMs } = this.timers;
+    this.#root.distribute(this.#root.demand, nowMs);
+    this.#load.note(nowMs, this.#root.wanted / 1000);
+    let dueMs = Infinity;
+    for (const account of this.waiting) dueMs = Math.min(dueMs, account.dueMs);
+    if (dueMs === this.#dueMs) return;
+    this.#dueMs = dueMs;
+    this.#stopTimer?.();
+    if (dueMs < Infinity) this.#stopTimer = this.timers.set(dueMs - nowMs, () => this.parts.queue.enqueue(() => this.#finishWork(dueMs)));
+  }
+
+  #finishWork(dueMs: number): void {
+    this.#dueMs = NaN;
+    for (const account of [...this.waiting].filter((each) => each.dueMs <= dueMs)) account.finishDueWork();
+    this.reschedule();
+  }
+
+  checkMemory(account: ProcessAccount, minimumBytes: number): void {
+    enforceMemoryLimits(this, account, minimumBytes);
+  }
+
+  accountsIn(group: ControlGroup): ProcessAccount[] {
+    return [...group.children].flatMap((child) => this.#accounts.get(child) ?? this.accountsIn(child));
+  }
+
+  log(level: 'info' | 'warning' | 'error', message: string): void {
+    this.parts.recorder.log({ component: 'kernel', level, atMs: this.timers.nowMs, message });
+  }
+
+  reportSystemOom(victim: OomVictim): void {
+    for (const listener of this.oomListeners) this.parts.queue.enqueue(() => listener(victim));
+  }
+
+  #groupFor(settings: GroupSettings | undefined): ControlGroup {
+    if (!settings) return this.#root;
+    const group = this.#groups.get(settings.name) ?? this.#create(settings, this.#groupFor(settings.parent));
+    this.#groups.set(settings.name, group);
+    return group;
+  }
+
+  #create(settings: GroupSettings, parent: ControlGroup): ControlGroup {
+    const saved = this.#savedTimes.get(settings.name);
+    this.#savedTimes.delete(settings.name);
+    return new ControlGroup(settings, parent, this.timers.nowMs, saved);
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * A node in a machine's tree of control groups (cgroup v2). The root is the machine, and each leaf is a process.
+ *
+ * CPU flows at constant rates between two changes, so nothing ticks. Demand adds up toward the root, capped by each limit on the way,
+ * and each group divides what it gets among its children by weight. A group with a limit also saves its spare CPU as credit, which
+ * pays for short bursts at once. Reading changes nothing, so looking at a machine can't alter a replay.
+ */
+import type { CpuTimes, GroupSettings } from './usage.ts';
+
+/** The period of a CPU quota. A group can save up one period of it. */
+export const CPU_PERIOD_MS = 100;
+/** The kernel's smallest quota is 1 ms per period. */
+export const CPU_LIMIT_MIN_MILLIS = 10;
+const MACHINE_BURST_MS = 1_000;
+const RECENT_MS = 1_000;
+const SHARES = { min: 2, max: 262_144 } as const;
+const WEIGHT_MAX = 10_000;
+
+/** Rates and demands are in thousandths of a CPU. Demands are whole numbers, so their sums don't drift. */
+export class ControlGroup {
+  readonly children = new Set<ControlGroup>();
+  readonly times: CpuTimes = { cpuMs: 0, activeMs: 0, limitedMs: 0, throttledMs: 0 };
+  memoryBytes = 0;
+  /** What it would use without its own limit. */
+  wanted = 0;
+  rate = 0;
+  /** A process's leaf has this. It's called before the rate changes. */
+  onRateChange: (() => void) | undefined;
+  #limit = Infinity;
+  #shares = 0;
+  #childShares = 0;
+  #creditMs = Infinity;
+  #isChanged = false;
+  #settledMs: number;
+  #mark: { readonly atMs: number; readonly cpuMs: number };
+  #previousMark: { readonly atMs: number; readonly cpuMs: number };
+
+  constructor(
+    public settings: GroupSettings,
+    readonly parent: ControlGroup | undefined,
+    nowMs: number,
+    saved?: Partial<CpuTimes>,
+  ) {
+    Object.assign(this.times, saved);
+    this.#settledMs = nowMs;
+    this.#mark = this.#previousMark = { atMs: nowMs, cpuMs: this.times.cpuMs };
+    parent?.children.add(this);
+    this.configure(settings, nowMs);
+  }
+
+  get path(): string {
+    return this.parent ? `${this.parent.path}/${this.settings.name}` : '';
+  }
+
+  get demand(): number {
+    return Math.min(this.wanted, this.#limit);
+  }
+
+  /** A group's cpu.weight maps the range of shares onto that of weights. The processes in a group compete by their threads. */
+  get weight(): number {
+    if (this.onRateChange) return this.wanted;
+    return 1 + Math.floor((Math.max(0, this.#shares - SHARES.min) * (WEIGHT_MAX - 1)) / (SHARES.max - SHARES.min));
+  }
+
+  configure(settings: GroupSettings, nowMs: number): void {
+    this.#settle(nowMs);
+    const before = this.demand;
+    this.settings = settings;
+    this.#limit = settings.cpuLimitMillis ? Math.max(CPU_LIMIT_MIN_MILLIS, settings.cpuLimitMillis) : Infinity;
+    this.#addShares(0);
+    if (before > 0) this.parent?.addDemand(this.demand - before, nowMs);
+  }
+
+  /** Takes a group that no longer uses anything out of the tree. */
+  remove(): void {
+    this.parent!.children.delete(this);
+    this.parent!.#addShares(-this.#shares);
+  }
+
+  #addShares(ofChildren: number): void {
+    const before = this.#shares;
+    this.#childShares += ofChildren;
+    this.#shares = this.settings.cpuShares ?? this.#childShares;
+    if (this.parent && this.#shares !== before) this.parent.#addShares(this.#shares - before);
+  }
+
+  addMemory(bytes: number): void {
+    this.memoryBytes += bytes;
+    this.parent?.addMemory(bytes);
+  }
+
+  /** The rates are out of date until the root's next `distribute`. */
+  addDemand(millis: number, nowMs: number): void {
+    this.#settle(nowMs);
+    const before = this.demand;
+    this.wanted += millis;
+    this.#isChanged = true;
+    this.parent?.addDemand(this.demand - before, nowMs);
+  }
+
+  /** Gives the group a rate. Children that want less than their share get all they want, and the others divide the rest. */
+  distribute(rate: number, nowMs: number): void {
+    if (rate === this.rate && !this.#isChanged) return;
+    this.#settle(nowMs);
+    this.onRateChange?.();
+    this.rate = rate;
+    this.#isChanged = false;
+    const perWeight = rate < this.wanted ? this.#ratePerWeight() : Infinity;
+    for (const child of this.children) child.distribute(child.demand && Math.min(child.demand, child.weight * perWeight), nowMs);
+  }
+
+  /** Each round satisfies at least one more child, or is the last. */
+  #ratePerWeight(): number {
+    for (let level = 0; ;) {
+      let rest = this.rate;
+      let weights = 0;
+      for (const { demand, weight } of this.children) {
+        if (demand <= weight * level) rest -= demand;
+        else weights += weight;
+      }
+      if (weights === 0 || rest / weights <= level) return level;
+      level = rest / weights;
+    }
+  }
+
+  /** Pays for as much of the work as this group and all above it have credit for, and returns that amount. */
+  spendCredit(ms: number, nowMs: number): number {
+    this.#settle(nowMs);
+    const allowedMs = Math.min(ms, this.#creditMs);
+    const paidMs = this.parent ? this.parent.spendCredit(allowedMs, nowMs) : allowedMs;
+    this.#creditMs -= paidMs;
+    this.times.cpuMs += paidMs;
+    return paidMs;
+  }
+
+  timesAt(nowMs: number): CpuTimes {
+    const times = { ...this.times };
+    this.#addTime(times, nowMs - this.#settledMs);
+    return times;
+  }
+
+  busyCpusAt(nowMs: number): number {
+    if (nowMs - this.#settledMs >= RECENT_MS) return this.rate / 1000;
+    const { atMs, cpuMs } = this.#previousMark;
+    return (this.timesAt(nowMs).cpuMs - cpuMs) / Math.max(RECENT_MS, nowMs - atMs);
+  }
+
+  #addTime(times: CpuTimes, passedMs: number): void {
+    times.cpuMs += (this.rate * passedMs) / 1000;
+    if (this.wanted > 0) times.activeMs += passedMs;
+    if (this.wanted <= this.#limit || this.rate < this.#limit) return;
+    times.limitedMs += passedMs;
+    times.throttledMs += ((this.wanted - this.#limit) * passedMs) / 1000;
+  }
+
+  #settle(nowMs: number): void {
+    const passedMs = nowMs - this.#settledMs;
+    this.#settledMs = nowMs;
+    this.#addTime(this.times, passedMs);
+    const spareCpus = Math.max(0, this.#limit - this.rate) / 1000;
+    const burstMs = this.parent ? CPU_PERIOD_MS : MACHINE_BURST_MS;
+    this.#creditMs = spareCpus === Infinity ? Infinity : Math.min(this.#creditMs + spareCpus * passedMs, spareCpus * burstMs);
+    if (nowMs - this.#mark.atMs < RECENT_MS) return;
+    this.#previousMark = this.#mark;
+    this.#mark = { atMs: nowMs, cpuMs: this.times.cpuMs };
+  }
+}

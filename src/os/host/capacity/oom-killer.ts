@@ -1,0 +1,69 @@
+/** Linux's OOM killer, for a control group at its limit and for a full machine. There is no cache to reclaim first, and no swapping. */
+import type { ControlGroup } from './control-group.ts';
+import type { ProcessAccount } from './process-account.ts';
+import type { OomVictim } from './usage.ts';
+
+const NAME_LENGTH_MAX = 15;
+/** A page of 4 KiB takes 8 bytes in the page tables. */
+const BYTES_PER_TABLE_BYTE = 512;
+
+/** What the killer needs from its machine. */
+export interface OomHost {
+  accountsIn(group: ControlGroup): ProcessAccount[];
+  log(level: 'info' | 'warning' | 'error', message: string): void;
+  reportSystemOom(victim: OomVictim): void;
+}
+
+const adjustmentOf = ({ leaf }: ProcessAccount): number => leaf.parent!.settings.oomScoreAdj ?? 0;
+const nameOf = ({ owner }: ProcessAccount): string => owner.identity().name.slice(0, NAME_LENGTH_MAX);
+
+function logKill(host: OomHost, full: ControlGroup, asking: ProcessAccount, victim: ProcessAccount, bytes: number): void {
+  const { pid, uid } = victim.owner.identity();
+  const [name, kib] = [nameOf(victim), Math.floor(bytes / 1024)];
+  const [constraint, scope, title, mask] = full.parent
+    ? ['MEMCG', `oom_memcg=${full.path}`, 'Memory cgroup out of memory', '0xcc0(GFP_KERNEL)']
+    : ['NONE', 'global_oom', 'Out of memory', '0x1100cca(GFP_HIGHUSER_MOVABLE)'];
+  host.log('warning', `${nameOf(asking)} invoked oom-killer: gfp_mask=${mask}, order=0, oom_score_adj=${adjustmentOf(asking)}`);
+  host.log(
+    'info',
+    `oom-kill:constraint=CONSTRAINT_${constraint},nodemask=(null),cpuset=${asking.leaf.parent!.settings.name},mems_allowed=0,${scope},task_memcg=${victim.leaf.parent!.path},task=${name},pid=${pid},uid=${uid}`,
+  );
+  host.log(
+    'error',
+    `${title}: Killed process ${pid} (${name}) total-vm:${Math.max(kib, Math.floor(victim.leaf.memoryBytes / 1024))}kB, anon-rss:${kib}kB, file-rss:0kB, shmem-rss:0kB, UID:${uid} pgtables:${Math.ceil(kib / BYTES_PER_TABLE_BYTE)}kB oom_score_adj:${adjustmentOf(victim)}`,
+  );
+  if (!full.parent) host.reportSystemOom({ pid, name });
+}
+
+/** Kills the process with the highest score: its size, plus a thousandth of the limit for each point of its oom_score_adj. */
+function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, neededBytes: number): void {
+  const limitBytes = full.settings.memoryLimitBytes!;
+  // The process that asks has received only as much as fits.
+  const sizeOf = (account: ProcessAccount): number =>
+    Math.max(0, account.leaf.memoryBytes + (account === asking ? limitBytes - full.memoryBytes : 0));
+  const scoreOf = (account: ProcessAccount): number => sizeOf(account) + (adjustmentOf(account) * limitBytes) / 1000;
+  const victim = host
+    .accountsIn(full)
+    .reduce((worst, account) => (account.leaf.memoryBytes > 0 && scoreOf(account) > scoreOf(worst) ? account : worst), asking);
+  logKill(host, full, asking, victim, sizeOf(victim));
+  const group = victim.leaf.parent!;
+  group.settings.onOutOfMemory?.(neededBytes);
+  for (const account of group.settings.onOutOfMemory ? host.accountsIn(group) : [victim]) {
+    account.owner.kill();
+    account.close();
+  }
+}
+
+/**
+ * Kills until what a process asks for fits into each of its groups and the machine. An image's own memory is an estimate, so that alone
+ * never exceeds a group's limit. `minimumBytes` counts against limits, but not against the machine.
+ */
+export function enforceMemoryLimits(host: OomHost, asking: ProcessAccount, minimumBytes: number): void {
+  for (let group = asking.leaf.parent; group; group = group.parent) {
+    while (group.settings.memoryLimitBytes && !asking.isClosed) {
+      const neededBytes = group.parent ? Math.max(minimumBytes, asking.ownBytes && group.memoryBytes) : group.memoryBytes;
+      if (neededBytes <= group.settings.memoryLimitBytes) break;
+      killOne(host, group, asking, neededBytes);
+    }
+  }
+}

@@ -1,0 +1,187 @@
+/**
+ * What one process uses: its steady demand, the memory that it holds, and its waiting work. All waiting pieces advance at the same
+ * speed, so one number tracks their progress, and a piece is done when that number reaches its mark.
+ */
+import type { ProcessScope } from '../machine/process-scope.ts';
+import type { ControlGroup } from './control-group.ts';
+import type { CpuWork, ProcessUsage, ResourceUsage } from './usage.ts';
+
+/** Further work joins the longest piece, and ends or is canceled with it. */
+const PIECES_MAX = 10_000;
+/** A piece that would end within this time is done. Otherwise rounding could keep its timer from moving the clock. */
+const TOLERANCE_MS = 1e-3;
+const NO_USAGE: ResourceUsage = { cpuMillis: 0, memoryBytes: 0 };
+const AMOUNT_MAX = 2 ** 48;
+
+/** Amounts can come from a user's arguments, and sums have to stay exact. */
+const wholeAmount = (amount: number): number => (amount > 0 ? Math.min(AMOUNT_MAX, Math.round(amount)) : 0);
+
+export interface AccountOwner {
+  readonly scope: ProcessScope;
+  readonly baseUsage: ResourceUsage | undefined;
+  identity(): { readonly pid: number; readonly name: string; readonly uid: number };
+  kill(): void;
+}
+
+/** What an account needs from its machine. */
+export interface AccountHost {
+  readonly cpus: number;
+  readonly timers: { readonly nowMs: number };
+  /** The accounts that have work waiting. */
+  readonly waiting: Set<ProcessAccount>;
+  noteBurst(ms: number): void;
+  reschedule(): void;
+  checkMemory(account: ProcessAccount, minimumBytes: number): void;
+  release(account: ProcessAccount): void;
+}
+
+interface Piece {
+  markMs: number;
+  readonly work: CpuWork;
+  readonly resolve: () => void;
+}
+
+export class ProcessAccount {
+  isClosed = false;
+  #declared = NO_USAGE;
+  #heldBytes = 0;
+  /** The piece that ends first is last. */
+  #pieces: Piece[] = [];
+  #progressMs = 0;
+  #waitedMs = 0;
+  #advancedMs = 0;
+
+  constructor(
+    private readonly host: AccountHost,
+    readonly leaf: ControlGroup,
+    readonly owner: AccountOwner,
+  ) {
+    leaf.onRateChange = () => this.#advance();
+    owner.scope.onFreeze(() => this.#updateDemand());
+  }
+
+  /** The memory that it uses beyond its image's. */
+  get ownBytes(): number {
+    return wholeAmount(this.#declared.memoryBytes) + this.#heldBytes;
+  }
+
+  /** The time at which its next piece ends. */
+  get dueMs(): number {
+    const speed = this.#speed();
+    return speed > 0 ? this.#advancedMs + (this.#pieces.at(-1)!.markMs - this.#progressMs) / speed : Infinity;
+  }
+
+  declare(usage: ResourceUsage = NO_USAGE): void {
+    this.#declared = usage;
+    this.#updateDemand();
+    this.#updateMemory(usage.minimumMemoryBytes);
+  }
+
+  hold(bytes: number): () => void {
+    let held = wholeAmount(bytes);
+    this.#heldBytes += held;
+    this.#updateMemory();
+    return () => {
+      this.#heldBytes -= held;
+      held = 0;
+      this.#updateMemory();
+    };
+  }
+
+  spend(ms: number): CpuWork | undefined {
+    if (this.isClosed || !(ms > 0)) return undefined;
+    const paidMs = this.leaf.spendCredit(ms, this.host.timers.nowMs);
+    this.host.noteBurst(paidMs);
+    return paidMs < ms ? this.#enqueue(ms - paidMs) : undefined;
+  }
+
+  finishDueWork(): void {
+    this.#advance();
+    const reachedMs = this.#progressMs + this.#speed() * TOLERANCE_MS;
+    while (this.#pieces.length > 0 && this.#pieces.at(-1)!.markMs <= reachedMs) this.#pieces.pop()!.resolve();
+    this.#updateDemand();
+  }
+
+  read(): ProcessUsage {
+    const { nowMs } = this.host.timers;
+    return {
+      cpuMs: this.leaf.timesAt(nowMs).cpuMs,
+      cpuWaitMs: this.#waitedMs + (this.#pieces.length > 0 ? nowMs - this.#advancedMs : 0),
+      busyCpus: Math.min(this.host.cpus, this.leaf.busyCpusAt(nowMs)),
+      memoryBytes: this.leaf.memoryBytes,
+    };
+  }
+
+  /** Gives everything back. Waiting work never resolves, like every other promise of a process that has ended. */
+  close(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.#pieces = [];
+    this.#updateDemand();
+    this.leaf.addMemory(-this.leaf.memoryBytes);
+    this.host.release(this);
+  }
+
+  #enqueue(ms: number): CpuWork {
+    const pieces = this.#pieces;
+    if (pieces.length >= PIECES_MAX) {
+      pieces[0]!.markMs += ms;
+      return pieces[0]!.work;
+    }
+    this.#advance();
+    let resolve!: () => void;
+    const done = this.owner.scope.guard(new Promise<void>((settle) => (resolve = settle)));
+    const piece: Piece = { markMs: this.#progressMs + ms, work: Object.assign(done, { cancel: () => this.#cancel(piece) }), resolve };
+    const index = pieces.findIndex(({ markMs }) => markMs <= piece.markMs);
+    pieces.splice(index < 0 ? pieces.length : index, 0, piece);
+    this.#updateDemand();
+    return piece.work;
+  }
+
+  #cancel(piece: Piece): void {
+    const index = this.#pieces.indexOf(piece);
+    if (index < 0) return;
+    this.#advance();
+    this.#pieces.splice(index, 1);
+    this.#updateDemand();
+    piece.resolve();
+  }
+
+  /** Like a Go program, a process runs at most one thread per CPU for its work. */
+  #threads(): number {
+    return Math.min(this.#pieces.length, this.host.cpus);
+  }
+
+  /** The share of a CPU that each piece gets. */
+  #speed(): number {
+    const { rate, wanted } = this.leaf;
+    return wanted && ((rate / wanted) * this.#threads()) / this.#pieces.length;
+  }
+
+  /** This has to run before anything changes the speed. */
+  #advance(): void {
+    const passedMs = this.host.timers.nowMs - this.#advancedMs;
+    this.#advancedMs = this.host.timers.nowMs;
+    if (this.#pieces.length === 0) return void (this.#progressMs = 0);
+    this.#progressMs += this.#speed() * passedMs;
+    this.#waitedMs += passedMs;
+  }
+
+  #updateDemand(): void {
+    const { host, leaf, owner } = this;
+    this.#advance();
+    const steady = wholeAmount(this.#declared.cpuMillis) + wholeAmount(owner.baseUsage?.cpuMillis ?? 0);
+    const wanted = this.isClosed || owner.scope.state !== 'running' ? 0 : steady + this.#threads() * 1000;
+    if (this.#pieces.length > 0) host.waiting.add(this);
+    else if (!host.waiting.delete(this) && wanted === leaf.wanted) return;
+    if (wanted !== leaf.wanted) leaf.addDemand(wanted - leaf.wanted, host.timers.nowMs);
+    host.reschedule();
+  }
+
+  #updateMemory(minimumBytes = 0): void {
+    if (this.isClosed) return;
+    const growth = this.ownBytes + (this.owner.baseUsage?.memoryBytes ?? 0) - this.leaf.memoryBytes;
+    this.leaf.addMemory(growth);
+    if (growth > 0 || minimumBytes > 0) this.host.checkMemory(this, minimumBytes);
+  }
+}
