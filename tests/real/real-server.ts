@@ -29,6 +29,7 @@ export interface RealOptions {
 export interface RealServer extends Server {
   /** The flags that point the real kubectl at this server. */
   readonly kubectlFlags: readonly string[];
+  readonly sandbox: Sandbox;
 }
 
 interface Ports {
@@ -165,5 +166,9 @@ export async function startRealServer({ hasControllers, port }: RealOptions): Pr
   if (hasControllers) startControllers(sandbox);
   else
     await fetchBody(admin, { method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body: { metadata: { name: 'default' } } });
-  return { ...admin, kubectlFlags: [`--kubeconfig=${join(sandbox.folder, 'kubeconfig')}`, `--cache-dir=${join(sandbox.folder, 'cache')}`] };
+  return {
+    ...admin,
+    sandbox,
+    kubectlFlags: [`--kubeconfig=${join(sandbox.folder, 'kubeconfig')}`, `--cache-dir=${join(sandbox.folder, 'cache')}`],
+  };
 }

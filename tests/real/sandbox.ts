@@ -12,6 +12,8 @@ const CLEANUP_SCRIPT = 'while read -r pid; do pids="$pids $pid"; done; kill -9 $
 
 export interface Sandbox {
   readonly folder: string;
+  /** The process ID of each program. */
+  readonly pids: ReadonlyMap<string, number | undefined>;
   start(program: string, flags: Readonly<Record<string, string | number | boolean>>): void;
   /** Throws an error with the end of its log if a program has exited. */
   assertRunning(): void;
@@ -31,8 +33,10 @@ export function createSandbox(): Sandbox {
   const cleaner = spawn('/bin/sh', ['-c', CLEANUP_SCRIPT, 'sh', folder], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
   const cleaned = once(cleaner, 'exit');
   let failure: string | undefined;
+  const pids = new Map<string, number | undefined>();
   return {
     folder,
+    pids,
     start(program, flags) {
       const logPath = join(folder, `${program}.log`);
       const log = openSync(logPath, 'w');
@@ -40,6 +44,7 @@ export function createSandbox(): Sandbox {
       // The program inherits no variables, and so no proxy, kubeconfig or ETCD_* setting of the user's.
       const child = spawn(findProgram(program) ?? program, args, { cwd: folder, env: { HOME: folder }, stdio: ['ignore', log, log] });
       closeSync(log);
+      pids.set(program, child.pid);
       if (child.pid !== undefined) cleaner.stdin.write(`${child.pid}\n`);
       child.on('error', (error) => (failure ??= `${program} didn't start: ${error.message}`));
       child.on('exit', () => {

@@ -19,6 +19,8 @@ export interface ApiServerConfig {
   readonly externalHost?: string | undefined;
   readonly release: Release;
   readonly flagz?: string | undefined;
+  /** --v. */
+  readonly verbosity: number;
   readonly securePort: number;
   /** --service-cluster-ip-range, one IPv4 range: 10.96.0.0/12. */
   readonly serviceClusterIpRange: string;
@@ -76,6 +78,7 @@ export const defaultConfig: ApiServerConfig = {
   hostname: 'control-plane-1',
   advertiseAddress: '127.0.0.1',
   release: releaseNamed(),
+  verbosity: 0,
   securePort: 6443,
   serviceClusterIpRange: '10.96.0.0/12',
   serviceNodePortRange: [30000, 32767],

@@ -7,6 +7,7 @@ import type { KubeObject } from '#apimachinery';
 import type {
   Attributes,
   BodyChunk,
+  Capacity,
   Certificate,
   Clock,
   Crypto,
@@ -33,6 +34,8 @@ import type { Authorizer } from './authorization/authorizer.ts';
 import type { RbacRules } from './authorization/rbac.ts';
 import type { ApiServerConfig } from './config.ts';
 import type { Level } from './flowcontrol/level.ts';
+import type { RequestWork } from './costs/request-work.ts';
+import type { ServerCosts } from './costs/server-costs.ts';
 import type { HealthChecks } from './health/checks.ts';
 import type { ServerMetrics } from './health/server-metrics.ts';
 import type { OpenApiDocuments } from './openapi/documents.ts';
@@ -82,6 +85,7 @@ export interface ApiServerOptions {
   readonly checkpoint?: Checkpoint;
   readonly crypto: Crypto;
   readonly metrics: Metrics;
+  readonly capacity: Capacity;
   /** --proxy-client-cert-file; without it other API servers do not believe who asks. */
   readonly frontProxy?: Identity | undefined;
   /** Absent: log, exec and their like answer 503. */
@@ -96,7 +100,7 @@ export interface ApiServerOptions {
   readonly load: Process['load'];
   /** Notes requests (--audit-policy-file); absent: none are. */
   readonly audit?: Auditor;
-  log(level: 'info' | 'warning' | 'error', message: string): void;
+  log(level: 'info' | 'warning' | 'error', message: string, source?: string): void;
   /** Hears whether the server is ready, whenever somebody asks for /readyz. */
   onReadiness?(isReady: boolean): void;
   /** Begins a span of a request's trace; absent where nobody looks. */
@@ -119,6 +123,11 @@ export interface Core extends ApiServerOptions {
   readonly health: HealthChecks;
   readonly serverMetrics: ServerMetrics;
   priorityLevels(): readonly Level[];
+  readonly costs: ServerCosts;
+  /** It starts as --v, and /debug/flags/v changes it. */
+  readonly logging: { verbosity: number };
+  /** The work of the one request that this copy of the core serves. */
+  readonly work?: RequestWork;
   openApi(): Promise<OpenApiDocuments>;
   /** Of the one request that this copy of the core serves, where it is followed. */
   readonly trace?: Trace;
@@ -131,6 +140,7 @@ export interface Core extends ApiServerOptions {
 /** One request on its way through the chain. */
 export interface Exchange {
   readonly info: RequestInfo;
+  readonly auditId: string;
   /** The server's release decides which fields the body may have. */
   readonly release: Release;
   readonly headers: HeaderPairs;

@@ -29,6 +29,7 @@ async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const { path, query } = exchange.info;
   const health = await core.health.serve(path, query);
   if (health) return health;
+  if (path === '/debug/flags/v') return (await core.load(loadEndpoints)).serveVerbosity(core, exchange);
   const { flagz, hasPriorityAndFairness } = core.config;
   if (path.startsWith('/debug/') && hasPriorityAndFairness)
     return (await core.load(loadEndpoints)).serveFlowDump(core.priorityLevels(), core.clock, exchange.info) ?? pageNotFound;

@@ -158,6 +158,7 @@ function readConfig(process: Process, flags: Flags, files: FileReader, release: 
     flagz: flagzText('kube-apiserver', release, flags),
     advertiseAddress: advertised ?? defaultConfig.advertiseAddress,
     externalHost: flags.get('external-hostname') || undefined,
+    verbosity: flags.number('v', 0),
     securePort: flags.number('secure-port', defaultConfig.securePort),
     serviceClusterIpRange: (flags.get('service-cluster-ip-range') || defaultConfig.serviceClusterIpRange).split(',')[0]!,
     serviceNodePortRange: portRange(flags.get('service-node-port-range')),

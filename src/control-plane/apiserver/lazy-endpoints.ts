@@ -4,3 +4,4 @@ export { createOpenApiDocuments } from './openapi/documents.ts';
 export { serveProxy } from './proxy/serve.ts';
 export { serveEviction } from './subresources/eviction.ts';
 export { serveExec, serveLog } from './subresources/kubelet-streams.ts';
+export { serveVerbosity, slowRequestText } from './slow-requests.ts';

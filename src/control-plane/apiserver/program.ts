@@ -85,6 +85,7 @@ function makeServer(
     crypto,
     checkpoint: process.checkpoint,
     metrics: telemetry.metrics,
+    capacity: process,
     kubelets,
     frontProxy: settings.frontProxy,
     connect: ({ scheme, ...target }) =>

@@ -11,9 +11,10 @@ import {
   type Table,
   type WatchEventType,
 } from '#apimachinery';
-import type { HttpAnswer } from '#host';
+import { LazyBody, type BodyChunk, type HttpAnswer } from '#host';
 import { writeYaml } from '#stdlib/yaml';
 import type { Exchange, ObjectReply } from './core.ts';
+import { ROW_BYTES } from './costs/figures.ts';
 import type { OutputMedia } from './media-types.ts';
 import type { EventRenderer } from './registry/watch.ts';
 import { listJson, type ListResult } from './registry/list.ts';
@@ -31,16 +32,22 @@ export function includeObjectOf(query: URLSearchParams): IncludeObject {
   );
 }
 
-function textAnswer(status: number, media: OutputMedia, value: unknown, json?: string): HttpAnswer {
-  if (media.format === 'yaml')
-    return { status, headers: [['content-type', 'application/yaml']], body: writeYaml(value ?? parseJson(json ?? 'null')) };
-  if (media.format === 'protobuf') {
-    const body = media.encode!((value ?? parseJson(json ?? 'null')) as object);
-    return { status, headers: [['content-type', 'application/vnd.kubernetes.protobuf']], body };
-  }
-  const body = media.pretty ? formatJson(value ?? parseJson(json ?? 'null'), 2) : `${json ?? formatJson(value)}\n`;
-  return { status, headers: [['content-type', 'application/json']], body };
+function bodyOf(media: OutputMedia, value: unknown, json?: string): BodyChunk {
+  if (media.format === 'yaml') return writeYaml(value ?? parseJson(json ?? 'null'));
+  if (media.format === 'protobuf') return media.encode!((value ?? parseJson(json ?? 'null')) as object);
+  return media.pretty ? formatJson(value ?? parseJson(json ?? 'null'), 2) : `${json ?? formatJson(value)}\n`;
 }
+
+const CONTENT_TYPES = { json: 'application/json', yaml: 'application/yaml', protobuf: 'application/vnd.kubernetes.protobuf' } as const;
+
+const answerOf = (status: number, { format }: OutputMedia, body: BodyChunk | LazyBody): HttpAnswer => ({
+  status,
+  headers: [['content-type', CONTENT_TYPES[format]]],
+  body,
+});
+
+const textAnswer = (status: number, media: OutputMedia, value: unknown, json?: string): HttpAnswer =>
+  answerOf(status, media, bodyOf(media, value, json));
 
 const asPartial = (object: Readonly<KubeObject>): KubeObject => partialObjectMetadata(object as KubeObject);
 
@@ -57,14 +64,23 @@ export function renderObject(reply: ObjectReply, media: OutputMedia, { info, now
   return textAnswer(status, media, asPartial(whole));
 }
 
-/** Renders a list. */
-export function renderList(result: ListResult, media: OutputMedia, { info, nowMs, release }: Exchange): HttpAnswer {
-  if (media.as === '') return textAnswer(200, media, undefined, listJson(result));
+function listBody(result: ListResult, media: OutputMedia, { info, nowMs, release }: Exchange): BodyChunk {
+  if (media.as === '') return bodyOf(media, undefined, listJson(result));
   const { kind, metadata, items } = result;
   const objects = items.map((version) => version.object as KubeObject);
-  if (media.as === 'Table') return textAnswer(200, media, tableOf(kind, objects, metadata, nowMs, includeObjectOf(info.query), release));
+  if (media.as === 'Table') return bodyOf(media, tableOf(kind, objects, metadata, nowMs, includeObjectOf(info.query), release));
   const list = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1', metadata, items: objects.map(asPartial) };
-  return textAnswer(200, media, list);
+  return bodyOf(media, list);
+}
+
+const LAZY_BYTES_MIN = 32 * 1024;
+
+/** A large list is rendered only when it's sent, so it takes no real memory while it waits for the CPU. */
+export function renderList(result: ListResult, media: OutputMedia, exchange: Exchange): HttpAnswer {
+  let length = 0;
+  for (const { bytes } of result.items) length += media.as === '' ? bytes : Math.min(bytes, ROW_BYTES);
+  const render = (): BodyChunk => listBody(result, media, exchange);
+  return answerOf(200, media, length < LAZY_BYTES_MIN ? render() : new LazyBody(length, render));
 }
 
 /** How a watch writes its events; undefined for plain JSON. */

@@ -32,13 +32,14 @@ import { actingUser, authorize } from './chain/2-authorization.ts';
 import type { User } from './authentication/user.ts';
 import type { ApiServerOptions, Core, Exchange } from './core.ts';
 import { bridgeConnectionOf, clientAttributes, isBridgeCommand, podOf } from './clients.ts';
-import { dispatch } from './dispatch.ts';
+import { ServerCosts } from './costs/server-costs.ts';
+import { execute } from './execute.ts';
 import { FlowControl } from './flowcontrol/flow-control.ts';
 import { createPodLimit } from './pod-limit.ts';
 import { createHealthChecks } from './health/checks.ts';
 import { etcdCheck, sharedProbe } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
-import { isLongRunning, readLimitedBody, withTimeout } from './limits.ts';
+import { readLimitedBody } from './limits.ts';
 import { mediaOfError } from './media-types.ts';
 import type { Descriptions } from './openapi/schemas.ts';
 import { renderError } from './render.ts';
@@ -99,7 +100,9 @@ function spanAttributes(request: IncomingRequest, info: RequestInfo): Record<str
 function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLevels']): Core {
   const { etcd, clock, random, crypto, config, metrics } = options;
   const serverMetrics = createServerMetrics(metrics);
-  const caches = createWatchCaches(etcd, clock, config.release, options.checkpoint?.within(FOR_OUTAGES));
+  const costs = new ServerCosts(options.capacity);
+  const logging: Core['logging'] = { verbosity: options.checkpoint?.keep('verbosity', () => logging.verbosity) ?? config.verbosity };
+  const caches = createWatchCaches(etcd, clock, config.release, costs, options.checkpoint?.within(FOR_OUTAGES));
   const store = createObjectStore(
     etcd,
     clock,
@@ -131,6 +134,8 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
     ...options,
     store,
     caches,
+    costs,
+    logging,
     served,
     rules,
     authorizer: createAuthorizer(config.authorizationModes, caches, rules, config.release),
@@ -153,6 +158,7 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
 
 /** The stages fill in these details of a request's span. */
 interface SpanDetails {
+  readonly auditId: string;
   isWatchExpired?: boolean;
   user?: User;
   flowHeaders?: HeaderPairs | undefined;
@@ -187,6 +193,7 @@ async function runChain(
     stagedAtOnce(trace, 'authorization', () => authorize(core, info, user, trace));
     const exchange: Exchange = {
       info,
+      auditId: spanDetails.auditId,
       release: core.config.release,
       headers: request.headers,
       peer: request.peer,
@@ -201,12 +208,7 @@ async function runChain(
       readBody: () => readLimitedBody(request, core),
       chunks: () => request.chunks(),
     };
-    if (isLongRunning(info)) return await dispatch(core, exchange);
-    const context = { aborted: false };
-    const cancel = (): void => void (context.aborted = true);
-    request.signal.addEventListener('abort', cancel, { once: true });
-    const work = dispatch({ ...core, store: core.store.during(context, trace), ...(trace ? { trace } : {}) }, exchange);
-    return await withTimeout(core.clock, core.config.requestTimeoutMs, work, cancel);
+    return await execute(core, exchange, nowMs);
   } finally {
     const released = admission && flowControl.release(admission);
     if (released) await released;
@@ -226,7 +228,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     const warnings = new Set<string>();
     const traceparent = header(request.headers, 'traceparent');
     const span = core.span?.(`${info.verb} ${info.resource || info.path}`, spanAttributes(request, info), traceparent);
-    const spanDetails: SpanDetails = {};
+    const spanDetails: SpanDetails = { auditId };
     if (span && (traceparent || isBridgeCommand(request.headers)))
       spanDetails.trace = createTrace(info.query.has('dryRun'), (stage, attributes) => core.span!(stage, attributes, span.traceparent));
     else if (bridgeConnectionOf(request.headers)) spanDetails.trace = createTrace(info.query.has('dryRun'));

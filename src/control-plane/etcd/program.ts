@@ -21,6 +21,7 @@ import {
 import { etcdVersionOf, releaseOf, type Release } from '#releases';
 import { errorMessage, FlagError, isDottedQuad } from '#stdlib';
 import { configOf, type EtcdConfig } from './config.ts';
+import { MemberCosts } from './costs.ts';
 import { readSettings } from './flag-sources.ts';
 import { StartError } from './start-error.ts';
 import { loadTls, type Tls } from './tls.ts';
@@ -148,6 +149,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const watch = new WatchServer(member, config.watchProgressNotifyMs);
   const inside = { ...started, watch, register, snapshotCount: config.snapshotCount };
   telemetry.onInspect((question) => insideOf(inside, question as etcdInside.Question | undefined));
+  const costs = new MemberCosts(process, member);
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
   const health: HttpHandler = (request) => serveHealth(member, request);
@@ -170,7 +172,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
         address: `${address}:${port}`,
       });
     clients.open((connection) =>
-      serveRpc(connection, clientService(member, watch, callers, settings), httpStreams(connection, health, onFault)),
+      serveRpc(connection, clientService(member, watch, callers, settings, costs), httpStreams(connection, health, onFault)),
     );
   }, onFault);
   const code = await member.ended;

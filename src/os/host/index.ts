@@ -62,3 +62,5 @@ export { TAB_COLUMNS } from './terminal/cursor.ts';
 export * from './terminal/mode.ts';
 export { createPseudoTerminal, type PseudoTerminal } from './terminal/pseudo-terminal.ts';
 export { forwardInput } from './terminal/remote.ts';
+export { BackgroundUsage, type Capacity } from './machine/background-usage.ts';
+export { LazyBody } from './network/lazy-body.ts';

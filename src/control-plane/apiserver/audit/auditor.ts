@@ -1,6 +1,6 @@
 /** Audit events: who asked for what, when, and what came of it (apiserver pkg/audit). Both ends of a request are written when it ends. */
 import { formatJson, formatMicroTime, parseJson, type KubeObject, type Status } from '#apimachinery';
-import { header, type HttpAnswer, type IncomingRequest } from '#host';
+import { header, LazyBody, type HttpAnswer, type IncomingRequest } from '#host';
 import type { User } from '../authentication/user.ts';
 import type { RequestInfo } from '../request-info.ts';
 import { auditedBy, auditLevels, type Audited, type AuditLevel, type AuditPolicy, type AuditStage } from './policy.ts';
@@ -86,7 +86,7 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
       const audited = auditedBy(policy, info, user);
       if (audited.level === 'None') return answer;
       const sent = jsonOf(sentText);
-      const answered = jsonOf(answer.body);
+      const answered = jsonOf(answer.body instanceof LazyBody && reaches(audited, 'RequestResponse') ? answer.body.read() : answer.body);
       const shown = (object: unknown): unknown => (audited.omitManagedFields ? withoutManagedFields(object) : object);
       const note = (stage: AuditStage, atMs: number): void => {
         if (audited.omitStages.includes(stage)) return;

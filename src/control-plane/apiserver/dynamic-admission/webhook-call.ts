@@ -125,5 +125,9 @@ export async function callWebhook(
   const kind = optionsOf[operation];
   const options = kind ? { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun ? { dryRun: ['All'] } : {}) } : null;
   const request = { uid, ...requestOf(attributes), object, oldObject: old, options };
-  return checked(await send(core, webhook, { kind: 'AdmissionReview', apiVersion, request }), apiVersion, uid, isMutating);
+  const call = (): Promise<string> => send(core, webhook, { kind: 'AdmissionReview', apiVersion, request });
+  const { group, version, plural } = attributes.kind;
+  const fields = (): string => `webhook:${webhook.name},resource:${group}/${version}, Resource=${plural},operation:${operation},UID:${uid}`;
+  const text = await (core.work?.step(`Call ${isMutating ? 'mutating' : 'validating'} webhook`, fields, call) ?? call());
+  return checked(text, apiVersion, uid, isMutating);
 }

@@ -19,6 +19,7 @@ import type { Release } from '#releases';
 import type { Core } from '../core.ts';
 import { isExempt, isRuled, isSelected, requestOf, type ResourceRule, type Selectors } from './matching.ts';
 import { callWebhook, type WebhookAnswer } from './webhook-call.ts';
+import { countWebhookCall, type WebhookOutcome } from './webhook-metrics.ts';
 import { selectsStandIn } from '../proxy/service-place.ts';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 
@@ -75,6 +76,10 @@ async function invokeWebhook(
   isMutating: boolean,
 ): Promise<WebhookAnswer | undefined> {
   const { name, failurePolicy } = webhook;
+  const { operation } = attributes;
+  const startedMs = core.clock.monotonicMs();
+  const count = (outcome: WebhookOutcome, code: number): void =>
+    countWebhookCall(core.metrics, { name, operation, isMutating, outcome, code, ms: core.clock.monotonicMs() - startedMs });
   let answer: WebhookAnswer;
   try {
     answer = await callWebhook(core, webhook, attributes, isMutating);
@@ -83,12 +88,15 @@ async function invokeWebhook(
     const note = service && (await selectsStandIn(core, service)) ? STAND_IN_NOTE : '';
     const text = `failed calling webhook "${name}": ${errorMessage(error)}${note}`;
     const isIgnored = failurePolicy === 'Ignore';
+    count(isIgnored ? 'ignored' : 'failed', 400);
     core.log('warning', `Failed calling webhook, failing ${isIgnored ? 'open' : 'closed'} ${name}: ${text}`);
     if (!isIgnored) throw internalError(text);
     return undefined;
   }
   for (const warning of answer.warnings) attributes.warnings.add(warning);
-  if (!answer.isAllowed) throw denial(name, answer);
+  const refusal = answer.isAllowed ? undefined : denial(name, answer);
+  count(refusal ? 'denied' : 'allowed', refusal?.status.code ?? 200);
+  if (refusal) throw refusal;
   return answer;
 }
 

@@ -18,7 +18,7 @@ import type { Core, Exchange } from '../core.ts';
 import { isCompacted } from '../store/errors.ts';
 import { prefixEnd } from '../store/etcd.ts';
 import type { StoredPage } from '../store/object-store.ts';
-import { versionOf, type Version } from '../watch-cache/version.ts';
+import type { Version } from '../watch-cache/version.ts';
 import { formatContinueToken, parseContinueToken } from './continue-token.ts';
 import { listOptionsOf, type ListOptions } from './list-options.ts';
 import { selectionOf, type Selection } from './selection.ts';
@@ -40,7 +40,9 @@ async function listFromCache(core: Core, kind: Kind, selection: Selection, minRe
   const cache = core.caches.of(kind);
   await cache.waitFor(minRevision);
   const { revision } = cache;
-  const items = cache.list(selection.scope).filter((version) => selection.matches(version.object));
+  const candidates = cache.list(selection.scope);
+  core.work?.scanned(candidates.length);
+  const items = candidates.filter((version) => selection.matches(version.object));
   return { kind, metadata: { resourceVersion: String(revision) }, items };
 }
 
@@ -70,7 +72,7 @@ async function listFromEtcd(
       if (options.limit > 0 && items.length >= options.limit) break;
       taken++;
       from = `${stored.key}\0`;
-      if (selection.matches(stored.object)) items.push(versionOf(stored.key, stored.object, stored.modRevision));
+      if (selection.matches(stored.object)) items.push(stored);
     }
     if (!page.more || options.limit === 0 || items.length >= options.limit) break;
   }

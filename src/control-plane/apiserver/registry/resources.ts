@@ -190,6 +190,7 @@ export async function serveResource(core: Core, exchange: Exchange): Promise<Htt
       eventRenderer(kind, media, exchange, () => core.clock.wallMs()),
     );
   const reply = await serveVerb(core, exchange, kind, subresource);
-  if (!('items' in reply) && info.verb !== 'get') exchange.wrote?.(reply.object as KubeObject);
+  if ('items' in reply) core.work?.listed(reply.items.length);
+  else if (info.verb !== 'get') exchange.wrote?.(reply.object as KubeObject);
   return 'items' in reply ? renderList(reply, media, exchange) : renderObject(reply, media, exchange);
 }

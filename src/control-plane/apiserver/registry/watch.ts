@@ -100,6 +100,7 @@ class WatchStream implements Watcher {
     this.ended = true;
     for (const stop of this.stops) stop();
     this.cache.removeWatcher(this);
+    this.core.costs.watching(-1);
     this.core.serverMetrics.watchEnded(this.kind);
     this.signal();
   }
@@ -118,7 +119,11 @@ class WatchStream implements Watcher {
 
   /** The past is told; from now on the watch lives until its timeout. */
   arm(timeoutMs: number, bookmarks: boolean): void {
-    const { clock } = this.core;
+    const { clock, work } = this.core;
+    work?.replayed(
+      this.lines.length,
+      this.lines.reduce((bytes, line) => bytes + line.length, 0),
+    );
     this.backlogMax = this.lines.length + WATCHER_BACKLOG_MAX;
     this.stops.push(clock.after(timeoutMs, () => this.end()));
     if (!bookmarks) return;
@@ -132,7 +137,10 @@ class WatchStream implements Watcher {
         if (this.lines.length > 0) {
           const lines = this.lines;
           this.lines = [];
-          yield lines.length === 1 ? lines[0]! : lines.join('');
+          const text = lines.length === 1 ? lines[0]! : lines.join('');
+          const work = this.core.costs.sendEvents(lines.length, text.length);
+          if (work) await work;
+          yield text;
         } else if (this.ended) return;
         else await new Promise<void>((resolve) => (this.wake = resolve));
       }
@@ -186,8 +194,10 @@ export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, r
   if (isFromNow) stream.onProgress(from);
   if (sendInitialEvents && options.allowWatchBookmarks) stream.bookmark({ 'k8s.io/initial-events-end': 'true' });
   cache.addWatcher(stream);
+  core.costs.watching(1);
   core.serverMetrics.watchBegan(kind);
   stream.arm(timeoutOf(core, options), options.allowWatchBookmarks);
   exchange.signal.addEventListener('abort', () => stream.end(), { once: true });
+  if (exchange.signal.aborted) stream.end();
   return answer(stream.chunks());
 }

@@ -8,12 +8,23 @@ import type { etcd } from '#contracts';
 import type { Clock } from '#host';
 import { encodeStored, servedText, withResourceVersion } from './codec.ts';
 import { storageError } from './errors.ts';
+import type { RequestWork } from '../costs/request-work.ts';
 import type { Trace } from '../trace.ts';
+import type { Version } from '../watch-cache/version.ts';
 import type { Etcd, EtcdCall } from './etcd.ts';
 import { createSharedLeases, type LeaseFor } from './shared-leases.ts';
 
 /** How often a guarded write is tried before the conflict is given to the client. */
 const GUARDED_TRIES_MAX = 100;
+
+/** What the log of a slow request calls each operation. */
+const STEP_NAMES: Readonly<Record<string, string>> = {
+  get: 'cacher.Get',
+  list: 'List(recursive=true) etcd3',
+  create: 'Create etcd3',
+  update: 'GuaranteedUpdate etcd3',
+  delete: 'Object deleted from database',
+};
 
 /** An object as it stands in etcd; read-only, for the watch cache may hold the same. */
 export interface Stored<T extends KubeObject = KubeObject> {
@@ -37,7 +48,7 @@ export type UpdateDecision =
   { readonly put: KubeObject; readonly linked?: PrepareLinked | undefined } | { readonly keep: true } | { readonly remove: true };
 /** One page of a list. */
 export interface StoredPage {
-  readonly items: readonly Stored[];
+  readonly items: readonly Version[];
   /** Revision of the store at the read. */
   readonly revision: number;
   readonly more: boolean;
@@ -64,16 +75,15 @@ export interface ObjectStore {
   jsonOf(object: KubeObject): string | undefined;
   /** The newest revision of the store, read through the quorum. */
   currentRevision(): Promise<number>;
-  /** The same storage for one request: once `signal` has aborted (its client has gone, its time is over) nothing more is written. `trace` has each call told. */
-  during(signal: Cancellation, trace?: Trace): ObjectStore;
+  /** The same storage for one request: once `work` has aborted (its client has gone, its time is over) nothing more is written. `trace` has each call told. */
+  during(work: RequestWork, trace?: Trace): ObjectStore;
 }
 
-type Cancellation = Pick<AbortSignal, 'aborted'>;
 interface Decoded {
   readonly object: KubeObject;
   json(): string | undefined;
 }
-type Decode = (kind: Kind, kv: etcd.KeyValue) => Decoded;
+type Decode = (kind: Kind, kv: etcd.KeyValue) => Version;
 type Observe = (operation: string, ms: number) => void;
 /** Seconds that objects of a kind live after their last write; undefined for kinds that stay. */
 type TimeToLive = (kind: Kind) => number | undefined;
@@ -93,11 +103,11 @@ class EtcdObjectStore implements ObjectStore {
     private readonly leaseFor: LeaseFor = createSharedLeases(etcd, clock),
     /** The last linked write of each namespace. They wait for each other, because all but one would conflict. */
     private readonly linkedQueues = new Map<string, Promise<unknown>>(),
-    private readonly signal?: Cancellation,
+    private readonly work?: RequestWork,
     private readonly trace?: Trace,
   ) {}
 
-  during(signal: Cancellation, trace?: Trace): ObjectStore {
+  during(work: RequestWork, trace?: Trace): ObjectStore {
     return new EtcdObjectStore(
       this.etcd,
       this.clock,
@@ -106,7 +116,7 @@ class EtcdObjectStore implements ObjectStore {
       this.decode,
       this.leaseFor,
       this.linkedQueues,
-      signal,
+      work,
       trace,
     );
   }
@@ -118,14 +128,21 @@ class EtcdObjectStore implements ObjectStore {
 
   /** As a cancelled context of Go keeps a request from going on. */
   private checkGoesOn(): void {
-    if (this.signal?.aborted) throw storageError(new Error('context canceled'));
+    if (this.work?.aborted) throw storageError(new Error('context canceled'));
   }
 
-  private async call<T>(operation: string, work: (options?: EtcdCall) => Promise<T>): Promise<T> {
+  private async call<T>(operation: string, send: (options?: EtcdCall) => Promise<T>, key = ''): Promise<T> {
     const startedMs = this.clock.monotonicMs();
     const span = this.trace?.(`etcd ${operation}`);
     try {
-      return await work(span?.traceparent ? span : undefined);
+      const options = span?.traceparent ? span : undefined;
+      const name = STEP_NAMES[operation];
+      if (!this.work?.steps || !name || !key) return await send(options);
+      return await this.work.step(
+        name,
+        () => (operation !== 'delete' ? `key:${key.replace(/^\/registry/, '')}` : ''),
+        () => send(options),
+      );
     } catch (error) {
       throw storageError(error);
     } finally {
@@ -135,7 +152,8 @@ class EtcdObjectStore implements ObjectStore {
   }
 
   async get(kind: Kind, key: string): Promise<Stored | undefined> {
-    const { kvs } = await this.call('get', (options) => this.etcd.range({ key }, options));
+    const { kvs } = await this.call('get', (options) => this.etcd.range({ key }, options), key);
+    this.work?.readFromEtcd(kvs);
     const found = kvs[0];
     if (!found) return undefined;
     const { modRevision } = found;
@@ -146,12 +164,9 @@ class EtcdObjectStore implements ObjectStore {
 
   async list(kind: Kind, start: string, end: string, options: { limit?: number; revision?: number }): Promise<StoredPage> {
     const { limit = 0, revision = 0 } = options;
-    const answer = await this.call('list', (options) => this.etcd.range({ key: start, rangeEnd: end, limit, revision }, options));
-    const items = answer.kvs.map((kv) => ({
-      key: kv.key,
-      object: this.decode(kind, kv).object,
-      modRevision: kv.modRevision,
-    }));
+    const answer = await this.call('list', (options) => this.etcd.range({ key: start, rangeEnd: end, limit, revision }, options), start);
+    this.work?.readFromEtcd(answer.kvs);
+    const items = answer.kvs.map((kv) => this.decode(kind, kv));
     return { items, revision: answer.header.revision, more: answer.more, count: answer.count };
   }
 
@@ -194,21 +209,25 @@ class EtcdObjectStore implements ObjectStore {
     linked: readonly LinkedWrite[] = [],
   ): Promise<KubeObject | undefined> {
     const value = encodeStored(kind, object);
+    this.work?.wrote(value.length);
     const ttlSeconds = this.timeToLive(kind);
     const lease = ttlSeconds === undefined ? undefined : await this.call('grantLease', () => this.leaseFor(ttlSeconds));
     this.checkGoesOn();
-    const answer = await this.call(modRevision === 0 ? 'create' : 'update', (options) =>
-      this.etcd.txn(
-        {
-          compare: [unchanged(key, modRevision), ...linked.map((write) => unchanged(write.key, write.modRevision))],
-          success: [
-            { put: lease ? { key, value, lease } : { key, value } },
-            ...linked.map((write) => ({ put: { key: write.key, value: encodeStored(write.kind, write.object) } })),
-          ],
-          failure: [],
-        },
-        options,
-      ),
+    const answer = await this.call(
+      modRevision === 0 ? 'create' : 'update',
+      (options) =>
+        this.etcd.txn(
+          {
+            compare: [unchanged(key, modRevision), ...linked.map((write) => unchanged(write.key, write.modRevision))],
+            success: [
+              { put: lease ? { key, value, lease } : { key, value } },
+              ...linked.map((write) => ({ put: { key: write.key, value: encodeStored(write.kind, write.object) } })),
+            ],
+            failure: [],
+          },
+          options,
+        ),
+      key,
     );
     if (!answer.succeeded) return undefined;
     const { revision } = answer.header;
@@ -218,8 +237,10 @@ class EtcdObjectStore implements ObjectStore {
 
   private async removeGuarded(key: string, modRevision: number, object: KubeObject): Promise<KubeObject | undefined> {
     this.checkGoesOn();
-    const answer = await this.call('delete', (options) =>
-      this.etcd.txn({ compare: [unchanged(key, modRevision)], success: [{ deleteRange: { key } }], failure: [] }, options),
+    const answer = await this.call(
+      'delete',
+      (options) => this.etcd.txn({ compare: [unchanged(key, modRevision)], success: [{ deleteRange: { key } }], failure: [] }, options),
+      key,
     );
     return answer.succeeded ? withResourceVersion(object, String(answer.header.revision)) : undefined;
   }
@@ -267,6 +288,7 @@ class EtcdObjectStore implements ObjectStore {
 
   async currentRevision(): Promise<number> {
     const answer = await this.call('get', () => this.etcd.range({ key: 'compact_rev_key', limit: 1, keysOnly: true }));
+    this.work?.readFromEtcd(answer.kvs);
     return answer.header.revision;
   }
 }

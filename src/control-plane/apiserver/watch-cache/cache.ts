@@ -8,6 +8,7 @@ import type { etcd } from '#contracts';
 import { NO_CHECKPOINT, type Checkpoint, type Clock, type Stop } from '#host';
 import { resourceVersionTooLarge, tooManyRequests } from '#apimachinery';
 import type { Release } from '#releases';
+import type { ServerCosts } from '../costs/server-costs.ts';
 import { prefixEnd, type Etcd, type EtcdWatch } from '../store/etcd.ts';
 import { createRing, type Ring } from './ring.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
@@ -56,7 +57,7 @@ interface Waiter {
 }
 
 class Cache implements WatchCache {
-  private readonly snapshot: Snapshot = createSnapshot();
+  private readonly snapshot: Snapshot;
   private readonly watchers: WatcherIndex = createWatcherIndex();
   private ring: Ring = createRing(0);
   private waiters: Waiter[] = [];
@@ -75,8 +76,10 @@ class Cache implements WatchCache {
     private readonly etcd: Etcd,
     private readonly clock: Clock,
     private readonly release: Release,
+    costs: ServerCosts,
     checkpoint: Checkpoint,
   ) {
+    this.snapshot = createSnapshot(costs);
     // Events are many, and the server decides nothing by them. Their cache resumes as it was before the first revision.
     const isKept = kind.kind !== 'Event';
     const revision = checkpoint.keep('revision', (): number | undefined => (this.isSynced ? this.revision : this.saved?.revision));
@@ -244,7 +247,8 @@ export function createWatchCache(
   etcd: Etcd,
   clock: Clock,
   release: Release,
+  costs: ServerCosts,
   checkpoint: Checkpoint = NO_CHECKPOINT,
 ): WatchCache {
-  return new Cache(kind, etcd, clock, release, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
+  return new Cache(kind, etcd, clock, release, costs, checkpoint.within(`${kind.group}/${kind.version}/${kind.plural}`));
 }

@@ -7,6 +7,7 @@ import { resourceNotServed } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Checkpoint, Clock } from '#host';
 import type { Release } from '#releases';
+import type { ServerCosts } from '../costs/server-costs.ts';
 import type { Etcd } from '../store/etcd.ts';
 import { createWatchCache, type WatchCache } from './cache.ts';
 import { StoredVersion, type Version } from './version.ts';
@@ -26,7 +27,7 @@ export interface WatchCaches {
 }
 
 /** Makes the caches of every stored kind. */
-export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, checkpoint?: Checkpoint): WatchCaches {
+export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, costs: ServerCosts, checkpoint?: Checkpoint): WatchCaches {
   const caches = new Map<Kind, WatchCache>();
   const started = new Set<WatchCache>();
   const dropped = new WeakSet<Kind>();
@@ -36,7 +37,7 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, ch
     return cache.start();
   };
   const add = (kind: Kind): WatchCache => {
-    const cache = createWatchCache(kind, etcd, clock, release, checkpoint);
+    const cache = createWatchCache(kind, etcd, clock, release, costs, checkpoint);
     caches.set(kind, cache);
     return cache;
   };
@@ -62,6 +63,7 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, ch
       caches.delete(kind);
       started.delete(cache);
       cache.stop();
+      for (const { bytes } of cache.list()) costs.cached(-1, bytes);
     },
     async startAll() {
       isStarted = true;

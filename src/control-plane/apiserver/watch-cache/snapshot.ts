@@ -1,4 +1,5 @@
 /** The current objects of one kind, indexed by key, namespace and (for pods) node. */
+import type { ServerCosts } from '../costs/server-costs.ts';
 import type { WatchScope } from './watchers.ts';
 import type { StoredVersion } from './version.ts';
 
@@ -31,7 +32,7 @@ function unshelve(shelf: Shelf, name: string, key: string): void {
 const byKey = (a: StoredVersion, b: StoredVersion): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 
 /** An empty snapshot. */
-export function createSnapshot(): Snapshot {
+export function createSnapshot(costs: ServerCosts): Snapshot {
   const all = new Map<string, StoredVersion>();
   const namespaces: Shelf = new Map();
   const nodes: Shelf = new Map();
@@ -42,6 +43,7 @@ export function createSnapshot(): Snapshot {
     const old = all.get(key);
     if (!old) return undefined;
     bytes -= old.text.length;
+    costs.cached(-1, old.bytes);
     unshelve(namespaces, old.namespace, key);
     unshelve(nodes, old.nodeName, key);
     return old;
@@ -50,6 +52,7 @@ export function createSnapshot(): Snapshot {
     get: (key) => all.get(key),
     put(version) {
       const old = drop(version.key);
+      costs.cached(1, version.bytes);
       all.set(version.key, version);
       bytes += version.text.length;
       shelve(namespaces, version.namespace, version);
@@ -64,6 +67,7 @@ export function createSnapshot(): Snapshot {
       return old;
     },
     clear() {
+      for (const old of all.values()) costs.cached(-1, old.bytes);
       all.clear();
       bytes = 0;
       namespaces.clear();

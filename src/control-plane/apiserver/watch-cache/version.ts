@@ -13,12 +13,15 @@ export interface Version {
   readonly key: string;
   readonly object: Readonly<KubeObject>;
   readonly revision: number;
+  /** The size of its JSON, which is known without encoding it. */
+  readonly bytes: number;
   json(): string;
 }
 
 /** Makes a version of a decoded object. */
 export function versionOf(key: string, object: KubeObject, revision: number): Version {
-  return { key, object, revision, json: () => formatJson(object) };
+  const json = formatJson(object);
+  return { key, object, revision, bytes: json.length, json: () => json };
 }
 
 /** The field that indexes pods by node. */
@@ -57,6 +60,10 @@ export class StoredVersion implements Version {
     this.text = kv.value;
     this.namespace = (isLate ? namespaceOfStored(kv.value) : undefined) ?? this.object.metadata.namespace ?? '';
     this.nodeName = nodeNameOf(this.decoded);
+  }
+
+  get bytes(): number {
+    return this.text.length;
   }
 
   get object(): Readonly<KubeObject> {

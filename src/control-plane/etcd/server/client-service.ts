@@ -1,6 +1,7 @@
 /** What a member serves on its client port (2379): all services together, with what etcd's interceptors refuse. */
 import type { etcd } from '#contracts';
 import { RpcError, type RpcCall, type RpcService, type RpcStream } from '#host';
+import type { MemberCosts } from '../costs.ts';
 import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { authMethods } from './auth.ts';
@@ -55,14 +56,20 @@ function guarded(member: EtcdMember, callers: Callers, methods: Unary): Unary {
 }
 
 /** The service of the client port. */
-export function clientService(member: EtcdMember, watch: WatchServer, callers: Callers, settings: ClusterSettings): RpcService {
+export function clientService(
+  member: EtcdMember,
+  watch: WatchServer,
+  callers: Callers,
+  settings: ClusterSettings,
+  costs?: MemberCosts,
+): RpcService {
   const checkLearner = (): void => {
     if (member.isLearner) throw etcdError('notSupportedForLearner');
   };
   return {
     unary: guarded(member, callers, {
       [HEALTH_CHECK]: checkHealth,
-      ...kvMethods(member),
+      ...kvMethods(member, costs),
       ...leaseMethods(member, settings.leader),
       ...clusterMethods(member, settings),
       ...maintenanceMethods(member),

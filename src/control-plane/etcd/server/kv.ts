@@ -1,6 +1,7 @@
 /** The KV service: Range, Put, DeleteRange, Txn, Compact. Reads are linearizable unless asked to be local; writes go through the log. */
 import type { etcd } from '#contracts';
 import { checkTxnPermitted } from '../auth/request-permissions.ts';
+import type { MemberCosts } from '../costs.ts';
 import type { EtcdMember } from '../member.ts';
 import { applyTxn } from '../mvcc/apply-kv.ts';
 import { checkRangeRequest, executeRange } from '../mvcc/range-request.ts';
@@ -22,7 +23,8 @@ const isSerializable = (request: etcd.TxnRequest): boolean =>
   );
 
 /** The unary methods of the KV service. */
-export function kvMethods(member: EtcdMember) {
+export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
+  const write = <Response>(propose: () => Promise<Response>): Promise<Response> => costs?.propose()?.then(propose) ?? propose();
   const warnOfRead = slowWorkWarning(member, 'apply request took too long', APPLY_EXPECTED_MS);
   return {
     async 'KV/Range'(request: etcd.RangeRequest, call: GuardedCall): Promise<etcd.RangeResponse> {
@@ -32,28 +34,34 @@ export function kvMethods(member: EtcdMember) {
       if (!request.serializable) await member.linearize();
       member.state.auth.check(call.caller, 'READ', request.key, request.rangeEnd);
       const outcome = executeRange(member.state.store, request);
+      const header = member.header();
+      const work = costs?.read(outcome.kvs);
+      if (work) await work;
       warnOfRead(member.clock.monotonicMs() - startedMs, () => ({
         prefix: 'read-only range ',
         request: `key:${JSON.stringify(request.key)} `,
       }));
-      return { header: member.header(), ...outcome };
+      return { header, ...outcome };
     },
     async 'KV/Put'(request: etcd.PutRequest, call: GuardedCall): Promise<etcd.PutResponse> {
       checkPutRequest(request);
-      return proposeWithinQuota(member, from({ put: request }, call), call);
+      return write(() => proposeWithinQuota(member, from({ put: request }, call), call));
     },
     async 'KV/DeleteRange'(request: etcd.DeleteRangeRequest, call: GuardedCall): Promise<etcd.DeleteRangeResponse> {
       checkDeleteRequest(request);
-      return member.propose(from({ deleteRange: request }, call), call);
+      return write(() => member.propose(from({ deleteRange: request }, call), call));
     },
     async 'KV/Txn'(request: etcd.TxnRequest, call: GuardedCall): Promise<etcd.TxnResponse> {
       checkTxnRequest(request);
       member.metrics.txns.add();
-      if (txnWrites(request)) return proposeWithinQuota(member, from({ txn: request }, call), call);
+      if (txnWrites(request)) return write(() => proposeWithinQuota(member, from({ txn: request }, call), call));
       if (!isSerializable(request)) await member.linearize();
       if (member.state.auth.isEnabled) checkTxnPermitted(member.state, call.caller, request);
       const { store, lessor } = member.state;
-      return applyTxn({ store, lessor }, request, (revision) => member.headerAt(revision));
+      const response = applyTxn({ store, lessor }, request, (revision) => member.headerAt(revision));
+      const work = costs?.read(response.responses.flatMap((op) => ('range' in op ? op.range.kvs : [])));
+      if (work) await work;
+      return response;
     },
     async 'KV/Compact'(request: etcd.CompactionRequest, call: GuardedCall): Promise<etcd.CompactionResponse> {
       return member.propose({ compaction: { revision: request.revision } }, call);

@@ -18,6 +18,7 @@ import {
   type IncomingRequest,
 } from './http-messages.ts';
 import { Cancellation } from './cancellation.ts';
+import { LazyBody } from './lazy-body.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError } from './network.ts';
 
@@ -100,6 +101,7 @@ async function serveExchange(stream: WireStream, connection: Connection, handler
   const { status, headers, body = '' } = answer;
   if ((typeof body === 'string' || body instanceof Uint8Array) && !answer.upgrade)
     return stream.send({ status, headers, body: head.discardsResult && status < 400 ? '' : body }, true);
+  if (body instanceof LazyBody) return stream.send({ status, headers, body: head.discardsResult ? '' : body.read() }, true);
   await stream.send({ status, headers });
   await (answer.upgrade ? answer.upgrade(duplexOf(stream)) : sendBody(stream, body));
 }

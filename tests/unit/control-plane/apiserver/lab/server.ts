@@ -7,6 +7,7 @@ import {
   type Certificate,
   type HttpAnswer,
   type IncomingRequest,
+  type Capacity,
   type Process,
 } from '#host';
 import { loadRegexps } from '#stdlib';
@@ -117,6 +118,7 @@ export async function startLab(
     audit?: (nowMs: () => number) => ApiServerOptions['audit'];
     seed?: string;
     started?: boolean;
+    readonly capacity?: Capacity;
     readonly load?: Process['load'];
   } = {},
 ): Promise<Lab> {
@@ -135,6 +137,7 @@ export async function startLab(
     random,
     crypto,
     metrics: createMetrics(),
+    capacity: options.capacity ?? { spendCpu: () => undefined, holdMemory: () => () => undefined },
     load: options.load ?? load,
     ...(options.kubelets ? { kubelets: options.kubelets } : {}),
     ...(options.connect ? { connect: options.connect } : {}),

@@ -1,0 +1,88 @@
+/** Adds up the CPU time and memory that one request needs, and pays for them. */
+import type { Capacity, Clock, CpuWork } from '#host';
+import { API_COSTS, MIB } from './figures.ts';
+
+/** A part of a request that may be slow. It has no end while it's running, and `fields` are `name:value` pairs for the log. */
+export interface Step {
+  readonly name: string;
+  readonly fields: string;
+  readonly startMs: number;
+  endMs?: number;
+  hasFailed?: boolean;
+}
+
+export class RequestWork {
+  /** Whether the client has left, or the request's time is up. */
+  aborted = false;
+  private owedMs: number;
+  private memoryBytes = 0;
+  private running: CpuWork | undefined;
+
+  constructor(
+    private readonly capacity: Capacity,
+    private readonly clock: Clock,
+    isWrite: boolean,
+    /** Steps are recorded only if the server logs slow requests. */
+    readonly steps: Step[] | undefined,
+  ) {
+    this.owedMs = API_COSTS.requestMs + (isWrite ? API_COSTS.writeMs : 0);
+  }
+
+  scanned(objects: number): void {
+    this.owedMs += objects * API_COSTS.scanMs;
+  }
+
+  readFromEtcd(values: readonly { readonly value: string }[]): void {
+    let bytes = 0;
+    for (const { value } of values) bytes += value.length;
+    this.owedMs += API_COSTS.etcdReadMs + values.length * API_COSTS.decodeMs + (bytes / MIB) * API_COSTS.decodeMsPerMiB;
+    this.memoryBytes += bytes * API_COSTS.readBytesPerByte;
+  }
+
+  /** A written object is taken to need as much memory as one that was read. */
+  wrote(bytes: number): void {
+    this.owedMs += (bytes / MIB) * API_COSTS.writeMsPerMiB;
+    this.memoryBytes += bytes * API_COSTS.readBytesPerByte;
+  }
+
+  listed(objects: number): void {
+    this.owedMs += objects * API_COSTS.encodeMs;
+  }
+
+  sent(bytes: number): void {
+    this.owedMs += (bytes / MIB) * API_COSTS.encodeMsPerMiB;
+    this.memoryBytes += bytes * API_COSTS.sentBytesPerByte;
+  }
+
+  /** A watch sends its initial events one by one, so they hold no memory. */
+  replayed(events: number, bytes: number): void {
+    this.owedMs += events * API_COSTS.initialEventMs + (bytes / MIB) * API_COSTS.encodeMsPerMiB;
+  }
+
+  /** Spends what is owed, and holds the memory meanwhile. Returns undefined if there's nothing to wait for. */
+  pay(): Promise<void> | undefined {
+    if (this.aborted) return undefined;
+    this.running = this.capacity.spendCpu(this.owedMs);
+    this.owedMs = 0;
+    if (this.running) return this.running.then(this.capacity.holdMemory(this.memoryBytes));
+    // One large request can exceed a memory limit, however briefly it runs.
+    if (this.memoryBytes >= MIB) this.capacity.holdMemory(this.memoryBytes)();
+    return undefined;
+  }
+
+  abort(): void {
+    this.aborted = true;
+    this.running?.cancel();
+  }
+
+  /** Runs `task`, and records it as a step. */
+  step<T>(name: string, fields: () => string, task: () => Promise<T>): Promise<T> {
+    if (!this.steps) return task();
+    const step: Step = { name, fields: fields(), startMs: this.clock.monotonicMs() };
+    const end = (hasFailed: boolean) => (): Step => Object.assign(step, { hasFailed, endMs: this.clock.monotonicMs() });
+    this.steps.push(step);
+    const result = task();
+    result.then(end(false), end(true));
+    return result;
+  }
+}

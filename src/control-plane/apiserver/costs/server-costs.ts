@@ -1,0 +1,32 @@
+/** Charges what belongs to no single request: the objects in the watch caches, and open watches with their events. */
+import { BackgroundUsage, type Capacity } from '#host';
+import { API_COSTS, EVENT_MS_PER_MIB, MIB } from './figures.ts';
+
+export class ServerCosts {
+  private readonly background: BackgroundUsage;
+  private memoryBytes = 0;
+
+  constructor(private readonly capacity: Capacity) {
+    this.background = new BackgroundUsage(capacity);
+  }
+
+  /** An object has entered (1) or left (-1) a cache. */
+  cached(count: 1 | -1, bytes: number): void {
+    if (count > 0) this.background.spend(API_COSTS.decodeMs + (bytes / MIB) * API_COSTS.decodeMsPerMiB);
+    this.addMemory(count * (API_COSTS.storedObjectBytes + bytes * API_COSTS.storedBytesPerByte));
+  }
+
+  /** A watch has begun (1) or ended (-1). */
+  watching(count: 1 | -1): void {
+    this.addMemory(count * API_COSTS.watchBytes);
+  }
+
+  /** A watch waits for the result, so it falls behind on a busy server. */
+  sendEvents(count: number, bytes: number): Promise<void> | undefined {
+    return this.capacity.spendCpu(count * API_COSTS.eventMs + (bytes / MIB) * EVENT_MS_PER_MIB);
+  }
+
+  private addMemory(bytes: number): void {
+    this.background.setMemory((this.memoryBytes += bytes));
+  }
+}

@@ -1,0 +1,60 @@
+/** Runs an authorized request within its deadline, charges its work to the machine, and logs it if it was slow. */
+import { timeout } from '#apimachinery';
+import { LazyBody, type HttpAnswer } from '#host';
+import { errorMessage } from '#stdlib';
+import type { Core, Exchange } from './core.ts';
+import { RequestWork } from './costs/request-work.ts';
+import { dispatch } from './dispatch.ts';
+import { isLongRunning, withTimeout } from './limits.ts';
+import { requestTimeoutMs } from './request-timeout.ts';
+import { loadEndpoints } from './subresources/index.ts';
+
+/** From this verbosity on, a request that takes SLOW_MS is logged. */
+const TRACE_VERBOSITY = 2;
+const SLOW_MS = 500;
+
+/** The fixed cost comes first, so that a busy server also writes late. The rest is known only afterward. */
+async function dispatchAndPay(core: Core, exchange: Exchange, work: RequestWork): Promise<HttpAnswer> {
+  const before = work.pay();
+  if (before) await before;
+  if (work.aborted) throw timeout('request did not complete within the allotted timeout');
+  try {
+    const answer = await dispatch(core, exchange);
+    const { body } = answer;
+    if (typeof body === 'string' || body instanceof Uint8Array || body instanceof LazyBody) work.sent(body.length);
+    return answer;
+  } finally {
+    const after = work.pay();
+    if (after)
+      await work.step(
+        'SerializeObject',
+        () => `method:${exchange.info.method},url:${exchange.info.path}`,
+        () => after,
+      );
+  }
+}
+
+/** `receivedMs` is the wall time at which the request arrived. */
+export function execute(core: Core, exchange: Exchange, receivedMs: number): Promise<HttpAnswer> {
+  const { clock } = core;
+  const { info, trace, signal } = exchange;
+  const steps = info.isResource && core.logging.verbosity >= TRACE_VERBOSITY ? [] : undefined;
+  const work = new RequestWork(core.capacity, clock, info.method !== 'GET' && info.method !== 'HEAD', steps);
+  const abort = (): void => work.abort();
+  signal.addEventListener('abort', abort, { once: true });
+  if (isLongRunning(info)) return dispatchAndPay({ ...core, work }, exchange, work);
+  // The time in a queue counts toward the deadline.
+  const [startMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
+  const leftMs = Math.max(0, requestTimeoutMs(core.config, info) - Math.max(0, wallMs - receivedMs));
+  const own: Core = { ...core, work, store: core.store.during(work, trace), ...(trace ? { trace } : {}) };
+  const answer = withTimeout(clock, leftMs, dispatchAndPay(own, exchange, work), abort);
+  if (!steps) return answer;
+  return answer.finally(() => {
+    const endMs = clock.monotonicMs();
+    if (endMs - startMs < SLOW_MS) return;
+    core.load(loadEndpoints).then(
+      ({ slowRequestText }) => core.log('info', slowRequestText(exchange, { wallMs, startMs, endMs, steps }), 'trace.go:236'),
+      (error: unknown) => core.log('error', `Couldn't log a slow request: ${errorMessage(error)}`),
+    );
+  });
+}
