@@ -97,7 +97,9 @@ describe('pods on a node', () => {
   it('are evicted when the memory of the node runs out, the largest beyond its request first', async () => {
     await apply(pod('small', 'image: polinux/stress\ncommand: ["stress"]\nargs: ["--vm", "1", "--vm-bytes", "500M"]'));
     await ready('small');
-    await apply(pod('large', 'image: polinux/stress\ncommand: ["stress"]\nargs: ["--vm", "1", "--vm-bytes", "7500M"]'));
+    // This leaves less than the kubelet's threshold, but doesn't fill the node, so the kernel kills nothing.
+    const mebibytes = Number(await student.sh("ssh worker-1 free -m | awk '/^Mem/ { print $7 }'")) - 50;
+    await apply(pod('large', `image: polinux/stress\ncommand: ["stress"]\nargs: ["--vm", "1", "--vm-bytes", "${mebibytes}M"]`));
     await student.eventually('large is evicted', 60_000, async () => (await student.read(`${PODS}/large`))!.status.reason === 'Evicted');
     expect(await condition('MemoryPressure')).toBe('True');
     const { status } = (await student.read(`${PODS}/large`))!;

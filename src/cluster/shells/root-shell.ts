@@ -8,7 +8,7 @@ import { lazyTool } from '../lazy/programs.ts';
 /** Those of `nodePrograms`; a test holds the two together. */
 const NAMES = `[ aa-status add-apt-repository apk apparmor_parser apparmor_status
 apt apt-add-repository apt-cache apt-get apt-key apt-mark arp awk base64 basename bash bc benchmark bridge cat chgrp chmod chown chroot cksum
-clear cmp column comm conntrack cp crictl ctr curl cut date dd df diff dig dirname download dpkg du echo edit egrep env envsubst
+clear cmp column comm conntrack cp crictl ctr curl cut date dd df diff dig dirname dmesg download dpkg du echo edit egrep env envsubst
 etcdctl etcdutl expand expr factor fallocate false find fold free getent gpg grep groups gunzip gzip halt hd head helm hexdump host hostname hostnamectl id
 ifconfig install ip iptables iptables-restore iptables-save ipvsadm join journalctl jq k kill killall kubeadm kubectl less ln
 logname ls lsb_release lsmod lsof man md5sum mkdir mkswap mktemp modprobe more mount mountpoint mv nano nc ncat netcat netstat nft nice nl

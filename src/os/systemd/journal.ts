@@ -11,12 +11,13 @@ const LINES = { burst: 1_000, perSecond: 100 } as const;
 const LINE_LENGTH_MAX = 4_096;
 
 const SYSTEMD = 'systemd';
+const KERNEL = 'kernel';
 /** Whatever a service prints has the priority info, even if the service calls it an error. */
 const PRIORITIES = { error: 3, warning: 4, info: 6 } as const;
 
 /** A line of the journal. */
 export interface JournalEntry {
-  /** The unit that the line comes from or is about. */
+  /** The unit that the line comes from or is about. It's empty for the kernel's lines. */
   readonly unit: string;
   /** The name of the program that wrote it. */
   readonly identifier: string;
@@ -115,6 +116,7 @@ function earlierSource({ component, message, attributes = {} }: Log, pids: Map<s
 function entryOf(log: Log, wallMs: number, unit: string, pid: number): JournalEntry {
   const { component, message, level } = log;
   const printed = { unit, wallMs, pid, priority: PRIORITIES.info };
+  if (component === KERNEL) return { unit: '', wallMs, pid: 0, identifier: KERNEL, priority: PRIORITIES[level], message };
   if (component !== SYSTEMD) return { ...printed, identifier: component, message: printedBy(log, wallMs, pid) };
   if (pid === 1) return { ...printed, identifier: SYSTEMD, priority: PRIORITIES[level], message };
   const at = message.indexOf(': ');
@@ -133,7 +135,7 @@ export function journalOf({ recorder, facts }: Machine): Journal {
   return {
     entries: (wanted) =>
       recorder
-        .journal(SYSTEMD, 'kubeadm-init', 'kubeadm-join', ...LAB_COMPONENTS)
+        .journal(SYSTEMD, KERNEL, 'kubeadm-init', 'kubeadm-join', ...LAB_COMPONENTS)
         .map(read)
         .filter(({ unit }) => wanted === undefined || unit === wanted),
   };

@@ -15,6 +15,7 @@ import { ipvsadm } from './proxy-rules/ipvs-mode.ts';
 import { nft } from './proxy-rules/nftables-mode.ts';
 import { scp } from './ssh/scp.ts';
 import { ctr } from './system/ctr.ts';
+import { dmesg } from './system/dmesg.ts';
 import { arch, hostnamectl, lscpu, timedatectl, whereis } from './system/machine.ts';
 import { lsmod, modprobe, rmmod } from './system/modules.ts';
 import { conntrack, lsof } from './system/sockets.ts';
@@ -76,6 +77,7 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['systemctl', systemctl(node)],
     ['service', service(systemctl(node))],
     ['journalctl', journalctl(node)],
+    ['dmesg', dmesg(node)],
     ['add-apt-repository', addAptRepository],
     ['apt-add-repository', addAptRepository],
     ['apt-key', aptKey],

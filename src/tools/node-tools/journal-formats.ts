@@ -37,8 +37,7 @@ export const fieldsOf = (
   SYSLOG_IDENTIFIER: identifier,
   _COMM: identifier,
   _HOSTNAME: hostname,
-  _PID: String(pid),
-  _SYSTEMD_UNIT: identifier === 'systemd' ? 'init.scope' : `${unit}.service`,
+  ...(unit ? { _PID: String(pid), _SYSTEMD_UNIT: identifier === 'systemd' ? 'init.scope' : `${unit}.service` } : { _TRANSPORT: 'kernel' }),
   MESSAGE: message,
 });
 
@@ -49,6 +48,6 @@ export function journalLine(hostname: string, entry: JournalEntry, format: strin
   if (format === 'json') return `${JSON.stringify(fieldsOf(hostname, entry))}\n`;
   if (format === 'json-pretty') return `${JSON.stringify(fieldsOf(hostname, entry), undefined, '\t').replace(/^(\t"\w+"):/gm, '$1 :')}\n`;
   const start = `${TIME_FORMATS[format]!(wallMs)} ${showsHostname ? `${hostname} ` : ''}`;
-  const source = format === 'with-unit' ? fieldsOf(hostname, entry)['_SYSTEMD_UNIT']! : identifier;
-  return `${start}${source}[${pid}]: ${message.replaceAll('\n', `\n${' '.repeat(start.length)}`)}\n`;
+  const source = format === 'with-unit' && entry.unit ? fieldsOf(hostname, entry)['_SYSTEMD_UNIT']! : identifier;
+  return `${start}${source}${entry.unit && `[${pid}]`}: ${message.replaceAll('\n', `\n${' '.repeat(start.length)}`)}\n`;
 }

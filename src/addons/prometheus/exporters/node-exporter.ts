@@ -1,4 +1,4 @@
-/** Prometheus' node exporter with the collectors cpu, meminfo, filesystem, stat and time. A container's /proc tells of its whole machine. */
+/** Prometheus' node exporter with the collectors cpu, loadavg, meminfo, filesystem, stat and time. A container's /proc tells of its whole machine. */
 import { diskSpace, familyText, type MetricSample, type Process, type Program } from '#host';
 import { exporter, listenAt, metricsHandler } from '../../base/server.ts';
 
@@ -16,6 +16,7 @@ async function collect({ files, disk, clock }: Process): Promise<string> {
   );
   const sizeBytes = Number(/(\d+) vda1/.exec(files.readText('/proc/partitions'))?.[1]) * 1024;
   const { availableBytes, isReadOnly } = await diskSpace(disk, sizeBytes);
+  const loads = files.readText('/proc/loadavg').split(' ');
   return [
     familyText('node_boot_time_seconds', 'When the node started, as a Unix time.', [[Number(/^btime (\d+)/m.exec(stat)?.[1])]]),
     familyText('node_cpu_seconds_total', 'CPU time so far, by what it was used for.', times),
@@ -23,6 +24,7 @@ async function collect({ files, disk, clock }: Process): Promise<string> {
     familyText('node_filesystem_free_bytes', 'Disk space that root can still fill.', [[availableBytes, ROOT]]),
     familyText('node_filesystem_readonly', '1 if the disk refuses writes.', [[isReadOnly, ROOT]]),
     familyText('node_filesystem_size_bytes', 'Disk space in total.', [[sizeBytes, ROOT]]),
+    ...[1, 5, 15].map((minutes, at) => familyText(`node_load${minutes}`, `The ${minutes}-minute load average.`, [[Number(loads[at])]])),
     ...memory,
     familyText('node_time_seconds', 'What the clock shows, as a Unix time.', [[clock.wallMs() / 1000]]),
   ].join('');

@@ -33,6 +33,7 @@ df; show the free space of file systems
 diff; show the lines in which files differ
 dig; query a DNS server; [@SERVER] NAME [TYPE] [+short]
 dirname; print a path without its last part
+dmesg; print the kernel's messages
 download; save files from the lab to your computer; PATH...
 dpkg; query the installed packages; [PACKAGE]...
 du; show how much space files use

@@ -3,11 +3,6 @@ import type { Files, Process } from '#host';
 
 const textOf = (files: Files, path: string): string | undefined => (files.stat(path)?.kind === 'file' ? files.readText(path) : undefined);
 
-const KIB = 1024;
-/** What a machine is taken to use of its memory beside its caches: nothing is measured in the lab. */
-const USED_SHARE = 0.18;
-const CACHED_SHARE = 0.31;
-
 /** Sizes in KiB. */
 export interface Memory {
   readonly total: number;
@@ -19,13 +14,17 @@ export interface Memory {
 }
 
 /** The memory of the machine; undefined where nothing tells it. */
-export function memoryOf({ files, kernel }: Process): Memory | undefined {
-  const told = /^MemTotal:\s+(\d+)/m.exec(textOf(files, '/proc/meminfo') ?? '')?.[1];
-  const total = told !== undefined ? Number(told) : kernel && Math.floor(kernel.facts.memoryBytes / KIB);
-  if (total === undefined) return undefined;
-  const [used, cached] = [Math.round(total * USED_SHARE), Math.round(total * CACHED_SHARE)];
-  return { total, used, free: total - used - cached, shared: Math.round(total / 3000), cached, available: total - used };
+export function memoryOf({ files }: Process): Memory | undefined {
+  const text = textOf(files, '/proc/meminfo');
+  if (text === undefined) return undefined;
+  const fields = new Map([...text.matchAll(/^(\w+): +(\d+)/gm)].map(([, name, kib]) => [name, Number(kib)]));
+  const [total = 0, free = 0, available = 0, cached = 0] = ['MemTotal', 'MemFree', 'MemAvailable', 'Cached'].map((name) =>
+    fields.get(name),
+  );
+  return { total, used: total - available, free, shared: 0, cached, available };
 }
+
+export const loadAveragesOf = (process: Process): string[] => process.machineUsage().loadAverages.map((load) => load.toFixed(2));
 
 /** The number of processors. */
 export function processorsOf({ files, kernel }: Process): number {

@@ -1,8 +1,9 @@
 /** ps, top, pidof: they list the processes of the container, the node or the workstation's user. */
 import type { Process, ProcessInfo, Terminal } from '#host';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
+import type { GivenOptions } from '../../options.ts';
 import { nameOfId } from '../files/attributes.ts';
-import { clockText, memoryOf, upText, swapKibibytesOf } from './machine.ts';
+import { clockText, loadAveragesOf, memoryOf, processorsOf, upText, swapKibibytesOf } from './machine.ts';
 
 /** The processes one sees, the oldest first. */
 export function processesOf(process: Process): readonly ProcessInfo[] {
@@ -23,7 +24,23 @@ export function processesOf(process: Process): readonly ProcessInfo[] {
 
 /** The command line of a process. */
 export const commandOf = ({ name, argv, title }: ProcessInfo): string => title ?? [name, ...argv].join(' ');
-const stateOf = ({ state, pid }: ProcessInfo, own: number): string => (state === 'stopped' ? 'T' : pid === own ? 'R' : 'S');
+
+/** A process whose memory the lab doesn't count shows this size. Every process also maps this much that isn't resident. */
+const SMALL_PROCESS_KIB = 4096;
+/** A process that keeps more of a CPU busy shows as running. */
+const RUNNING_CPUS = 0.5;
+
+const residentKib = ({ usage }: ProcessInfo): number => (usage?.memoryBytes ? Math.ceil(usage.memoryBytes / 1024) : SMALL_PROCESS_KIB);
+const virtualKib = (info: ProcessInfo): number => residentKib(info) + SMALL_PROCESS_KIB;
+const cpuMsOf = ({ usage }: ProcessInfo): number => usage?.cpuMs ?? 0;
+const busyCpusOf = ({ usage }: ProcessInfo): number => usage?.busyCpus ?? 0;
+const percent = (share: number, digits = 1): string => (share * 100).toFixed(digits);
+const stateOf = (info: ProcessInfo, own: number): string =>
+  info.state === 'stopped' ? 'T' : info.pid === own || busyCpusOf(info) > RUNNING_CPUS ? 'R' : 'S';
+
+/** Formats CPU time as `1:05`, or with hundredths as `1:05.20`. */
+const minutesText = (ms: number, hasHundredths = false): string =>
+  `${Math.floor(ms / 60_000)}:${new Date(ms).toISOString().slice(17, hasHundredths ? 22 : 19)}`;
 
 /** The name of a user, or the number where there is none. */
 export const userName = (process: Process, uid: number): string =>
@@ -43,7 +60,11 @@ function columnsOf(process: Tool): Readonly<Record<string, Column>> {
   const column = (title: string, width: number, show: Column['show'], isLeft = false): Column => ({ title, width, show, isLeft });
   const pid = column('PID', 7, (info) => String(info.pid));
   const start = (info: ProcessInfo): string => clockText(startMs + info.startedMs).slice(0, 5);
-  const memory = column('RSS', 5, () => '4096');
+  const totalKib = memoryOf(process)?.total ?? Infinity;
+  // Unlike top, ps averages over the life of the process.
+  const cpuShare = (info: ProcessInfo): number => cpuMsOf(info) / Math.max(1_000, process.clock.monotonicMs() - info.startedMs);
+  const cpu = column('%CPU', 4, (info) => percent(cpuShare(info), cpuShare(info) < 1 ? 1 : 0));
+  const memory = column('%MEM', 4, (info) => percent(residentKib(info) / totalKib));
   return {
     pid,
     ppid: column('PPID', 7, (info) => String(info.parentPid)),
@@ -56,18 +77,18 @@ function columnsOf(process: Tool): Readonly<Record<string, Column>> {
     stat: column('STAT', 4, (info) => `${stateOf(info, process.pid)}${info.pid === 1 ? 's' : ''}`, true),
     state: column('S', 1, (info) => stateOf(info, process.pid), true),
     tty: column('TTY', 8, () => (process.terminal ? 'pts/0' : '?'), true),
-    time: column('TIME', 8, () => '00:00:00'),
-    bsdtime: column('TIME', 6, () => '0:00'),
+    time: column('TIME', 8, (info) => clockText(cpuMsOf(info))),
+    bsdtime: column('TIME', 6, (info) => minutesText(cpuMsOf(info))),
     etime: column('ELAPSED', 11, (info) => clockText(process.clock.monotonicMs() - info.startedMs).replace(/^00:/, '')),
     start: column('START', 5, start),
     stime: column('STIME', 5, start),
-    '%cpu': column('%CPU', 4, () => '0.0'),
-    '%mem': column('%MEM', 4, () => '0.0'),
-    pcpu: column('%CPU', 4, () => '0.0'),
-    pmem: column('%MEM', 4, () => '0.0'),
-    vsz: column('VSZ', 6, () => '8192'),
-    rss: memory,
-    c: column('C', 2, () => '0'),
+    '%cpu': cpu,
+    '%mem': memory,
+    pcpu: cpu,
+    pmem: memory,
+    vsz: column('VSZ', 6, (info) => String(virtualKib(info))),
+    rss: column('RSS', 5, (info) => String(residentKib(info))),
+    c: column('C', 2, (info) => percent(Math.min(0.99, cpuShare(info)), 0)),
     ni: column('NI', 3, () => '0'),
   };
 }
@@ -92,19 +113,29 @@ function tableOf(process: Tool, names: readonly string[], rows: readonly Process
   return [...title, ...rows.map((row) => line(columns.map((column) => column.show(row))))].map((text) => `${text}\n`).join('');
 }
 
+/** Sorts by one key of --sort, such as `-rss`. */
+function sortedBy(process: Tool, rows: readonly ProcessInfo[], key: string): readonly ProcessInfo[] {
+  const [name, columns] = [key.replace(/^[+-]/, ''), columnsOf(process)];
+  const isStart = /^(l?start|start_time|stime)$/.test(name);
+  if (!isStart && !Object.hasOwn(columns, name)) throw new MisuseError('error: unknown sort specifier');
+  const valueOf = (info: ProcessInfo): string => (isStart ? String(info.startedMs) : columns[name]!.show(info));
+  const compare = (one: string, other: string): number => Number(one) - Number(other) || Number(one > other) - Number(one < other);
+  return rows.toSorted((one, other) => compare(valueOf(one), valueOf(other)) * (key.startsWith('-') ? -1 : 1));
+}
+
 /** busybox's ps shows all, in its own columns. */
 function busyboxTable(process: Tool, rows: readonly ProcessInfo[]): string {
   const line = (info: ProcessInfo): string =>
-    `${String(info.pid).padStart(5)} ${userName(process, info.uid).padEnd(8)}  0:00 ${commandOf(info)}\n`;
+    `${String(info.pid).padStart(5)} ${userName(process, info.uid).padEnd(8)} ${minutesText(cpuMsOf(info)).padStart(5)} ${commandOf(info)}\n`;
   return `PID   USER     TIME  COMMAND\n${rows.map(line).join('')}`;
 }
 
 /** ps: -e, -A, -f, -o, -p, -C, aux, ax. */
 export const ps = applet(
-  { flags: 'eAafxulwTHLj', values: 'poCU', long: { 'no-headers': 'h', sort: 'sort', forest: 'H' }, longOptionalValues: ['sort'] },
+  { flags: 'eAafxulwTHLj', values: 'poCU', long: { 'no-headers': 'h', forest: 'H' }, longValues: ['sort'] },
   async (process, options) => {
     const style = options.operands.join('');
-    const all = processesOf(process);
+    const all = (options.value('sort')?.split(',') ?? []).reduceRight((rows, key) => sortedBy(process, rows, key), processesOf(process));
     const formats = options.values('o').flatMap((text) => text.split(','));
     if (process.isBusybox && formats.length === 0) return process.stdout.write(busyboxTable(process, all)).then(() => 0);
     const wanted = (options.value('p') ?? style.match(/\d+/g)?.join(',') ?? '').split(/[, ]/).filter((pid) => pid !== '');
@@ -132,34 +163,57 @@ export const ps = applet(
   },
 );
 
-function topText(process: Tool): string {
-  const rows = processesOf(process);
+/** The fields that top can sort by. */
+const TOP_FIELDS = new Map<string, (info: ProcessInfo) => number>([
+  ['%CPU', busyCpusOf],
+  ['%MEM', residentKib],
+  ['RES', residentKib],
+  ['VIRT', virtualKib],
+  ['TIME+', cpuMsOf],
+  ['PID', ({ pid }) => pid],
+]);
+
+function topRows(process: Tool, options: GivenOptions): ProcessInfo[] {
+  const order = options.value('o') ?? (options.has('m') ? '%MEM' : '%CPU');
+  const valueOf = TOP_FIELDS.get(order.replace(/^[+-]/, ''));
+  if (!valueOf) throw new UsageError(`unrecognized field name '${order}'`);
+  const pids = options.values('p').flatMap((list) => list.split(',').map(Number));
+  return processesOf(process)
+    .filter(({ pid }) => pids.length === 0 || pids.includes(pid))
+    .filter(({ uid }) => [undefined, String(uid), userName(process, uid)].includes(options.value('u')))
+    .sort((one, other) => (valueOf(other) - valueOf(one)) * (order.startsWith('-') ? -1 : 1));
+}
+
+function topText(process: Tool, options: GivenOptions): string {
+  const rows = topRows(process, options);
+  const [{ busyShare }, cpus] = [process.machineUsage(), processorsOf(process)];
+  const running = rows.filter((info) => stateOf(info, process.pid) === 'R').length;
   const memory = memoryOf(process) ?? { total: 0, used: 0, free: 0, shared: 0, cached: 0, available: 0 };
   const wide = (value: number | string, width: number): string => String(value).padStart(width);
   if (process.isBusybox)
     return [
       `Mem: ${memory.used}K used, ${memory.free + memory.cached}K free, ${memory.shared}K shrd, 0K buff, ${memory.cached}K cached`,
-      'CPU:   0% usr   0% sys   0% nic 100% idle   0% io   0% irq   0% sirq',
-      `Load average: 0.00 0.00 0.00 1/${rows.length} ${process.pid}`,
+      `CPU: ${wide(percent(busyShare, 0), 3)}% usr   0% sys   0% nic ${wide(percent(1 - busyShare, 0), 3)}% idle   0% io   0% irq   0% sirq`,
+      `Load average: ${loadAveragesOf(process).join(' ')} ${running}/${rows.length} ${process.pid}`,
       '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND',
       ...rows.map(
         (info) =>
-          `${wide(info.pid, 5)} ${wide(info.parentPid, 5)} ${userName(process, info.uid).padEnd(8)} ${stateOf(info, process.pid)}     4400   0%   0   0% ${commandOf(info)}`,
+          `${wide(info.pid, 5)} ${wide(info.parentPid, 5)} ${userName(process, info.uid).padEnd(8)} ${stateOf(info, process.pid)}    ${wide(virtualKib(info) < 100_000 ? virtualKib(info) : `${virtualKib(info) >> 10}m`, 5)} ${wide(percent(virtualKib(info) / (memory.total || Infinity), 0), 3)}%   0 ${wide(percent(busyCpusOf(info) / cpus, 0), 3)}% ${commandOf(info)}`,
       ),
     ].join('\n');
   const stopped = rows.filter(({ state }) => state === 'stopped').length;
   const mib = (kib: number): string => wide((kib / 1024).toFixed(1), 8);
   return [
-    `top - ${clockText(process.clock.wallMs())} ${upText(process.clock.monotonicMs())},  1 user,  load average: 0.00, 0.00, 0.00`,
-    `Tasks: ${wide(rows.length, 3)} total,   1 running, ${wide(rows.length - stopped - 1, 3)} sleeping, ${wide(stopped, 3)} stopped,   0 zombie`,
-    '%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,100.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st',
+    `top - ${clockText(process.clock.wallMs())} ${upText(process.clock.monotonicMs())},  1 user,  load average: ${loadAveragesOf(process).join(', ')}`,
+    `Tasks: ${wide(rows.length, 3)} total, ${wide(running, 3)} running, ${wide(rows.length - stopped - running, 3)} sleeping, ${wide(stopped, 3)} stopped,   0 zombie`,
+    `%Cpu(s):${wide(percent(busyShare), 5)} us,  0.0 sy,  0.0 ni,${wide(percent(1 - busyShare), 5)} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st`,
     `MiB Mem : ${mib(memory.total)} total, ${mib(memory.free)} free, ${mib(memory.used)} used, ${mib(memory.cached)} buff/cache`,
     `MiB Swap: ${mib(swapKibibytesOf(process))} total, ${mib(swapKibibytesOf(process))} free, ${mib(0)} used. ${mib(memory.available)} avail Mem`,
     '',
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
     ...rows.map(
       (info) =>
-        `${wide(info.pid, 7)} ${userName(process, info.uid).padEnd(8)}  20   0    8192   4096   3072 ${stateOf(info, process.pid)}   0.0   0.0   0:00.00 ${info.name}`,
+        `${wide(info.pid, 7)} ${userName(process, info.uid).padEnd(8)}  20   0 ${wide(virtualKib(info), 7)} ${wide(residentKib(info) < 1e6 ? residentKib(info) : `${(residentKib(info) / 1024 ** 2).toFixed(1)}g`, 6)}   3072 ${stateOf(info, process.pid)} ${wide(percent(busyCpusOf(info)), 5)} ${wide(percent(residentKib(info) / (memory.total || Infinity)), 5)} ${wide(minutesText(cpuMsOf(info), true), 9)} ${options.has('c') ? commandOf(info) : info.name}`,
     ),
   ].join('\n');
 }
@@ -172,7 +226,7 @@ async function untilQuitKey(terminal: Terminal): Promise<true> {
   return true;
 }
 
-/** top: -b, -n, -d; on a terminal it goes on until q or Ctrl-C. */
+/** top: -b, -c, -d, -n, -o, -p, -u; on a terminal it goes on until q or Ctrl-C. */
 export const top = applet({ flags: 'bHcm', values: 'ndpou' }, async (process, options) => {
   if (!process.terminal && !options.has('b') && !process.isBusybox) throw new UsageError('failed tty get');
   const seconds = Number(options.value('d') ?? 3);
@@ -180,7 +234,7 @@ export const top = applet({ flags: 'bHcm', values: 'ndpou' }, async (process, op
   const keyboard = options.has('b') || rounds === 1 ? undefined : process.stdin.terminal;
   const quit = keyboard ? [untilQuitKey(keyboard)] : [];
   for (let round = 1; ; round++) {
-    const text = topText(process);
+    const text = topText(process, options);
     const shown =
       process.terminal && !options.has('b')
         ? `\x1b[H\x1b[2J${text

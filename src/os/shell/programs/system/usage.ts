@@ -1,6 +1,6 @@
 /** free, uptime, nproc, w. */
 import { applet, UsageError } from '../../applet.ts';
-import { clockText, memoryOf, processorsOf, swapKibibytesOf, upText } from './machine.ts';
+import { clockText, loadAveragesOf, memoryOf, processorsOf, swapKibibytesOf, upText } from './machine.ts';
 
 const UNITS: Readonly<Record<string, number>> = { b: 1 / 1024, k: 1, m: 1024, g: 1024 ** 2 };
 
@@ -37,7 +37,7 @@ export const free = applet(
 export const uptime = applet({ flags: 'ps', long: { pretty: 'p', since: 's' } }, async (process, options) => {
   const { clock } = process;
   const upMs = clock.monotonicMs();
-  let text = ` ${clockText(clock.wallMs())} ${upText(upMs)},  ${process.isBusybox ? '0 users' : '1 user'},  load average: 0.00, 0.00, 0.00`;
+  let text = ` ${clockText(clock.wallMs())} ${upText(upMs)},  ${process.isBusybox ? '0 users' : '1 user'},  load average: ${loadAveragesOf(process).join(', ')}`;
   if (options.has('p')) {
     const parts = [Math.floor(upMs / 3_600_000), Math.floor(upMs / 60_000) % 60].map(
       (value, at) => `${value} ${['hour', 'minute'][at]!}${value === 1 ? '' : 's'}`,
