@@ -8,7 +8,7 @@ export type { QuestionTexts } from './engine/progress/cards.ts';
 export { isTaskFile, readTask, translateTask } from './engine/file/read-task.ts';
 export { translateLesson } from './engine/file/translate.ts';
 export { COLLATERAL, type Task, type TaskCheck, type TaskHead } from './engine/file/task.ts';
-export { TaskLeft, type OpenTask } from './engine/practice/practice.ts';
+export { shownTimeline, TaskLeft, type OpenTask } from './engine/practice/practice.ts';
 export type { Grade } from './engine/practice/grade.ts';
 export type { TaskResult } from './engine/progress/tasks.ts';
 export { taskHeads, taskOf } from './content/tasks/library.ts';

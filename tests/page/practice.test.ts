@@ -41,9 +41,9 @@ describe('Practice', () => {
     const heads = await taskHeads();
     await button(`Tasks 0 of ${heads.length} solved`).click();
     await part('[data-domain]').first().waitFor();
-    for (const domain of DOMAINS)
+    for (const domain of [...DOMAINS, 'incidents'])
       expect(await part(`[data-domain=${domain}] li b`).allInnerTexts()).toEqual(
-        heads.filter((head) => head.domain === domain).map(({ title }) => title),
+        heads.filter((head) => (head.isIncident ? 'incidents' : head.domain) === domain).map(({ title }) => title),
       );
     expect(await seriousViolations(open.page)).toEqual([]);
   });

@@ -5,6 +5,7 @@
 import { taskHeads, taskOf, TaskSession, type Task } from '#lessons';
 import { describe, expect, test } from 'vitest';
 import { failuresOf, gradeSolution, gradeUntouched } from '../../src/authoring/check/lessons/task-trials.ts';
+import { timelineOf } from '../../src/lessons/engine/incident/timeline.ts';
 import { failOnFinding } from '../lessons/player.ts';
 import { isSampled } from '../simulation/sample.ts';
 import { resumedCluster } from '../simulation/student.ts';
@@ -41,5 +42,7 @@ for (const { id } of (await taskHeads()).filter(({ isIncident }) => isIncident))
         await gradeUntouched(attempt, failOnFinding);
         if (isSampled) return;
         await gradeSolution(attempt, 0, failOnFinding);
+        const kinds = timelineOf(attempt.session.events!, task, attempt.student.lab.time.now, 'en').map(({ kind }) => kind);
+        expect(kinds.join(' ')).toMatch(/^cause consequence .*change .*recovery/);
       }));
   });

@@ -59,6 +59,7 @@ export const tasksFrom = (load: () => Promise<Tasks>): Tasks => ({
   list: async () => (await load()).list(),
   open: async (id, seed) => (await load()).open(id, seed),
   grade: async () => (await load()).grade(),
+  timeline: async () => (await load()).timeline(),
   solve: async () => (await load()).solve(),
   close: async () => (await load()).close(),
 });

@@ -7,6 +7,19 @@ interface TaskListed {
   readonly domain: string;
   readonly competencies: string[];
   readonly minutes: number;
+  readonly isIncident?: true;
+}
+
+/** Something that happened during an incident. */
+export interface TimelineEntry {
+  /** A `change` is the learner's. */
+  readonly kind: 'cause' | 'consequence' | 'change' | 'recovery';
+  /** Names are in backticks. */
+  readonly text: string;
+  /** It happened `count` times, from `wallMs` to `lastWallMs` on the lab's clock. */
+  readonly count: number;
+  readonly wallMs: number;
+  readonly lastWallMs: number;
 }
 
 export interface TaskGrade {
@@ -22,6 +35,8 @@ export interface Tasks {
   /** Resolves when the task's cluster is ready. From then on, all of the lab acts on that cluster. Without a seed, it takes the next variant. */
   open(id: string, seed?: number | string): Promise<{ readonly text: string }>;
   grade(): Promise<TaskGrade>;
+  /** Rejects until the open incident has full points, or its solution has been shown. */
+  timeline(): Promise<TimelineEntry[]>;
   /** Plays the model solution. */
   solve(): Promise<void>;
   /** Returns to the learner's own cluster. */

@@ -95,6 +95,7 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   'practice.list': reads('', (lab) => lab.practice.list()),
   'practice.open': changes('string, number|string?', (lab, id: string, seed?: number | string) => lab.practice.open(id, seed)),
   'practice.grade': changes('', (lab) => lab.practice.grade()),
+  'practice.timeline': reads('', (lab) => lab.practice.timeline()),
   'practice.solve': changes('', (lab) => lab.practice.solve()),
   'practice.close': changes('', (lab) => lab.practice.close()),
   'time.now': reads('', (lab) => lab.time.now),

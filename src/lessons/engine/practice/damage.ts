@@ -63,15 +63,15 @@ const comesAndGoes = ({ metadata, spec, type = '' }: Inspected): boolean =>
   metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] === 'true' ||
   metadata.name === 'kubeadm-certs';
 
-function works(plural: string, { status }: Inspected): boolean {
+export function works(plural: string, { status }: Inspected): boolean {
   if (plural === 'nodes') return status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ?? false;
   if (plural === 'daemonsets') return (status?.numberAvailable ?? 0) > 0;
   return plural === 'deployments' || plural === 'statefulsets' ? (status?.availableReplicas ?? 0) > 0 : true;
 }
 
 /** The others run in pods that may move, and count through their workloads. */
-const BOUND_TO_MACHINE = ['kubelet', 'containerd', 'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
-const NOT_RUNNING = ['stopped', 'exited', 'frozen'];
+export const BOUND_TO_MACHINE = ['kubelet', 'containerd', 'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+export const NOT_RUNNING = ['stopped', 'exited', 'frozen'];
 
 export function inventoryOf(lists: Lists, machines: Machines, isIgnored: (object: Inspected) => boolean = comesAndGoes): Inventory {
   const inventory: Record<string, boolean> = {};

@@ -1,5 +1,5 @@
 /** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
-import type { Tasks } from '#lab';
+import type { Tasks, TimelineEntry } from '#lab';
 import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
@@ -8,6 +8,8 @@ import { matchesVersion, neededVersion, withExplicitVersion } from '../course/ex
 import { blocksText } from '../file/plain-text.ts';
 import { coursePaths, hasBuiltIn, ownTask, ownTaskHead, readableHeads } from '../course/own-content.ts';
 import type { Task, TaskHead } from '../file/task.ts';
+import type { IncidentEvent } from '../incident/events.ts';
+import { timelineOf } from '../incident/timeline.ts';
 import type { Grade } from './grade.ts';
 import { TaskSession, type Baseline } from './task-session.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
@@ -38,6 +40,7 @@ export interface OpenTask {
 
 interface TaskState extends Partial<Pick<OpenTask, 'grade' | 'hints' | 'isRevealed'>> {
   readonly baseline: Baseline;
+  readonly events?: readonly IncidentEvent[] | undefined;
 }
 
 /** A task of an exam in format 1 has no head. */
@@ -134,12 +137,13 @@ export class Practice implements Tasks {
 
   async list(): ReturnType<Tasks['list']> {
     const own = await readableHeads(this.options, 'task', (id) => this.ownHead(id));
-    return [...own, ...(await this.heads())].map(({ id, title, domain, competencies, minutes }) => ({
+    return [...own, ...(await this.heads())].map(({ id, title, domain, competencies, minutes, isIncident }) => ({
       id,
       title,
       domain,
       competencies: [...competencies],
       minutes,
+      ...(isIncident && { isIncident }),
     }));
   }
 
@@ -223,7 +227,7 @@ export class Practice implements Tasks {
     const keepsPrevious = this.#isParked;
     this.host.leaveLesson();
     this.#leave();
-    const session = parked ?? new TaskSession(lab, task, seed, from?.state.baseline);
+    const session = parked ?? new TaskSession(lab, task, seed, from?.state.baseline, from?.state.events);
     this.#seeds.set(task.id, seed);
     const { hints = 0, isRevealed = false } = examKey ? {} : (this.host.progress.all.help.get(`${task.id}/${seed}`) ?? from?.state ?? {});
     const isExam = examKey !== undefined;
@@ -249,7 +253,7 @@ export class Practice implements Tasks {
       const { grade, hints, isRevealed } = this.#present!;
       return { grade, hints, isRevealed };
     };
-    const state = (): TaskState => ({ ...summary(), baseline: session.baseline! });
+    const state = (): TaskState => ({ ...summary(), baseline: session.baseline!, events: session.events });
     return {
       key,
       title: task.title,
@@ -277,6 +281,14 @@ export class Practice implements Tasks {
       this.#update(session, { grade, hasNewGrade: true });
       return grade;
     });
+  }
+
+  async timeline(): Promise<TimelineEntry[]> {
+    await this.#turn;
+    if (!this.#present?.task.incident) throw new Error('no incident is open');
+    const timeline = shownTimeline(this.#present, this.host.language());
+    if (!timeline) throw new Error('the timeline names the cause, so it needs full points or a revealed solution');
+    return timeline;
   }
 
   /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
@@ -383,6 +395,14 @@ export class Practice implements Tasks {
     this.#present = { ...this.#present, ...change };
     this.host.onChange();
   }
+}
+
+/** An incident's timeline names the cause, so it's held back for as long as the model solution is. */
+export function shownTimeline({ task, session, grade, isRevealed }: OpenTask, language: string): TimelineEntry[] | undefined {
+  const { events, lab, textOf } = session;
+  return events && (isRevealed || (grade && grade.points === grade.of))
+    ? timelineOf(events, task, lab.time.now, language, textOf)
+    : undefined;
 }
 
 /** A call was interrupted because the task was closed, or because something else was opened. */

@@ -1,9 +1,11 @@
-/** A task on its cluster: sets it up, plays actions, and grades the cluster's state on request. Nothing is checked in between. */
+/** A task on its cluster: sets it up, plays actions, and grades the cluster's state on request. Only an incident is watched in between. */
 import { CelError } from '#apimachinery';
 import type { Lab } from '#lab';
 import { namesIn } from '../file/expressions.ts';
 import type { Play, Template } from '../file/lesson.ts';
 import type { Task, TaskCheck } from '../file/task.ts';
+import type { IncidentEvent } from '../incident/events.ts';
+import { IncidentRecorder, type Sample } from '../incident/recorder.ts';
 import { Observer } from '../observer.ts';
 import { doPlay, PREPARING_RATE } from '../play.ts';
 import { RESOURCES } from '../resources.ts';
@@ -35,6 +37,11 @@ const SETTLE_MS = 30_000;
 const RECOVER_MS = 90_000;
 /** Lab time between two tests of a check that has to hold. */
 const HOLD_STEP_MS = 5_000;
+const REPORTED_WITHIN_MS = 2_000;
+/** An overloaded API server rejects some requests, so the grader of an incident asks again for the lists that are missing. */
+const LIST_RETRIES = { count: 5, afterMs: 1_000 };
+/** An explanation looks at these, besides what its check names. */
+const EXPLAINING: readonly string[] = ['pods', ...TEMPLATE_OWNERS];
 
 /** A probe means the default namespace, whichever one the learner has made current. A later `-n` overrides this one. */
 const IN_DEFAULT_NAMESPACE = 'kubectl() { command kubectl -n default "$@"; }';
@@ -46,8 +53,14 @@ const programsIn = (piece: unknown): string[] => {
 
 const flattened = ({ objects, ...facts }: ClusterState): Record<string, unknown> => ({ ...objects, ...facts });
 
+const sampleOf = (checks: readonly TaskCheck[], state: ClusterState, failed: Failures): Sample => ({
+  state,
+  goals: new Map(checks.filter(({ points }) => points > 0).map((check) => [check.id, !failed.has(check)])),
+});
+
 export class TaskSession {
   readonly #waits: Waits;
+  readonly #recorder: IncidentRecorder | undefined;
   #baseline: Baseline | undefined;
   #isClosed = false;
   #isTestDue = false;
@@ -58,9 +71,16 @@ export class TaskSession {
     readonly task: Task,
     readonly seed = 0,
     baseline?: Baseline,
+    events: readonly IncidentEvent[] = [],
   ) {
     this.#baseline = baseline;
     this.#waits = new Waits(lab.time);
+    this.#recorder = task.incident && new IncidentRecorder(lab, (previous) => this.#sample(previous), events);
+  }
+
+  /** What has happened so far, if the task is an incident. */
+  get events(): readonly IncidentEvent[] | undefined {
+    return this.#recorder?.events.slice();
   }
 
   /** It's there when `setUp` has resolved. */
@@ -79,7 +99,12 @@ export class TaskSession {
   /** Resolves when the learner can begin. */
   async setUp(): Promise<void> {
     await this.lab.ready;
-    if (this.#baseline) return;
+    if (this.#baseline) this.#recorder?.watchCluster(await this.lab.machines.list());
+    else await this.#prepare();
+    this.#recorder?.watchLearner();
+  }
+
+  async #prepare(): Promise<void> {
     const { setup, incident, text, hints, why, checks, solutions, tricks } = this.task;
     const remembered = this.#pluralsIn([text, hints, why, checks, solutions, tricks]);
     await this.#observing([...remembered, ...this.#pluralsIn([setup, incident])], async (observer) => {
@@ -96,7 +121,11 @@ export class TaskSession {
       // If the setup has broken the API server, the watches know what it last had.
       const objects = Object.fromEntries(remembered.map((plural) => [plural, state.objects[plural] ?? observer.value(plural)])) as Lists;
       this.#baseline = { before: { ...state, objects }, inventory: inventoryOf({ ...watched, ...listed }, state.machines) };
-      if (incident) await this.#playAll(incident.cause, 'lesson', values);
+      if (!incident) return;
+      this.#recorder?.watchCluster(state.machines);
+      await this.#playAll(incident.cause, 'lesson', values);
+      // Machines report in batches, and the cause's last change must not look like the learner's first.
+      await this.#letPass(REPORTED_WITHIN_MS);
     });
   }
 
@@ -145,14 +174,30 @@ export class TaskSession {
   async #hurried<T>(work: () => Promise<T>): Promise<T> {
     const { time } = this.lab;
     const { rate } = time;
-    const stops = (['time', 'span', 'machine', 'log'] as const).map((type) => this.lab.on(type, this.#testWaits));
     try {
       await time.setRate(Math.max(rate, PREPARING_RATE));
+      return await this.#testingWaits(work);
+    } finally {
+      if (!this.#isClosed) await time.setRate(rate);
+    }
+  }
+
+  async #testingWaits<T>(work: () => Promise<T>): Promise<T> {
+    const stops = (['time', 'span', 'machine', 'log'] as const).map((type) => this.lab.on(type, () => this.#testWaits()));
+    try {
       return await work();
     } finally {
       for (const stop of stops) stop();
-      if (!this.#isClosed) await time.setRate(rate);
     }
+  }
+
+  /** Tests an incident's goals for its timeline, at the learner's rate of time. */
+  #sample(previous: ClusterState | undefined): Promise<Sample> {
+    const goals = this.task.checks.filter(({ points }) => points > 0);
+    return this.#testingWaits(async () => {
+      const state = await this.#readState([...new Set(['pods', 'nodes', ...this.#pluralsIn(goals)])]);
+      return sampleOf(goals, state, await this.#failuresOf(goals, state, previous));
+    });
   }
 
   /** Grades the cluster as it is. If a check fails, the cluster gets some time to settle, and the last look counts. `task` is in `language`. */
@@ -178,18 +223,22 @@ export class TaskSession {
     return this.#playAll([{ do: 'wait', ms }], 'solution', () => undefined);
   }
 
+  /** The timeline's samples wait meanwhile, because they run the same probes. */
   async #look(task: Task, language: string): Promise<Grade> {
+    const recorder = this.#recorder;
+    if (!recorder) return this.#gradeOnce(task, language);
+    recorder.isGrading = true;
+    await this.#waits.until(() => !recorder.isSampling, ANSWER_WITHIN_MS * (task.checks.length + 1));
+    return this.#gradeOnce(task, language).finally(() => (recorder.isGrading = false));
+  }
+
+  async #gradeOnce(task: Task, language: string): Promise<Grade> {
     const { inventory } = this.#demandBaseline();
-    const [state, listed] = await this.#read(
-      [...new Set(['pods', ...TEMPLATE_OWNERS, ...this.#pluralsIn(task.checks)])],
-      kindsIn(inventory),
-    );
+    const [state, listed] = await this.#read([...new Set([...EXPLAINING, ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
     const failed = await this.#failuresOf(task.checks, state);
-    for (const [check, values] of await this.#hold(
-      task.checks.filter((each) => !failed.has(each)),
-      state,
-    ))
-      failed.set(check, values);
+    this.#recorder?.note(sampleOf(task.checks, state, failed));
+    const met = task.checks.filter((check) => !failed.has(check));
+    for (const [check, values] of await this.#hold(met, state)) failed.set(check, values);
     this.#demandOpen();
     const details: Record<string, CheckDetails> = {};
     for (const [check, values] of failed) if (values) details[check.id] = explainCheck(check, task, values, language);
@@ -210,7 +259,8 @@ export class TaskSession {
       const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
       // While the API server is down, every object would seem to be missing.
       const isListed = this.#pluralsIn(check).every((plural) => state.objects[plural]);
-      if (!isTrue(check.when, known)) failed.set(check, isListed ? known : undefined);
+      const explaining: Values = (name) => (EXPLAINING.includes(name) ? (state.objects[name] ?? []) : known(name));
+      if (!isTrue(check.when, known)) failed.set(check, isListed ? explaining : undefined);
     }
     return failed;
   }
@@ -224,6 +274,7 @@ export class TaskSession {
       await this.#letPass(HOLD_STEP_MS);
       const state = await this.#readState(this.#pluralsIn(open));
       for (const [check, values] of await this.#failuresOf(open, state, from)) failed.set(check, values);
+      this.#recorder?.note(sampleOf(open, state, failed));
     }
     return failed;
   }
@@ -243,7 +294,17 @@ export class TaskSession {
   }
 
   #readState(plurals: readonly string[]): Promise<ClusterState> {
-    return this.#inTime((signal) => readState(this.lab, plurals, signal));
+    return this.#inTime(async (signal) => {
+      let state = await readState(this.lab, plurals, signal);
+      for (let left = this.task.incident ? LIST_RETRIES.count : 0; left > 0 && !signal.aborted; left--) {
+        const missing = plurals.filter((plural) => !state.objects[plural]);
+        if (missing.length === 0) break;
+        await this.#waits.until(() => signal.aborted, LIST_RETRIES.afterMs);
+        const later = await readState(this.lab, missing, signal);
+        state = { ...later, objects: { ...state.objects, ...later.objects } };
+      }
+      return state;
+    });
   }
 
   async #probe({ id, probe }: TaskCheck, values: Values): Promise<Printed> {
@@ -274,6 +335,7 @@ export class TaskSession {
   /** Lets go of the cluster, which stays as it is. */
   close(): void {
     this.#isClosed = true;
+    this.#recorder?.close();
     this.#waits.close();
   }
 }

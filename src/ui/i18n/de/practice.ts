@@ -7,6 +7,8 @@ export const practice: Catalogue['practice'] = {
     motto: 'Du bekommst das Ziel, nicht die Befehle.',
     lead: 'Jede Aufgabe hat einen frischen Cluster, und dein eigener bleibt, wie er ist.',
     tasks: 'Aufgaben',
+    incidents: 'Incidents',
+    incidentsLead: 'Verfolge einen Ausfall vom Symptom bis zur Ursache',
     loading: 'Die Aufgaben werden geladen …',
     solved: (solved, count) => `${solved} von ${count} gelöst`,
     weight: (percent) => `${percent} % der CKA`,
@@ -26,6 +28,7 @@ export const practice: Catalogue['practice'] = {
   },
   task: {
     label: 'Aufgabe',
+    incident: 'Incident',
     leave: 'Aufgabe verlassen',
     preparing: 'Der Cluster der Aufgabe wird vorbereitet …',
     grading: 'Die Bewertung läuft …',
@@ -42,6 +45,12 @@ export const practice: Catalogue['practice'] = {
     reveal: 'Lösung anzeigen',
     revealMeans: 'Danach werden weitere Bewertungen dieses Versuchs nicht gespeichert.',
     isRevealed: 'Du hast die Lösung gesehen. Weitere Bewertungen dieses Versuchs werden nicht gespeichert.',
+  },
+  timeline: {
+    title: 'Was passiert ist',
+    lead: 'In diesem Versuch aufgezeichnet, in Lab-Zeit.',
+    cause: 'Ursache:',
+    repeated: (count, until) => `${count}-mal, bis ${until}`,
   },
   grade: {
     points: (points, of) => `${points} von ${of} Punkten`,

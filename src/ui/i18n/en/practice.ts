@@ -7,6 +7,8 @@ export const english = {
     motto: 'You get the goal, not the commands.',
     lead: 'Each task has a fresh cluster, and your own cluster is kept as it is.',
     tasks: 'Tasks',
+    incidents: 'Incidents',
+    incidentsLead: 'Trace an outage from its symptom to its cause',
     loading: 'Loading the tasks…',
     solved: (solved: number, count: number) => `${solved} of ${count} solved`,
     weight: (percent: number) => `${percent}% of the CKA`,
@@ -26,6 +28,7 @@ export const english = {
   },
   task: {
     label: 'Task',
+    incident: 'Incident',
     leave: 'Leave the task',
     preparing: 'Preparing the task’s cluster…',
     grading: 'Grading…',
@@ -42,6 +45,12 @@ export const english = {
     reveal: 'Show the solution',
     revealMeans: 'Once you’ve seen it, further grades of this attempt aren’t saved.',
     isRevealed: 'You’ve seen the solution, so further grades of this attempt aren’t saved.',
+  },
+  timeline: {
+    title: 'What happened',
+    lead: 'Recorded during this attempt, in lab time.',
+    cause: 'Cause:',
+    repeated: (count: number, until: string) => `${count} times, until ${until}`,
   },
   grade: {
     points: (points: number, of: number) => `${points} of ${of} points`,

@@ -1,4 +1,4 @@
-<!-- The Practice view: the task to start or continue, Find the fault, the mock exams, and all tasks by domain. -->
+<!-- The Practice view: the task to start or continue, the incidents, Find the fault, the mock exams, and all tasks by domain. -->
 <script lang="ts">
   import '../styles/learn.css';
   import '../styles/path.css';
@@ -12,7 +12,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import { PathView } from '../../../state/course/path-view.svelte.ts';
-  import DomainCard from './domain-card.svelte';
+  import TaskCard from './task-card.svelte';
   import FaultCard from './fault-card.svelte';
   import { mayLeaveTask } from '../../../state/course/leave-task.ts';
   import { openTask } from '../../../state/course/open-task.ts';
@@ -85,6 +85,7 @@
     {:else if hasBuiltInContent() && failure === undefined}<p class="soft" role="status">{texts.loading}</p>{/if}
     {#if learning.course && hasBuiltInContent()}
       <div class="home-cards others">
+        {#if list.heads.length > 0}<TaskCard {list} group="incidents" onChoose={choose} />{/if}
         <FaultCard {path} />
       </div>
       <h2 class="home-heading" {@attach leadsHere('mock')}>{examTexts().start.title}</h2>
@@ -93,7 +94,7 @@
     {#if list.heads.length > 0}
       <h2 class="home-heading" {@attach leadsHere('tasks')}>{texts.tasks} · {texts.solved(list.countSolved(), list.heads.length)}</h2>
       <div class="domains">
-        {#each domains as domain (domain)}<DomainCard {list} {domain} onChoose={choose} />{/each}
+        {#each domains as domain (domain)}<TaskCard {list} group={domain} onChoose={choose} />{/each}
       </div>
       <footer class="wrapping-row small-text">
         <p class="soft">{texts.made}</p>
@@ -113,6 +114,10 @@
   .domains {
     columns: 320px;
     gap: var(--s4);
+  }
+  .domains > :global(.home-card) {
+    margin-bottom: var(--s4);
+    break-inside: avoid;
   }
   footer {
     justify-content: space-between;

@@ -1,13 +1,18 @@
-<!-- A task's model solution, with the lines marked that belong to a failed check, and the reason why it works. -->
+<!-- A task's model solution, with the lines marked that belong to a failed check, and the reason why it works. An incident's timeline comes first. -->
 <script lang="ts">
-  import { solutionText, type Grade, type Task } from '#lessons';
+  import { shownTimeline, solutionText, type Grade, type Task } from '#lessons';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import Blocks from '../steps/blocks.svelte';
+  import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
+  import { getViews } from '../../../state/context.ts';
+  import IncidentTimeline from './incident-timeline.svelte';
   import { fillTaskValues } from './task-values.ts';
 
   const { task, grade }: { task: Task; grade: Grade | undefined } = $props();
   const fill = fillTaskValues(() => task);
   const texts = $derived(practiceTexts().grade);
+  const { learning } = getViews();
+  const timeline = $derived(grade && learning.task?.grade === grade ? shownTimeline(learning.task, activeLanguage()) : undefined);
   const marks = $derived(
     task.checks.flatMap(({ id, mark }) => (mark && grade?.checks.some((each) => each.id === id && !each.passed) ? mark : [])),
   );
@@ -19,15 +24,20 @@
   );
 </script>
 
-<h3 tabindex="-1" data-solution>{texts.solution}</h3>
+{#snippet why()}
+  {#if task.why.length > 0}
+    <h3 class="later">{texts.why}</h3>
+    <Blocks blocks={task.why} at={0} />
+  {/if}
+{/snippet}
+
+{#if timeline}<IncidentTimeline entries={timeline} />{@render why()}{/if}
+<h3 class:later={timeline} tabindex="-1" data-solution>{texts.solution}</h3>
 <pre class="lesson-code">{#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}
       >{text}</svelte:element
     >{/each}</pre>
 {#if lines.some(({ isMarked }) => isMarked)}<p class="fine-print">{texts.marked}</p>{/if}
-{#if task.why.length > 0}
-  <h3 class="why">{texts.why}</h3>
-  <Blocks blocks={task.why} at={0} />
-{/if}
+{#if !timeline}{@render why()}{/if}
 
 <style>
   h3 {
@@ -46,7 +56,7 @@
     color: inherit;
     font-weight: 700;
   }
-  .why {
+  .later {
     margin-top: var(--s3);
   }
 </style>

@@ -4,6 +4,7 @@
   import type { Task } from '#lessons';
   import { homeTexts } from '../../../i18n/en/home.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import { practiceTexts } from '../../../i18n/en/practice.ts';
   import Blocks from '../steps/blocks.svelte';
   import { fillTaskValues } from './task-values.ts';
 
@@ -12,7 +13,9 @@
 </script>
 
 <p class="chips small-text flex-wrap">
-  <span>{learnTexts().end.domains[task.domain]}</span><span>{note ?? homeTexts().path.minutes(task.minutes)}</span>
+  <span>{task.incident ? practiceTexts().task.incident : learnTexts().end.domains[task.domain]}</span><span
+    >{note ?? homeTexts().path.minutes(task.minutes)}</span
+  >
 </p>
 <h2 class="lesson-title" tabindex="-1" data-pane-focus>{task.title}</h2>
 <div data-task-text><Blocks blocks={task.text} at={0} /></div>

@@ -1,4 +1,4 @@
-<!-- The tasks of one CKA domain, with the learner's best result in each. -->
+<!-- The tasks of one CKA domain or the incidents, with the learner's best result in each. -->
 <script lang="ts">
   import { DOMAIN_WEIGHTS, type TaskHead } from '#lessons';
   import { getViews } from '../../../state/context.ts';
@@ -8,10 +8,10 @@
   import ListItem from '../learn/list-item.svelte';
   import type { TaskList } from '../../../state/course/task-list.svelte.ts';
 
-  const { list, domain, onChoose }: { list: TaskList; domain: TaskHead['domain']; onChoose: (id: string) => void } = $props();
+  const { list, group, onChoose }: { list: TaskList; group: TaskHead['domain'] | 'incidents'; onChoose: (id: string) => void } = $props();
   const { learning } = getViews();
   const texts = $derived(practiceTexts().list);
-  const heads = $derived(list.heads.filter((head) => head.domain === domain));
+  const heads = $derived(list.heads.filter((head) => (head.isIncident ? 'incidents' : head.domain) === group));
 
   function statusOf({ id, minutes }: TaskHead): string {
     const best = list.bestOf(id);
@@ -20,9 +20,14 @@
   }
 </script>
 
-<div class="home-card" data-domain={domain}>
-  <h3>{learnTexts().end.domains[domain]}</h3>
-  <p class="soft">{texts.weight(DOMAIN_WEIGHTS[domain])} · {texts.solved(list.countSolved(heads), heads.length)}</p>
+<div class="home-card" data-domain={group}>
+  <h3>{group === 'incidents' ? texts.incidents : learnTexts().end.domains[group]}</h3>
+  <p class="soft">
+    {group === 'incidents' ? texts.incidentsLead : texts.weight(DOMAIN_WEIGHTS[group])} · {texts.solved(
+      list.countSolved(heads),
+      heads.length,
+    )}
+  </p>
   <ol class="home-list">
     {#each heads as head, at (head.id)}
       <ListItem
@@ -36,10 +41,3 @@
     {/each}
   </ol>
 </div>
-
-<style>
-  .home-card {
-    margin-bottom: var(--s4);
-    break-inside: avoid;
-  }
-</style>

@@ -1,0 +1,78 @@
+/** An incident's timeline and a check that has to hold, with the manual's example as a teacher's own file. */
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { readTask } from '#lessons';
+import type { Fact } from '../../src/lessons/engine/incident/events.ts';
+import { timelineOf } from '../../src/lessons/engine/incident/timeline.ts';
+import { FakeDevice } from '../lessons/fake-device.ts';
+import { visit } from '../lessons/visit.ts';
+
+const ID = 'tasks/outage.md';
+const CURE = 'ssh control-plane cp /root/kube-scheduler.yaml /etc/kubernetes/manifests';
+const TEXT = `---
+kind: task
+domain: troubleshooting
+cluster: { kubernetesVersion: '1.35', controlPlanes: 1, workers: 0 }
+${/### Incidents[^]+?```yaml\n([^]+?)```/.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!}---
+## Pods stay pending
+
+~~~checks
+active: { says: Pods get scheduled, holds: 40s, when: 'machine["control-plane"].parts["kube-scheduler"].leader' }
+~~~
+
+~~~solution
+- ${CURE}
+~~~
+`;
+
+test('the timeline survives a restore and a reload, and waits for a cure that holds', async () => {
+  const device = { storage: new FakeDevice(), keepsAttempts: true, files: { [ID]: TEXT } };
+  const first = await visit(device, undefined, false);
+  await first.settle(first.lab.practice.open(ID, 0));
+  await first.settle(first.lab.run('kubectl create configmap mine; kubectl create configmap dry --dry-run=server; ssh control-plane ls'));
+  const snapshot = await first.settle(first.lab.snapshots.take());
+  await first.settle(first.lab.snapshots.restore(snapshot.id));
+  await first.settle(first.lab.run('sleep 5'));
+  await first.settle(first.course().save());
+  first.lab.close();
+
+  const { lab, settle, course } = await visit(device, undefined, false);
+  onTestFinished(() => lab.close());
+  await lab.practice.list();
+  await settle(course().practice.resume(ID));
+  await settle(lab.run(`sleep 5; ${CURE}; sleep 25; (sleep 10; ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml) &`));
+  expect(await settle(lab.practice.grade())).toMatchObject({ points: 0, damage: [] });
+  await expect(lab.practice.timeline()).rejects.toThrow('needs full points');
+  await settle(lab.run(CURE));
+  expect(await settle(lab.practice.grade())).toMatchObject({ points: 1 });
+  expect((await lab.practice.timeline()).map(({ kind, text }) => `${kind}: ${text}`)).toMatchInlineSnapshot(`
+    [
+      "cause: The scheduler's manifest was moved away.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` stopped.",
+      "consequence: Check failing: Pods get scheduled",
+      "change: You created \`configmaps/default/mine\`.",
+      "change: You restored a snapshot of the lab, as Undo does.",
+      "change: You made changes on \`control-plane\`.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` started.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` became the leader.",
+      "change: You made changes on \`control-plane\`.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` stopped.",
+      "change: You made changes on \`control-plane\`.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` started.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` became the leader.",
+      "recovery: Check passing again: Pods get scheduled",
+    ]
+  `);
+});
+
+test('repeats are counted until the next change, and what stops together shares an entry', () => {
+  const oom: Fact = ['outOfMemory', 'shop/web'];
+  const facts: Fact[] = [oom, ['exited', 'etcd', 'a'], ['exited', 'etcd', 'b'], oom, ['deleted', 'pods/shop/db'], oom];
+  const events = facts.map((fact, wallMs) => ({ fact, wallMs }));
+  expect(timelineOf(events, readTask(TEXT, ID), 9, 'de')).toMatchObject([
+    { count: 2, wallMs: 0, lastWallMs: 3 },
+    { text: 'Beendet: `etcd` auf `a`, `b`.' },
+    { kind: 'change' },
+    { count: 1, wallMs: 5 },
+  ]);
+});
