@@ -48,6 +48,7 @@ test('the timeline survives a restore and a reload, and waits for a cure that ho
   expect((await lab.practice.timeline()).map(({ kind, text }) => `${kind}: ${text}`)).toMatchInlineSnapshot(`
     [
       "cause: The scheduler's manifest was moved away.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` was no longer the leader.",
       "consequence: \`kube-scheduler\` on \`control-plane\` stopped.",
       "consequence: Check failing: Pods get scheduled",
       "change: You created \`configmaps/default/mine\`.",
@@ -56,6 +57,7 @@ test('the timeline survives a restore and a reload, and waits for a cure that ho
       "consequence: \`kube-scheduler\` on \`control-plane\` started.",
       "consequence: \`kube-scheduler\` on \`control-plane\` became the leader.",
       "change: You made changes on \`control-plane\`.",
+      "consequence: \`kube-scheduler\` on \`control-plane\` was no longer the leader.",
       "consequence: \`kube-scheduler\` on \`control-plane\` stopped.",
       "change: You made changes on \`control-plane\`.",
       "consequence: \`kube-scheduler\` on \`control-plane\` started.",
