@@ -30,7 +30,7 @@ it('shares its CPUs by requests and limits, also after a resize and a restore', 
   expect(await topFigures()).toEqual([190, 190, 10]);
   const before = await throttledPeriods();
   expect(before).toBeGreaterThan(100);
-  await student.restore(await student.snapshot());
+  await student.settle(student.lab.snapshots.restore((await student.settle(student.lab.snapshots.take())).id));
   expect(await throttledPeriods()).toBeGreaterThanOrEqual(before);
   expect(await sh('ssh worker-1 uptime')).toMatch(/load average: [1-7]\./);
   expect(await topFigures()).toEqual([190, 190, 10]);
