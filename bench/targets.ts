@@ -19,6 +19,7 @@ const SETTLE_MS = 20_000;
 /** The downloads that a page begins once it's idle would otherwise count toward the reload. */
 const BEFORE_RELOAD = 'sleep 6';
 const FIRST_COMMAND = 'kubectl get nodes';
+const FLOOD_SECONDS = 30;
 const FAST_SECONDS = 120;
 /** Three control plane nodes, load balancer and workstation. */
 const BESIDE_WORKERS = 5;
@@ -109,6 +110,25 @@ async function pods(tab: PlainTab, count: number, workers: number): Promise<Figu
   return { 'pods ready, s': real, 'pods ready, CPU s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
 }
 
+/** At 1×, the clock follows real time even if the machines fall behind, so the rate of requests shows whether they keep up. */
+async function flood(tab: PlainTab, seconds = FLOOD_SECONDS): Promise<Figures> {
+  const { page, profile } = tab;
+  await tab.boot(`${withWorkers(3)}#map?scene=load`);
+  await page.evaluate(() => lab.faults.begin('noisy-client'));
+  await until('the overload', () => page.evaluate(() => document.querySelector('.status')?.textContent?.includes('overloaded')));
+  await page.waitForSelector('.load-scene tr.hot');
+  const clocks = () => page.evaluate(() => ({ labMs: lab.time.now, realMs: performance.now() }));
+  const start = await clocks();
+  const [echo, percent] = await Promise.all([echoDuring(tab, `sleep ${seconds}`), corePercent(profile, seconds * 1_000)]);
+  const end = await clocks();
+  return {
+    'lab seconds per second': (end.labMs - start.labMs) / (end.realMs - start.realMs),
+    'requests of the flood, /s': await page.$eval('.load-scene .clients .hot .value', ({ textContent }) => parseFloat(textContent ?? '')),
+    ...echo,
+    '% of a core': percent,
+  };
+}
+
 /** From the workstation to the NodePort of the node that has the Service's one pod. */
 async function service(tab: PlainTab): Promise<Figures> {
   const curl = 'curl -sf -o /dev/null http://$NODE:31000';
@@ -138,7 +158,7 @@ const growth = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Ben
   run: () => withPlainTab(undefined, measure),
 });
 
-/** `seconds`: how long an idle or fast cluster is watched, if not as usual. */
+/** `seconds`: how long an idle, flooded or fast cluster is watched, if not as usual. */
 export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
   target('boot 3+3', largeBoot),
   target('boot 3+3 at 5 Mbit/s and 100 ms', async (tab) => largeFirstVisit(tab, await behindSlowLink(tab.url))),
@@ -152,6 +172,7 @@ export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
   // A node takes 110 pods.
   ...[500, 1_000].map((count) => target(`pods ${count}, 3+${count / 100}`, (tab) => pods(tab, count, count / 100))),
   target('typing during 500 pods, 3+5', (tab) => tab.boot(withWorkers(5)).then(() => echoDuring(tab, deploy(500)))),
+  target('flood with the Load scene, 3+3', (tab) => flood(tab, seconds)),
   target('memory at 60 times the speed, 3+3', (tab) => fast(tab, seconds)),
   ofAnyBuild('puts, 3 members', async (folder) =>
     Object.fromEntries(Object.entries(await putFigures(folder)).filter(([name]) => /(puts\/s|%)$/.test(name))),

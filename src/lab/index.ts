@@ -1,5 +1,5 @@
 /** This module is the lab's public API: `createLab`, its types, and the cluster topologies. */
-export type { decisions, etcdInside, nodeInside, page as pageRequests } from '#contracts';
+export type { decisions, etcdInside, load, management, nodeInside, page as pageRequests } from '#contracts';
 export { catchUpClock, createLab, internalsOf } from './create-lab.ts';
 export { homeFilesIn, type HomeFile } from './storage/home-files.ts';
 export {

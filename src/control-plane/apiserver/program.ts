@@ -11,6 +11,7 @@ import { readSettings, type ServerSettings } from './flags.ts';
 import { withEncryption } from './encryption/encrypted-etcd.ts';
 import { pollEncryption } from './encryption/reload.ts';
 import { createKubeletConnector, probeComponent } from './kubelet-connector.ts';
+import { reportLoad } from './load-report.ts';
 import { createApiServer, type ApiServer } from './server.ts';
 import { followServingCertificate } from './serving-certificate.ts';
 import { etcdConnection } from './store/etcd-connection.ts';
@@ -98,7 +99,7 @@ function makeServer(
     onReadiness,
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
   });
-  telemetry.onLoad(() => server.load());
+  reportLoad(process, () => server.load());
   if (settings.encryption && settings.reloadsEncryption) pollEncryption(server.core, settings.encryption);
   const stopCompaction = startCompaction(etcd, clock, (message) => log('info', message));
   return {

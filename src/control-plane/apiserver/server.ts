@@ -40,6 +40,7 @@ import { createHealthChecks } from './health/checks.ts';
 import { etcdCheck, sharedProbe } from './health/etcd-check.ts';
 import { createServerMetrics } from './health/server-metrics.ts';
 import { readLimitedBody } from './limits.ts';
+import { createSpanSampler } from './load-report.ts';
 import { mediaOfError } from './media-types.ts';
 import type { Descriptions } from './openapi/schemas.ts';
 import { renderError } from './render.ts';
@@ -219,6 +220,7 @@ async function runChain(
 export function createApiServer(options: ApiServerOptions): ApiServer {
   const core: Core = createCore(options, () => flowControl.router.levels);
   const flowControl = new FlowControl(core);
+  const samplesSpan = createSpanSampler();
   let bootstrap: Bootstrap | undefined;
 
   const handler: HttpHandler = async (request) => {
@@ -245,14 +247,16 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       if (answer.status === 500) core.log('error', `${request.method} ${request.path}: ${errorMessage(error)}`);
     }
     const impersonated = span && header(request.headers, 'impersonate-user');
-    span?.end({
-      'http.response.status_code': answer.status,
-      'enduser.id': spanDetails.user?.name ?? '',
-      ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
-      ...(spanDetails.written ? objectAttributes(spanDetails.written) : {}),
-      ...(spanDetails.trace ? clientAttributes(request, spanDetails.user, spanDetails.trace, answer.status) : {}),
-      ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
-    });
+    const isRecorded = traceparent || samplesSpan(spanDetails.user, info, answer.status, core.clock.monotonicMs());
+    if (isRecorded)
+      span?.end({
+        'http.response.status_code': answer.status,
+        'enduser.id': spanDetails.user?.name ?? '',
+        ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
+        ...(spanDetails.written ? objectAttributes(spanDetails.written) : {}),
+        ...(spanDetails.trace ? clientAttributes(request, spanDetails.user, spanDetails.trace, answer.status) : {}),
+        ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
+      });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);
     const whole = withCommonHeaders(answer, auditId, spanDetails.flowHeaders ?? [], warnings);
     return audited?.finish(whole, auditFacts(core.authorizer, request, { info, auditId, receivedMs, user: spanDetails.user })) ?? whole;

@@ -10,6 +10,8 @@ export interface RequestCounts {
   readonly rejected: number;
   /** The sum of the time spent in queues by those that have left them. */
   readonly waitedMs: number;
+  /** All that got a seat or stopped waiting for one. */
+  readonly dequeued: number;
   readonly finished: number;
   /** The sum of the time for which the finished requests held their seats. */
   readonly executedMs: number;

@@ -100,9 +100,12 @@ export interface TelemetryBatch {
 }
 
 /** A component's counters since the start of its process. */
-export interface LoadReading<Load = unknown> {
+export interface LoadReading {
   readonly pid: number;
-  readonly load: Load;
+  readonly cpuMs: number;
+  readonly cpuWaitMs: number;
+  /** This is an `ApiLoad` or an `EtcdLoad`. */
+  readonly load: unknown;
 }
 
 /** The counters of a machine's running components at one time on its monotonic clock. `inspect('load', sinceMs)` lists these. */

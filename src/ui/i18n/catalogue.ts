@@ -31,6 +31,7 @@ import type { english as map } from './en/map.ts';
 import type { english as monitoring } from './en/monitoring.ts';
 import type { english as clusterScene } from './en/cluster-scene.ts';
 import type { english as controlPlaneScenes } from './en/control-plane-scenes.ts';
+import type { english as loadScene } from './en/load-scene.ts';
 import type { english as nodeScene } from './en/node-scene.ts';
 import type { english as offline } from './en/offline.ts';
 import type { english as panel } from './en/panel.ts';
@@ -89,6 +90,7 @@ export interface Catalogue {
   readonly monitoring: typeof monitoring;
   readonly clusterScene: typeof clusterScene;
   readonly controlPlaneScenes: typeof controlPlaneScenes;
+  readonly loadScene: typeof loadScene;
   readonly nodeScene: typeof nodeScene;
   readonly offline: typeof offline;
   readonly panel: typeof panel;

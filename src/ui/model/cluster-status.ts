@@ -1,8 +1,19 @@
 /** The cluster in one line: its state in a word, then what is wrong, then the nodes, then who leads. Cut from the end where there is no room. Pure. */
 import type { LabFault, MachineInfo } from '#lab';
 import { statusTexts } from '../i18n/en/status.ts';
-import { dnsPods, etcdLeader, faultsOf, healthyBackends, offText, readyNodes, stuckNames } from './cluster-summary.ts';
-import { apiEndpoint } from './api-endpoint.ts';
+import {
+  componentOf,
+  dnsPods,
+  etcdLeader,
+  faultsOf,
+  healthyBackends,
+  illText,
+  isRunning,
+  offText,
+  readyNodes,
+  stuckNames,
+} from './cluster-summary.ts';
+import { apiEndpoint, balancerOn } from './api-endpoint.ts';
 import { etcdReach } from './etcd-reach.ts';
 import { expiredMachines, faultText, groupFaults } from './fault-groups.ts';
 import { isHandBuilt, missingPart } from './machine-roles.ts';
@@ -48,6 +59,21 @@ function nodesText(nodes: readonly NodeObject[], isApiReachable: boolean): strin
 export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | undefined {
   const names = stuckNames(machines);
   return names.length > 0 ? { light: 'bad', label: statusTexts().stuck.word, more: [names.join(', ')], faults: [] } : undefined;
+}
+
+const isOverloaded = (machine: MachineInfo): boolean =>
+  isRunning(machine, 'kube-apiserver') && componentOf(machine, 'kube-apiserver')?.facts?.isOverloaded === true;
+
+/** Says why no request can reach an API server. A load balancer's count isn't enough: it may have stopped, or have no health checks. */
+function apiOutage(machines: readonly MachineInfo[], isApiReachable: boolean): string | undefined {
+  const { healthy, all } = healthyBackends(machines);
+  if (all > 0 && (healthy === 0 || !machines.some((each) => isRunning(each, 'kube-apiserver')))) return statusTexts().serversReady(0, all);
+  const holders = apiEndpoint(machines)?.holders;
+  if (holders?.length === 0) return statusTexts().noHolder;
+  const [machine, component] = [holders?.[0], balancerOn(holders?.[0])];
+  // The kubeconfig may name an API server's own port on the same machine.
+  const isBypassed = isApiReachable && isRunning(machine, 'kube-apiserver');
+  return machine && !isBypassed && component?.state === 'stopped' ? illText({ machine, component }) : undefined;
 }
 
 /** The line for what is true now. */
@@ -109,9 +135,9 @@ export function clusterStatus({
     return statusOf('bad', texts.noQuorum, texts.membersAnswer(reach.together, reach.members), ...named);
   if (phase === 'failed') return statusOf('bad', texts.notReady, ...named);
   if (!leader) return statusOf('bad', texts.noLeader, ...named);
-  const servers = healthyBackends(all);
-  if (servers.all > 0 && servers.healthy === 0) return statusOf('bad', texts.notReady, texts.serversReady(0, servers.all), ...named);
-  if (apiEndpoint(all)?.holders.length === 0) return statusOf('bad', texts.notReady, texts.noHolder, ...named);
+  const outage = apiOutage(all, isApiReachable);
+  if (outage) return statusOf('bad', all.some(isOverloaded) ? texts.overloaded : texts.notReady, outage, ...named);
+  if (all.some(isOverloaded)) return statusOf('limited', texts.overloaded, ...named);
   if (wrong.length > 0) return statusOf('limited', texts.worksWith(wrong.length), ...named);
   const { ready, all: registered } = readyNodes(nodes);
   if (registered === 0 && isHandBuilt(all))

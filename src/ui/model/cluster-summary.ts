@@ -53,6 +53,12 @@ export function isUp(machine: MachineInfo): boolean {
   return machine.power === 'on' && (machine.state === 'running' || machine.state === 'booting');
 }
 
+/** Whether a component has a process that isn't frozen. It need not be ready. */
+export function isRunning(machine: MachineInfo | undefined, name: string): boolean {
+  const state = componentOf(machine, name)?.state ?? 'absent';
+  return machine !== undefined && isUp(machine) && !/^(absent|frozen|failed|exited|back-off|stopped|removed)/.test(state);
+}
+
 /** The names of the machines that have stopped responding. */
 export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
   [...machines].flatMap(({ name, state }) => (state === 'stuck' ? name : []));

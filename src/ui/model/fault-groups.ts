@@ -8,11 +8,12 @@ type LinkLabFault = Extract<LabFault, { kind: 'link' }>;
 type LinkFault = LinkLabFault['fault'];
 type DiskLabFault = Extract<LabFault, { kind: 'disk' }>;
 
-/** What is wrong, as a reader counts it: machines cut off from the rest, a link in one direction or both, a disk, a clock, certificates. */
+/** What is wrong, as a reader counts it: machines cut off from the rest, a link in one direction or both, a disk, a clock, certificates, a client. */
 type FaultFact =
   | { readonly apart: readonly string[] }
   | { readonly from: string; readonly to: string; readonly isBoth: boolean; readonly fault: LinkFault }
-  | { readonly machine: string; readonly fault: DiskLabFault['fault'] }
+  | { readonly machine: string; readonly fault: DiskLabFault['fault']; readonly latencyMs?: number | undefined }
+  | Extract<LabFault, { kind: 'client' }>
   | { readonly machine: string; readonly skewMs: number }
   | { readonly expired: readonly string[] };
 
@@ -42,7 +43,8 @@ export function faultText({ fact }: Pick<FaultGroup, 'fact'>): string {
   if ('apart' in fact) return fact.apart.length === 1 ? faultTexts().isolated(fact.apart[0]!) : faultTexts().apart(fact.apart);
   if ('expired' in fact) return faultTexts().expired(fact.expired);
   if ('skewMs' in fact) return `${fact.machine}: ${faultLabel({ kind: 'clock', ...fact })}`;
-  if ('machine' in fact) return `${fact.machine}: ${diskFaultLabel(fact.fault)}`;
+  if ('namespace' in fact) return `${fact.name}: ${faultLabel(fact)}`;
+  if ('machine' in fact) return `${fact.machine}: ${diskFaultLabel(fact.fault)}${fact.latencyMs ? ` (${fact.latencyMs} ms)` : ''}`;
   return `${fact.from} ${fact.isBoth ? '↔' : '→'} ${fact.to}: ${linkFaultLabel(fact.fault)}`;
 }
 
@@ -131,8 +133,14 @@ export function groupFaults(machines: readonly string[], faults: readonly LabFau
   }
   for (const each of faults)
     if (each.kind === 'disk')
-      told.push({ key: `disk/${each.machine}`, fact: { machine: each.machine, fault: each.fault }, links: [], disk: each.machine });
+      told.push({
+        key: `disk/${each.machine}`,
+        fact: { machine: each.machine, fault: each.fault, latencyMs: each.latencyMs },
+        links: [],
+        disk: each.machine,
+      });
     else if (each.kind === 'clock')
       told.push({ key: `clock/${each.machine}`, fact: { machine: each.machine, skewMs: each.skewMs }, links: [] });
+    else if (each.kind === 'client') told.push({ key: 'client', fact: each, links: [] });
   return told;
 }

@@ -98,6 +98,26 @@ test.each([
   ],
 ])('%s', (_, line, expected) => expect(line).toBe(expected));
 
+test.each([
+  ['running', 'running', 'No nodes yet'],
+  ['stopped', 'running', 'Not ready · 0 of 1 API servers ready'],
+  ['running', 'stopped', 'Not ready · haproxy on cp-3: stopped'],
+])('with a %s API server behind a %s HAProxy that last counted it as healthy', (server, proxy, expected) => {
+  const machines = [
+    plane(1, { roles: ['control-plane', 'host'], components: [plane(1).components[0]!, { name: 'kube-apiserver', state: server }] }),
+    plane(2, { roles: ['workstation'], components: [{ name: 'cluster', state: 'running', facts: { server: 'https://cp-3:6443' } }] }),
+    plane(3, { roles: ['load-balancer', 'host'], components: [{ name: 'haproxy', state: proxy, facts: { healthy: 1, total: 1 } }] }),
+  ];
+  expect(told(machines, { nodes: [] })).toContain(expected);
+});
+
+test('calls an API server overloaded only while it runs', () => {
+  const line = (state: string): string =>
+    told([plane(1), plane(2, { components: [plane(2).components[0]!, { name: 'kube-apiserver', state, facts: { isOverloaded: true } }] })]);
+  expect(line('unready')).toContain('limited · API server overloaded');
+  expect(line('exited')).not.toContain('overloaded');
+});
+
 test('says that a cluster built by hand has no nodes only if its API server answers', () => {
   const components = [{ name: 'cluster', state: 'running', facts: { server: 'https://cp-1:6443' } }];
   const machines = [plane(1, { roles: ['control-plane', 'host'] }), plane(2, { roles: ['workstation'], components })];

@@ -106,6 +106,7 @@ export class FlowControl {
     const { shown } = admission.client;
     this.metrics?.decided(admission, level.name, verdict, waitedMs);
     shown.waitedMs += waitedMs;
+    if (verdict === 'dispatched' || waitedMs > 0) shown.dequeued++;
     if (verdict === 'dispatched') return;
     shown.rejected++;
     admission.refusal = tooManyRequests(schema ? level.retryAfter.next(admission.arrivedMs + waitedMs) : 1);

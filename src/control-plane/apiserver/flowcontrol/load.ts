@@ -43,6 +43,7 @@ export class ClientTable {
           requests: 0,
           rejected: 0,
           waitedMs: 0,
+          dequeued: 0,
           finished: 0,
           executedMs: 0,
         },
@@ -90,6 +91,7 @@ export function levelLoad({ name, isExempt, queuing, queues, bounds, limit, seat
     finished: dispatched - executing.size,
     rejected,
     waitedMs,
+    dequeued: dispatched + counts.timedOut + counts.cancelled,
     executedMs,
   };
 }

@@ -9,22 +9,22 @@ const SAMPLES_MAX = 62;
 
 export class LoadHistory {
   /** Each running component's function that reads its counters. */
-  readonly readers = new Map<string, () => management.LoadReading>();
+  readonly readers = new Map<string, (isKept: boolean) => management.LoadReading>();
   readonly #samples: management.LoadSample[] = [];
   #dueMs = 0;
 
-  #read(atMs: number): management.LoadSample {
-    return { atMs, components: Object.fromEntries([...this.readers].map(([name, read]) => [name, read()])) };
+  #read(atMs: number, isKept: boolean): management.LoadSample {
+    return { atMs, components: Object.fromEntries([...this.readers].map(([name, read]) => [name, read(isKept)])) };
   }
 
   sampleIfDue(nowMs: number): void {
     if (nowMs < this.#dueMs || this.readers.size === 0) return;
     this.#dueMs = nowMs + SAMPLE_MS;
-    if (this.#samples.push(this.#read(nowMs)) > SAMPLES_MAX) this.#samples.shift();
+    if (this.#samples.push(this.#read(nowMs, true)) > SAMPLES_MAX) this.#samples.shift();
   }
 
   /** Returns the samples from `sinceMs` on, followed by one of the present, which isn't kept. */
   since(sinceMs: number, nowMs: number): management.LoadSample[] {
-    return [...this.#samples.filter(({ atMs }) => atMs >= sinceMs), this.#read(nowMs)];
+    return [...this.#samples.filter(({ atMs }) => atMs >= sinceMs), this.#read(nowMs, false)];
   }
 }

@@ -196,7 +196,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     clock,
     random,
     crypto: parts.crypto,
-    telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit),
+    telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit, () => control.usage.read()),
     checkpoint: parts.checkpoints ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite) : NO_CHECKPOINT,
     kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
     declareUsage: (usage) => control.usage.declare(usage),

@@ -14,6 +14,7 @@ export function createTelemetry(
   recorder: Recorder,
   clock: Clock,
   exit: Promise<unknown>,
+  readUsage: () => Pick<management.LoadReading, 'cpuMs' | 'cpuWaitMs'>,
 ): Telemetry {
   const { component, unit, pid } = source;
   let tracked: Set<() => unknown> | undefined;
@@ -48,7 +49,7 @@ export function createTelemetry(
     },
     onLoad(read) {
       const { readers } = recorder.loadHistory;
-      const reader = (): management.LoadReading => ({ pid, load: read() });
+      const reader = (isKept: boolean): management.LoadReading => ({ pid, ...readUsage(), load: read(isKept) });
       readers.set(component, reader);
       void exit.then(() => readers.get(component) === reader && readers.delete(component));
     },

@@ -70,6 +70,6 @@ export interface Telemetry {
   facts(facts: ComponentFacts): void;
   /** For what is too much to tell all the time: the lab may ask while the process lives. `answer` gives data and changes nothing. */
   onInspect(answer: (question: unknown) => unknown): void;
-  /** The machine calls `read` every few seconds, and keeps the results for the Load scene. Each has to be a new value. */
-  onLoad(read: () => unknown): void;
+  /** The machine calls `read` every few seconds, and keeps the results for the Load scene. The lab may ask in between. Each result has to be a new value. */
+  onLoad(read: (isKept: boolean) => unknown): void;
 }

@@ -32,6 +32,7 @@ import { map } from './map.ts';
 import { monitoring } from './monitoring.ts';
 import { clusterScene } from './cluster-scene.ts';
 import { controlPlaneScenes } from './control-plane-scenes.ts';
+import { loadScene } from './load-scene.ts';
 import { nodeScene } from './node-scene.ts';
 import { offline } from './offline.ts';
 import { panel } from './panel.ts';
@@ -89,6 +90,7 @@ export const de: Catalogue = {
   monitoring,
   clusterScene,
   controlPlaneScenes,
+  loadScene,
   nodeScene,
   offline,
   panel,

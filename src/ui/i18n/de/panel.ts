@@ -144,6 +144,8 @@ export const panel: Catalogue['panel'] = {
     fault: 'Störung',
     machine: 'Maschine',
     part: 'Ziel',
+    latency: 'Festplattenlatenz',
+    perWrite: (ms) => `${ms} ms pro Schreiben`,
     allLinks: 'alle Verbindungen',
     oneLink: (machine) => `nur die Verbindung zu ${machine}`,
     begin: 'Störung auslösen',

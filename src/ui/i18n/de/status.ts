@@ -16,6 +16,7 @@ export const status: Catalogue['status'] = {
   withoutDns: 'Kein DNS',
   noDnsPods: 'CoreDNS hat keine Pods',
   missing: { everything: 'Noch kein Cluster', apiServer: 'Noch kein API-Server', kubeconfig: 'Noch keine kubeconfig' },
+  overloaded: 'API-Server überlastet',
   noNodes: 'Noch keine Nodes',
   notConnected: 'Nicht verbunden',
   tryKubectl: 'teste kubectl auf der Workstation',

@@ -147,6 +147,8 @@ export const english = {
     fault: 'Fault',
     machine: 'Machine',
     part: 'Target',
+    latency: 'Disk latency',
+    perWrite: (ms: number) => `${ms} ms per write`,
     allLinks: 'all links',
     oneLink: (machine: string) => `only the link to ${machine}`,
     begin: 'Inject fault',

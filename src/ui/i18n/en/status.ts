@@ -16,6 +16,7 @@ export const english = {
   withoutDns: 'No DNS',
   noDnsPods: 'CoreDNS has no pods',
   missing: { everything: 'No cluster yet', apiServer: 'No API server yet', kubeconfig: 'No kubeconfig yet' },
+  overloaded: 'API server overloaded',
   noNodes: 'No nodes yet',
   notConnected: 'Not connected',
   tryKubectl: 'try kubectl on the workstation',

@@ -5,6 +5,7 @@ import type { FaultGroup } from '../../../model/fault-groups.ts';
 /** Heals one entry of the fault list. */
 export async function healFault(lab: Lab, { fact, links, disk }: FaultGroup): Promise<void> {
   if ('expired' in fact) await lab.machines.renewCertificates();
+  if ('namespace' in fact) await lab.faults.end('noisy-client');
   if ('skewMs' in fact) await lab.machines.skew(fact.machine, 0);
   for (const { from, to } of links) await lab.network.link(from, to, {});
   if (disk !== undefined) await lab.disk.fault(disk, 'none');

@@ -10,6 +10,8 @@
   const words = $derived(panelTexts().faults);
   /** All links of the machine, or a component that was not chosen. */
   const ALL = '';
+  const LATENCIES_MS = [10, 50, 100, 200, 400, 1_000, 2_000, 5_000, 10_000, 30_000];
+  let latencyMs = $state(400);
   let name = $state(everyFault[0]!.name);
   let pickedMachine = $state('');
   let pickedPart = $state(ALL);
@@ -35,7 +37,8 @@
       machine: info,
       component: info?.components.find((component) => component.name === part),
       machines: names,
-      faults: part === ALL ? lab.faults : [],
+      // A disk that is slow already can get another latency.
+      faults: part === ALL && !fault.maxLatencyMs ? lab.faults : [],
     }),
   );
 </script>
@@ -55,6 +58,11 @@
       {#each parts as each (each)}<option value={each}>{fault.of === 'links' ? words.oneLink(each) : each}</option>{/each}
     </select>
   {/if}
+  {#if fault.maxLatencyMs}
+    <select class="control" aria-label={words.latency} bind:value={latencyMs}>
+      {#each LATENCIES_MS as each (each)}<option value={each}>{words.perWrite(each)}</option>{/each}
+    </select>
+  {/if}
 </div>
 <p class="fine-print">{does}</p>
 <Verbs
@@ -66,7 +74,7 @@
       label: `${inActiveLanguage(fault.texts).title}${fault.of === 'cluster' ? '' : `: ${Object.values(place).join('/')}`}`,
       isDestructive: fault.isDestructive ?? false,
       isPossible,
-      act: () => lab.lab && fault.act(lab.lab, place),
+      act: () => lab.lab && fault.act(lab.lab, fault.maxLatencyMs ? { ...place, latencyMs } : place),
     },
   ]}
 />

@@ -28,7 +28,18 @@
   import { COMPONENT_SCENES } from '../scenes/lazy-scenes.ts';
 
   /** These facts appear elsewhere in the panel, or are of no use to a reader. */
-  const HIDDEN_FACTS = ['version', 'leader', 'raft', 'isFsyncOff', 'memberId', 'backends', 'healthy', 'total', 'virtualIps'];
+  const HIDDEN_FACTS = [
+    'version',
+    'leader',
+    'raft',
+    'isFsyncOff',
+    'isOverloaded',
+    'memberId',
+    'backends',
+    'healthy',
+    'total',
+    'virtualIps',
+  ];
 
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, router, learning } = getViews();

@@ -12,6 +12,7 @@ export const LAZY_SCENES: Partial<Record<Scene['show'], SceneLoader>> = {
   workloads: () => import('./workloads/workloads-scene.svelte'),
   service: () => import('./service/service-scene.svelte'),
   node: () => import('./node/node-scene.svelte'),
+  load: () => import('./load/load-scene.svelte'),
 };
 
 /** Each of these components opens its scene from the map. */

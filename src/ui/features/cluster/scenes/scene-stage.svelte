@@ -56,7 +56,9 @@
         </Menu>
       {/if}
     </div>
-    {#if load && shown !== 'node' && lab.phase === 'ready' && missingPart(lab.machines.values())}<Lazy load={loadNoCluster} />
+    {#if load && shown !== 'node' && shown !== 'load' && lab.phase === 'ready' && missingPart(lab.machines.values())}<Lazy
+        load={loadNoCluster}
+      />
     {:else if load}<Lazy {load} />{:else}<ErrorBoundary><Map /></ErrorBoundary>{/if}
   {/if}
 </div>

@@ -1,0 +1,62 @@
+/** Reports the server's load to the lab, and keeps a flood's spans from overwhelming the page. */
+import type { load } from '#contracts';
+import type { Process } from '#host';
+import type { User } from './authentication/user.ts';
+import { podOf } from './clients.ts';
+import type { RequestInfo } from './request-info.ts';
+
+const STARVED_SHARE = 0.5;
+const SLOW_REQUEST_MS = 200;
+/** Similar requests from pods get this many spans at once, and then one in each interval. */
+const SPAN_BURST = 200;
+const SPAN_INTERVAL_MS = 500;
+const SPAN_KINDS_MAX = 256;
+
+type Totals = Readonly<Record<'atMs' | 'cpuWaitMs' | 'rejected' | 'finished' | 'executedMs' | 'waiting', number>>;
+
+/** The server is short of CPU, or requests pile up behind slow ones. A level that only holds a client to its share is no overload. */
+export function isOverloaded(before: Totals, now: Totals): boolean {
+  const added = (key: keyof Totals): number => now[key] - before[key];
+  if (added('cpuWaitMs') >= STARVED_SHARE * added('atMs')) return true;
+  const isCongested = added('rejected') > 0 || Math.min(before.waiting, now.waiting) > 0;
+  return isCongested && added('executedMs') >= SLOW_REQUEST_MS * added('finished');
+}
+
+/** Offers the counters to the machine's history, and updates the fact `isOverloaded` with each of its samples. */
+export function reportLoad(process: Process, read: () => load.ApiLoad): void {
+  const { telemetry, clock } = process;
+  let before: Totals | undefined;
+  let wasOverloaded = false;
+  telemetry.facts({ isOverloaded: false });
+  telemetry.onLoad((isKept) => {
+    const current = read();
+    if (!isKept) return current;
+    const counts: readonly (load.RequestCounts & { waiting?: number })[] = current.levels.length > 0 ? current.levels : current.clients;
+    const total = (key: keyof (typeof counts)[number]): number => counts.reduce((sum, each) => sum + (each[key] ?? 0), 0);
+    const now: Totals = {
+      atMs: clock.monotonicMs(),
+      cpuWaitMs: process.usage().cpuWaitMs,
+      rejected: total('rejected'),
+      finished: total('finished'),
+      executedMs: total('executedMs'),
+      waiting: total('waiting'),
+    };
+    if (before && isOverloaded(before, now) !== wasOverloaded) telemetry.facts({ isOverloaded: (wasOverloaded = !wasOverloaded) });
+    before = now;
+    return current;
+  });
+}
+
+/** The returned function says whether a request's span is recorded. A new kind of request or response always is. */
+export function createSpanSampler(): (user: User | undefined, info: RequestInfo, status: number, nowMs: number) => boolean {
+  const paidUntilMs = new Map<string, number>();
+  return (user, { verb, resource }, status, nowMs) => {
+    if (!user || !podOf(user)) return true;
+    const key = `${user.name} ${verb} ${resource} ${status}`;
+    const untilMs = Math.max(nowMs, paidUntilMs.get(key) ?? 0) + SPAN_INTERVAL_MS;
+    if (untilMs > nowMs + SPAN_BURST * SPAN_INTERVAL_MS) return false;
+    if (paidUntilMs.size >= SPAN_KINDS_MAX) paidUntilMs.clear();
+    paidUntilMs.set(key, untilMs);
+    return true;
+  };
+}

@@ -1,0 +1,107 @@
+/** Adds up the API servers' load into one row per priority level, each with its clients. Pure. */
+import type { load } from '#lab';
+import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
+import { addedRates, sumOf, waitMsOf, type ServerRates } from './rates.ts';
+
+/** A shorter wait in a queue isn't worth a warning. */
+export const LONG_WAIT_MS = 100;
+
+const GROUPS = [
+  ['kubelets', /^system:node:/],
+  [
+    'controllers',
+    /^system:(kube-controller-manager|serviceaccount:kube-system:(.*-controller|.*garbage-collector|.*-(binder|publisher|signer|cleaner)|horizontal-pod-autoscaler))$/,
+  ],
+  ['scheduler', /^system:kube-scheduler$/],
+  ['apiServer', /^system:apiserver$/],
+  ['anonymous', /^system:anonymous$/],
+] as const;
+
+/** A user, or a group of the cluster's own users, at one level. The counts are per second. */
+export interface Client extends load.ClientLoad {
+  readonly name: string;
+  readonly isBuiltIn: boolean;
+}
+
+export interface LevelRow extends load.RequestCounts {
+  /** This is empty for requests that have no level, and `type` is then undefined. */
+  readonly name: string;
+  readonly type: load.LevelLoad['type'] | undefined;
+  readonly seats: number;
+  readonly seatsInUse: number;
+  readonly waiting: number;
+  /** How full each queue in use is, from 0 to 1, fullest first. */
+  readonly queues: readonly number[];
+  /** The busiest comes first. */
+  readonly clients: readonly Client[];
+  readonly isCongested: boolean;
+  readonly isIdle: boolean;
+}
+
+/** A client in a pod is never one of the built-in controllers, whatever its name. */
+const groupOf = ({ user, pods }: load.ClientLoad) => (pods.length > 0 ? undefined : GROUPS.find(([, pattern]) => pattern.test(user))?.[0]);
+
+/** How much a client asks of the server. Each request counts a little, so that rejected ones do too. */
+export const demandOf = ({ requests, executedMs, waitedMs }: load.RequestCounts): number => 10 * requests + executedMs + waitedMs;
+
+export const isWriter = ({ verb }: Client): boolean => /^(create|update|patch|delete)/.test(verb);
+
+function mergedClients(all: readonly load.ClientLoad[]): Client[] {
+  const groups = new Map<string, load.ClientLoad[]>();
+  for (const client of all.toSorted((a, b) => b.requests - a.requests)) {
+    const key = groupOf(client) ?? `user ${client.user}`;
+    groups.set(key, [...(groups.get(key) ?? []), client]);
+  }
+  const clients = [...groups.values()].map((members): Client => {
+    const [first, group] = [members[0]!, groupOf(members[0]!)];
+    return {
+      ...first,
+      ...addedRates(members),
+      // Every namespace has a ServiceAccount named default.
+      name: group ? loadSceneTexts().clients.groups[group] : first.user.replace(/^system:serviceaccount:([^:]+:(?!default$))?/, ''),
+      isBuiltIn: group !== undefined,
+      pods: [...new Set(members.flatMap(({ pods }) => pods))],
+    };
+  });
+  return clients.sort((a, b) => demandOf(b) - demandOf(a));
+}
+
+/** Congested levels come first. Levels with little traffic are in the order of their names, so that they don't swap places all the time. */
+export function levelRows(servers: readonly ServerRates[]): LevelRow[] {
+  const [levels, clients] = [servers.flatMap((server) => server.levels), servers.flatMap((server) => server.clients)];
+  const names = new Set([...levels.map(({ name }) => name), ...clients.filter(({ requests }) => requests > 0).map(({ level }) => level)]);
+  const rows = [...names].sort().map((name): LevelRow => {
+    const own = levels.filter((level) => level.name === name);
+    const senders = mergedClients(clients.filter(({ level }) => level === name));
+    const rates = addedRates(own.length > 0 ? own : senders);
+    const [waiting, seatsInUse] = [sumOf(own, 'waiting'), sumOf(own, 'seatsInUse')];
+    return {
+      ...rates,
+      name,
+      type: own[0]?.type,
+      seats: sumOf(own, 'limitSeats'),
+      seatsInUse,
+      waiting,
+      queues: own.flatMap((level) => level.queueLengths.map((length) => length / level.queueLengthLimit)).sort((a, b) => b - a),
+      clients: senders,
+      isCongested: rates.rejected > 0 || waitMsOf(rates) >= LONG_WAIT_MS || waiting > rates.finished,
+      isIdle: demandOf(rates) + waiting + seatsInUse === 0,
+    };
+  });
+  const rank = ({ requests, isIdle }: LevelRow): number => (isIdle ? -1 : Math.floor(Math.log2(1 + requests)));
+  return rows.sort((a, b) => Number(b.isCongested) - Number(a.isCongested) || rank(b) - rank(a));
+}
+
+/** A client keeps one connection, so a flood often hits a single API server. The sum would hide that its seats are all taken. */
+export function onlyTroubled(servers: readonly ServerRates[]): ServerRates | undefined {
+  const troubled = servers.filter((server) => server.isStarved || levelRows([server])[0]?.isCongested);
+  return troubled.length === 1 ? troubled[0] : undefined;
+}
+
+/** Says what most of a client's requests do. */
+export function activityText({ verb, resource }: Client): string {
+  const { verbs, leases, health } = loadSceneTexts().clients;
+  if (resource === 'leases' && verb === 'update') return leases;
+  if (/^\/(readyz|livez|healthz)/.test(resource)) return health;
+  return Object.hasOwn(verbs, verb) ? verbs[verb as keyof typeof verbs](resource) : `${verb} ${resource}`;
+}

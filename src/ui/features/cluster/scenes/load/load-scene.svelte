@@ -1,0 +1,101 @@
+<!-- The Load scene: who sends how many requests, where they wait, and what is rejected. -->
+<script lang="ts">
+  import './load-scene.css';
+  import { untrack } from 'svelte';
+  import Notice from '../../../../components/notice.svelte';
+  import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
+  import { timeTexts } from '../../../../i18n/en/time.ts';
+  import { reasonOf } from '../../../../i18n/reason-of.ts';
+  import { etcdLeader, isRunning } from '../../../../model/cluster-summary.ts';
+  import { getViews } from '../../../../state/context.ts';
+  import SceneHeadline from '../../map/scene-headline.svelte';
+  import ClientCard from './client-card.svelte';
+  import EtcdCard from './etcd-card.svelte';
+  import { levelRows, LONG_WAIT_MS, onlyTroubled, type LevelRow } from './level-rows.ts';
+  import LevelTable from './level-table.svelte';
+  import { LoadFeed } from './load-feed.svelte.ts';
+  import { floodingClient, loadHeadline } from './load-headline.ts';
+  import LoadPlot from './load-plot.svelte';
+  import { numberText } from './number-texts.ts';
+  import { pastRates, plotMarker, plotSeries } from './plot-series.ts';
+  import { currentRates, SLOW_DISK_MS, sumOf, type Rates } from './rates.ts';
+
+  const { lab } = getViews();
+  const texts = $derived(loadSceneTexts());
+  const feed = new LoadFeed();
+  $effect(() => lab.spec && untrack(() => feed.start(lab)));
+  let showsIdle = $state(false);
+  /** This is a machine's name, or empty for all API servers. */
+  let picked = $state<string>();
+
+  // The machines' states change more often than the feed, and each change would redraw the scene.
+  const cluster = $derived(currentRates(feed.tracks ?? [], (machine, name) => untrack(() => isRunning(lab.machines.get(machine), name))));
+  const chosen = $derived(
+    (picked === undefined ? onlyTroubled(cluster.servers) : cluster.servers.find(({ machine }) => machine === picked))?.machine,
+  );
+  const narrowed = (rates: Rates): Rates => ({ ...rates, servers: rates.servers.filter(({ machine }) => machine === (chosen ?? machine)) });
+  const now = $derived(narrowed(cluster));
+  const allRows = $derived(levelRows(now.servers));
+  const rows = $derived(allRows.filter(({ isIdle }) => showsIdle || !isIdle));
+  const idleCount = $derived(allRows.filter(({ isIdle }) => isIdle).length);
+  const flooding = $derived(floodingClient(allRows));
+  const isStarved = $derived(now.servers.some((server) => server.isStarved));
+  const isHot = (row: LevelRow): boolean => row.isCongested || (isStarved && row.name === flooding?.level);
+  const history = $derived([...pastRates(feed.tracks ?? [], feed.nowMs).map(narrowed), now]);
+  const plots = $derived(plotSeries(history));
+  const marker = $derived(plotMarker(history, flooding, lab.activity.entries, feed.nowMs));
+  const isKnown = $derived(feed.tracks && !lab.isPast && (lab.phase === 'ready' || lab.phase === 'failed'));
+</script>
+
+<SceneHeadline now={isKnown ? loadHeadline(now, allRows, !!etcdLeader(lab.machines.values())) : texts.label} neutral={texts.label} />
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reachable by keyboard) -->
+<section class="load-scene" aria-label={texts.label} tabindex="0" data-pane>
+  {#if lab.isPast}<p class="soft">{timeTexts().notRecorded}</p>
+  {:else if feed.tracks}
+    {#each feed.failures as { machine, error } (machine)}<Notice>{texts.unread(machine, reasonOf(error))}</Notice>{/each}
+    <div class="load-columns">
+      <ClientCard {rows} {allRows} {isHot} />
+      <LoadPlot title={texts.plots.requests} series={plots.requests} leastTop={20} isHot={rows.some(isHot)} {marker} />
+      <div class="load-card levels surface">
+        <div class="card-head">
+          <h3>{texts.server.title}</h3>
+          {#if now.servers.length > 0}
+            <span class={isStarved ? 'amber' : 'soft'}
+              >{texts.server[isStarved ? 'starved' : 'cpu'](numberText(sumOf(now.servers, 'cores')))}</span
+            >
+          {/if}
+          {#if cluster.servers.length > 1}
+            <select
+              class="control"
+              aria-label={texts.server.title}
+              value={chosen ?? ''}
+              onchange={(event) => (picked = event.currentTarget.value)}
+            >
+              <option value="">{texts.server.all(cluster.servers.length)}</option>
+              {#each cluster.servers as { machine } (machine)}<option value={machine}>{machine}</option>{/each}
+            </select>
+          {:else}<span class="soft truncated">{now.servers[0] ? texts.on(now.servers[0].machine) : texts.server.none}</span>{/if}
+        </div>
+        <LevelTable {rows} {isHot} />
+        <div class="card-foot soft">
+          <span>{now.servers[0]?.levels.length === 0 ? texts.server.fairnessOff : texts.server.about}</span>
+          {#if idleCount > 0}
+            <button type="button" aria-expanded={showsIdle} onclick={() => (showsIdle = !showsIdle)}>{texts.server.idle(idleCount)}</button>
+          {/if}
+        </div>
+      </div>
+      <div class="plot-pair">
+        <LoadPlot
+          title={plots.level ? texts.plots.waitIn(plots.level) : texts.plots.wait}
+          series={plots.wait}
+          leastTop={1}
+          isHot={(plots.wait.at(-1) ?? 0) * 1_000 >= LONG_WAIT_MS}
+          {marker}
+        />
+        <LoadPlot title={texts.plots.rejected} series={plots.rejected} leastTop={10} isHot={!!plots.rejected.at(-1)} {marker} />
+      </div>
+      <EtcdCard members={now.members} {rows} />
+      <LoadPlot title={texts.plots.disk} series={plots.disk} leastTop={50} isHot={(plots.disk.at(-1) ?? 0) >= SLOW_DISK_MS} {marker} />
+    </div>
+  {/if}
+</section>

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { createSpanSampler, isOverloaded } from '../../../../src/control-plane/apiserver/load-report.ts';
+import { requestInfoOf } from '../../../../src/control-plane/apiserver/request-info.ts';
+
+test.each([
+  [{}, false],
+  [{ cpuWaitMs: 4_000 }, true],
+  [{ rejected: 900, finished: 100, executedMs: 4_000 }, false],
+  [{ rejected: 900, finished: 100, executedMs: 40_000 }, true],
+  [{ finished: 1, executedMs: 4_000 }, false],
+])('five seconds with %j are an overload: %s', (added, expected) => {
+  const before = { atMs: 0, cpuWaitMs: 0, rejected: 0, finished: 0, executedMs: 0, waiting: 0 };
+  expect(isOverloaded(before, { ...before, atMs: 5_000, ...added })).toBe(expected);
+});
+
+test('samples only the repeated requests of pods', () => {
+  const isRecorded = createSpanSampler();
+  const info = requestInfoOf('GET', '/api/v1/pods');
+  const pod = { name: 'system:serviceaccount:shop:sync', groups: [], extra: { 'authentication.kubernetes.io/pod-name': ['a'] } };
+  const count = (...args: Parameters<typeof isRecorded>): number => Array.from({ length: 1_000 }).filter(() => isRecorded(...args)).length;
+  expect([count(pod, info, 200, 0), count(pod, info, 200, 1_000), count(pod, info, 429, 1_000)]).toEqual([200, 2, 200]);
+  expect(count({ name: 'admin', groups: [] }, info, 200, 0)).toBe(1_000);
+});
