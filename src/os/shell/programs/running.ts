@@ -129,7 +129,10 @@ function commandsOf(lines: readonly string[][], options: GivenOptions): string[]
   ]);
 }
 
-/** xargs: -n, -L, -I, -E, -r, -0, -d, -t, -P (one after the other), -a. */
+/** xargs runs at most this many commands at once, also with `-P 0`. */
+const PARALLEL_MAX = 256;
+
+/** xargs: -n, -L, -I, -E, -r, -0, -d, -t, -P, -a. */
 const xargs = (programs: Programs): Program =>
   applet(
     {
@@ -148,18 +151,27 @@ const xargs = (programs: Programs): Program =>
         async ({ reader }) => void (text = await readText(reader)),
       );
       if (unreadable) return unreadable;
+      const parallel = Math.min(PARALLEL_MAX, wholeNumber(options.value('P') ?? '1', 'invalid number') || PARALLEL_MAX);
+      const running = new Set<Promise<void>>();
       let status = 0;
+      let fatalStatus: number | undefined;
       for (const words of commandsOf(itemsOf(text, options, process.isBusybox ?? false), options)) {
         if (confirm && !(await confirm(`${words.join(' ')}?...`))) continue;
         if (options.has('t') && !confirm) await process.stderr.write(`${words.join(' ')}\n`);
         const launch = await launchOf(process, programs, words);
-        if (!launch) return 127;
-        const { code, signal } = await spawnChild(process, launch, { stdin: undefined, isOneOfMany: true }).exit;
-        if (signal) return 125;
-        if (code === 255) return 124;
-        if (code !== 0) status = 123;
+        if (launch) {
+          const ended = spawnChild(process, launch, { stdin: undefined, isOneOfMany: true }).exit.then(({ code, signal }): void => {
+            running.delete(ended);
+            if (signal || code === 255) fatalStatus ??= signal ? 125 : 124;
+            else if (code !== 0) status = 123;
+          });
+          running.add(ended);
+        } else fatalStatus = 127;
+        if (running.size >= parallel) await Promise.race(running);
+        if (fatalStatus) break;
       }
-      return status;
+      await Promise.all(running);
+      return fatalStatus ?? status;
     },
   );
 

@@ -98,7 +98,9 @@ export function limitMs(options: GivenOptions, name: 'm' | 'connect-timeout'): n
 export const headText = ({ status, headers }: HttpResponse): string =>
   `HTTP/1.1 ${status} ${HTTP_REASONS[status] ?? ''}\r\n${headers.map(([name, value]) => `${canonicalHeaderName(name)}: ${value}\r\n`).join('')}\r\n`;
 
-interface Fetched {
+export interface Fetched {
+  /** When the name was resolved, the connection stood and the response began, on the monotonic clock. */
+  readonly times?: { readonly resolvedMs: number; readonly connectedMs: number; readonly respondedMs: number };
   readonly response: HttpResponse;
   readonly url: URL;
   readonly close: () => void;
@@ -142,7 +144,7 @@ export async function fetchOnce(
   const target = await targetOf(process, url, options);
   const startMs = process.clock.monotonicMs();
   const timeoutMs = limitMs(options, 'm') ?? DEFAULT_TIMEOUT_MS;
-  let isConnected = false;
+  let connectedMs: number | undefined;
   if (options.has('v')) await process.stderr.write(`*   Trying ${target.address}:${target.port}...\n`);
   const sent = `> ${method} ${url.pathname}${url.search} HTTP/1.1\n${headers.map(([name, value]) => `> ${canonicalHeaderName(name)}: ${value}\n`).join('')}> \n`;
   const dial: Network['dial'] = async (address, port, settings) => {
@@ -150,7 +152,7 @@ export async function fetchOnce(
       ...settings,
       timeoutMs: limitMs(options, 'connect-timeout') ?? limitMs(options, 'm') ?? settings?.timeoutMs,
     });
-    isConnected = true;
+    connectedMs = process.clock.monotonicMs();
     if (options.has('v')) await process.stderr.write(certificateLines(connection.peer.certificate) + sent);
     return connection;
   };
@@ -169,10 +171,12 @@ export async function fetchOnce(
           .replace(/\r\n/g, '\n')
           .replace(/^(?=.|\n$)/gm, '< '),
       );
-    return { response, url, close: () => client.close() };
+    const times = { resolvedMs: startMs, connectedMs: connectedMs!, respondedMs: process.clock.monotonicMs() };
+    return { response, url, times, close: () => client.close() };
   } catch (error) {
     client.close();
     if (!(error instanceof NetworkError)) throw error;
+    const isConnected = connectedMs !== undefined;
     const elapsedMs = Math.round(process.clock.monotonicMs() - startMs);
     if (error.code !== 'ETIMEDOUT' || (!isConnected && elapsedMs < timeoutMs)) throw curlFailure(error, url, elapsedMs);
     throw isConnected ? operationTimeout(elapsedMs, '0') : new CurlError(28, `Connection timed out after ${elapsedMs} milliseconds`);

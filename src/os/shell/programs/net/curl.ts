@@ -8,7 +8,7 @@ import { resolvePath } from '../../paths.ts';
 import { traceFetch } from './tracing.ts';
 import { readPassword } from '../../terminal/prompts.ts';
 import { CurlError, operationTimeout } from './curl-errors.ts';
-import { limitMs, headText, fetchOnce } from './curl-request.ts';
+import { limitMs, headText, fetchOnce, type Fetched } from './curl-request.ts';
 
 const MAX_REDIRECTS = 50;
 
@@ -52,6 +52,7 @@ interface Progress {
   readonly startMs: number;
   url: string;
   response?: HttpResponse;
+  times?: Fetched['times'];
   bytes: number;
 }
 
@@ -88,12 +89,16 @@ async function saveResponse(
   if (isLate) throw operationTimeout(maxMs!, `${progress.bytes}${length === undefined ? '' : ` out of ${length}`}`);
 }
 
-function writeOut(format: string, { startMs, url, response, bytes }: Progress, nowMs: number): string {
+function writeOut(format: string, { startMs, url, response, times, bytes }: Progress, nowMs: number): string {
+  const secondsUntil = (atMs = startMs): string => ((atMs - startMs) / 1000).toFixed(6);
   const facts: Readonly<Record<string, string>> = {
     http_code: String(response?.status ?? '000'),
     response_code: String(response?.status ?? '000'),
     size_download: String(bytes),
-    time_total: ((nowMs - startMs) / 1000).toFixed(6),
+    time_namelookup: secondsUntil(times?.resolvedMs),
+    time_connect: secondsUntil(times?.connectedMs),
+    time_starttransfer: secondsUntil(times?.respondedMs),
+    time_total: secondsUntil(nowMs),
     url_effective: url,
     content_type: header(response?.headers ?? [], 'content-type') ?? '',
   };
@@ -133,7 +138,7 @@ async function fetchUrl(process: Process, position: number, options: GivenOption
   }
   const { response } = fetched;
   const failed = options.has('f') && response.status >= 400;
-  Object.assign(progress, { response, url: fetched.url.href });
+  Object.assign(progress, { response, url: fetched.url.href, times: fetched.times });
   if (!failed) await saveResponse(process, response, output, options, progress);
   fetched.close();
   if (failed) throw new CurlError(22, `The requested URL returned error: ${response.status}`);
