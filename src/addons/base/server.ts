@@ -1,6 +1,15 @@
 /** The add-ons' servers share this code for flags, listening, logging and exiting. */
 import { inClusterConfig, klogTelemetry, restClient, type RestClient } from '#client';
-import { listenHttp, withFlags, type HttpAnswer, type HttpHandler, type ListenOptions, type Process, type Program } from '#host';
+import {
+  costingCpu,
+  listenHttp,
+  withFlags,
+  type HttpAnswer,
+  type HttpHandler,
+  type ListenOptions,
+  type Process,
+  type Program,
+} from '#host';
 import { errorMessage, type FlagNames, type Flags } from '#stdlib';
 
 /** An answer in plain text. */
@@ -23,7 +32,9 @@ export async function listenAt(process: Process, at: string, handler: HttpHandle
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(at) ?? [];
   if (port === undefined) throw new Error(`listen tcp: address ${at}: missing port in address`);
   const bound = ['', '::', '0.0.0.0'].includes(host) ? {} : { address: host === 'localhost' ? '127.0.0.1' : host };
-  await listenHttp(process.network, Number(port), { ...options, ...bound }, handler, (error) => logError(process, error));
+  await listenHttp(process.network, Number(port), { ...options, ...bound }, costingCpu(process, handler), (error) =>
+    logError(process, error),
+  );
   klogTelemetry(process).log('info', `Listening on ${at}`);
 }
 

@@ -1,6 +1,6 @@
 /** The logging backend, in the place of Loki or Elasticsearch: takes the agents' pushes and answers searches over HTTP, to whoever reaches it. */
 import { badRequest } from '#apimachinery';
-import { listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { costingCpu, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { Archive, type Line } from './archive.ts';
 import { bytesOf, runDaemon, log } from '../base/daemon.ts';
@@ -127,7 +127,7 @@ async function serve(process: Process, flags: Flags): Promise<void> {
     process.network,
     port,
     {},
-    (request) => store.answer(request),
+    costingCpu(process, (request) => store.answer(request)),
     (error) => void log(process, 'error', errorMessage(error)),
   );
   await log(process, 'info', `Serving on :${port} with ${usageText(archive)}`);

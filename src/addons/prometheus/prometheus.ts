@@ -1,5 +1,5 @@
 /** The Prometheus server, after version 3: scrapes, stores in memory, evaluates rules and answers queries. It has no web pages. */
-import { createMetrics, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program, type Stop } from '#host';
+import { costingCpu, createMetrics, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program, type Stop } from '#host';
 import { declareFlags, errorMessage, parseFlags, type Flags } from '#stdlib';
 import { answerApi } from './api.ts';
 import { DEFAULT_PATH, loadConfig, resolvePath, type Config } from './config.ts';
@@ -150,7 +150,7 @@ export const prometheus: Program = async (process) => {
       process.network,
       port,
       {},
-      (request) => server.serve(request),
+      costingCpu(process, (request) => server.serve(request)),
       (error) => log('ERROR', 'Error serving a request', { err: errorMessage(error) }),
     );
     process.onSignal('HUP', () => void server.load());

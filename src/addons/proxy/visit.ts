@@ -95,7 +95,7 @@ export const proxyHandler =
     const id = header(request.headers, 'x-request-id') ?? randomHex(process.random, 32);
     const path = request.path.split('?')[0]!;
     const visit: Visit = { process, request, scheme, host, path, id, startMs: process.clock.monotonicMs(), tries: [] };
-    process.spendCpu(REQUEST_CPU_MS);
+    await process.spendCpu(REQUEST_CPU_MS);
     const answer = await respond(visit);
     if (typeof answer.body === 'string') await logAccess(visit, answer.status, answer.body.length);
     return answer;

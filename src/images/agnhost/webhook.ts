@@ -1,5 +1,5 @@
 /** agnhost webhook: an admission webhook of many opinions, each at a path of its own, over https. Attaching, sidecars and conversion are left out. */
-import { listenHttp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
+import { costingCpu, listenHttp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
 import { encodeBase64 } from '#stdlib';
 import { json, targetOf, text, untilTerminated } from '../base/http-server.ts';
 
@@ -86,7 +86,9 @@ export const webhook: FlagProgram = async (process, flags) => {
   try {
     const handler = async (request: Parameters<Parameters<typeof listenHttp>[3]>[0]): Promise<HttpAnswer> =>
       answer(process, request.path, await request.text());
-    const listener = await listenHttp(network, port, { identity }, handler, (error) => telemetry.log('error', String(error)));
+    const listener = await listenHttp(network, port, { identity }, costingCpu(process, handler), (error) =>
+      telemetry.log('error', String(error)),
+    );
     await told;
     listener.close();
     return 0;

@@ -91,7 +91,7 @@ export function serve<Request>(process: Process, port: number, protocol: Protoco
   const talk = async (connection: Connection): Promise<void> => {
     if (protocol.banner) await connection.send(protocol.banner);
     for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
-      process.spendCpu(REQUEST_CPU_MS);
+      await process.spendCpu(REQUEST_CPU_MS);
       const [text, fields] = [textIn(message), fieldsIn(message)];
       if (text !== undefined && !fields) return connection.send(await protocol.hello(text));
       if (fields?.to !== protocol.name) return;

@@ -24,8 +24,11 @@ function configurationOf({ argv, cwd, files }: Process): Configuration {
   return readConfiguration([...files.readText(path).split('\n'), ...linesOfArguments(options)]);
 }
 
+const COMMAND_CPU_MS = 0.01;
+
 /** Serves one connection until either side ends it. */
-async function serveClient(server: ServerState, connection: Connection, nowMs: () => number, onWrite: (words: readonly string[]) => void) {
+async function serveClient(process: Process, server: ServerState, connection: Connection, onWrite: (words: readonly string[]) => void) {
+  const nowMs = (): number => process.clock.wallMs();
   const reader = respReader({ inline: true });
   let sending: Promise<void> = Promise.resolve();
   // One after the other, so that replies and messages of subscriptions do not overtake each other; a client that is gone needs none.
@@ -40,6 +43,8 @@ async function serveClient(server: ServerState, connection: Connection, nowMs: (
     for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
       reader.push(typeof message === 'string' || message instanceof Uint8Array ? message : '');
       for (let value = reader.next(); value !== undefined; value = reader.next()) {
+        const work = process.spendCpu(COMMAND_CPU_MS);
+        if (work) await work;
         const reply = session.run(Array.isArray(value) ? (value as readonly Reply[]).map(String) : []);
         if (reply !== undefined) send(encodeReply(reply));
       }
@@ -132,7 +137,7 @@ async function run(process: Process, server: ServerState, persistence: Persisten
   let listener;
   try {
     listener = await process.network.listen(port, address, (connection) => {
-      serveClient(server, connection, nowMs, onWrite).catch((error: unknown) => process.telemetry.log('error', String(error)));
+      serveClient(process, server, connection, onWrite).catch((error: unknown) => process.telemetry.log('error', String(error)));
     });
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;

@@ -56,7 +56,7 @@ export function createDependencies(
     const nowMs = clock.monotonicMs();
     if (!dependency.resolved && dependency.last && nowMs - dependency.calledMs < UNKNOWN_NAME_MS) return dependency.last;
     dependency.calledMs = nowMs;
-    process.spendCpu(CALL_CPU_MS);
+    await process.spendCpu(CALL_CPU_MS);
     const outcome = await call(process, dependency, chain);
     if (!outcome) return undefined;
     const { service, ok, answer } = outcome;

@@ -1,5 +1,15 @@
 /** The ports of a stand-in. Each takes connections, and speaks HTTP or gRPC's health protocol as its client begins. */
-import { NetworkError, serveHttp, serveRpc, type Connection, type HttpHandler, type Identity, type Message, type Process } from '#host';
+import {
+  costingCpu,
+  NetworkError,
+  serveHttp,
+  serveRpc,
+  type Connection,
+  type HttpHandler,
+  type Identity,
+  type Message,
+  type Process,
+} from '#host';
 import type { ImageFacts } from '../facts/index.ts';
 import { settingOf } from '../facts/settings.ts';
 import type { Hints } from './hints.ts';
@@ -11,6 +21,7 @@ const CHECKED_ADDRESS = /(?:localhost|127\.0\.0\.1|addr[= ])[: /](\d{2,5})\b/g;
 /** Launch scripts pass these variables on as arguments. */
 const OPTIONS_KEY = /_(OPTS|OPTIONS|ARGS|FLAGS)$/;
 const SERVICE_LINK_KEY = /_SERVICE_(HOST|PORT)|_PORT_\d+_/;
+const HEALTH_CHECK_CPU_MS = 1;
 const YEAR_MS = 365 * 86_400_000;
 
 const portsIn = (text: string, pattern: RegExp): number[] => [...text.matchAll(pattern)].map(([, port]) => Number(port));
@@ -65,12 +76,16 @@ function selfSigned({ crypto, clock, hostname }: Process): Identity {
 }
 
 function serveEither(process: Process, connection: Connection, handler: HttpHandler): void {
+  const check = async (): Promise<{ status: string }> => {
+    await process.spendCpu(HEALTH_CHECK_CPU_MS);
+    return { status: 'SERVING' };
+  };
   connection.consume((first) => {
     let take: ((message: Message) => void) | undefined;
     const peeked: Connection = { ...connection, consume: (consumer) => connection.consume((take = consumer)) };
     const isRpc = (first as { data?: { kind?: string } }).data?.kind !== undefined;
-    if (isRpc) serveRpc(peeked, { unary: { 'grpc.health.v1.Health/Check': () => Promise.resolve({ status: 'SERVING' }) } });
-    else serveHttp(peeked, handler, (error) => process.telemetry.log('error', String(error)));
+    if (isRpc) serveRpc(peeked, { unary: { 'grpc.health.v1.Health/Check': check } });
+    else serveHttp(peeked, costingCpu(process, handler), (error) => process.telemetry.log('error', String(error)));
     take?.(first);
   });
 }

@@ -7,13 +7,13 @@ import { isConfigured } from '../facts/settings.ts';
 import { checkStartup } from '../facts/startup.ts';
 import { isListed } from './binaries.ts';
 import { demoOf } from './demos.ts';
-import { CALLS_PER_REQUEST_MAX, createDependencies } from './dependencies.ts';
+import { CALLS_PER_REQUEST_MAX, createDependencies, type Dependencies } from './dependencies.ts';
 import { configFiles, type Hints } from './hints.ts';
 import { namedServices, settingsOfArguments } from './named-services.ts';
 import { failuresOf, pageHandler } from './page.ts';
 import { knownPortsOf, listenWhereFree, portsOf } from './ports.ts';
 import { markRequired, waitForRequired } from './required-services.ts';
-import { createTraffic } from './traffic.ts';
+import { createTraffic, type Traffic } from './traffic.ts';
 
 /** What a stand-in stands for. */
 export interface Original {
@@ -48,6 +48,13 @@ function serverFacts({ name }: Process, { facts }: Original): ImageFacts | undef
 function loadPauseMs({ env, argv }: Process): number {
   const given = [...settingsOfArguments(argv), ...Object.entries(env)].find(([key, value]) => USERS_KEY.test(key) && /^\d+$/.test(value));
   return Math.round(USERS.thinkMs / Math.min(USERS.max, Number(given?.[1] ?? USERS.usual)));
+}
+
+/** Sends one request of a load generator, which doesn't wait for it before the next. */
+async function sendRequest({ clock }: Process, dependencies: Dependencies, traffic: Traffic): Promise<void> {
+  const startMs = clock.monotonicMs();
+  const calls = await dependencies.round({ traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX });
+  await traffic.served(undefined, failuresOf(calls), clock.monotonicMs() - startMs);
 }
 
 /** Serves until told to end. In an init container or a Job it calls its services once, and ends well. */
@@ -108,8 +115,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
       await print(
         `it generates load: a request every ${pauseMs} ms. USERS sets the rate (${USERS.usual} unless given, at most ${USERS.max})`,
       );
-      const chain = { traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX };
-      clock.every(pauseMs, () => void dependencies.round(chain).then((calls) => traffic.served(undefined, failuresOf(calls))));
+      clock.every(pauseMs, () => void sendRequest(process, dependencies, traffic));
     }
   }
   await told;

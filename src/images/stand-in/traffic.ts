@@ -4,7 +4,8 @@ import type { Process } from '#host';
 /** What a stand-in uses while nobody calls it. */
 export const IDLE_USAGE = { cpuMillis: 2, memoryBytes: 33_554_432 } as const;
 
-const REQUEST_CPU_MS = 4;
+/** This comes on top of what any HTTP request costs, such as a probe. */
+const REQUEST_CPU_MS = 3;
 /** A request's memory is held until the end of the next period. */
 const REQUEST_BYTES = 262_144;
 const HELD_BYTES_MAX = 67_108_864;
@@ -14,8 +15,18 @@ const LINES_PER_PERIOD_MAX = 20;
 
 /** The books of one stand-in. */
 export interface Traffic {
-  /** A request without a `line` of its own is only in the summary of its minute. `failing`: the services that failed it. */
-  served(line: string | undefined, failing: readonly string[]): Promise<void>;
+  /**
+   * A request without a `line` of its own is only in the summary of its minute. `failing`: the services that failed it.
+   * A load generator also gives the latency that it saw.
+   */
+  served(line: string | undefined, failing: readonly string[], latencyMs?: number): Promise<void>;
+}
+
+function latencyText(latenciesMs: number[]): string {
+  if (latenciesMs.length === 0) return '';
+  latenciesMs.sort((a, b) => a - b);
+  const percentile = (share: number): number => Math.round(latenciesMs[Math.ceil(share * latenciesMs.length) - 1]!);
+  return `; latency p50 ${percentile(0.5)} ms, p99 ${percentile(0.99)} ms`;
 }
 
 /** Keeps the books; without requests there is no timer. Like a collected heap, its memory stays below the limit (0: none). */
@@ -27,6 +38,7 @@ export function createTraffic(process: Process, memoryLimitBytes: number, log: (
   ]);
   const culprits = new Set<string>();
   let [held, requests, lines, unlogged, failed] = [0, 0, 0, 0, 0];
+  const latenciesMs: number[] = [];
   const turn = (): void => {
     [held, requests, lines] = [requests, 0, 0];
     process.declareUsage({ cpuMillis: 0, memoryBytes: Math.min(roomBytes, held * REQUEST_BYTES) });
@@ -34,18 +46,19 @@ export function createTraffic(process: Process, memoryLimitBytes: number, log: (
   };
   const summarise = (): void => {
     void log(
-      `${failed ? 'WARN' : 'INFO'} requests in the last minute: ${unlogged}${failed ? `, ${failed} without ${[...culprits].join(', ')}` : ''}`,
+      `${failed ? 'WARN' : 'INFO'} requests in the last minute: ${unlogged}${failed ? `, ${failed} without ${[...culprits].join(', ')}` : ''}${latencyText(latenciesMs.splice(0))}`,
     );
     [unlogged, failed] = [0, 0];
     culprits.clear();
   };
   return {
-    async served(line, failing) {
-      process.spendCpu(REQUEST_CPU_MS);
+    async served(line, failing, latencyMs) {
+      await process.spendCpu(REQUEST_CPU_MS);
       total.add(1, failing.length ? 'degraded' : 'ok');
       if (held + requests++ === 0) clock.after(PERIOD_MS, turn);
       if (line !== undefined && lines++ < LINES_PER_PERIOD_MAX) return process.stdout.write(`${line}\n`);
       if (unlogged++ === 0) clock.after(SUMMARY_MS, summarise);
+      if (latencyMs !== undefined) latenciesMs.push(latencyMs);
       if (failing.length) failed++;
       for (const service of failing) culprits.add(service);
     },

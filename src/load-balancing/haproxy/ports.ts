@@ -1,5 +1,5 @@
 /** The ports that HAProxy listens on. A port that a reload leaves as it is stays open, and so do its connections. */
-import { listenHttp, NetworkError, type Address, type Listener, type Peer, type Process } from '#host';
+import { costingCpu, listenHttp, NetworkError, type Address, type Listener, type Peer, type Process } from '#host';
 import { addressesOf } from '#shell';
 import { typeOf, type Endpoint } from './configuration.ts';
 import { serveRequest } from './http-mode.ts';
@@ -72,7 +72,13 @@ export class Ports {
     if (!address) throw new NetworkError('EADDRNOTAVAIL', 'bind: invalid address');
     const arrivalOf = (client: Peer): Arrival => ({ ...(this.#bindings.get(key) ?? binding), client });
     return binding.isHttp
-      ? listenHttp(network, binding.port, { address }, (request) => serveRequest(arrivalOf(request.peer), request), this.onFault)
+      ? listenHttp(
+          network,
+          binding.port,
+          { address },
+          costingCpu(this.process, (request) => serveRequest(arrivalOf(request.peer), request)),
+          this.onFault,
+        )
       : network.listen(binding.port, { address, handOver: (client, refusedBy) => handOver(arrivalOf(client), refusedBy) }, () => undefined);
   }
 }

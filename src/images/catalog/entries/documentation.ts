@@ -14,13 +14,14 @@ import { checkedServer } from '../../facts/startup.ts';
 
 const HPA_EXAMPLE = requireFacts('registry.k8s.io/hpa-example');
 
-/** What one page costs. It takes as long, so one caller keeps at most one processor busy. */
+/** What one page costs. It takes at least as long, so one caller keeps at most one processor busy. */
 const PAGE_CPU_MS = 90;
 
 const busyPage: Program = (process) =>
-  serveUntilTerminated(process, 80, async () => {
-    process.spendCpu(PAGE_CPU_MS);
-    await process.clock.sleep(PAGE_CPU_MS);
+  serveUntilTerminated(process, 80, async ({ signal }) => {
+    const work = process.spendCpu(PAGE_CPU_MS);
+    if (work) signal.addEventListener('abort', work.cancel);
+    await Promise.all([work, process.clock.sleep(PAGE_CPU_MS)]);
     return text('OK!');
   });
 
