@@ -1,4 +1,5 @@
 /** This module has the add-ons that users install into a cluster, such as ingress, metrics, logging and storage. */
+export { dnsClient } from './dns-client/dns-client.ts';
 export { logAgent } from './logging/agent.ts';
 export { logStore } from './logging/store.ts';
 export { metricsServer } from './metrics-server/metrics-server.ts';

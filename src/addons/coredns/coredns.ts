@@ -1,24 +1,18 @@
 /** CoreDNS 1.12: answers for the cluster's names from Services and EndpointSlices, forwards the rest, health on 8080, ready on 8181, metrics on 9153. */
 import type { EndpointSlice } from '#api';
 import { createInformer, inClusterConfig, resources, restClient } from '#client';
-import {
-  queryServer,
-  DnsError,
-  listenHttp,
-  readResolverConfiguration,
-  withFlags,
-  type Datagram,
-  type DnsQuery,
-  type FlagProgram,
-  type Process,
-  type Program,
-} from '#host';
+import { listenHttp, readResolverConfiguration, withFlags, type DnsQuery, type FlagProgram, type Process, type Program } from '#host';
 import { releaseOf } from '#releases';
 import { errorMessage, type FlagNames } from '#stdlib';
-import { IGNORED_PLUGINS, parseCorefile, type ServerBlock } from './corefile.ts';
+import { cacheSettingsOf } from './cache.ts';
+import { hasPlugin, IGNORED_PLUGINS, parseCorefile, type ServerBlock } from './corefile.ts';
+import { createQueryCosts, OBJECT_BYTES, resizableMemory, type QueryCosts } from './costs.ts';
+import { createForwarder, maxConcurrentOf } from './forward.ts';
 import { createLoopDetector } from './loop.ts';
-import { answerBy, blockFor, withPatterns, type PluginSurroundings } from './plugins.ts';
+import { createDnsMetrics, metricsPage, type DnsMetrics } from './metrics.ts';
+import { withPatterns, type PluginSurroundings } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
+import { createResponder } from './responder.ts';
 
 const DEFAULT_TTL = 5;
 
@@ -52,6 +46,15 @@ function watchNames(process: Process, block: ServerBlock): { names: ClusterNames
     if (own?.size === 0) byService.delete(keyOf(slice));
   };
   slices.addHandler({ added: put, updated: (slice) => put(slice), deleted: remove });
+  const resize = resizableMemory(process);
+  const bytesOf = ({ endpoints }: EndpointSlice): number => (endpoints?.length ?? 0) * OBJECT_BYTES;
+  slices.addHandler({
+    added: (slice) => resize(bytesOf(slice)),
+    updated: (slice, old) => resize(bytesOf(slice) - bytesOf(old)),
+    deleted: (slice) => resize(-bytesOf(slice)),
+  });
+  for (const informer of [services, namespaces])
+    informer.addHandler({ added: () => resize(OBJECT_BYTES), deleted: () => resize(-OBJECT_BYTES) });
   const informers = [services, slices, namespaces];
   for (const informer of informers) informer.run(new AbortController().signal);
   return {
@@ -78,27 +81,12 @@ function watchNames(process: Process, block: ServerBlock): { names: ClusterNames
   };
 }
 
-/** Without the loop plugin, a query that goes round in a loop ends here. */
-const CONCURRENT_FORWARDS_MAX = 200;
-
 /** How the plug-ins reach files and other servers. */
-function surroundingsOf(process: Process, names: ClusterNames): PluginSurroundings {
+function surroundingsOf(process: Process, names: ClusterNames, metrics: DnsMetrics): PluginSurroundings {
   const { files } = process;
-  let forwards = 0;
   return {
     names,
-    async forward(server, query) {
-      if (forwards >= CONCURRENT_FORWARDS_MAX) return { id: query.id, rcode: 'SERVFAIL', authoritative: false, answers: [] };
-      forwards++;
-      try {
-        return await queryServer(process, server, query.name, query.type);
-      } catch (error) {
-        if (!(error instanceof DnsError)) throw error;
-        return undefined;
-      } finally {
-        forwards--;
-      }
-    },
+    forward: createForwarder(process, metrics),
     serversOf: () => readResolverConfiguration(files).servers,
     linesOf: (path) => (files.stat(path)?.kind === 'file' ? files.readText(path).split('\n') : []),
   };
@@ -113,7 +101,7 @@ function followCorefile(
   path: string,
   first: readonly ServerBlock[],
   onReload: (blocks: readonly ServerBlock[]) => void,
-): () => readonly ServerBlock[] {
+): void {
   const { files, clock, stdout } = process;
   let blocks = first;
   let text = files.readText(path);
@@ -127,14 +115,19 @@ function followCorefile(
     }
   };
   clock.every(RELOAD_MS, () => {
-    if (!blocks.some(({ plugins }) => plugins.some(({ name }) => name === 'reload')) || files.stat(path)?.kind !== 'file') return;
+    if (!blocks.some((block) => hasPlugin(block, 'reload')) || files.stat(path)?.kind !== 'file') return;
     const now = files.readText(path);
     if (now === text) return;
     text = now;
     void reload(now);
   });
-  return () => blocks;
 }
+
+/** These plugins warn about any other property. */
+const IMPLEMENTED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
+  cache: ['success', 'denial', 'disable', 'servfail'],
+  forward: ['max_concurrent'],
+};
 
 /** The blocks of a Corefile. Throws an Error with CoreDNS' text. */
 async function blocksOf(process: Process, text: string, path: string): Promise<readonly ServerBlock[]> {
@@ -142,10 +135,18 @@ async function blocksOf(process: Process, text: string, path: string): Promise<r
   if (!blocks.length) throw new Error(`${path}: no server block`);
   for (const name of new Set(blocks.flatMap(({ plugins }) => plugins.map((plugin) => plugin.name))))
     if (IGNORED_PLUGINS.includes(name)) await process.stdout.write(`[WARNING] plugin/${name}: this plugin has no effect in this lab\n`);
+  for (const plugin of new Set(blocks.flatMap(({ plugins }) => plugins))) {
+    // Invalid settings have to fail before a reload replaces anything.
+    if (plugin.name === 'cache') cacheSettingsOf(plugin);
+    if (plugin.name === 'forward') maxConcurrentOf(plugin);
+    for (const [property = ''] of plugin.properties)
+      if (IMPLEMENTED_PROPERTIES[plugin.name]?.includes(property) === false)
+        await process.stdout.write(`[WARNING] plugin/${plugin.name}: ${property} has no effect in this lab\n`);
+  }
   return withPatterns(process, blocks);
 }
 
-async function serveHealth(process: Process, isSynced: () => boolean): Promise<void> {
+async function serveHealth(process: Process, isSynced: () => boolean, costs: QueryCosts): Promise<void> {
   const { network, telemetry } = process;
   const fault = (error: unknown): void => telemetry.log('error', String(error));
   const plain = (status: number, body: string) =>
@@ -162,37 +163,10 @@ async function serveHealth(process: Process, isSynced: () => boolean): Promise<v
     network,
     9153,
     {},
-    ({ path }) => (path === '/metrics' ? plain(200, telemetry.metrics.text()) : plain(404, '404 page not found\n')),
+    ({ path }) => (path === '/metrics' ? plain(200, metricsPage(process, costs.inFlight())) : plain(404, '404 page not found\n')),
     fault,
   );
 }
-
-function countersOf({ telemetry }: Process) {
-  const requests = telemetry.metrics.counter('coredns_dns_requests_total', 'Queries received.', [
-    'family',
-    'proto',
-    'server',
-    'type',
-    'view',
-    'zone',
-  ]);
-  const responses = telemetry.metrics.counter('coredns_dns_responses_total', 'Responses sent, by result.', [
-    'plugin',
-    'rcode',
-    'server',
-    'view',
-    'zone',
-  ]);
-  return { requests, responses };
-}
-
-const durationHistogram = ({ telemetry }: Process) =>
-  telemetry.metrics.histogram(
-    'coredns_dns_request_duration_seconds',
-    'Seconds from a query to its response.',
-    Array.from({ length: 16 }, (_, at) => 0.00025 * 2 ** at),
-    ['server', 'view', 'zone'],
-  );
 
 const versionOf = (process: Process): string => releaseOf(process).images.coredns.slice(1);
 const banner = (process: Process): string => `CoreDNS-${versionOf(process)}\nlinux/amd64, ${releaseOf(process).coreDnsBuild}\n`;
@@ -208,15 +182,20 @@ const serve: FlagProgram = async (process, flags) => {
     await process.stdout.write(`${errorMessage(error)}\n`);
     return 1;
   }
-  const block = first.find(({ plugins }) => plugins.some(({ name }) => name === 'kubernetes')) ?? first[0]!;
+  const block = first.find((each) => hasPlugin(each, 'kubernetes')) ?? first[0]!;
   const { names, isSynced } = watchNames(process, block);
-  const surroundings = surroundingsOf(process, names);
+  const metrics = createDnsMetrics(telemetry.metrics);
+  const costs = createQueryCosts(process);
+  const surroundings = surroundingsOf(process, names, metrics);
   const loops = createLoopDetector(process, surroundings);
-  const blocks = followCorefile(process, path, first, (reloaded) => loops.probe(reloaded));
-  const { requests, responses } = countersOf(process);
-  const duration = durationHistogram(process);
-  await serveHealth(process, isSynced);
+  await serveHealth(process, isSynced, costs);
   const socket = await network.datagram(block.port);
+  const responder = createResponder(process, { socket, surroundings, metrics, costs, isSynced });
+  const configure = (blocks: readonly ServerBlock[]): void => {
+    responder.configure(blocks);
+    loops.probe(blocks);
+  };
+  followCorefile(process, path, first, configure);
   await process.stdout.write(`${first.map(({ zone, port }) => `${zone}:${port}\n`).join('')}${banner(process)}`);
   const lameDuckMs =
     Number.parseFloat(block.plugins.find(({ name }) => name === 'health')?.properties.find(([name]) => name === 'lameduck')?.[1] ?? '0') *
@@ -230,30 +209,16 @@ const serve: FlagProgram = async (process, flags) => {
           .then(() => clock.after(lameDuckMs, () => resolve(0))),
     ),
   );
-  const respond = async ({ from, payload }: Datagram): Promise<void> => {
-    const query = payload as unknown as DnsQuery;
-    const server = `dns://:${block.port}`;
-    requests.add(1, '1', 'udp', server, query.type, '', '.');
-    const startedMs = clock.monotonicMs();
-    const answer = await answerBy(blocks(), query, surroundings);
-    duration.observe((clock.monotonicMs() - startedMs) / 1000, server, '', '.');
-    responses.add(1, 'kubernetes', answer.rcode, server, '', '.');
-    socket.send(from.address, from.port, answer as unknown as Readonly<Record<string, unknown>>);
-    if (blockFor(blocks(), query.name)?.plugins.some(({ name }) => name === 'log'))
-      await process.stdout.write(
-        `[INFO] ${from.address}:${from.port} - ${query.id} "${query.type} IN ${query.name}. udp" ${answer.rcode} qr,aa,rd\n`,
-      );
-  };
   const serve = async (): Promise<number> => {
     for (;;) {
       const datagram = await socket.receive();
       const fatal = loops.check(datagram.payload as unknown as DnsQuery, datagram.from);
       if (fatal) return process.stdout.write(fatal).then(() => 1);
       // A server that is asked in turn and does not answer must not hold up the other questions.
-      respond(datagram).catch((error: unknown) => telemetry.log('error', String(error)));
+      responder.respond(datagram).catch((error: unknown) => telemetry.log('error', String(error)));
     }
   };
-  loops.probe(first);
+  configure(first);
   return Promise.race([serve(), stopped]);
 };
 

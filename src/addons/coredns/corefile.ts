@@ -26,6 +26,19 @@ export const IGNORED_PLUGINS: readonly string[] =
   etcd file geoip grpc header import k8s_external local metadata minimal multisocket nsid on pprof root route53 secondary sign template timeouts
   tls trace transfer tsig view whoami`.split(/\s+/);
 
+export const hasPlugin = ({ plugins }: ServerBlock, name: string): boolean => plugins.some((plugin) => plugin.name === name);
+
+/** Returns a name of the Corefile as a query has it. */
+export const bare = (name: string): string => name.toLowerCase().replace(/(.)\.$/, '$1');
+
+export const isInZone = (name: string, zone: string): boolean => zone === '.' || `.${name}`.endsWith(`.${bare(zone)}`);
+
+/** Reads a plugin's argument, or throws. */
+export function wholeNumber(plugin: string, word: string): number {
+  if (!/^\d+$/.test(word)) throw new Error(`plugin/${plugin}: "${word}" must be a whole number that isn't negative`);
+  return Number(word);
+}
+
 /** Reads a Corefile. Throws an Error with CoreDNS' text. */
 export function parseCorefile(text: string, path: string): ServerBlock[] {
   const blocks: ServerBlock[] = [];

@@ -1,6 +1,7 @@
 /** The loop plugin: the server asks itself for a random name. If forwarding brings that query back again and again, there is a loop. */
-import type { DnsQuery, Process } from '#host';
-import type { ServerBlock } from './corefile.ts';
+import { queryServer, type DnsQuery, type Process } from '#host';
+import { ignoreFailure } from '#stdlib';
+import { hasPlugin, type ServerBlock } from './corefile.ts';
 import { upstreamsOf, type PluginSurroundings } from './plugins.ts';
 
 /** The probe itself arrives twice if no upstream responds. */
@@ -15,19 +16,17 @@ export interface LoopDetector {
 }
 
 /** Creates the detector. */
-export function createLoopDetector(
-  { random, telemetry }: Pick<Process, 'random' | 'telemetry'>,
-  surroundings: PluginSurroundings,
-): LoopDetector {
+export function createLoopDetector(process: Process, surroundings: PluginSurroundings): LoopDetector {
+  const { random } = process;
   const probes = new Map<string, { readonly block: ServerBlock; arrivals: number }>();
   return {
     probe(blocks) {
       probes.clear();
       for (const block of blocks) {
         const name = `${random.below(2 ** 30)}.${random.below(2 ** 30)}.${block.zone}`.toLowerCase().replace(/\.+$/, '');
-        if (!block.plugins.some((plugin) => plugin.name === 'loop') || !upstreamsOf(block, name, surroundings)?.length) continue;
+        if (!hasPlugin(block, 'loop') || !upstreamsOf(block, name, surroundings)?.servers.length) continue;
         probes.set(name, { block, arrivals: 0 });
-        surroundings.forward('127.0.0.1', { id: 1, name, type: 'HINFO' }).catch((error: unknown) => telemetry.log('error', String(error)));
+        ignoreFailure(queryServer(process, '127.0.0.1', name, 'HINFO'), 'only how often the probe arrives matters');
       }
     },
     check({ name }, from) {

@@ -1,14 +1,20 @@
 /** Server blocks at work: which block answers a name, and its plug-ins in CoreDNS' order: rewrite, hosts, kubernetes, forward. */
 import type { DnsAnswer, DnsQuery, DnsRecord, Process } from '#host';
 import { isDottedQuad, loadRegexps, PatternError } from '#stdlib';
-import type { CorefilePlugin, ServerBlock } from './corefile.ts';
+import { bare, isInZone, type CorefilePlugin, type ServerBlock } from './corefile.ts';
 import { answerFor, type ClusterNames } from './records.ts';
+
+/** Where a `forward` line sends queries. */
+interface Upstreams {
+  readonly block: ServerBlock;
+  readonly plugin: CorefilePlugin;
+  readonly servers: readonly string[];
+}
 
 /** What the plug-ins stand on. */
 export interface PluginSurroundings {
   readonly names: ClusterNames;
-  /** Asks a server; undefined where it does not answer. */
-  readonly forward: (server: string, query: DnsQuery) => Promise<DnsAnswer | undefined>;
+  readonly forward: (upstreams: Upstreams, query: DnsQuery) => Promise<DnsAnswer>;
   /** Name servers of a resolver file that `forward` names. */
   readonly serversOf: (path: string) => readonly string[];
   /** Lines of a hosts file; none where there is no such file. */
@@ -17,12 +23,11 @@ export interface PluginSurroundings {
 
 const HOSTS_TTL = 3600;
 
-const isBelow = (name: string, zone: string): boolean => zone === '.' || name === zone || name.endsWith(`.${zone}`);
-const bare = (name: string): string => name.toLowerCase().replace(/(.)\.$/, '$1');
+export const emptyAnswer = ({ id }: DnsQuery, rcode: DnsAnswer['rcode']): DnsAnswer => ({ id, rcode, authoritative: false, answers: [] });
 
 /** The block with the longest zone a name is in; undefined: none. */
 export function blockFor(blocks: readonly ServerBlock[], name: string): ServerBlock | undefined {
-  return blocks.filter(({ zone }) => isBelow(name, bare(zone))).sort((a, b) => b.zone.length - a.zone.length)[0];
+  return blocks.filter(({ zone }) => isInZone(name, zone)).sort((a, b) => b.zone.length - a.zone.length)[0];
 }
 
 const pluginsOf = (block: ServerBlock, name: string): CorefilePlugin[] => block.plugins.filter((plugin) => plugin.name === name);
@@ -85,30 +90,25 @@ function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginSurroundi
 }
 
 /** The servers that a block forwards a name to; undefined if it doesn't forward that name. Every loopback address is the server's own. */
-export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: PluginSurroundings): string[] | undefined {
-  return pluginsOf(block, 'forward')
-    .find(({ args }) => isBelow(name, bare(args[0] ?? '.')))
-    ?.args.slice(1)
+export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: PluginSurroundings): Upstreams | undefined {
+  const plugin = pluginsOf(block, 'forward').find(({ args }) => isInZone(name, args[0] ?? '.'));
+  if (!plugin) return undefined;
+  const servers = plugin.args
+    .slice(1)
     .flatMap((target) => (target.startsWith('/') ? serversOf(target) : [target.replace(/^dns:\/\//, '').replace(/:53$/, '')]))
     .map((server) => (/^(127(\.\d+){3}|::1)$/.test(server) ? '127.0.0.1' : server));
+  return { block, plugin, servers };
 }
 
 async function forwarded(block: ServerBlock, query: DnsQuery, surroundings: PluginSurroundings): Promise<DnsAnswer> {
-  const refused: DnsAnswer = { id: query.id, rcode: 'REFUSED', authoritative: false, answers: [] };
-  const servers = upstreamsOf(block, query.name, surroundings);
-  if (!servers) return refused;
-  for (const server of servers) {
-    const answer = await surroundings.forward(server, query);
-    if (answer) return { ...answer, id: query.id };
-  }
+  const upstreams = upstreamsOf(block, query.name, surroundings);
+  if (!upstreams) return emptyAnswer(query, 'REFUSED');
   // Beyond the cluster there is no Internet in the lab: nothing resolves there.
-  return { ...refused, rcode: servers.length > 0 ? 'SERVFAIL' : 'NXDOMAIN' };
+  return upstreams.servers.length > 0 ? surroundings.forward(upstreams, query) : emptyAnswer(query, 'NXDOMAIN');
 }
 
-/** The answer of the blocks to a question. */
-export async function answerBy(blocks: readonly ServerBlock[], query: DnsQuery, surroundings: PluginSurroundings): Promise<DnsAnswer> {
-  const block = blockFor(blocks, query.name);
-  if (!block) return { id: query.id, rcode: 'REFUSED', authoritative: false, answers: [] };
+/** Returns a block's answer to a query that isn't in its cache. */
+export async function answerBy(block: ServerBlock, query: DnsQuery, surroundings: PluginSurroundings): Promise<DnsAnswer> {
   const name = rewritten(block, query.name);
   const asked = { ...query, name };
   const answer =

@@ -133,6 +133,16 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     memoryBytes: 20 * MIB,
   },
   {
+    repository: 'tabernetes.example/dns-client',
+    versions: ['v1.0.0'],
+    path: '/dns-client',
+    program: lazyAddon('dnsClient'),
+    hasBusybox: true,
+    sizeBytes: 5_100_000,
+    cpuMillis: 1,
+    memoryBytes: 12 * MIB,
+  },
+  {
     repository: 'tabernetes.example/gateway-controller',
     versions: ['v1.0.0'],
     path: '/gateway-controller',

@@ -2,6 +2,7 @@
 export {
   cloudControllerManager,
   csiDriver,
+  dnsClient,
   fileServer,
   kubeRbacProxy,
   kubeStateMetrics,

@@ -36,7 +36,7 @@ const silence = (): void => undefined;
 const NO_METRICS: Telemetry['metrics'] = {
   counter: () => ({ add: silence }),
   gauge: () => ({ set: silence }),
-  histogram: () => ({ observe: silence }),
+  histogram: () => ({ observe: silence, observeMany: silence }),
   text: () => '',
 };
 const NO_NETWORK = { dial: () => Promise.reject(new NetworkError('ECONNREFUSED', 'connection refused')) } as unknown as Network;

@@ -37,6 +37,13 @@ export function familyText(name: string, help: string, samples: readonly MetricS
   return text;
 }
 
+function record({ buckets }: Family, series: Series, value: number, count: number): void {
+  series.value += value * count;
+  series.count += count;
+  const at = buckets.findIndex((bound) => value <= bound);
+  if (at >= 0) series.bucketCounts[at]! += count;
+}
+
 /** An empty registry. */
 export function createMetrics(): Metrics {
   const families = new Map<string, Family>();
@@ -104,13 +111,8 @@ export function createMetrics(): Metrics {
     histogram(name, help, buckets, labelNames = []) {
       const of = family(name, help, 'histogram', labelNames, buckets);
       return {
-        observe(value, ...labelValues) {
-          const series = seriesOf(of, labelValues);
-          series.value += value;
-          series.count++;
-          const at = of.buckets.findIndex((bound) => value <= bound);
-          if (at >= 0) series.bucketCounts[at]!++;
-        },
+        observe: (value, ...labelValues) => record(of, seriesOf(of, labelValues), value, 1),
+        observeMany: (count, value, ...labelValues) => record(of, seriesOf(of, labelValues), value, count),
       };
     },
     text: () => [...families.values()].map(expose).join(''),

@@ -25,6 +25,7 @@ export interface Gauge {
 /** A distribution over fixed buckets. */
 export interface Histogram {
   observe(value: number, ...labelValues: string[]): void;
+  observeMany(count: number, value: number, ...labelValues: string[]): void;
 }
 
 /** The metrics of one process, under the real components' names. */

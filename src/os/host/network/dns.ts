@@ -5,7 +5,7 @@
 import { isDottedQuad } from '#stdlib';
 import type { Clock } from '../machine/clock.ts';
 import type { Files } from '../storage/files.ts';
-import type { Address, Network } from './network.ts';
+import type { Address, Datagram, Network } from './network.ts';
 
 /** Types that are asked for in the lab. */
 export type DnsType = 'A' | 'AAAA' | 'SRV' | 'PTR' | 'CNAME' | 'NS' | 'SOA' | 'TXT' | 'HINFO';
@@ -15,6 +15,8 @@ export interface DnsQuery {
   readonly id: number;
   readonly name: string;
   readonly type: DnsType;
+  /** Makes the message a batch of this many equal queries. A server charges for all of them, and they share one answer. */
+  readonly count?: number;
 }
 
 /** A record of an answer; `data` is an address, a name, or for SRV `priority weight port target`. */
@@ -107,18 +109,30 @@ export function localAddressOf(files: Files, host: string): Address | undefined 
 }
 
 /** Asks one server, with its time-out and attempts. Rejects with DnsError `timeout` or `refused`. */
-export async function queryServer(resolver: Resolver, server: Address, name: string, type: DnsType): Promise<DnsAnswer> {
+export async function queryServer(
+  resolver: Resolver,
+  server: Address,
+  name: string,
+  type: DnsType,
+  { count = 1, attempts = ATTEMPTS, timeoutMs = TIMEOUT_MS } = {},
+): Promise<DnsAnswer> {
   const socket = await resolver.network.datagram(0);
+  let stopTimer: (() => void) | undefined;
   try {
-    for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
-      const query: DnsQuery = { id: attempt, name: name.toLowerCase().replace(/\.$/, ''), type };
+    // A slow server's answer to an earlier attempt still counts.
+    const answered = socket.receive();
+    for (let attempt = 1; attempt <= attempts; attempt++) {
+      const query: DnsQuery = { id: attempt, name: name.toLowerCase().replace(/\.$/, ''), type, ...(count > 1 && { count }) };
       const isSent = socket.send(server, DNS_PORT, query as unknown as Readonly<Record<string, unknown>>);
       if (!isSent) throw new DnsError('refused', name, server);
-      const answered = socket.receive().then(({ payload }) => payload as unknown as DnsAnswer);
-      const answer = await Promise.race([answered, resolver.clock.sleep(TIMEOUT_MS).then(() => undefined)]);
-      if (answer) return answer;
+      const datagram = await new Promise<Datagram | undefined>((resolve, reject) => {
+        stopTimer = resolver.clock.after(timeoutMs, () => resolve(undefined));
+        answered.then(resolve, reject);
+      });
+      if (datagram) return datagram.payload as unknown as DnsAnswer;
     }
   } finally {
+    stopTimer?.();
     socket.close();
   }
   throw new DnsError('timeout', name, server);
