@@ -18,9 +18,13 @@ export const CONTROLLER_PROGRAMS = ['kube-controller-manager', 'kube-scheduler']
 const HOST = '127.0.0.1';
 const ADMIN_GROUP = 'kubeadm:cluster-admins';
 /** The API server signs this certificate itself, and appends its authority. */
-const CERTIFICATE = 'certs/apiserver.crt';
+export const CERTIFICATE = 'certs/apiserver.crt';
+export const KEY = 'certs/apiserver.key';
+export const EGRESS_SOCKET = 'egress.sock';
 
 export interface RealOptions {
+  /** More flags for the API server. */
+  readonly flags?: Parameters<Sandbox['start']>[1];
   readonly hasControllers: boolean;
   /** The first of three consecutive ports. Without it, the system chooses free ones. */
   readonly port?: number;
@@ -63,16 +67,22 @@ export function startEtcd(sandbox: Sandbox, ports: Ports): string {
   return clientUrl;
 }
 
-function startApiServer(sandbox: Sandbox, ports: Ports, tokens: { readonly admin: string; readonly root: string }): void {
+function startApiServer(
+  sandbox: Sandbox,
+  ports: Ports,
+  tokens: { readonly admin: string; readonly root: string },
+  flags: RealOptions['flags'],
+): void {
   const write = (name: string, content: string | Buffer): void => writeFileSync(join(sandbox.folder, name), content);
   write('sa.key', generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ type: 'pkcs1', format: 'pem' }));
   write('tokens.csv', `${tokens.admin},kubernetes-admin,,${ADMIN_GROUP}\n${tokens.root},root,,system:masters\n`);
-  // Connections to webhooks, aggregated APIs, nodes and pods go through a proxy whose socket doesn't exist.
-  const connection = { proxyProtocol: 'HTTPConnect', transport: { uds: { udsName: join(sandbox.folder, 'absent.sock') } } };
+  // Connections to webhooks, aggregated APIs, nodes and pods go through a proxy whose socket doesn't exist, unless a test serves it.
+  const connection = { proxyProtocol: 'HTTPConnect', transport: { uds: { udsName: join(sandbox.folder, EGRESS_SOCKET) } } };
   const egressSelections = ['cluster', 'controlplane'].map((name) => ({ name, connection }));
   write('egress.json', JSON.stringify({ apiVersion: 'apiserver.k8s.io/v1beta1', kind: 'EgressSelectorConfiguration', egressSelections }));
 
   sandbox.start('kube-apiserver', {
+    ...flags,
     'etcd-servers': startEtcd(sandbox, ports),
     'bind-address': HOST,
     'advertise-address': HOST,
@@ -134,7 +144,7 @@ function connect(sandbox: Sandbox, port: number, token: string): Server {
             .on('error', reject)
             .end(JSON.stringify(request.body));
         });
-        return parseResponse(response.statusCode!, await text(response), response.headers.warning ?? '');
+        return { ...parseResponse(response.statusCode!, await text(response), response.headers.warning ?? ''), headers: response.headers };
       } catch (error) {
         return noResponse(errorMessage(error));
       }
@@ -147,11 +157,11 @@ function connect(sandbox: Sandbox, port: number, token: string): Server {
 }
 
 /** Requests are sent as kubeadm's administrator, as in the lab. */
-export async function startRealServer({ hasControllers, port }: RealOptions): Promise<RealServer> {
+export async function startRealServer({ hasControllers, port, flags }: RealOptions): Promise<RealServer> {
   const ports = await reservePorts(port);
   const tokens = { admin: randomUUID(), root: randomUUID() };
   const sandbox = createSandbox();
-  startApiServer(sandbox, ports, tokens);
+  startApiServer(sandbox, ports, tokens, flags);
   const root = connect(sandbox, ports.api, tokens.root);
   if (!(await poll(root, async () => isSuccess(await root.send({ path: '/readyz' }))))) throw new Error("kube-apiserver didn't get ready.");
   const binding = {

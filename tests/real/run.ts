@@ -11,13 +11,15 @@ import { discover, discoveryDifferences } from './discovery.ts';
 import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
 import { runFakeKubelets } from './fake-kubelets.ts';
 import { compareFlags } from './flags.ts';
+import { flowControlOnReal, reportFlowControl, writeFlowControl } from './flow-control.ts';
+import type { Observations } from './flow-control-probe.ts';
 import { recordHelmCases } from './helm-cases.ts';
 import { comparePackages } from './helm-packages.ts';
 import { recordReleases, reportReleases } from './helm-releases.ts';
 import { recordKubectl, reportKubectl } from './kubectl.ts';
 import { compareOwnCharts, withBothHelms } from './helm-template.ts';
 import { startLab } from './lab-server.ts';
-import { API_SERVER_PROGRAMS, CONTROLLER_PROGRAMS, startRealServer, type RealServer } from './real-server.ts';
+import { API_SERVER_PROGRAMS, CONTROLLER_PROGRAMS, startRealServer, type RealOptions, type RealServer } from './real-server.ts';
 import { formatDifference, reportRequests, type Report } from './report.ts';
 import { compareLive, isAnswered, record, type Selection } from './requests.ts';
 import { listDifferences, replaySample, writeDifferences, writeSample } from './sample.ts';
@@ -33,7 +35,7 @@ const USAGE = `Usage: npm run test:real -- [options]
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests to generate (default 4000), and how many edits (default 300)
   --only REGEXP  the parts (requests, controllers, describe, kubectl, etcdctl, charts, packages, releases, flags,
-                 bash, vim, yq, shell-errors), bases or scenarios to run
+                 flow-control, bash, vim, yq, shell-errors), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
@@ -44,7 +46,7 @@ const USAGE = `Usage: npm run test:real -- [options]
 const SAMPLE = { seed: 'sample', count: 800 };
 const PORT_MAX = 65533;
 
-interface Options {
+interface Options extends Pick<RealOptions, 'flags'> {
   readonly version: Minor;
   readonly show: number;
   readonly port: number | undefined;
@@ -67,8 +69,12 @@ function requirePrograms(programs: readonly string[]): void {
     throw new Error(`This test needs ${missing.join(', ')} on the PATH; docs/contribute/TESTING.md explains how to install them.`);
 }
 
-async function withRealServer<T>(hasControllers: boolean, { port, version }: Options, task: (real: RealServer) => Promise<T>): Promise<T> {
-  const real = await startRealServer({ hasControllers, port });
+async function withRealServer<T>(
+  hasControllers: boolean,
+  { port, version, flags }: Options,
+  task: (real: RealServer) => Promise<T>,
+): Promise<T> {
+  const real = await startRealServer({ hasControllers, port, flags });
   try {
     const { gitVersion } = await fetchBody<{ gitVersion: string }>(real, { path: '/version' });
     if (!gitVersion.startsWith(`v${version}.`)) throw new Error(`kube-apiserver is ${gitVersion}, but --version is ${version}.`);
@@ -115,6 +121,9 @@ async function compareControllers(names: readonly string[], options: Options): P
   return reportScenarios(names, fromReal, await runScenarios(lab, names).finally(lab.close), options.show);
 }
 
+const realFlowControl = (options: Options): Promise<Observations> =>
+  flowControlOnReal((flags, task) => withRealServer(false, { ...options, flags }, task));
+
 async function reportFlags({ version }: Options): Promise<Report> {
   const differences = await compareFlags(releaseNamed(version));
   return { isPassed: differences.length === 0, lines: [...differences, `${differences.length} commands and flags differ.`] };
@@ -140,6 +149,10 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
   if (only.test('describe')) {
     const run = async (): Promise<Report> => reportDescriptions(await withRealServer(false, options, describeOnReal), options.show);
     parts.push({ name: 'describe', programs: [...API_SERVER_PROGRAMS, 'kubectl'], run });
+  }
+  if (only.test('flow-control')) {
+    const run = async (): Promise<Report> => reportFlowControl(options.version, await realFlowControl(options));
+    parts.push({ name: 'flow-control', programs: API_SERVER_PROGRAMS, run });
   }
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
   if (only.test('packages')) parts.push({ name: 'packages', programs: ['helm'], run: () => withBothHelms(comparePackages) });
@@ -180,6 +193,7 @@ async function recordPart(name: string, options: Options): Promise<boolean> {
   const recorders: Record<string, () => unknown> = {
     controllers: async () => writeEndings(RECORDED_SCENARIOS, await runRealScenarios(RECORDED_SCENARIOS, options)),
     describe: async () => writeDescriptions(await withRealServer(false, options, describeOnReal)),
+    'flow-control': async () => writeFlowControl(options.version, await realFlowControl(options)),
     etcdctl: recordEtcdctl,
     charts: recordHelmCases,
     releases: recordReleases,

@@ -25,12 +25,14 @@ export interface ApiRequest {
   readonly path: string;
   readonly contentType?: string;
   readonly accept?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
 }
 
 export interface ApiResponse {
   readonly code: number;
   readonly body: JsonMap;
+  readonly headers?: Readonly<Record<string, string | string[] | undefined>>;
   readonly warnings: readonly string[];
 }
 
@@ -47,8 +49,8 @@ export const isSuccess = ({ code }: { readonly code: number }): boolean => code 
 export const noResponse = (message: string): ApiResponse => ({ code: NO_RESPONSE, body: { message }, warnings: [] });
 
 /** The user agent is fixed because it names the field manager. */
-export function headersOf({ contentType = 'application/json', accept = 'application/json' }: ApiRequest): Record<string, string> {
-  return { 'content-type': contentType, accept, 'user-agent': 'comparison' };
+export function headersOf({ contentType = 'application/json', accept = 'application/json', headers }: ApiRequest): Record<string, string> {
+  return { 'content-type': contentType, accept, 'user-agent': 'comparison', ...headers };
 }
 
 export function parseResponse(code: number, text: string, warningHeader: string): ApiResponse {

@@ -27,3 +27,4 @@ export { approvalOf, isProtectedGroup } from './apiextensions/approval.ts';
 export { kindsOfDefinition } from './apiextensions/custom-kind.ts';
 export { ownImageOf, type OwnImage } from './own-images.ts';
 export { applyPodDefaults } from './core/pod-with-defaults.ts';
+export { allRequestsOf, fixedLevelSpec, fixedSchemaSpec } from './flowcontrol/mandatory.ts';

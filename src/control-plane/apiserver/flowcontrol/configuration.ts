@@ -2,7 +2,7 @@
  * The FlowSchemas and PriorityLevelConfigurations every cluster begins with (apiserver pkg/apis/flowcontrol/bootstrap): two of each that
  * must be there, and those suggested for a cluster's own components.
  */
-import type { FlowSchema, PriorityLevelConfiguration } from '#api';
+import { allRequestsOf, fixedLevelSpec, fixedSchemaSpec, type FlowSchema, type PriorityLevelConfiguration } from '#api';
 import { isRemovedIn, type Change, type Release } from '#releases';
 import { danglingCondition } from './dangling.ts';
 
@@ -35,9 +35,12 @@ function resources(verbs: string, apiGroups: string, names: string, clusterScope
   };
 }
 
-const everything = (subjects: FlowSubject[]): Rules => [
-  { subjects, resourceRules: [resources('*', '*', '*', true)], nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }] },
-];
+const mandatorySchema = (name: string): FlowSchema => ({
+  kind: 'FlowSchema',
+  apiVersion,
+  metadata: meta(name),
+  spec: fixedSchemaSpec(name)!,
+});
 
 function schema(name: string, level: string, matchingPrecedence: number, method: '' | 'ByUser' | 'ByNamespace', rules: Rules): FlowSchema {
   return {
@@ -60,7 +63,7 @@ const scheduler = users('system:kube-scheduler');
 
 /** The flow schemas, the first asked first. */
 export const defaultFlowSchemas: readonly FlowSchema[] = Object.freeze([
-  schema('exempt', 'exempt', 1, '', everything(groups('system:masters'))),
+  mandatorySchema('exempt'),
   schema('probes', 'exempt', 2, '', [
     { subjects: everybody, nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }] },
   ]),
@@ -88,13 +91,13 @@ export const defaultFlowSchemas: readonly FlowSchema[] = Object.freeze([
       resourceRules: [resources('*', 'core', 'nodes nodes/status', true), resources('*', 'coordination.k8s.io', 'leases')],
     },
   ]),
-  schema('system-nodes', 'system', 500, 'ByUser', everything(groups('system:nodes'))),
-  schema('kube-controller-manager', 'workload-high', 800, 'ByNamespace', everything(controllerManager)),
-  schema('kube-scheduler', 'workload-high', 800, 'ByNamespace', everything(scheduler)),
-  schema('kube-system-service-accounts', 'workload-high', 900, 'ByNamespace', everything(systemAccounts('*'))),
-  schema('service-accounts', 'workload-low', 9_000, 'ByUser', everything(groups('system:serviceaccounts'))),
-  schema('global-default', 'global-default', 9_900, 'ByUser', everything(everybody)),
-  schema('catch-all', 'catch-all', 10_000, 'ByUser', everything(everybody)),
+  schema('system-nodes', 'system', 500, 'ByUser', allRequestsOf(groups('system:nodes'))),
+  schema('kube-controller-manager', 'workload-high', 800, 'ByNamespace', allRequestsOf(controllerManager)),
+  schema('kube-scheduler', 'workload-high', 800, 'ByNamespace', allRequestsOf(scheduler)),
+  schema('kube-system-service-accounts', 'workload-high', 900, 'ByNamespace', allRequestsOf(systemAccounts('*'))),
+  schema('service-accounts', 'workload-low', 9_000, 'ByUser', allRequestsOf(groups('system:serviceaccounts'))),
+  schema('global-default', 'global-default', 9_900, 'ByUser', allRequestsOf(everybody)),
+  mandatorySchema('catch-all'),
 ]);
 
 const RETIRED_BY: Readonly<Record<string, Change>> = {
@@ -104,15 +107,15 @@ const RETIRED_BY: Readonly<Record<string, Change>> = {
 
 export const isRetiredIn = (release: Release, name: string): boolean => isRemovedIn(release, { until: RETIRED_BY[name] });
 
-/** A level that serves a share of the requests at a time; the others wait in queues, or are refused where there are none. */
+/** A level that serves a share of the requests at a time; the others wait in queues. */
 function limited(
   name: string,
   nominalConcurrencyShares: number,
   lendablePercent: number,
-  queues = 0,
-  handSize = 0,
+  queues: number,
+  handSize: number,
 ): PriorityLevelConfiguration {
-  const limitResponse = queues ? { type: 'Queue', queuing: { queues, handSize, queueLengthLimit: 50 } } : { type: 'Reject' };
+  const limitResponse = { type: 'Queue', queuing: { queues, handSize, queueLengthLimit: 50 } };
   return {
     kind: 'PriorityLevelConfiguration',
     apiVersion,
@@ -129,7 +132,7 @@ export const defaultPriorityLevels: readonly PriorityLevelConfiguration[] = Obje
     metadata: meta('exempt'),
     spec: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } },
   },
-  limited('catch-all', 5, 0),
+  { kind: 'PriorityLevelConfiguration', apiVersion, metadata: meta('catch-all'), spec: fixedLevelSpec('catch-all')! },
   limited('system', 30, 33, 64, 6),
   limited('node-high', 40, 25, 64, 6),
   limited('leader-election', 10, 0, 16, 4),

@@ -4,6 +4,7 @@ import { defineKind } from '../define-kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { FlowSchema } from '../types.ts';
+import { fixedSchemaSpec, validateFixedSpec } from './mandatory.ts';
 import { validateFlowRule } from './rules.ts';
 
 const spec = path('spec');
@@ -31,7 +32,11 @@ function validate({ metadata, spec: wanted }: FlowSchema): FieldError[] {
       ? isDns1123Subdomain(level).map((message) => invalid(at, level, message))
       : [required(at, 'must reference a priority level')]),
   );
-  return [...errors, ...(wanted?.rules ?? []).flatMap((rule, index) => validateFlowRule(rule, spec.child('rules').index(index)))];
+  return [
+    ...errors,
+    ...(wanted?.rules ?? []).flatMap((rule, index) => validateFlowRule(rule, spec.child('rules').index(index))),
+    ...validateFixedSpec(metadata.name, wanted, fixedSchemaSpec(metadata.name)),
+  ];
 }
 
 /** The kind FlowSchema. */

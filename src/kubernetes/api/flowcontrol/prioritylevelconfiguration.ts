@@ -4,6 +4,7 @@ import { defineKind } from '../define-kind.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { PriorityLevelConfiguration } from '../types.ts';
+import { fixedLevelSpec, validateFixedSpec } from './mandatory.ts';
 
 type Limited = NonNullable<NonNullable<PriorityLevelConfiguration['spec']>['limited']>;
 
@@ -84,6 +85,7 @@ function validate({ metadata, spec: wanted }: PriorityLevelConfiguration): Field
     ...(limited
       ? validateLimited(limited, spec.child('limited'))
       : [required(spec.child('limited'), 'must not be empty when type is Limited')]),
+    ...validateFixedSpec(metadata.name, wanted, fixedLevelSpec(metadata.name)),
   ];
 }
 
