@@ -78,17 +78,20 @@ export const PATHS: readonly string[] = [
   '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/lock',
 ];
 
-/** These are queries for ConfigMaps, with the level that gets them. */
+/**
+ * These are queries for ConfigMaps, with the level that gets them. They name a version, because with etcd 3.4, kube-apiserver 1.33 would
+ * otherwise read from etcd what it reads from its cache with 3.5.
+ */
 export const LISTS: readonly (readonly [level: string, query: string])[] = [
-  ['listing', ''],
-  ['narrow', ''],
-  ['listing', 'limit=60'],
-  ['listing', 'labelSelector=none'],
+  ['listing', 'resourceVersion=0'],
+  ['narrow', 'resourceVersion=0'],
+  ['listing', 'resourceVersion=0&limit=60'],
+  ['listing', 'resourceVersion=0&labelSelector=none'],
   ['listing', 'fieldSelector=metadata.name=none'],
   ['listing', 'resourceVersion=1&limit=60'],
   ['listing', 'resourceVersion=1&limit=60&labelSelector=none'],
   ['listing', 'watch=1&timeoutSeconds=1&labelSelector=none'],
-  ['listing', 'watch=1&timeoutSeconds=1&labelSelector=none&resourceVersion=1'],
+  ['listing', 'watch=1&timeoutSeconds=1&labelSelector=none&sendInitialEvents=true&resourceVersionMatch=NotOlderThan'],
 ];
 
 export interface Burst {

@@ -151,6 +151,8 @@ export interface Exchange {
   readonly nowMs: number;
   /** Texts for Warning headers, in order, each once. */
   readonly warnings: Set<string>;
+  /** What the request costs. It's there once the request is executing. */
+  work?: RequestWork;
   readonly trace?: Trace;
   /** Hears of the object that the request wrote, for its span. */
   wrote?(object: KubeObject): void;

@@ -40,6 +40,7 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   const { info, trace, signal } = exchange;
   const steps = info.isResource && core.logging.verbosity >= TRACE_VERBOSITY ? [] : undefined;
   const work = new RequestWork(core.capacity, clock, info.method !== 'GET' && info.method !== 'HEAD', steps);
+  exchange.work = work;
   const abort = (): void => work.abort();
   signal.addEventListener('abort', abort, { once: true });
   if (isLongRunning(info)) return dispatchAndPay({ ...core, work }, exchange, work);

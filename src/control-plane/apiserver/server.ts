@@ -95,6 +95,7 @@ function spanAttributes(request: IncomingRequest, info: RequestInfo): Record<str
     'k8s.resource': subresource ? `${resource}/${subresource}` : resource,
     'k8s.namespace.name': namespace,
     'k8s.object.name': name,
+    ...(info.query.has('dryRun') && { 'k8s.dry_run': 'All' }),
   };
 }
 
@@ -190,9 +191,10 @@ async function runChain(
     spanDetails.trace = undefined;
     return admission.refusal;
   }
+  let exchange: Exchange | undefined;
   try {
     stagedAtOnce(trace, 'authorization', () => authorize(core, info, user, trace));
-    const exchange: Exchange = {
+    exchange = {
       info,
       auditId: spanDetails.auditId,
       release: core.config.release,
@@ -211,7 +213,7 @@ async function runChain(
     };
     return await execute(core, exchange, nowMs);
   } finally {
-    const released = admission && flowControl.release(admission);
+    const released = admission && flowControl.release(admission, exchange?.work?.paidMs ?? 0);
     if (released) await released;
   }
 }

@@ -14,6 +14,7 @@ export interface Step {
 export class RequestWork {
   /** Whether the client has left, or the request's time is up. */
   aborted = false;
+  paidMs = 0;
   private owedMs: number;
   private memoryBytes = 0;
   private running: CpuWork | undefined;
@@ -63,6 +64,7 @@ export class RequestWork {
   pay(): Promise<void> | undefined {
     if (this.aborted) return undefined;
     this.running = this.capacity.spendCpu(this.owedMs);
+    this.paidMs += this.owedMs;
     this.owedMs = 0;
     if (this.running) return this.running.then(this.capacity.holdMemory(this.memoryBytes));
     // One large request can exceed a memory limit, however briefly it runs.

@@ -7,6 +7,7 @@ import type { HttpAnswer, Stop } from '#host';
 import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
 import type { RequestInfo } from '../request-info.ts';
+import { requestTimeoutMs } from '../request-timeout.ts';
 import { distinguisherOf } from './classification.ts';
 import type { Ticket, Verdict } from './level.ts';
 import { ClientTable, levelLoad, type ClientCounts } from './load.ts';
@@ -56,6 +57,7 @@ export class FlowControl {
 
   /** Returns nothing for a request that isn't limited. Any other has to be released unless it's refused. */
   admit(info: RequestInfo, user: User, signal: AbortSignal): Admission | undefined {
+    const timeoutMs = requestTimeoutMs(this.core.config, info);
     const route = this.router.route(info, user);
     if (!route) return undefined;
     const { level, schema } = route;
@@ -73,14 +75,14 @@ export class FlowControl {
     };
     const verdict = level.enter(admission);
     if (verdict) this.decide(admission, verdict, 0);
-    else admission.waiting = this.wait(admission, signal);
+    else admission.waiting = this.wait(admission, timeoutMs, signal);
     return admission;
   }
 
   /** Frees the seats. It returns a promise if the response has to wait for the rest of its service time. */
-  release(admission: Admission): Promise<void> | undefined {
+  release(admission: Admission, cpuMs: number): Promise<void> | undefined {
     const { clock } = this.core;
-    const remainingMs = admission.dueMs === undefined ? 0 : admission.dueMs - clock.monotonicMs();
+    const remainingMs = admission.route.level.remainingServiceMs(admission, cpuMs);
     if (remainingMs > 0) return clock.sleep(remainingMs).then(() => this.finish(admission));
     this.finish(admission);
     return undefined;
@@ -92,10 +94,10 @@ export class FlowControl {
     return { startedMs: this.startedMs, atMs, clients: this.clients.list(atMs), levels };
   }
 
-  private async wait(admission: Admission, signal: AbortSignal): Promise<void> {
-    const { clock, config } = this.core;
+  private async wait(admission: Admission, timeoutMs: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.core;
     if (this.waitingCount++ === 0) this.stopRefreshing = clock.every(REFRESH_MS, () => this.router.refresh());
-    const limitMs = Math.min(WAIT_MS_MAX, WAIT_PART * config.requestTimeoutMs);
+    const limitMs = Math.min(WAIT_MS_MAX, WAIT_PART * timeoutMs);
     const verdict = await admission.route.level.wait(admission, limitMs, signal);
     if (--this.waitingCount === 0) this.stopRefreshing?.();
     this.decide(admission, verdict, clock.monotonicMs() - admission.arrivedMs);

@@ -2,7 +2,7 @@
  * One priority level at work. It gives a request its seats, queues it or rejects it.
  *
  * On a server with CPU to spare, a request takes almost no lab time, so even a burst would never fill a level. A level therefore counts
- * the seats that it gave out within one service time. Once those would fill half of it, its requests really take that time.
+ * the seats that came back sooner than on a real server. Once it would be half full, its requests really take their time.
  */
 import type { Clock } from '#host';
 import type { User } from '../authentication/user.ts';
@@ -11,11 +11,11 @@ import { DemandMeter, type Demand, type SeatBounds, type Shares } from './borrow
 import { FairQueues, type Queue, type Queuing } from './fair-queues.ts';
 import { RetryAfter } from './retry-after.ts';
 
-/** A small request holds its seat about this long on a real server. */
-const SERVICE_MS = 5;
+/** A small request holds its seat about this long on a real server, which is longer than it uses a CPU. */
+const SERVICE_MS_MIN = 5;
 
-export type Refusal = 'concurrency-limit' | 'queue-full' | 'time-out' | 'cancelled';
-export type Verdict = 'dispatched' | Refusal;
+/** As on a real server, a client that leaves a queue counts as a time-out. */
+export type Verdict = 'dispatched' | 'concurrency-limit' | 'queue-full' | 'time-out';
 
 /** One request at a level. The level fills in the optional fields. */
 export interface Ticket {
@@ -27,8 +27,6 @@ export interface Ticket {
   readonly arrivedMs: number;
   queue?: Queue<Ticket> | undefined;
   startedMs?: number;
-  /** The response mustn't be sent before this time. */
-  dueMs?: number;
   leaveQueue?: (verdict: Verdict) => void;
 }
 
@@ -46,8 +44,8 @@ export class Level {
   readonly queues = new FairQueues<Ticket>();
   readonly meter: DemandMeter;
   readonly retryAfter = new RetryAfter();
-  readonly counts = { requests: 0, dispatched: 0, rejected: 0, timedOut: 0, cancelled: 0, waitedMs: 0, executedMs: 0 };
-  private burstSinceMs = 0;
+  readonly counts = { requests: 0, dispatched: 0, rejected: 0, cancelled: 0, waitedMs: 0, executedMs: 0 };
+  private burstEndMs = 0;
   private burstSeats = 0;
 
   constructor(
@@ -90,8 +88,8 @@ export class Level {
 
   wait(ticket: Ticket, limitMs: number, signal: AbortSignal): Promise<Verdict> {
     return new Promise((resolve) => {
-      const cancel = (): void => this.giveUp(ticket, 'cancelled');
-      const stopTimer = this.clock.after(limitMs, () => this.giveUp(ticket, 'time-out'));
+      const cancel = (): void => this.giveUp(ticket);
+      const stopTimer = this.clock.after(limitMs, cancel);
       signal.addEventListener('abort', cancel);
       ticket.leaveQueue = (verdict) => {
         stopTimer();
@@ -104,6 +102,20 @@ export class Level {
       if (signal.aborted) cancel();
       else this.dispatch();
     });
+  }
+
+  /** Notes that a request's response is ready, and returns how much longer the request has to hold its seats. */
+  remainingServiceMs({ seats, startedMs }: Ticket, cpuMs: number): number {
+    const nowMs = this.clock.monotonicMs();
+    const dueMs = startedMs! + Math.max(SERVICE_MS_MIN, cpuMs);
+    if (this.isExempt || dueMs <= nowMs) return 0;
+    if (nowMs >= this.burstEndMs) {
+      this.burstEndMs = dueMs;
+      this.burstSeats = 0;
+    }
+    if (2 * (this.burstSeats + this.seatsInUse) >= this.limit) return dueMs - nowMs;
+    this.burstSeats += seats;
+    return 0;
   }
 
   /** Frees a dispatched request's seats, and returns how long it held them. */
@@ -129,18 +141,12 @@ export class Level {
     this.seatsInUse += ticket.seats;
     this.counts.dispatched++;
     if (ticket.queue) this.queues.start(ticket.queue, ticket);
-    if (nowMs - this.burstSinceMs > SERVICE_MS) {
-      this.burstSinceMs = nowMs;
-      this.burstSeats = 0;
-    }
-    this.burstSeats += ticket.seats;
-    if (!this.isExempt && 2 * Math.max(this.burstSeats, this.seatsInUse) >= this.limit) ticket.dueMs = nowMs + SERVICE_MS;
   }
 
-  private giveUp(ticket: Ticket, reason: Refusal): void {
-    ticket.leaveQueue!(reason);
+  private giveUp(ticket: Ticket): void {
+    ticket.leaveQueue!('time-out');
     this.counts.rejected++;
-    this.counts[reason === 'cancelled' ? 'cancelled' : 'timedOut']++;
+    this.counts.cancelled++;
     this.meter.add(-ticket.seats, this.clock.monotonicMs());
     this.dispatch();
   }

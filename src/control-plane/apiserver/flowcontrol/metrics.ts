@@ -21,8 +21,7 @@ export function createFlowMetrics(metrics: Metrics): FlowMetrics {
     decided({ schema, seats }, level, verdict, waitedMs) {
       const isDispatched = verdict === 'dispatched';
       if (isDispatched) dispatched.add(1, schema, level);
-      // A real server doesn't tell a client that left from one that waited too long.
-      else rejected.add(1, schema, level, verdict === 'cancelled' ? 'time-out' : verdict);
+      else rejected.add(1, schema, level, verdict);
       if (level !== 'exempt') waits.observe(waitedMs / 1000, String(isDispatched), schema, level);
       widths.observe(seats, schema, level);
     },

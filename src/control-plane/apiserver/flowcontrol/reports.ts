@@ -29,7 +29,11 @@ export function flowGauges(levels: readonly Level[], hasPriorityAndFairness: boo
     ]);
   };
   const byLevel = (name: string, help: string, read: (level: Level) => number): string =>
-    familyText(METRIC_PREFIX + name, help, levels.map((level) => [read(level), { priority_level: level.name }]));
+    familyText(
+      METRIC_PREFIX + name,
+      help,
+      levels.map((level) => [read(level), { priority_level: level.name }]),
+    );
   const bySchema = (name: string, help: string, at: typeof waitingAt, measure: typeof seatsOf): string => {
     const samples = levels.flatMap((level) => {
       const tickets = at(level);
@@ -66,8 +70,9 @@ function levelRows(levels: readonly Level[]): Row[] {
       DispatchedRequests RejectedRequests TimedoutRequests CancelledRequests`),
     ...levels.map(({ name, queues, isIdle, isQuiescing, executing, counts }) => {
       const activeQueues = [...queues.active.values()].filter(({ waiting }) => waiting.length > 0).length;
-      const { dispatched, rejected, timedOut, cancelled } = counts;
-      return [name, activeQueues, isIdle, isQuiescing, queues.waitingCount, executing.size, dispatched, rejected, timedOut, cancelled];
+      const { dispatched, rejected, cancelled } = counts;
+      // A real server counts time-outs as cancellations, and leaves their own column at 0.
+      return [name, activeQueues, isIdle, isQuiescing, queues.waitingCount, executing.size, dispatched, rejected, 0, cancelled];
     }),
   ];
 }
@@ -97,7 +102,18 @@ function requestRows(levels: readonly Level[], clock: Clock, hasDetails: boolean
     const { verb, path, namespace, name, group, version, resource, subresource } = ticket.info;
     const place = [queue?.index ?? -1, queue?.waiting.indexOf(ticket) ?? -1];
     const details = [user.name, verb, path, namespace, name, group ? `${group}/${version}` : version, resource, subresource];
-    return [level.name, schema, ...place, distinguisher, timeOf(arrivedMs), seats, 0, '0s', timeOf(startedMs), ...(hasDetails ? details : [])];
+    return [
+      level.name,
+      schema,
+      ...place,
+      distinguisher,
+      timeOf(arrivedMs),
+      seats,
+      0,
+      '0s',
+      timeOf(startedMs),
+      ...(hasDetails ? details : []),
+    ];
   };
   const detailNames = hasDetails ? ' UserName Verb APIPath Namespace Name APIVersion Resource SubResource' : '';
   return [

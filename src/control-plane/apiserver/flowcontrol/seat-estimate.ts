@@ -17,7 +17,8 @@ const LEVEL_PART_MAX = 0.15;
 function listSeats({ served, caches, config }: Core, { verb, group, version, resource, name, query }: RequestInfo): number {
   const isBySize = config.release.has('estimatesListsBySize');
   const hasRevision = Number(query.get('resourceVersion')) > 0;
-  if (verb === 'watch' && (!isBySize || (hasRevision && !isSet(query, 'sendInitialEvents')))) return 1;
+  const startsWithList = isSet(query, 'sendInitialEvents') ? isBySize : !hasRevision && config.release.has('estimatesWatchesAsLists');
+  if (verb === 'watch' && !startsWithList) return 1;
   const kind = served.at(group, version, resource);
   if (!kind?.storagePrefix) return 1;
   const { size, bytes } = caches.of(kind);

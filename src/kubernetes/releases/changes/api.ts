@@ -17,6 +17,10 @@ export const API_CHANGES = {
   warnsOfHeadlessServiceFields: '1.34',
   warnsOfUnknownFormats: '1.34',
   podSecurityChecksProbeHosts: '1.34',
+  /** A list's seats follow its bytes instead of its objects, and a watch with sendInitialEvents counts as a list. */
+  estimatesListsBySize: '1.34',
+  /** Any watch that starts with the existing objects takes the seats of a list. */
+  estimatesWatchesAsLists: '1.35',
   podSecurityTrustsUserNamespaces: '1.35',
   rewordsLabelErrors: '1.35',
   showsValueOfBrokenRule: '1.35',
@@ -24,6 +28,4 @@ export const API_CHANGES = {
   deprecatesPreferClose: '1.35',
   deprecatesExternalIps: '1.36',
   checksNumberFormats: '1.36',
-  /** A list's seats follow its bytes instead of its objects, and a watch's initial events count as a list. */
-  estimatesListsBySize: '1.34',
 } as const satisfies Changes;
