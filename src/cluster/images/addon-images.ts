@@ -58,6 +58,8 @@ const FILE_SERVER = {
   memoryBytes: 12 * MIB,
 } as const;
 
+const NOISY_CLIENT = { versions: ['v1.0.0'], program: lazyAddon('noisyClient'), sizeBytes: 6_800_000, cpuMillis: 5, memoryBytes: 16 * MIB } as const;
+
 const ADDON_IMAGES: readonly AddonImage[] = [
   { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },
   { repository: 'docker.io/prom/prometheus', ...PROMETHEUS },
@@ -160,15 +162,9 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     cpuMillis: 1,
     memoryBytes: 8 * MIB,
   },
-  {
-    repository: 'tabernetes.example/noisy-client',
-    versions: ['v1.0.0'],
-    path: '/noisy-client',
-    program: lazyAddon('noisyClient'),
-    sizeBytes: 6_800_000,
-    cpuMillis: 5,
-    memoryBytes: 16 * MIB,
-  },
+  { repository: 'tabernetes.example/noisy-client', path: '/noisy-client', ...NOISY_CLIENT },
+  // This name doesn't give away the cause of an incident.
+  { repository: 'tabernetes.example/node-agent', path: '/node-agent', ...NOISY_CLIENT },
   {
     repository: 'tabernetes.example/log-store',
     versions: ['v1.0.0'],

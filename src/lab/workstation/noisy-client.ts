@@ -43,7 +43,7 @@ items:
         containers:
         - name: ${NAME}
           image: tabernetes.example/noisy-client:v1.0.0
-          args: [--namespace=${NAMESPACE}, --objects=20, --size=200000, --qps=200, --concurrency=1000, --ignore-retry-after]
+          args: [--namespace=${NAMESPACE}, --objects=20, --size=200000, --qps=150, --concurrency=1000, --ignore-retry-after]
 `;
 
 export interface NoisyClient {

@@ -68,4 +68,5 @@ export const PATH: readonly string[] = [
   'autoscaling',
   'helm-and-kustomize',
   'upgrade-without-downtime',
+  'protect-the-control-plane',
 ];
