@@ -103,6 +103,10 @@
     .lists-all {
       grid-template: 'switcher switcher' auto 'headline action' auto 'scene scene' minmax(0, 1fr) / minmax(0, 1fr) auto;
     }
+    .lists-all .switcher {
+      --tab-padding: 1px;
+      margin-inline: var(--s0h);
+    }
     .lists-all .switcher > :global(div) {
       flex: 1;
     }

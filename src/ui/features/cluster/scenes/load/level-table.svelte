@@ -41,7 +41,7 @@
               {:else}<span class="seats"
                   >{#each { length: row.seats }, at (at)}<i class:taken={at < row.seatsInUse}></i>{/each}</span
                 >{/if}
-              <span class={row.seatsInUse > 0 && row.seatsInUse >= row.seats ? 'amber' : 'soft'}
+              <span class={row.waiting > 0 || row.seatsInUse >= Math.max(1, row.seats) ? 'amber' : 'soft'}
                 >{texts.taken(row.seatsInUse, row.seats)}</span
               >
             </div>
