@@ -40,7 +40,9 @@ async function testTask(id: string): Promise<void> {
         : withAttempt(task, (attempt) => trial.run(attempt, failOnFinding)));
   };
   // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.
-  for (const seed of isSampled && first.domain !== 'troubleshooting' ? [0] : variants.keys()) declare(solutions[0]!, seed);
+  // An incident is slow to play, and the long run has all of its variants.
+  for (const seed of isSampled && (first.domain !== 'troubleshooting' || first.incident) ? [0] : variants.keys())
+    declare(solutions[0]!, seed);
   solutions.slice(1).forEach((trial, index) => declare(trial, index + 1));
   tricks.forEach((trial, index) => declare(trial, index + 2));
 }

@@ -48,12 +48,10 @@ export function changeIn(span: LabEvents['span']): Fact | undefined {
   if (call) return call.error === '' && ETCD_CHANGES.test(call.method) ? ['etcdCall', call.method] : undefined;
   const request = requestOf(span, 0);
   if (!request || span.attributes['k8s.dry_run']) return undefined;
-  const { verb, code, user, resource, namespace, name, version } = request;
+  const { verb, code, user, resource, namespace, name } = request;
   const write = WRITES[verb];
   if (!write || code < 200 || code >= 300 || COMPONENT_USERS.test(user) || NOT_STORED.test(resource)) return undefined;
   const [plural, subresource] = resource.split('/');
-  // An object that was created in a dry run has no version.
-  if (verb === 'create' && !subresource && version === '') return undefined;
   return [subresource === 'eviction' ? 'deleted' : write, [plural, namespace, name].filter(Boolean).join('/')];
 }
 
