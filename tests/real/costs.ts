@@ -2,11 +2,15 @@
  * Measures what requests cost a real API server and etcd, and compares that with the lab's tables. Pods give the cost of an object, and
  * large ConfigMaps that of a byte. CPU time depends on the processor, so only a large difference fails.
  */
+import { API_COSTS, MIB } from '../../src/control-plane/apiserver/costs/figures.ts';
+import { ETCD_COSTS } from '../../src/control-plane/etcd/costs.ts';
 import { CostMeter, per, type Usage } from './cost-meter.ts';
 import type { RealServer } from './real-server.ts';
+import type { Report } from './report.ts';
 import type { ApiRequest } from './server.ts';
 
-const MIB = 1 << 20;
+/** The lab's figure may be this many times higher or lower. */
+const TOLERANCE = 4;
 const PODS = '/api/v1/namespaces/default/pods';
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
@@ -18,6 +22,9 @@ const WATCH_COUNT = 80;
 const PARALLEL_LISTS = 12;
 /** Before 1.34, a list at an exact revision is read from etcd. */
 const fromEtcd = (revision: string): string => `resourceVersion=${revision}&resourceVersionMatch=Exact`;
+
+/** These are small differences of large numbers, or depend on when Go collects garbage. They're shown but not judged. */
+const NOISY = /scanMs|keyMs|sentBytesPerByte|api\.writeMs$|etcdReadMs/;
 
 type Figures = Record<string, number>;
 
@@ -89,7 +96,7 @@ async function measureReads(meter: CostMeter, request: Usage): Promise<Figures> 
   const initial = await read(20, `${PODS}?watch=1&resourceVersion=0&timeoutSeconds=2`, 20);
   return {
     podBytes: await meter.send({ path: `${PODS}/web-0` }),
-    'api.etcdCallMs': get.api,
+    'api.etcdReadMs': get.api,
     'api.scanMs': scanned.api,
     'api.encodeMs': per(POD_COUNT, cachedPods, request).api,
     'api.encodeMsPerMiB': per(MAPS_MIB, cachedMaps, request).api,
@@ -105,13 +112,41 @@ async function measureReads(meter: CostMeter, request: Usage): Promise<Figures> 
   };
 }
 
-export async function measureCosts(real: RealServer): Promise<Figures> {
+/** The lab charges for an object's bytes and for a write's response separately, so the other figures must not include them. */
+function withoutOverlap(raw: Figures): Figures {
+  const podMiB = raw['podBytes']! / MIB;
+  const less = (name: string, rate: string, amount: number): Figures => ({ [name]: raw[name]! - raw[rate]! * amount });
+  return {
+    ...raw,
+    ...less('api.encodeMs', 'api.encodeMsPerMiB', podMiB),
+    ...less('api.initialEventMs', 'api.encodeMsPerMiB', podMiB),
+    ...less('api.decodeMs', 'api.decodeMsPerMiB', podMiB),
+    ...less('etcd.keyMs', 'etcd.readMsPerMiB', podMiB),
+    ...less('api.storedObjectBytes', 'api.storedBytesPerByte', podMiB * MIB),
+    ...less('api.writeMsPerMiB', 'api.encodeMsPerMiB', 1),
+    ...less('api.readBytesPerByte', 'api.sentBytesPerByte', 1),
+  };
+}
+
+async function measureCosts(real: RealServer): Promise<Figures> {
   const meter = new CostMeter(real.sandbox);
   try {
     const request = await meter.cpuOf(2_000, () => ({ path: '/api/v1/namespaces/default?resourceVersion=0' }));
     const writes = await measureWrites(meter, request);
-    return { 'api.requestMs': request.api, ...writes, ...(await measureReads(meter, request)) };
+    return withoutOverlap({ 'api.requestMs': request.api, ...writes, ...(await measureReads(meter, request)) });
   } finally {
     meter.close();
   }
+}
+
+export async function reportCosts(real: RealServer): Promise<Report> {
+  const tables: Record<string, Figures> = { api: API_COSTS, etcd: ETCD_COSTS };
+  const rows = Object.entries(await measureCosts(real)).map(([name, measured]) => {
+    const [table = '', figure = ''] = name.split('.');
+    const lab = tables[table]?.[figure];
+    const isFar = lab !== undefined && !NOISY.test(name) && !(measured > lab / TOLERANCE && measured < lab * TOLERANCE);
+    const shown = String(Number(measured.toPrecision(3)));
+    return { isFar, line: `${name.padEnd(24)} real ${shown.padEnd(10)} lab ${lab ?? '-'}${isFar ? '  DIFFERS' : ''}` };
+  });
+  return { isPassed: !rows.some(({ isFar }) => isFar), lines: rows.map(({ line }) => line) };
 }

@@ -6,6 +6,7 @@ import { baseNames } from './bases.ts';
 import { BASH_PROGRAMS, recordBash, reportBash } from './bash.ts';
 import { describeCase } from './cases.ts';
 import { reportScenarios, runScenarios, writeEndings, type Ending } from './controllers.ts';
+import { reportCosts } from './costs.ts';
 import { describeOnReal, reportDescriptions, writeDescriptions } from './describe.ts';
 import { discover, discoveryDifferences } from './discovery.ts';
 import { ETCDCTL_PROGRAMS, recordEtcdctl, reportEtcdctl } from './etcdctl.ts';
@@ -36,12 +37,13 @@ const USAGE = `Usage: npm run test:real -- [options]
   --cases N      how many requests to generate (default 4000), and how many edits (default 300)
   --only REGEXP  the parts (requests, controllers, describe, kubectl, etcdctl, charts, packages, releases, flags,
                  flow-control, bash, vim, yq, shell-errors), bases or scenarios to run
+                 costs, bash, vim, yq, shell-errors), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
-                 (with --only and any part but requests, packages and flags: record that part instead)`;
+                 (with --only and any part but requests, costs, packages and flags: record that part instead)`;
 
 const SAMPLE = { seed: 'sample', count: 800 };
 const PORT_MAX = 65533;
@@ -154,6 +156,8 @@ function selectParts(only: RegExp, seed: string, count: number | undefined, opti
     const run = async (): Promise<Report> => reportFlowControl(options.version, await realFlowControl(options));
     parts.push({ name: 'flow-control', programs: API_SERVER_PROGRAMS, run });
   }
+  if (only.test('costs'))
+    parts.push({ name: 'costs', programs: API_SERVER_PROGRAMS, run: () => withRealServer(false, options, reportCosts) });
   if (only.test('etcdctl')) parts.push({ name: 'etcdctl', programs: ETCDCTL_PROGRAMS, run: () => reportEtcdctl(options.show) });
   if (only.test('packages')) parts.push({ name: 'packages', programs: ['helm'], run: () => withBothHelms(comparePackages) });
   if (only.test('kubectl')) parts.push({ name: 'kubectl', programs: ['kubectl', 'bash'], run: reportKubectl });

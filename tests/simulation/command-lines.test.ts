@@ -30,7 +30,7 @@ describe('a daemon', () => {
     };
     expect(await logAfter('s/elect=true/elect=ture/')).toContain('invalid argument "ture" for "--leader-elect" flag: strconv.ParseBool');
     expect(await logAfter('s/=ture/=True/')).toContain('acquired lease');
-    expect(await logAfter('s/leader-elect=True/kube-api-qps=5/')).toMatch(/These flags have no effect in this lab: --kube-api-qps$/m);
+    expect(await logAfter('s/leader-elect=True/profiling=false/')).toMatch(/These flags have no effect in this lab: --profiling$/m);
   });
 
   it('kube-proxy and CoreDNS warn about settings without effect', async () => {

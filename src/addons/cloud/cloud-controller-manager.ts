@@ -37,6 +37,7 @@ export const cloudControllerManager: Program = withFlags(
     return runLeaderComponent(process, flags, {
       name: 'cloud-controller-manager',
       port: 10258,
+      defaultRate: { qps: 20, burst: 30 },
       lead({ client, clientFor, telemetry, signal }) {
         const informers = informerFactory({ client: clientFor('shared-informers'), clock, random, telemetry, trimsManagedFields: true });
         const settings = cloudAt(process, address);

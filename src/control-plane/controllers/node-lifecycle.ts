@@ -13,9 +13,11 @@ import {
   planTaints,
   readyStatusOf,
   silentConditions,
+  zoneChangeLines,
   zoneOf,
   zoneStateOf,
   type NodeHealth,
+  type ZoneState,
 } from './node-lifecycle/health.ts';
 import { nodeReference } from './node-lifecycle/reference.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
@@ -48,6 +50,7 @@ class NodeMonitor {
   /** Ready status seen last, to notice transitions. */
   private readonly ready: Map<string, string>;
   private readonly known: Map<string, Node>;
+  private readonly zoneStates: Map<string, ZoneState>;
   private readonly buckets = new Map<string, { readonly rate: number; readonly bucket: TokenBucket }>();
   readonly nodes: Informer<Node>;
   readonly pods: Informer<Pod>;
@@ -58,6 +61,7 @@ class NodeMonitor {
     this.health = checkpoint.map('health');
     this.ready = checkpoint.map('ready');
     this.known = checkpoint.map('known');
+    this.zoneStates = checkpoint.map('zoneStates');
     this.nodes = informers.informer(resources.nodes);
     this.pods = informers.informer(resources.pods);
     this.leases = informers.informer(resources.leases, { namespace: 'kube-node-lease' });
@@ -113,10 +117,23 @@ class NodeMonitor {
     this.ready.set(name, ready);
   }
 
+  /** Returns the Ready status of each zone's nodes. */
+  private zones(): Map<string, string[]> {
+    const zones = new Map<string, string[]>();
+    for (const node of this.nodes.lister.list()) zones.set(zoneOf(node), [...(zones.get(zoneOf(node)) ?? []), readyStatusOf(node)]);
+    return zones;
+  }
+
+  logZoneChanges(): void {
+    const now = new Map([...this.zones()].map(([zone, members]) => [zone, zoneStateOf(members)]));
+    for (const line of zoneChangeLines(this.zoneStates, now)) this.context.telemetry.log('info', line);
+    for (const zone of this.zoneStates.keys()) if (!now.has(zone)) this.zoneStates.delete(zone);
+    for (const [zone, state] of now) this.zoneStates.set(zone, state);
+  }
+
   /** Whether the zone's rate lets one more node be tainted NoExecute now. */
   private mayEvict(node: Node): boolean {
-    const zones = new Map<string, string[]>();
-    for (const other of this.nodes.lister.list()) zones.set(zoneOf(other), [...(zones.get(zoneOf(other)) ?? []), readyStatusOf(other)]);
+    const zones = this.zones();
     // Where every zone is dark it is more likely this controller that is cut off.
     if ([...zones.values()].every((members) => zoneStateOf(members) === 'FullDisruption')) return false;
     const zone = zoneOf(node);
@@ -154,6 +171,7 @@ export const nodeLifecycleController: ManagerController = defineController({
       started(queue) {
         const monitorNodes = (): void => {
           monitor.registerChanges();
+          monitor.logZoneChanges();
           for (const node of nodes.lister.list()) queue.add(node.metadata.name);
         };
         monitorNodes();

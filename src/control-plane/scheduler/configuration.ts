@@ -20,6 +20,8 @@ export interface Configuration {
   readonly kubeconfig: string;
   /** `leaderElection` as the flags that say the same. */
   readonly electionFlags: readonly string[];
+  /** The rate limit in `clientConnection`, as flags. */
+  readonly rateFlags: readonly string[];
   /** Paths of fields without effect. */
   readonly ignored: readonly string[];
 }
@@ -137,11 +139,15 @@ export function readConfiguration(file: unknown): Configuration {
   const [kind, version] = [textAt(fields['kind'], 'kind'), textAt(fields['apiVersion'], 'apiVersion')];
   if (kind !== 'KubeSchedulerConfiguration' || version !== 'kubescheduler.config.k8s.io/v1')
     throw new Error(`no kind "${kind}" is registered for version "${version}"`);
-  const { kubeconfig } = fieldsAt(fields['clientConnection'], 'clientConnection', ['kubeconfig'], ignored);
+  const { kubeconfig, qps, burst } = fieldsAt(fields['clientConnection'], 'clientConnection', ['kubeconfig', 'qps', 'burst'], ignored);
   const election = fieldsAt(fields['leaderElection'], 'leaderElection', Object.keys(ELECTION_FLAGS), ignored);
   return {
     profiles: profilesOf(fields['profiles'], ignored),
     kubeconfig: textAt(kubeconfig, 'clientConnection.kubeconfig'),
+    rateFlags: Object.entries({ qps, burst }).map(([name, value]) => {
+      if (typeof (value ?? 0) !== 'number') throw new Error(`clientConnection.${name}: must be a number`);
+      return `--kube-api-${name}=${Number(value ?? 0)}`;
+    }),
     electionFlags: Object.entries(ELECTION_FLAGS).flatMap(([name, flag]) => {
       const value = election[name];
       const word = typeof value === 'boolean' ? String(value) : textAt(value, `leaderElection.${name}`);

@@ -44,9 +44,15 @@ export const kubeScheduler: Program = async (started) => {
   let configuration: Configuration | undefined;
   try {
     configuration = configurationOf(process, flags.text('config'));
-    // The last value counts: the election's flags override the file, and the file overrides --kubeconfig.
+    // The last value counts: the election's flags override the file, and the file overrides the flags for the connection.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
-    if (configuration) flags = flagsOf(release, [...configuration.electionFlags, ...others, `--kubeconfig=${configuration.kubeconfig}`]);
+    if (configuration)
+      flags = flagsOf(release, [
+        ...configuration.electionFlags,
+        ...others,
+        ...configuration.rateFlags,
+        `--kubeconfig=${configuration.kubeconfig}`,
+      ]);
   } catch (error) {
     klogTelemetry(process).log('error', `"command failed" err=${JSON.stringify(errorMessage(error))}`);
     return 1;
@@ -54,6 +60,7 @@ export const kubeScheduler: Program = async (started) => {
   return runLeaderComponent(process, flags, {
     name: 'kube-scheduler',
     port: 10259,
+    defaultRate: { qps: 50, burst: 100 },
     lead: async ({ release, client, clientFor, telemetry, signal }) => {
       await startScheduler(
         {

@@ -10,7 +10,8 @@ import { eventRecorder } from './event-recorder.ts';
 import { frontProxyRules } from './front-proxy.ts';
 import { klogTelemetry } from './klog.ts';
 import { inClusterConfig, readKubeconfig, restConfigOf, type RestConfig } from './kubeconfig.ts';
-import { leaderElect } from './leader-election.ts';
+import { leaderElect, RENEW_DEADLINE_MS } from './leader-election.ts';
+import { rateLimitOf, throttling, type RateLimit, type Throttled } from './rate-limit.ts';
 import { releaseOf, type Release } from '#releases';
 import { restClient, type RestClient } from './rest-client.ts';
 import { errorMessage, type Flags } from '#stdlib';
@@ -23,7 +24,9 @@ export interface LeadingContext {
   /** Aborts when the process is asked to terminate. */
   readonly signal: AbortSignal;
   /** A further client with the same credentials and another user agent suffix. */
-  readonly clientFor: (suffix: string) => RestClient;
+  readonly clientFor: (suffix: string, timeoutMs?: number) => RestClient;
+  /** Applies --kube-api-qps to a client that the component has made itself. */
+  readonly throttled: Throttled;
 }
 
 /** A component: names, default port, and what it does while it leads. */
@@ -31,6 +34,8 @@ export interface LeaderComponent {
   /** Also the name of its Lease: `kube-scheduler`. */
   readonly name: string;
   readonly port: number;
+  /** It supplies the other value if only one of --kube-api-qps and --kube-api-burst is given. */
+  readonly defaultRate: RateLimit;
   /** Starts the work; returns when everything is started. A rejection ends the process with code 1. */
   readonly lead: (context: LeadingContext) => Promise<void>;
   readonly checks?: ComponentServerOptions['checks'];
@@ -135,10 +140,10 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
       signal.addEventListener('abort', () => resolve('released'), { once: true });
       return;
     }
-    const client = context.clientFor('leader-election');
     const lease = durationFlag(flags, 'leader-elect-lease-duration');
     const deadline = durationFlag(flags, 'leader-elect-renew-deadline');
     const retry = durationFlag(flags, 'leader-elect-retry-period');
+    const client = context.clientFor('leader-election', (deadline ?? RENEW_DEADLINE_MS) / 2);
     leaderElect(
       {
         client,
@@ -184,8 +189,18 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
         ? configAt(path)
         : inClusterConfig(process.files, process.env, process.crypto);
     const { network, clock, files } = process;
-    const clientFor = (suffix: string): RestClient =>
-      restClient({ network, clock, files, config, userAgent: userAgentOf(component.name, release, suffix) });
+    const limit = rateLimitOf(flags.number('kube-api-qps', 0), flags.number('kube-api-burst', 0), component.defaultRate);
+    const throttled = throttling(limit, clock, telemetry);
+    const clientFor = (suffix: string, timeoutMs?: number): RestClient =>
+      throttled(
+        restClient({
+          network,
+          clock,
+          files,
+          config: timeoutMs ? { ...config, timeoutMs } : config,
+          userAgent: userAgentOf(component.name, release, suffix),
+        }),
+      );
     telemetry.log('info', `Starting version="${release.version}"`);
     await serve(process, flags, component, telemetry, configAt, release);
     const end = await elect(process, flags, component, {
@@ -194,6 +209,7 @@ export async function runLeaderComponent(process: Process, flags: Flags, compone
       telemetry,
       signal: terminating.signal,
       clientFor,
+      throttled,
     });
     if (end === 'released') {
       telemetry.log('info', 'Requested to terminate, exiting');

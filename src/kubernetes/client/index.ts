@@ -48,3 +48,4 @@ export { RESUME_QUIET_MS } from './event-correlator.ts';
 export { frontProxyRules, isFrontProxy, proxiedUser, type FrontProxyRules } from './front-proxy.ts';
 export { withRelativePaths } from './relative-paths.ts';
 export { signToken, webKeyOf } from './web-token.ts';
+export { rateLimitOf, throttling, type RateLimit } from './rate-limit.ts';

@@ -44,13 +44,15 @@ export interface LeaderElectionOptions {
 
 const JITTER = 1.2;
 
+export const RENEW_DEADLINE_MS = 10_000;
+
 /**
  * Waits for the Lease and leads. Resolves with `lost` when the renew deadline passes, or with `released` when `signal` aborts.
  * The caller must then exit, as the real components do, so that it never acts on stale data.
  */
 export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal): Promise<'lost' | 'released'> {
   const { clock, random, telemetry, component, name, identity, namespace = 'kube-system' } = options;
-  const { leaseDurationMs = 15_000, renewDeadlineMs = 10_000, retryPeriodMs = 2_000 } = options;
+  const { leaseDurationMs = 15_000, renewDeadlineMs = RENEW_DEADLINE_MS, retryPeriodMs = 2_000 } = options;
   const requests = new AbortController();
   const requestLimits = { signal: requests.signal, timeoutMs: renewDeadlineMs / 2 };
   const lock = new LeaseLock({ ...options, namespace, leaseDurationMs, requestLimits });

@@ -21,6 +21,14 @@ export class RequestError extends Error {
   }
 }
 
+/** The request's time ran out while it was waiting to be retried. */
+export class RetryTimeoutError extends RequestError {
+  constructor(method: string, url: string, host: string) {
+    super('ETIMEDOUT', 'client rate limiter Wait returned an error: context deadline exceeded', method, url, host);
+    this.message = this.reason;
+  }
+}
+
 /** The cause of a NetworkError with the address in front where the failure was in dialling. */
 function reasonOf(error: NetworkError, host: string): string {
   if (error.message.startsWith('dial ')) return error.message;

@@ -1,12 +1,11 @@
 /**
  * The REST client: client-go's rest.Request and typed clients over one kept connection. Answers objects, throws StatusError
  * for what the server refused and RequestError where no answer came; repeats what the server asks to repeat (Retry-After).
- * Left out: protobuf, client-side rate limiting (the server's is enough).
+ * Left out: protobuf. rate-limit.ts adds client-side throttling.
  */
 import { formatJson, type KubeList, type KubeObject, parseJson, parseTrimmed, type Status } from '#apimachinery';
 import {
   createHttpClient,
-  header,
   NetworkError,
   type BodyChunk,
   type Clock,
@@ -16,10 +15,12 @@ import {
   type HttpResponse,
   type Network,
 } from '#host';
+import { formatDuration } from '#stdlib';
 import { resourcePath } from './resource-path.ts';
 import { statusErrorOf } from './server-response.ts';
 import { resolveServer } from './server-address.ts';
-import { requestErrorOf } from './request-error.ts';
+import { requestErrorOf, RetryTimeoutError } from './request-error.ts';
+import { sendWithRetries, type RetryOptions } from './retries.ts';
 import type { Resource } from './resource.ts';
 import type { RestConfig } from './kubeconfig.ts';
 import { followSignal } from './signals.ts';
@@ -38,7 +39,7 @@ export interface RestClientOptions {
 }
 
 /** A request below the typed verbs. `path` starts at the API's root and carries the query. */
-export interface RawRequest {
+export interface RawRequest extends RetryOptions {
   readonly method: string;
   readonly path: string;
   readonly headers?: HeaderPairs;
@@ -46,7 +47,6 @@ export interface RawRequest {
   readonly body?: unknown;
   /** Deadline until the answer's head is there; default that of the configuration. */
   readonly timeoutMs?: number;
-  readonly signal?: AbortSignal;
   /** `traceparent` of the work this belongs to. */
   readonly traceparent?: string;
   /** False: an answer with Retry-After is given as it came, for a caller that passes answers on. */
@@ -138,8 +138,6 @@ const PATCH_MEDIA_TYPES: Readonly<Record<PatchType, string>> = {
   apply: 'application/apply-patch+yaml',
 };
 const DEFAULT_TIMEOUT_MS = 60_000;
-/** How often client-go repeats a request that was answered with Retry-After. */
-const MAX_RETRIES = 10;
 
 /** These requests write nothing, although they aren't GET requests. */
 const WITHOUT_EFFECT = /reviews(?:\?|$)|\/(?:token|exec|attach|portforward)(?:\?|$)|[?&]dryRun=/;
@@ -157,11 +155,10 @@ function encodeBody(body: unknown): BodyChunk | undefined {
   return typeof body === 'string' || body instanceof Uint8Array ? body : formatJson(body);
 }
 
-/** Seconds of a Retry-After of an answer that client-go repeats (429 and 5xx). */
-function retryAfterSecondsOf(response: HttpResponse): number | undefined {
-  if (response.status !== 429 && response.status < 500) return undefined;
-  const text = header(response.headers, 'retry-after');
-  return text !== undefined && /^\d+$/.test(text) ? Number(text) : undefined;
+/** A client that is configured with a timeout passes it to the server, which then queues the request for less time. */
+function pathWithTimeout({ path, timeoutMs }: RawRequest, config: RestConfig): string {
+  if (!config.timeoutMs || timeoutMs === Infinity || /[?&]timeout=/.test(path)) return path;
+  return `${path}${path.includes('?') ? '&' : '?'}timeout=${formatDuration(config.timeoutMs)}`;
 }
 
 /** The response, letting go of its signal once its body was read or given up. */
@@ -218,12 +215,12 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
     if (request.traceparent) headers.push(['traceparent', request.traceparent]);
     return headers;
   };
-  const send = async (request: RawRequest): Promise<HttpResponse> => {
+  const send = async (request: RawRequest, timeoutMs: number): Promise<HttpResponse> => {
     const body = encodeBody(request.body);
-    const path = server.prefix + request.path;
+    const path = server.prefix + pathWithTimeout(request, config);
     const followed = request.signal && followSignal(request.signal);
     const limits = {
-      timeoutMs: request.timeoutMs ?? config.timeoutMs ?? DEFAULT_TIMEOUT_MS,
+      timeoutMs,
       ...(followed ? { signal: followed.signal } : {}),
     };
     try {
@@ -242,14 +239,13 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
   return {
     async request(request) {
       if (options.beforeRequest) await options.beforeRequest();
-      for (let attempt = 0; ; attempt++) {
-        const response = await send(request);
-        if (request.repeats === false) return response;
-        const retryAfterSeconds = retryAfterSecondsOf(response);
-        if (retryAfterSeconds === undefined || attempt >= MAX_RETRIES) return response;
-        response.cancel();
-        await clock.sleep(retryAfterSeconds * 1000, request.signal);
-      }
+      const timeoutMs = request.timeoutMs ?? config.timeoutMs;
+      // Without a timeout of the caller's, each attempt has the default one.
+      const attempt = (leftMs?: number): Promise<HttpResponse> =>
+        send(request, timeoutMs === undefined ? DEFAULT_TIMEOUT_MS : (leftMs ?? timeoutMs));
+      const response = await (request.repeats === false ? attempt() : sendWithRetries(clock, timeoutMs ?? Infinity, request, attempt));
+      if (!response) throw new RetryTimeoutError(request.method, config.server + request.path, server.host);
+      return response;
     },
     close() {
       http?.close();
@@ -382,10 +378,11 @@ function writeVerbs(json: Json): Pick<RestClient, 'create' | 'update' | 'updateS
   };
 }
 
-/** A client of the API at `config.server`. Nothing is dialled before the first request. */
-export function restClient(options: RestClientOptions): RestClient {
-  const { config } = options;
-  const wire = transport(options);
+/** Builds the typed verbs on a way to send requests. */
+export function clientOver(config: RestConfig, wire: Pick<RestClient, 'request' | 'close'>): RestClient {
   const json = jsonOf(wire, config.server);
-  return { config, request: wire.request, json, close: wire.close, ...readVerbs(wire, json, config.server), ...writeVerbs(json) };
+  return { config, ...wire, json, ...readVerbs(wire, json, config.server), ...writeVerbs(json) };
 }
+
+/** A client of the API at `config.server`. Nothing is dialled before the first request. */
+export const restClient = (options: RestClientOptions): RestClient => clientOver(options.config, transport(options));

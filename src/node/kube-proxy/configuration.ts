@@ -1,4 +1,5 @@
 /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1): the file kube-proxy reads its settings from; fields that the lab's proxy acts on. */
+import { rateLimitOf, type RateLimit } from '#client';
 import { parseDuration, type Flags } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 
@@ -9,6 +10,7 @@ type ProxyMode = (typeof MODES)[number];
 export interface ProxyConfiguration {
   /** '' means: the pod's own service account. */
   readonly kubeconfig: string;
+  readonly rateLimit: RateLimit | undefined;
   readonly mode: ProxyMode;
   /** Of IPVS. */
   readonly scheduler: string;
@@ -40,7 +42,7 @@ interface ConfigurationFile extends Partial<Record<ProxyMode, ModeSection | null
   hostnameOverride?: string;
   healthzBindAddress?: string;
   metricsBindAddress?: string;
-  clientConnection?: { kubeconfig?: string } | null;
+  clientConnection?: { kubeconfig?: string; qps?: unknown; burst?: unknown } | null;
   clusterCIDR?: string;
   featureGates?: object | null;
 }
@@ -50,7 +52,7 @@ const durationOr = (text: string | null | undefined, fallback: string): number =
   parseDuration(text && text !== '0s' && text !== '0' ? text : fallback);
 
 const EFFECTIVE_FIELD =
-  /^(apiVersion|kind|mode|featureGates\.\w+|clusterCIDR|hostnameOverride|(healthz|metrics)BindAddress|clientConnection\.kubeconfig|ipvs\.scheduler|\w+\.(minSyncPeriod|syncPeriod|masqueradeAll))$/;
+  /^(apiVersion|kind|mode|featureGates\.\w+|clusterCIDR|hostnameOverride|(healthz|metrics)BindAddress|clientConnection\.(kubeconfig|qps|burst)|ipvs\.scheduler|\w+\.(minSyncPeriod|syncPeriod|masqueradeAll))$/;
 /** kubeadm writes these values where the default is meant. */
 const DEFAULT_VALUES: readonly unknown[] = [null, false, 0, '', '0', '0s', '0.0.0.0'];
 
@@ -80,7 +82,11 @@ export function configurationOfFlags(flags: Flags): ProxyConfiguration {
   const iptables = { ...periods('iptables'), masqueradeAll: flags.on('masquerade-all') };
   return configurationOf({
     mode: flags.get('proxy-mode'),
-    clientConnection: { kubeconfig: flags.get('kubeconfig') },
+    clientConnection: {
+      kubeconfig: flags.get('kubeconfig'),
+      qps: flags.number('kube-api-qps', 0),
+      burst: flags.number('kube-api-burst', 0),
+    },
     clusterCIDR: flags.get('cluster-cidr'),
     healthzBindAddress: withPort('healthz-bind-address', 10_256),
     metricsBindAddress: withPort('metrics-bind-address', 10_249),
@@ -98,6 +104,7 @@ function configurationOf(file: ConfigurationFile): ProxyConfiguration {
     );
   return {
     kubeconfig: file.clientConnection?.kubeconfig ?? '',
+    rateLimit: rateLimitOf(file.clientConnection?.qps, file.clientConnection?.burst, { qps: 5, burst: 10 }),
     mode,
     scheduler: file.ipvs?.scheduler || 'rr',
     clusterCidr: file.clusterCIDR ?? '',

@@ -16,6 +16,7 @@ import {
   seriesEventRecorder,
   serveComponent,
   unusedFlagsWarning,
+  throttling,
   userAgentOf,
   withRelativePaths,
   type Informer,
@@ -208,13 +209,9 @@ export const kubeProxy: Program = async (started) => {
     const release = configuredRelease('kube-proxy', releaseOf(process), flags, warn, configuration.featureGates);
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
     const { network, clock, files, random } = process;
-    const client = restClient({
-      network,
-      clock,
-      files,
-      config: restConfigOf(process, configuration, flags.get('master')),
-      userAgent: userAgentOf('kube-proxy', release),
-    });
+    const config = restConfigOf(process, configuration, flags.get('master'));
+    const throttled = throttling(configuration.rateLimit, clock, telemetry);
+    const client = throttled(restClient({ network, clock, files, config, userAgent: userAgentOf('kube-proxy', release) }));
     telemetry.log('info', `Server info version="${release.version}"`);
     telemetry.log('info', `Using ${configuration.mode} Proxier`);
     if (configuration.mode === 'ipvs' && release.has('ipvsDeprecated') && !process.checkpoint.isResumed) {

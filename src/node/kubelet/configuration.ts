@@ -1,6 +1,6 @@
 /** What the kubelet is told: its flags and the KubeletConfiguration file that kubeadm writes (kubelet.config.k8s.io/v1beta1). What does not read keeps it from starting; an unknown field is only warned of. */
 import { isQualifiedName, isValidLabelValue } from '#apimachinery';
-import { componentFlagSpecs, configuredRelease, flagzText } from '#client';
+import { componentFlagSpecs, configuredRelease, flagzText, rateLimitOf, type RateLimit } from '#client';
 import { releaseNamed, type Release } from '#releases';
 import type { cri } from '#contracts';
 import type { Files, MachineFacts } from '#host';
@@ -40,6 +40,7 @@ export interface KubeletSettings {
   readonly clientCaPath: string;
   readonly certificatePath: string;
   readonly keyPath: string;
+  readonly rateLimit: RateLimit | undefined;
   readonly maxPods: number;
   /** A container in CrashLoopBackOff waits at most this long. */
   readonly maxRestartDelayMs: number;
@@ -160,7 +161,8 @@ function checkValues(file: ConfigurationFile, release: Release): void {
   port('healthzPort', 'healthz-port');
   port('port', 'port');
   port('readOnlyPort', 'read-only-port');
-  for (const [name, flag] of Object.entries({ maxPods: 'max-pods', podsPerCore: 'pods-per-core' }))
+  const counts = { kubeAPIBurst: 'kube-api-burst', kubeAPIQPS: 'kube-api-qps', maxPods: 'max-pods', podsPerCore: 'pods-per-core' };
+  for (const [name, flag] of Object.entries(counts))
     if (numberOf(file[name], 0) < 0)
       problems.push(`invalid configuration: ${name} (--${flag}) ${numberOf(file[name], 0)} must not be a negative number`);
   if (numberOf(file['nodeLeaseDurationSeconds'], 0) < 0)
@@ -290,6 +292,7 @@ export function readSettings(
     certificatePath: textOf(file['tlsCertFile'], '/var/lib/kubelet/pki/kubelet.crt'),
     keyPath: textOf(file['tlsPrivateKeyFile'], '/var/lib/kubelet/pki/kubelet.key'),
     allowedUnsafeSysctls: (file['allowedUnsafeSysctls'] as string[] | undefined) ?? [],
+    rateLimit: rateLimitOf(file['kubeAPIQPS'], file['kubeAPIBurst'], { qps: 50, burst: 100 }),
     maxPods: Math.min(numberOf(file['maxPods'], 110), numberOf(file['podsPerCore'], Infinity) * machine.cpus),
     nodeStatusUpdateFrequencyMs: updateMs,
     nodeStatusReportFrequencyMs: durationMs(file['nodeStatusReportFrequency'], 300_000),

@@ -41,6 +41,8 @@ export interface KubeletContext {
   readonly imageHooks: ImageHooks;
   /** Undefined in standalone mode. */
   readonly client: RestClient | undefined;
+  /** The node's Lease and status don't count toward `kubeAPIQPS`. */
+  readonly heartbeatClient: RestClient | undefined;
   readonly api: ApiReader | undefined;
   readonly recorder: EventRecorder;
   readonly labLimits: LabLimits;

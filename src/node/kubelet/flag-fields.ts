@@ -62,6 +62,8 @@ export const FLAG_FIELDS: Readonly<Record<string, readonly [string, FlagReader]>
   'http-check-frequency': ['httpCheckFrequency', text],
   'kube-reserved': ['kubeReserved', pairs('=')],
   'manifest-url': ['staticPodURL', text],
+  'kube-api-burst': ['kubeAPIBurst', number],
+  'kube-api-qps': ['kubeAPIQPS', number],
   'max-pods': ['maxPods', number],
   'node-status-update-frequency': ['nodeStatusUpdateFrequency', text],
   'pod-manifest-path': ['staticPodPath', text],

@@ -11,6 +11,7 @@ import {
   readKubeconfig,
   observedGenerationOf,
   restClient,
+  throttling,
   withRelativePaths,
   type EventRecorder,
   type RestClient,
@@ -89,8 +90,9 @@ function createContext(process: Process, settings: KubeletSettings, imageHooks: 
       })
     : silentRecorder;
   const labLimits = createLabLimits(process, recorder, imageHooks.labLimitOf);
-  const context = { process, settings, cri: criClient(process, settings.criPort), client, recorder, imageHooks, labLimits };
-  return { ...context, api: client && apiReader(process, client) };
+  const context = { process, settings, cri: criClient(process, settings.criPort), recorder, imageHooks, labLimits };
+  const throttled = client && throttling(settings.rateLimit, process.clock, process.telemetry)(client);
+  return { ...context, client: throttled, heartbeatClient: client, api: throttled && apiReader(process, throttled) };
 }
 
 interface Parts {

@@ -42,7 +42,7 @@ const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
 
 /** Makes the reporter; `onNetworkReady` is called when pods with a network of their own may start, `pressures` gives the conditions of pressure in force. */
 export function createNodeReporter(context: KubeletContext, onNetworkReady: () => void, pressures: () => readonly string[]): NodeReporter {
-  const { process, settings, cri, client, recorder } = context;
+  const { process, settings, cri, heartbeatClient: client, recorder } = context;
   const { clock, telemetry } = process;
   const facts = process.kernel!.facts;
   const { nodeName } = settings;

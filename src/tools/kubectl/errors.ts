@@ -1,5 +1,5 @@
 /** How kubectl tells a failure and which exit code it has (cmdutil.CheckErr). */
-import { RequestError } from '#client';
+import { RequestError, RetryTimeoutError } from '#client';
 import { FileError, NetworkError, PemError } from '#host';
 import { StatusError } from '#apimachinery';
 import { errorMessage, quoteGo } from '#stdlib';
@@ -115,6 +115,7 @@ export function errorText(error: unknown): string {
 }
 
 function requestErrorText(error: RequestError): string {
+  if (error instanceof RetryTimeoutError) return `error: ${error.message}`;
   if (error.code === 'ECONNREFUSED')
     return `The connection to the server ${error.host} was refused - did you specify the right host or port?`;
   return `Unable to connect to the server: ${error.reason}`;

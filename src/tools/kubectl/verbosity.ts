@@ -1,7 +1,9 @@
 /** -v: from level 6 on kubectl tells of its requests on standard error, in klog's form; 7 adds headers, 8 bodies, 9 the command of curl. */
 import { klogLine, type RawRequest, type RestClient } from '#client';
 import { HTTP_REASONS, type HttpResponse, type Process } from '#host';
+import { formatDuration } from '#stdlib';
 
+const RETRIES = 4;
 /** From this level on requests are told. */
 const REQUESTS = 6;
 const HEADERS = 7;
@@ -36,12 +38,12 @@ const reread = (response: HttpResponse, text: string): HttpResponse =>
 
 /** The client, telling what it sends and gets where `level` asks for that. `path`: the kubeconfig. */
 export function loggingClient(process: Process, client: RestClient, level: number, path: string, userAgent: string): RestClient {
-  if (level < REQUESTS) return client;
+  if (level < RETRIES) return client;
   const log = (source: string, message: string): Promise<void> =>
     process.stderr.write(klogLine('info', process.clock.wallMs(), process.pid, source, message));
   let isFirst = true;
   const begin = async (): Promise<void> => {
-    if (!isFirst) return;
+    if (!isFirst || level < REQUESTS) return;
     isFirst = false;
     await log('loader.go:402', `Config loaded from file:  ${path}`);
     for (const [gate, isOn] of Object.entries(GATES))
@@ -64,12 +66,21 @@ export function loggingClient(process: Process, client: RestClient, level: numbe
         'round_trippers.go:527',
         `"Request" ${level >= CURL ? `curlCommand=${block([curl])}` : `${where} headers=${block(headers)}`}`,
       );
-    const startMs = process.clock.monotonicMs();
-    const response = await client.request(raw);
-    const status = `status="${response.status} ${HTTP_REASONS[response.status] ?? ''}"`;
-    const took = `milliseconds=${Math.round(process.clock.monotonicMs() - startMs)}`;
-    const got = level >= BODIES ? ` headers=${block(headerLines(response.headers))}` : '';
-    await log('round_trippers.go:632', `"Response" ${level === HEADERS || level === BODIES ? '' : `${where} `}${status}${got} ${took}`);
+    let startMs = process.clock.monotonicMs();
+    async function logResponse(response: HttpResponse, waitedMs = 0): Promise<void> {
+      if (level < REQUESTS) return;
+      const status = `status="${response.status} ${HTTP_REASONS[response.status] ?? ''}"`;
+      const took = `milliseconds=${Math.round(process.clock.monotonicMs() - waitedMs - startMs)}`;
+      const got = level >= BODIES ? ` headers=${block(headerLines(response.headers))}` : '';
+      await log('round_trippers.go:632', `"Response" ${level === HEADERS || level === BODIES ? '' : `${where} `}${status}${got} ${took}`);
+    }
+    async function beforeRetry(refusal: HttpResponse, waitedMs: number, attempt: number): Promise<void> {
+      await logResponse(refusal, waitedMs);
+      await log('with_retry.go:234', `"Got a Retry-After response" delay="${formatDuration(waitedMs)}" attempt=${attempt} url="${url}"`);
+      startMs = process.clock.monotonicMs();
+    }
+    const response = await client.request({ ...raw, beforeRetry });
+    await logResponse(response);
     // A watch goes on, and a connection that was taken over is no text.
     if (level < BODIES || response.status === 101 || raw.timeoutMs === Infinity) return response;
     const text = await response.text();

@@ -14,6 +14,8 @@ const SETTLING_WAITS_MAX = 3;
 
 /** These clients start a watch over when it ends. */
 const FOLLOWERS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
+/** The workstation obeys Retry-After for these clients. Scripts and real clients get the response as it came. */
+const OWN_CLIENTS: readonly string[] = [...FOLLOWERS, 'dashboard'];
 
 /** Headers that go on; those that impersonate do as well. */
 const PASSED_HEADERS: readonly string[] = [
@@ -138,7 +140,7 @@ export function createFetches(
           ...(body === undefined ? {} : { body }),
           signal: aborter.signal,
           timeoutMs: Infinity,
-          repeats: false,
+          repeats: OWN_CLIENTS.includes(header(lowered, 'user-agent') ?? ''),
         });
         if (response.status < 400) kubeconfig.noteSuccess();
         else if (response.status === 401 || response.status === 403) kubeconfig.noteFailure('refused');

@@ -108,7 +108,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
     const token = new AccountToken(process, { ...leading, signal: signals.fork().signal }, account);
     const made = token.ensureAccount(existing).then((isDeferred) => {
       const { identity: _own, ...config } = root.config;
-      return restClient({
+      const client = restClient({
         network,
         clock,
         files,
@@ -116,6 +116,7 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
         ...(isDeferred && { beforeRequest: () => token.ready() }),
         userAgent: userAgentOf('kube-controller-manager', settings.release, `system:serviceaccount:kube-system:${account}`),
       });
+      return leading.throttled(client);
     });
     clients.set(account, made);
     return made;
@@ -162,6 +163,7 @@ export function controllerManager(controllers: readonly ManagerController[]): Pr
     return runLeaderComponent(process, flags, {
       name: 'kube-controller-manager',
       port: 10257,
+      defaultRate: { qps: 20, burst: 30 },
       lead: (leading) => startAll(process, flags, leading, controllers),
     });
   };

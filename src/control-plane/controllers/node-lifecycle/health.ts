@@ -1,5 +1,6 @@
 /** The decisions of the node lifecycle controller as pure functions: when a node counts as silent, its conditions, its taints, its zone's state. */
 import type { Lease, Node, NodeCondition, Taint } from '#api';
+import { quoteGo } from '#stdlib';
 
 /** What is remembered of a node's heartbeat, by this controller's own clock. */
 export interface NodeHealth {
@@ -143,5 +144,21 @@ export function evictionRate(state: ZoneState, zoneNodes: number): number {
 /** Key of the zone a node lies in. */
 export function zoneOf(node: Node): string {
   const labels = node.metadata.labels ?? {};
-  return `${labels['topology.kubernetes.io/region'] ?? ''}:\u0000:${labels['topology.kubernetes.io/zone'] ?? ''}`;
+  const { 'topology.kubernetes.io/region': region = '', 'topology.kubernetes.io/zone': zone = '' } = labels;
+  return region || zone ? `${region}:\u0000:${zone}` : '';
+}
+
+type ZoneStates = ReadonlyMap<string, ZoneState>;
+
+const isAllDown = (zones: ZoneStates): boolean => zones.size > 0 && [...zones.values()].every((state) => state === 'FullDisruption');
+
+/** Returns the log's lines for a change in the zones' states. One line stands for all zones when the whole cluster goes down or returns. */
+export function zoneChangeLines(before: ZoneStates, now: ZoneStates): string[] {
+  const line = (what: string): string => `"Controller detected that ${what}" logger="node-lifecycle-controller"`;
+  if (now.size === 0) return [];
+  if (isAllDown(now)) return isAllDown(before) ? [] : [line('all Nodes are not-Ready. Entering master disruption mode')];
+  if (isAllDown(before)) return [line('some Nodes are Ready. Exiting master disruption mode')];
+  return [...now]
+    .filter(([zone, state]) => before.get(zone) !== state)
+    .map(([zone, state]) => `${line('zone is now in new state')} zone=${quoteGo(zone)} newState="${state}"`);
 }

@@ -97,6 +97,17 @@ describe('an admission webhook', () => {
     });
   });
 
+  it('is counted by its outcome', async () => {
+    await configure('Validating', { name: 'counted.guard.io', failurePolicy: 'Ignore' });
+    answer = () => ({ allowed: false, status: { code: 403 } });
+    await write('counted');
+    answer = () => Promise.reject(new NetworkError('ETIMEDOUT', 'context deadline exceeded'));
+    await write('counted');
+    const { text } = await lab.ask({ path: '/metrics' });
+    expect(text).toContain('apiserver_admission_webhook_fail_open_count{name="counted.guard.io",type="validating"} 1');
+    expect(text).toMatch(/rejection_count\{error_type="no_error",name="counted.guard.io",.*rejection_code="403".* 1$/m);
+  });
+
   it('changes the object, one after the other, and sees it again where it wants to', async () => {
     await configure('Validating');
     await configure('Mutating', { reinvocationPolicy: 'IfNeeded' }, { name: 'last.guard.io' });

@@ -12,6 +12,8 @@ import {
   RequestError,
   resources,
   restClient,
+  rateLimitOf,
+  throttling,
   type Informer,
   type RestClient,
 } from '#client';
@@ -135,6 +137,32 @@ describe('the REST client', () => {
     api.intercept = () => ({ status: 503, headers: [], body: 'oops' });
     const error = (await failure(settled(client.list(resources.nodes)))) as StatusError;
     expect(error.status).toMatchObject({ code: 503, reason: 'ServiceUnavailable' });
+  });
+
+  it('gives up after ten retries, or when its timeout is over', async () => {
+    const { client, settled, api, simulation } = await clientCluster('give-up');
+    api.intercept = () => ({ status: 429, headers: [['retry-after', '8']], body: 'Too many requests, please try again later.' });
+    const before = simulation.nowMs;
+    expect(String(await settled(failure(client.list(resources.nodes))))).toContain('has asked us to try again later (get nodes)');
+    expect(simulation.nowMs - before).toBeCloseTo(80_000, -1);
+    expect(String(await settled(failure(client.list(resources.nodes, { timeoutMs: 10_000 }))))).toContain('client rate limiter Wait');
+    expect(simulation.nowMs - before).toBeCloseTo(90_000, -1);
+  });
+
+  it.each([
+    { qps: 2, burst: 0, ms: 3_000, lines: 1 },
+    { qps: 0, burst: 5, ms: 500, lines: 0 },
+    { qps: 0, burst: 0, ms: 0, lines: 0 },
+    { qps: -1, burst: 1, ms: 0, lines: 0 },
+  ])('sends ten requests in $ms ms with qps $qps and burst $burst', async ({ qps, burst, ms, lines }) => {
+    const { client, settled, process, simulation } = await clientCluster('throttle');
+    const logs: string[] = [];
+    const limit = rateLimitOf(qps, burst, { qps: 10, burst: 4 });
+    const throttled = throttling(limit, process.clock, { log: (_level, line) => logs.push(line) })(client);
+    const before = simulation.nowMs;
+    await settled(Promise.all(Array.from({ length: 10 }, () => throttled.list(resources.nodes))));
+    expect(simulation.nowMs - before).toBeCloseTo(ms, -1);
+    expect(logs.filter((line) => line.includes('client-side throttling'))).toHaveLength(lines);
   });
 
   it('says in the words of Go why no answer came: refused, unknown name, timed out', async () => {

@@ -1,0 +1,37 @@
+/** Sends a request again when the server asks for that with Retry-After, as client-go does. */
+import { header, type Clock, type HttpResponse } from '#host';
+
+const RETRIES_MAX = 10;
+
+export interface RetryOptions {
+  readonly signal?: AbortSignal;
+  /** It's called after each wait, with the response that asked for it. The first retry is attempt 1. */
+  readonly beforeRetry?: (response: HttpResponse, waitedMs: number, attempt: number) => Promise<void>;
+}
+
+function retryAfterMs({ status, headers }: HttpResponse): number | undefined {
+  const text = status === 429 || status >= 500 ? header(headers, 'retry-after') : undefined;
+  return text !== undefined && /^\d+$/.test(text) ? Number(text) * 1000 : undefined;
+}
+
+/** `timeoutMs` covers all attempts, and `send` gets what is left of it. Returns undefined if it ends between two attempts. */
+export async function sendWithRetries(
+  clock: Clock,
+  timeoutMs: number,
+  { signal, beforeRetry }: RetryOptions,
+  send: (leftMs: number) => Promise<HttpResponse>,
+): Promise<HttpResponse | undefined> {
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
+  for (let attempt = 1, leftMs = timeoutMs; ; attempt++) {
+    const response = await send(leftMs);
+    const waitMs = retryAfterMs(response);
+    if (waitMs === undefined || attempt > RETRIES_MAX) return response;
+    response.cancel();
+    leftMs = Math.max(0, deadlineMs - clock.monotonicMs());
+    await clock.sleep(Math.min(waitMs, leftMs), signal);
+    if (waitMs >= leftMs) return undefined;
+    await beforeRetry?.(response, waitMs, attempt);
+    leftMs = deadlineMs - clock.monotonicMs();
+    if (leftMs <= 0) return undefined;
+  }
+}
