@@ -1,7 +1,16 @@
 /** kube-apiserver as a program: reads its flags, connects to etcd, listens with its certificate, runs until SIGTERM. */
 import { withRelativePaths } from '#client';
 import { createEtcdClient } from '#etcd/client';
-import { createHttpClient, listenHttp, NetworkError, resolvingNetwork, type ListenOptions, type Process, type Program } from '#host';
+import {
+  exposeProcessMetrics,
+  createHttpClient,
+  listenHttp,
+  NetworkError,
+  resolvingNetwork,
+  type ListenOptions,
+  type Process,
+  type Program,
+} from '#host';
 import { errorMessage, FlagError } from '#stdlib';
 import { admissionFor, idleAdmission } from './admission/index.ts';
 import { followClientAuthorities } from './authentication/client-authorities.ts';
@@ -159,6 +168,7 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
   if (!config.externalHost) log('info', `external host was not specified, using ${config.advertiseAddress}`, 'options.go:249');
   log('info', `Version: ${config.release.version}`, 'server.go:147');
   for (const warning of settings.warnings) log('warning', warning);
+  exposeProcessMetrics(process);
   logAdmission(log, config);
   const reportReadiness = (isReady: boolean): void => process.telemetry.report({ type: 'readiness', isReady });
   let fail: (reason: string) => void = () => undefined;

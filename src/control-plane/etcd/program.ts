@@ -1,6 +1,7 @@
 /** The etcd program: reads its flags and certificates, opens its ports, runs one member until it is told to stop or removed. */
 import type { etcdInside } from '#contracts';
 import {
+  exposeProcessMetrics,
   createRpcClient,
   httpStreams,
   listenHttp,
@@ -140,6 +141,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   ];
   const started = await startMember(process, config, dialOptions);
   const { member, published } = started;
+  exposeProcessMetrics(process);
   setIdentityMetrics(telemetry.metrics, member.settings.memberId, etcdVersionOf(config.release).version);
   const settings: ClusterSettings = {
     crypto: process.crypto,

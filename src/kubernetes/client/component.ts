@@ -2,7 +2,7 @@
  * The frame of a control plane component that leads by Lease: kubeconfig, client, secure port, leader election, SIGTERM.
  * kube-scheduler and kube-controller-manager are this and what they do while leading.
  */
-import { randomUid, type Process, type Telemetry, type Identity } from '#host';
+import { exposeProcessMetrics, randomUid, type Process, type Telemetry, type Identity } from '#host';
 import { unusedFlagsWarning } from './component-flags.ts';
 import { configuredRelease, flagzText } from './component-gates.ts';
 import { servingIdentity, serveComponent, type ComponentServerOptions } from './component-server.ts';
@@ -175,6 +175,7 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
 /** Runs a component from its flags until it ends; answers its exit code: 0 after SIGTERM, 1 after losing the Lease or a bad start. */
 export async function runLeaderComponent(process: Process, flags: Flags, component: LeaderComponent): Promise<number> {
   const telemetry = klogTelemetry(process);
+  exposeProcessMetrics(process);
   const terminating = new AbortController();
   for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => terminating.abort(new Error(`received ${signal}`)));
   try {

@@ -24,7 +24,7 @@ import {
   type RestConfig,
 } from '#client';
 import { releaseOf, type Release } from '#releases';
-import type { HttpAnswer, Process, Program, ServiceRule, Telemetry } from '#host';
+import { exposeProcessMetrics, type HttpAnswer, type Process, type Program, type ServiceRule, type Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 import { configurationOfFlags, parseProxyConfiguration, splitHostPort, type ProxyConfiguration } from './configuration.ts';
 import { ENDPOINT_LOG_LEVEL, endpointLog } from './endpoint-log.ts';
@@ -210,6 +210,7 @@ export const kubeProxy: Program = async (started) => {
     const nodeName = flags.get('hostname-override') ?? (configuration.hostnameOverride || process.kernel.facts.hostname);
     const { network, clock, files, random } = process;
     const config = restConfigOf(process, configuration, flags.get('master'));
+    exposeProcessMetrics(process);
     const throttled = throttling(configuration.rateLimit, clock, telemetry);
     const client = throttled(restClient({ network, clock, files, config, userAgent: userAgentOf('kube-proxy', release) }));
     telemetry.log('info', `Server info version="${release.version}"`);

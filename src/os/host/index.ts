@@ -64,3 +64,4 @@ export { createPseudoTerminal, type PseudoTerminal } from './terminal/pseudo-ter
 export { forwardInput } from './terminal/remote.ts';
 export { BackgroundUsage, type Capacity } from './machine/background-usage.ts';
 export { LazyBody } from './network/lazy-body.ts';
+export { exposeProcessMetrics } from './machine/process-metrics.ts';

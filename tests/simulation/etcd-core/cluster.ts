@@ -37,6 +37,7 @@ const NO_METRICS: Telemetry['metrics'] = {
   counter: () => ({ add: silence }),
   gauge: () => ({ set: silence }),
   histogram: () => ({ observe: silence, observeMany: silence }),
+  collect: () => undefined,
   text: () => '',
 };
 const NO_NETWORK = { dial: () => Promise.reject(new NetworkError('ECONNREFUSED', 'connection refused')) } as unknown as Network;

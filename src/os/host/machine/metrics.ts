@@ -47,6 +47,7 @@ function record({ buckets }: Family, series: Series, value: number, count: numbe
 /** An empty registry. */
 export function createMetrics(): Metrics {
   const families = new Map<string, Family>();
+  const collectors: (() => string)[] = [];
   const family = (
     name: string,
     help: string,
@@ -115,6 +116,11 @@ export function createMetrics(): Metrics {
         observeMany: (count, value, ...labelValues) => record(of, seriesOf(of, labelValues), value, count),
       };
     },
-    text: () => [...families.values()].map(expose).join(''),
+    collect: (text) => void collectors.push(text),
+    text: () =>
+      [...families.values()]
+        .map(expose)
+        .concat(collectors.map((text) => text()))
+        .join(''),
   };
 }

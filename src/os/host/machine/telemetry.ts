@@ -30,6 +30,8 @@ export interface Histogram {
 
 /** The metrics of one process, under the real components' names. */
 export interface Metrics {
+  /** Adds families that are worked out at each scrape. */
+  collect(text: () => string): void;
   counter(name: string, help: string, labelNames?: readonly string[]): Counter;
   gauge(name: string, help: string, labelNames?: readonly string[]): Gauge;
   histogram(name: string, help: string, buckets: readonly number[], labelNames?: readonly string[]): Histogram;
