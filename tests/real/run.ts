@@ -36,8 +36,7 @@ const USAGE = `Usage: npm run test:real -- [options]
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests to generate (default 4000), and how many edits (default 300)
   --only REGEXP  the parts (requests, controllers, describe, kubectl, etcdctl, charts, packages, releases, flags,
-                 flow-control, bash, vim, yq, shell-errors), bases or scenarios to run
-                 costs, bash, vim, yq, shell-errors), bases or scenarios to run
+                 flow-control, costs, bash, vim, yq, shell-errors), bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
