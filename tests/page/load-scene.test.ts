@@ -15,7 +15,7 @@ test('shows a flood and its past, also without an API server', async () => {
     await lab.time.step(25_000);
   });
   await textOf('.status').toContain('API server overloaded');
-  await page.getByRole('radio', { name: 'Load' }).click();
+  await page.getByRole('radio', { name: 'Load', exact: true }).click();
   await textOf('.scene-headline').toContain('stock-sync need more CPU');
   await textOf('[data-level=workload-low]').toContain('HTTP 429');
   expect(await seriousViolations(page)).toEqual([]);

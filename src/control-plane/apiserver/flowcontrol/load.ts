@@ -91,7 +91,7 @@ export function levelLoad({ name, isExempt, queuing, queues, bounds, limit, seat
     finished: dispatched - executing.size,
     rejected,
     waitedMs,
-    dequeued: dispatched + counts.timedOut + counts.cancelled,
+    dequeued: dispatched + counts.cancelled,
     executedMs,
   };
 }
