@@ -9,7 +9,7 @@ test.each([
   ['[self-healing]', '[healing]', 'competencies has to be one of rbac'],
   ['points: 3', 'points: 3\n  penalty: 1', 'either points or a penalty'],
   ['points: 3', 'penalty: 3', 'a task needs a check that earns points'],
-  ['points: 3', 'holds: 3s', 'there is no field "holds"'],
+  ['points: 3', 'never: 3s', 'there is no field "never"'],
   ['when: deployments', 'when: commands.size() > 0 && deployments', 'its checks can\'t use "commands"'],
   ['image:\n', 'collateral:\n', 'every task has a check "collateral" already'],
   ['```solution', '```trick', 'a task needs a "solution" block'],
