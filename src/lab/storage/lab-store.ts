@@ -82,7 +82,7 @@ export const diskName = ({ usesSecondDisks }: StoredLab, machine: string): strin
 export type SavedState = Required<
   Pick<StoredLab, 'spec' | 'createdWallMs' | 'lastWallMs' | 'machines' | 'plan' | 'removed' | 'links' | 'disks'>
 > &
-  Pick<StoredLab, 'hasNoisyClient' | 'certificates'>;
+  Pick<StoredLab, 'hasNoisyClient' | 'certificates' | 'diskLatencies'>;
 
 /** Returns a disk's fault as its machine takes it. */
 export function diskSettingsOf(stored: StoredLab, machine: string): Parameters<management.MachineManagement['diskFault']> {
