@@ -11,7 +11,7 @@ export { normalizedTemplate } from './stored-objects.ts';
 export { rewordFor } from './error-wording.ts';
 export { tableOf } from './tables.ts';
 export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
-export { podTotals } from './core/pod-resources.ts';
+export { containerTotals, podTotals } from './core/pod-resources.ts';
 export { claimNamesOf, volumeClaimName } from './core/volume-claims.ts';
 export { addUsage, isInScope, missingAmounts, usageOf, usageUnder, type Usage } from './core/quota-usage.ts';
 export { nextTime, parseSchedule, type Schedule } from './batch/schedule.ts';

@@ -1,5 +1,5 @@
 /** What the kubelet tells the runtime about a container's CPU and memory: its limits, its request, and its place in the OOM killer's order. */
-import { podQosClass, type Container, type Pod } from '#api';
+import { containerTotals, podQosClass, type Container, type Pod, type PodSpec } from '#api';
 import { milliValue, quantityValue } from '#apimachinery';
 import type { cri } from '#contracts';
 
@@ -16,12 +16,24 @@ const requestOf = ({ resources }: Container, name: string): string | number =>
 
 export const cpuRequestOf = (container: Container): number => milliValue(requestOf(container, 'cpu'));
 
+const memoryRequestOf = (container: Container): number => quantityValue(requestOf(container, 'memory'));
+
+/** A sidecar counts as at least the smallest regular container. What only the pod requests is divided evenly among all containers. */
+function protectedBytes(spec: PodSpec, container: Container): number {
+  const { containers, initContainers = [], resources } = spec;
+  const isSidecar = initContainers.some(({ name, restartPolicy }) => name === container.name && restartPolicy === 'Always');
+  const ownBytes = Math.max(memoryRequestOf(container), isSidecar ? Math.min(...containers.map(memoryRequestOf)) : 0);
+  const ofPod = resources?.requests?.['memory'];
+  const spareBytes = ofPod ? quantityValue(ofPod) - quantityValue(containerTotals(spec, 'requests')['memory'] ?? 0) : 0;
+  return ownBytes + spareBytes / (containers.length + initContainers.length);
+}
+
 /** The more of the machine's memory a Burstable container requests, the later it's killed. */
 export function oomScoreAdjOf({ spec }: Pod, container: Container, machineBytes: number): number {
   const { guaranteed, burstableMin, burstableMax, bestEffort } = OOM_SCORE_ADJ;
   const qosClass = podQosClass(spec);
   if (qosClass === 'Guaranteed' || spec?.priorityClassName === 'system-node-critical') return guaranteed;
   if (qosClass === 'BestEffort') return bestEffort;
-  const thousandths = Math.floor((1000 * quantityValue(requestOf(container, 'memory'))) / machineBytes);
+  const thousandths = Math.floor((1000 * protectedBytes(spec!, container)) / machineBytes);
   return Math.min(burstableMax, Math.max(burstableMin, bestEffort - thousandths));
 }
