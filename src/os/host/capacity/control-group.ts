@@ -56,7 +56,7 @@ export class ControlGroup {
     return Math.min(this.wanted, this.#limit);
   }
 
-  /** A group's cpu.weight maps the range of shares onto that of weights. The processes in a group compete by their threads. */
+  /** As in runc 1.3.0, shares map linearly onto cpu.weight. The processes in a group compete by their threads. */
   get weight(): number {
     if (this.onRateChange) return this.wanted;
     return 1 + Math.floor((Math.max(0, this.#shares - SHARES.min) * (WEIGHT_MAX - 1)) / (SHARES.max - SHARES.min));

@@ -35,6 +35,14 @@ function logKill(host: OomHost, full: ControlGroup, asking: ProcessAccount, vict
   if (!full.parent) host.reportSystemOom({ pid, name });
 }
 
+/** An image's own memory is an estimate, so a container that uses nothing more doesn't count against its limit or its pod's. */
+function chargedTo(host: OomHost, group: ControlGroup): ProcessAccount[] {
+  const accounts = host.accountsIn(group).filter(({ leaf }) => leaf.memoryBytes > 0);
+  if (!group.parent) return accounts;
+  const active = new Set(accounts.filter(({ ownBytes }) => ownBytes > 0).map(({ leaf }) => leaf.parent));
+  return accounts.filter(({ leaf }) => active.has(leaf.parent));
+}
+
 /** Kills the process with the highest score: its size, plus a thousandth of the limit for each point of its oom_score_adj. */
 function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, neededBytes: number): void {
   const limitBytes = full.settings.memoryLimitBytes!;
@@ -42,9 +50,7 @@ function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, need
   const sizeOf = (account: ProcessAccount): number =>
     Math.max(0, account.leaf.memoryBytes + (account === asking ? limitBytes - full.memoryBytes : 0));
   const scoreOf = (account: ProcessAccount): number => sizeOf(account) + (adjustmentOf(account) * limitBytes) / 1000;
-  const victim = host
-    .accountsIn(full)
-    .reduce((worst, account) => (account.leaf.memoryBytes > 0 && scoreOf(account) > scoreOf(worst) ? account : worst), asking);
+  const victim = chargedTo(host, full).reduce((worst, account) => (scoreOf(account) > scoreOf(worst) ? account : worst), asking);
   logKill(host, full, asking, victim, sizeOf(victim));
   const group = victim.leaf.parent!;
   group.settings.onOutOfMemory?.(neededBytes);
@@ -54,15 +60,14 @@ function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, need
   }
 }
 
-/**
- * Kills until what a process asks for fits into each of its groups and the machine. An image's own memory is an estimate, so that alone
- * never exceeds a group's limit. `minimumBytes` counts against limits, but not against the machine.
- */
+/** Kills until what a process asks for fits into each of its groups and the machine. `minimumBytes` doesn't count against the machine. */
 export function enforceMemoryLimits(host: OomHost, asking: ProcessAccount, minimumBytes: number): void {
   for (let group = asking.leaf.parent; group; group = group.parent) {
-    while (group.settings.memoryLimitBytes && !asking.isClosed) {
-      const neededBytes = group.parent ? Math.max(minimumBytes, asking.ownBytes && group.memoryBytes) : group.memoryBytes;
-      if (neededBytes <= group.settings.memoryLimitBytes) break;
+    const limitBytes = group.settings.memoryLimitBytes || Infinity;
+    while (Math.max(minimumBytes, group.memoryBytes) > limitBytes && !asking.isClosed) {
+      const chargedBytes = chargedTo(host, group).reduce((sum, { leaf }) => sum + leaf.memoryBytes, 0);
+      const neededBytes = group.parent ? Math.max(minimumBytes, chargedBytes) : group.memoryBytes;
+      if (neededBytes <= limitBytes) break;
       killOne(host, group, asking, neededBytes);
     }
   }

@@ -100,3 +100,14 @@ it('kills by score until the memory fits', async () => {
   expect(victims.slice(2)).toEqual(['burstable', 'critical']);
   expect(machine.kernel.usage.read().memoryBytes).toBe(0.375 * GIB);
 });
+
+it("doesn't count an idle container's estimated memory against its pod's limit", async () => {
+  const parent = { name: 'pod', memoryLimitBytes: GIB };
+  const baseUsage = { cpuMillis: 0, memoryBytes: GIB };
+  machine.spawn(() => new Promise(() => undefined), { name: 'idle', controlGroup: { name: 'idle', parent }, baseUsage });
+  const survivors = (): string[] => ['idle', 'large', 'small'].filter((name) => machine.kernel.usage.readGroup(name));
+  await start({ name: 'large', parent }, 0, 0.75 * GIB);
+  expect(survivors()).toEqual(['idle', 'large']);
+  await start({ name: 'small', parent }, 0, 0.5 * GIB);
+  expect(survivors()).toEqual(['idle', 'small']);
+});
