@@ -50,5 +50,7 @@ it('kills a BestEffort container for a larger Guaranteed one', async () => {
   );
   expect(await sh('ssh worker-1 journalctl -k')).toMatch(/ kernel: oom-kill:.*task_memcg=\/kubepods.slice\/kubepods-besteffort.slice\//);
   expect(await sh('ssh worker-1 free -g')).toMatch(/Mem: +8 +6 +1 /);
-  expect(await sh('ssh worker-1 ps -eo comm,pmem --sort -rss')).toMatch(/%MEM\nstress +75.0\n/);
+  for (const key of ['rss', 'size']) expect(await sh(`ssh worker-1 ps -eo comm,pmem --sort -${key}`)).toMatch(/%MEM\nstress +75.0\n/);
+  await sh('kubectl debug node/worker-1 --image=busybox --profile=sysadmin -- chroot /host free -g; sleep 10');
+  expect(await sh('kubectl logs $(kubectl get pods -o name | grep debugger)')).toMatch(/Mem: +8 +6 +1 /);
 });

@@ -91,10 +91,10 @@ function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isVi
   return directory;
 }
 
-/** Returns a tree with the current text of a file such as /proc/loadavg. A container has these files among its mounts. */
+/** Returns a tree with the current text of a file such as /proc/loadavg. A container has these among its mounts, until it changes its root. */
 function usageFileAt(path: string, { kernel, options }: Viewer): Files | undefined {
-  const text = path.startsWith('/proc/') && !options.controlGroup && USAGE_FILES.get(path.slice('/proc/'.length));
-  if (!text) return undefined;
+  const text = path.startsWith('/proc/') && USAGE_FILES.get(path.slice('/proc/'.length));
+  if (!text || (options.controlGroup && options.files?.stat('/proc/loadavg'))) return undefined;
   const tree = kernel.createTmpfs();
   tree.makeDirectory('/proc');
   tree.write(path, text(kernel), { mode: 0o444 });

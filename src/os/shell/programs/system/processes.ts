@@ -113,12 +113,20 @@ function tableOf(process: Tool, names: readonly string[], rows: readonly Process
   return [...title, ...rows.map((row) => line(columns.map((column) => column.show(row))))].map((text) => `${text}\n`).join('');
 }
 
+/** These keys of --sort have no column, or one whose text doesn't sort well. */
+const SORT_KEYS: readonly (readonly [RegExp, (info: ProcessInfo) => number])[] = [
+  [/^(l?start|start_time|stime)$/, ({ startedMs }) => startedMs],
+  [/^etimes?$/, ({ startedMs }) => -startedMs],
+  [/^(bsd|cpu)?time$/, cpuMsOf],
+  [/^(%mem|pmem|rssize|rsz|size|sz|vsize)$/, residentKib],
+];
+
 /** Sorts by one key of --sort, such as `-rss`. */
 function sortedBy(process: Tool, rows: readonly ProcessInfo[], key: string): readonly ProcessInfo[] {
   const [name, columns] = [key.replace(/^[+-]/, ''), columnsOf(process)];
-  const isStart = /^(l?start|start_time|stime)$/.test(name);
-  if (!isStart && !Object.hasOwn(columns, name)) throw new MisuseError('error: unknown sort specifier');
-  const valueOf = (info: ProcessInfo): string => (isStart ? String(info.startedMs) : columns[name]!.show(info));
+  const numberOf = SORT_KEYS.find(([names]) => names.test(name))?.[1];
+  if (!numberOf && !Object.hasOwn(columns, name)) throw new MisuseError('error: unknown sort specifier');
+  const valueOf = (info: ProcessInfo): string => (numberOf ? String(numberOf(info)) : columns[name]!.show(info));
   const compare = (one: string, other: string): number => Number(one) - Number(other) || Number(one > other) - Number(one < other);
   return rows.toSorted((one, other) => compare(valueOf(one), valueOf(other)) * (key.startsWith('-') ? -1 : 1));
 }
