@@ -126,8 +126,8 @@ export function overridesOf(flags: Flags, cwd: string): KubeconfigOverrides {
   if (flags.given('as-group')) overrides.asGroups = flags.list('as-group');
   if (flags.on('insecure-skip-tls-verify')) overrides.insecureSkipVerify = true;
   const timeout = flags.text('request-timeout');
-  if (timeout && timeout !== '0')
-    overrides.timeoutMs = /^\d+$/.test(timeout) ? Number(timeout) * 1000 : flags.durationMs('request-timeout');
+  const timeoutMs = /^\d*$/.test(timeout) ? Number(timeout) * 1000 : flags.durationMs('request-timeout');
+  if (timeoutMs > 0) overrides.timeoutMs = timeoutMs;
   return overrides;
 }
 

@@ -33,7 +33,8 @@ it('rejects most parallel requests and no sequential one, also after a restore',
   const rejected = await count(parallel, 429);
   expect(rejected).toBeGreaterThan(47);
   expect(await count('for i in $(seq 20); do list; done', 200)).toBe(20);
-  const { stdout } = await lab.run('kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels');
+  // A timeout of zero means none.
+  const { stdout } = await lab.run('kubectl --request-timeout=0s get --raw /debug/api_priority_and_fairness/dump_priority_levels');
   expect(stdout.replace(/ +/g, ' ')).toContain(`jail, 0, true, false, 0, 0, ${80 - rejected}, ${rejected}, 0, 0`);
 
   await lab.snapshots.restore((await lab.snapshots.take()).id);
