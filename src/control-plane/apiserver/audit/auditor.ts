@@ -1,6 +1,6 @@
 /** Audit events: who asked for what, when, and what came of it (apiserver pkg/audit). Both ends of a request are written when it ends. */
 import { formatJson, formatMicroTime, parseJson, type KubeObject, type Status } from '#apimachinery';
-import { header, LazyBody, type HttpAnswer, type IncomingRequest } from '#host';
+import { header, LazyBody, type BodyChunk, type HttpAnswer, type IncomingRequest } from '#host';
 import type { User } from '../authentication/user.ts';
 import type { RequestInfo } from '../request-info.ts';
 import { auditedBy, auditLevels, type Audited, type AuditLevel, type AuditPolicy, type AuditStage } from './policy.ts';
@@ -37,6 +37,10 @@ function jsonOf(text: unknown): unknown {
     return undefined;
   }
 }
+
+/** A large list can be iterated too, but it's a single response. */
+const isStream = (body: HttpAnswer['body']): body is AsyncIterable<BodyChunk> =>
+  typeof body === 'object' && Symbol.asyncIterator in body && !(body instanceof LazyBody);
 
 const userOf = ({ name, uid, groups, extra }: User): object => ({
   username: name,
@@ -124,10 +128,10 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
       };
       note('RequestReceived', receivedMs);
       const { body, upgrade } = answer;
-      if (upgrade || (typeof body === 'object' && Symbol.asyncIterator in body)) note('ResponseStarted', nowMs());
+      if (upgrade || isStream(body)) note('ResponseStarted', nowMs());
       const ended = (): void => note('ResponseComplete', nowMs());
       if (upgrade) return { ...answer, upgrade: (stream) => Promise.resolve(upgrade(stream)).finally(ended) };
-      if (typeof body !== 'object' || !(Symbol.asyncIterator in body)) {
+      if (!isStream(body)) {
         ended();
         return answer;
       }

@@ -1,5 +1,6 @@
 /** Auditing: which requests a policy wants noted, how much of them, and when. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { LazyBody } from '#host';
 import { createAuditor } from '../../../../src/control-plane/apiserver/audit/auditor.ts';
 import { parseAuditPolicy } from '../../../../src/control-plane/apiserver/audit/policy.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
@@ -64,6 +65,13 @@ rules:
       annotations: { 'authorization.k8s.io/decision': 'allow' },
     });
     expect(noted[0].responseObject.metadata.managedFields).toBeUndefined();
+  });
+
+  it('notes a large list once, without rendering it', async () => {
+    await lab.ask({ method: 'POST', path: configMaps, body: { metadata: { name: 'large' }, data: { text: 'x'.repeat(40_000) } } });
+    noted = [];
+    expect((await lab.answer({ path: configMaps })).body).toBeInstanceOf(LazyBody);
+    expect(noted).toMatchObject([{ verb: 'list', stage: 'ResponseComplete' }]);
   });
 
   it('notes refusals with who asked as whom', async () => {
