@@ -5,7 +5,7 @@ import { errorMessage } from '#stdlib';
 import type { Core, Exchange } from './core.ts';
 import { RequestWork } from './costs/request-work.ts';
 import { dispatch } from './dispatch.ts';
-import { isLongRunning, withTimeout } from './limits.ts';
+import { isLongRunning, isReadOnly, withTimeout } from './limits.ts';
 import { requestTimeoutMs } from './request-timeout.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
@@ -39,7 +39,7 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   const { clock } = core;
   const { info, trace, signal } = exchange;
   const steps = info.isResource && core.logging.verbosity >= TRACE_VERBOSITY ? [] : undefined;
-  const work = new RequestWork(core.capacity, clock, info.method !== 'GET' && info.method !== 'HEAD', steps);
+  const work = new RequestWork(core.capacity, clock, !isReadOnly(info), steps);
   exchange.work = work;
   const abort = (): void => work.abort();
   signal.addEventListener('abort', abort, { once: true });

@@ -42,7 +42,7 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
   const drop = (key: string): StoredVersion | undefined => {
     const old = all.get(key);
     if (!old) return undefined;
-    bytes -= old.text.length;
+    bytes -= old.bytes;
     costs.cached(-1, old.bytes);
     unshelve(namespaces, old.namespace, key);
     unshelve(nodes, old.nodeName, key);
@@ -54,7 +54,7 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
       const old = drop(version.key);
       costs.cached(1, version.bytes);
       all.set(version.key, version);
-      bytes += version.text.length;
+      bytes += version.bytes;
       shelve(namespaces, version.namespace, version);
       shelve(nodes, version.nodeName, version);
       sorted = undefined;

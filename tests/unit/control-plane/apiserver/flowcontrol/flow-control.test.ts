@@ -60,6 +60,14 @@ it("waits for a quarter of the client's timeout", async () => {
   expect(await statuses).toEqual([200, 200, 429]);
 });
 
+it('gets its seats back after errors, and from a watch that is still open', async () => {
+  const path = '/api/v1/namespaces/default/configmaps';
+  const failures = await Promise.all([{ path, as }, { path: `${path}/absent` }, { path: `${path}?timeout=x` }].map((ask) => lab.ask(ask)));
+  expect(failures.map(({ status }) => status)).toEqual([403, 404, 400]);
+  expect((await lab.watch({ path: `${path}?watch=1` })).isOver).toBe(false);
+  expect(lab.server.load().levels.filter(({ seatsInUse }) => seatsInUse > 0)).toEqual([]);
+});
+
 it('keeps a bounded list of clients', async () => {
   for (let index = 0; index < 100; index++) await lab.ask({ path: '/livez', as: { name: `user-${index}`, groups: [] } });
   expect(lab.server.load().clients).toHaveLength(64);
