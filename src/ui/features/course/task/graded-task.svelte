@@ -28,7 +28,8 @@
   const views = getViews();
   const path = new PathView(views);
   const own = new AssignmentView(views, entriesOf());
-  const lesson = $derived([...own.items, ...path.heads].find(({ id }) => id === task.lesson));
+  // The lesson's title would give an incident's cause away.
+  const lesson = $derived(task.incident && instead ? undefined : [...own.items, ...path.heads].find(({ id }) => id === task.lesson));
 </script>
 
 <div class="graded flex-wrap" data-graded>
