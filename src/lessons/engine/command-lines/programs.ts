@@ -97,7 +97,8 @@ export const PROGRAM_ALIASES: ReadonlyMap<string, string> = new Map(
 /** These programs and subcommands change nothing. */
 export const READING_PROGRAMS = namesIn(`cat ls pwd cd clear man less more head tail grep awk cut sort uniq wc tr column jq yq base64 echo
   printf find diff which history sleep date hostname whoami id env printenv ps ss ip df free nslookup dig ping wget journalctl iptables-save
-  apt-cache dpkg watch seq test [ true exit logout ssh alias stat tree du uname uptime dmesg lsmod netstat getent strings hexdump xxd nl type jobs`);
+  apt-cache dpkg watch seq test [ true exit logout ssh alias stat tree du uname uptime dmesg lsmod netstat getent strings hexdump xxd nl type jobs
+  top iostat pidstat`);
 export const READING_VERBS =
   namesIn(`get describe logs top explain events diff wait kustomize version api-resources api-versions cluster-info
   history status can-i whoami view get-contexts current-context list show search template lint watch endpoint plan check-expiration ps pods
