@@ -60,7 +60,7 @@ export const SEEDED = {
   node: named('unit/control-plane/raft', 'interleavings'),
   simulation: [
     ...named('simulation', 'seeds snapshots/stored load-balancing/power-loss'),
-    ...named('practice', 'architecture applications incidents'),
+    ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
   page: named('page', 'random-user resume'),
 };

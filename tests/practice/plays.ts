@@ -3,9 +3,12 @@ import { taskHeads, taskOf, type Domain, type Task } from '#lessons';
 import { describe, expect, it } from 'vitest';
 import { gradeSolution, gradeUntouched, taskTrials, type TaskTrial } from '../../src/authoring/check/lessons/task-trials.ts';
 import { failOnFinding } from '../lessons/player.ts';
-import { isSampled } from '../simulation/sample.ts';
+import { isInSample, isSampled } from '../simulation/sample.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 import { withAttempt, withCopy, type Attempt } from './attempts.ts';
+
+/** The full suite plays only the model solutions of the other tasks. */
+const hasAllTrials = ({ id }: Task): boolean => isInSample(id, 3);
 
 /** An exam hands a cluster back from one snapshot, and grades another. Neither may repair the fault or undo the learner's work. */
 function playAsInExam(attempt: Attempt): Promise<void> {
@@ -20,7 +23,7 @@ function playAsInExam(attempt: Attempt): Promise<void> {
 function playModelSolution(task: Task, { run }: TaskTrial, isFirstVariant: boolean): Promise<void> {
   const typed = isFirstVariant ? new TypedSolution() : undefined;
   const work = async (attempt: Attempt): Promise<void> => {
-    if (isFirstVariant || task.domain === 'troubleshooting') await playAsInExam(attempt);
+    if (hasAllTrials(task) && (isFirstVariant || task.domain === 'troubleshooting')) await playAsInExam(attempt);
     await run(attempt, failOnFinding);
     if (typed) expect(await typed.problems()).toEqual([]);
   };
@@ -43,6 +46,7 @@ async function testTask(id: string): Promise<void> {
   // An incident is slow to play, and the long run has all of its variants.
   for (const seed of isSampled && (first.domain !== 'troubleshooting' || first.incident) ? [0] : variants.keys())
     declare(solutions[0]!, seed);
+  if (!hasAllTrials(first)) return;
   solutions.slice(1).forEach((trial, index) => declare(trial, index + 1));
   tricks.forEach((trial, index) => declare(trial, index + 2));
 }
