@@ -17,7 +17,7 @@ reset rev rm rmdir rmmod route scp sed seq service setsid sh sha1sum sha256sum s
 stat stdbuf strings stty su sudo swapoff swapon sync sysctl systemctl tac tail tar tcpdump tee telnet test time timedatectl
 timeout top touch tput tr traceroute true truncate tty umount uname unexpand uniq unlink uptime vi vim watch wc wget whereis
 which whoami xargs xxd yes yq zcat
-arch git groupadd groupdel lscpu socat unzip ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan useradd userdel usermod`;
+arch git groupadd groupdel iostat lscpu pidstat socat unzip ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan useradd userdel usermod`;
 
 export const TOOL_NAMES: readonly string[] = NAMES.split(/\s+/);
 

@@ -17,8 +17,10 @@ interface Round {
   retryMs: number;
 }
 
+export type ReadTrouble = 'retry' | 'timeout' | 'leaderChanged';
+
 /** How long a confirmation may take before it is asked for again (the request or its answer may be lost). */
-const RETRY_MS = 500;
+export const RETRY_MS = 500;
 
 export class LinearizableReads {
   /** Readers that wait for the next round. */
@@ -33,7 +35,12 @@ export class LinearizableReads {
   readonly #requestReadIndex: (ctx: string) => void;
 
   /** `prefix` sets this member's life apart from all others; `requestReadIndex` asks the consensus core. */
-  constructor(prefix: string, timeoutMs: number, requestReadIndex: (ctx: string) => void) {
+  constructor(
+    prefix: string,
+    timeoutMs: number,
+    requestReadIndex: (ctx: string) => void,
+    private readonly onTrouble: (trouble: ReadTrouble, round: number) => void,
+  ) {
     this.#prefix = prefix;
     this.#timeoutMs = timeoutMs;
     this.#requestReadIndex = requestReadIndex;
@@ -93,6 +100,7 @@ export class LinearizableReads {
     if (round.deadlineMs <= nowMs) return this.#endRound('timeout', nowMs);
     if (round.retryMs > nowMs) return;
     round.retryMs = nowMs + RETRY_MS;
+    this.onTrouble('retry', this.#rounds);
     this.#requestReadIndex(round.ctx);
   }
 
@@ -104,6 +112,7 @@ export class LinearizableReads {
   }
 
   #endRound(error: 'leaderChanged' | 'timeout', nowMs: number): void {
+    if (this.#round) this.onTrouble(error, this.#rounds);
     const readers = this.#round?.readers ?? [];
     this.#round = undefined;
     for (const reader of readers) reader.reject(etcdError(error));

@@ -7,6 +7,7 @@ import type { Clock, Random, RpcCall, Telemetry } from '#host';
 import type { ConfirmedRead, Raft } from '#raft';
 import { errorMessage } from '#stdlib';
 import { SimpleTokens } from './auth/simple-tokens.ts';
+import { DiskWork, type MemberDisk } from './disk-work.ts';
 import { ElectionTracing } from './election-tracing.ts';
 import { EntryApplier, type ApplyListener } from './entry-applier.ts';
 import { Leadership } from './leadership.ts';
@@ -18,6 +19,7 @@ import { syncPeers } from './peers.ts';
 import { PendingRequests } from './pending-requests.ts';
 import type { RaftLoop } from './raft-loop.ts';
 import { CHANGE_LOGS, type ChangeContext, type NewRequest } from './requests.ts';
+import { heartbeatWarning } from './slow-work.ts';
 import type { StateMachine } from './state-machine.ts';
 import { versionMonitor } from './version-monitor.ts';
 
@@ -26,7 +28,10 @@ const REMOVAL_GRACE_MS = 1_000;
 /** A tick can wait this many periods for a heartbeat. An election timeout has at least five. */
 const FOLLOWER_SLACK_TICKS = 1.5;
 
-type MemberOptions = Pick<MemberCore, 'settings' | 'clock' | 'random' | 'telemetry' | 'metrics'> & { readonly lifecycle: MemberLifecycle };
+type MemberOptions = Pick<MemberCore, 'settings' | 'clock' | 'random' | 'telemetry' | 'metrics'> & {
+  readonly disk: MemberDisk;
+  readonly lifecycle: MemberLifecycle;
+};
 
 /** Receives the changes of the replicated state. */
 export type MemberListener = Pick<ApplyListener, 'requestApplied' | 'stateReplaced'>;
@@ -38,6 +43,7 @@ export class EtcdMember implements MemberCore {
   readonly telemetry: Telemetry;
   readonly metrics: MemberMetrics;
   readonly applier: EntryApplier;
+  readonly disk: DiskWork;
   readonly requests: PendingRequests;
   readonly leadership: Leadership;
   readonly tokens: SimpleTokens;
@@ -52,10 +58,13 @@ export class EtcdMember implements MemberCore {
   readonly #lifecycle: MemberLifecycle;
   readonly #listeners = new Set<MemberListener>();
   readonly #checkVersion: () => void;
+  readonly #warnOfHeartbeat: (gapMs: number) => void;
+  /** When the core last ticked, if it has missed ticks since. */
+  #stalledAfterMs: number | undefined;
   #end!: (code: number) => void;
   #onCaughtUp: (() => void) | undefined;
 
-  constructor({ settings, clock, random, telemetry, metrics, lifecycle }: MemberOptions) {
+  constructor({ settings, clock, random, telemetry, metrics, disk, lifecycle }: MemberOptions) {
     this.settings = settings;
     this.clock = clock;
     this.random = random;
@@ -63,6 +72,8 @@ export class EtcdMember implements MemberCore {
     this.metrics = metrics;
     this.#lifecycle = lifecycle;
     this.ended = new Promise((resolve) => (this.#end = resolve));
+    this.disk = new DiskWork(this, disk);
+    this.#warnOfHeartbeat = heartbeatWarning(this);
     this.tokens = new SimpleTokens(clock);
     this.applier = new EntryApplier((revision) => this.headerAt(revision), {
       requestApplied: (request, outcome, events) => this.#requestApplied(request, outcome, events),
@@ -183,11 +194,24 @@ export class EtcdMember implements MemberCore {
 
   #tick(): void {
     if (this.hasEnded) return;
-    this.raft.tick();
+    if (this.disk.isStalled) this.#stalledAfterMs ??= this.clock.monotonicMs() - this.settings.heartbeatMs;
+    else this.raft.tick();
+    this.disk
+      .commit()
+      ?.then(() => this.loop.resumeApplying())
+      .catch((error: unknown) => this.fatal('failed to commit tx', error));
     this.transport.tick();
     this.requests.expire();
     this.loop.wake();
     this.#publishFacts();
+  }
+
+  /** Of the ticks that came during a sync of the WAL, only one is left, as with Go's ticker. */
+  synced(): void {
+    if (this.#stalledAfterMs === undefined || this.hasEnded) return;
+    if (this.isLeader) this.#warnOfHeartbeat(this.clock.monotonicMs() - this.#stalledAfterMs);
+    this.#stalledAfterMs = undefined;
+    this.raft.tick();
   }
 
   #publishFacts(): void {

@@ -12,6 +12,11 @@ export interface MemberMetrics {
   readonly proposalsPending: Gauge;
   readonly proposalsFailed: Counter;
   readonly walFsync: Histogram;
+  readonly backendCommit: Histogram;
+  readonly heartbeatFailures: Counter;
+  readonly slowApplies: Counter;
+  readonly slowReadIndexes: Counter;
+  readonly failedReadIndexes: Counter;
   readonly dbSize: Gauge;
   readonly dbSizeInUse: Gauge;
   readonly revision: Gauge;
@@ -45,6 +50,11 @@ export function createMemberMetrics(metrics: Metrics): MemberMetrics {
     proposalsPending: metrics.gauge('etcd_server_proposals_pending', 'Writes that are waiting for a quorum.'),
     proposalsFailed: metrics.counter('etcd_server_proposals_failed_total', "Writes that didn't get through Raft."),
     walFsync: metrics.histogram('etcd_disk_wal_fsync_duration_seconds', 'Seconds to flush the write-ahead log to disk.', FSYNC_BUCKETS),
+    backendCommit: metrics.histogram('etcd_disk_backend_commit_duration_seconds', 'Seconds to commit the database to disk.', FSYNC_BUCKETS),
+    heartbeatFailures: metrics.counter('etcd_server_heartbeat_send_failures_total', 'Heartbeats that this member sent late as the leader.'),
+    slowApplies: metrics.counter('etcd_server_slow_apply_total', 'Reads that took more than 100 ms.'),
+    slowReadIndexes: metrics.counter('etcd_server_slow_read_indexes_total', "Linearizable reads that the leader didn't confirm in time."),
+    failedReadIndexes: metrics.counter('etcd_server_read_indexes_failed_total', 'Linearizable reads that a change of leader interrupted.'),
     dbSize: metrics.gauge('etcd_mvcc_db_total_size_in_bytes', "The database file's size, which counts toward the quota."),
     dbSizeInUse: metrics.gauge('etcd_mvcc_db_total_size_in_use_in_bytes', 'The part of the database file that defragmenting would keep.'),
     revision: metrics.gauge('etcd_debugging_mvcc_current_revision', 'The revision of the latest write.'),

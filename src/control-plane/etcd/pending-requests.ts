@@ -9,6 +9,7 @@ import type { MemberCore } from './member-core.ts';
 import { isLongerThan } from './mvcc/key-range.ts';
 import { Proposals } from './proposals.ts';
 import { encodeChange, encodeRequest, type ChangeContext, type LogRequest, type NewRequest } from './requests.ts';
+import { readIndexWarning } from './slow-work.ts';
 
 /** Requests are refused while more committed entries than this wait to be applied (etcd's maxGapBetweenApplyAndCommitIndex). */
 const APPLY_GAP_MAX = 5_000;
@@ -28,10 +29,11 @@ export class PendingRequests {
     this.#member = member;
     this.#nonce = `${memberId}-${[...member.random.bytes(8)].map((byte) => byte.toString(16).padStart(2, '0')).join('')}`;
     this.#proposals = new Proposals(requestTimeoutMs);
-    this.#reads = new LinearizableReads(this.#nonce, requestTimeoutMs, (ctx) => {
+    const requestReadIndex = (ctx: string): void => {
       member.raft.read(ctx);
       member.loop.wake();
-    });
+    };
+    this.#reads = new LinearizableReads(this.#nonce, requestTimeoutMs, requestReadIndex, readIndexWarning(member));
   }
 
   /** Replicates a request, and resolves with its response once this member has applied it. Rejects with an RpcError. */

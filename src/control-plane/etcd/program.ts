@@ -152,6 +152,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const inside = { ...started, watch, register, snapshotCount: config.snapshotCount };
   telemetry.onInspect((question) => insideOf(inside, question as etcdInside.Question | undefined));
   const costs = new MemberCosts(process, member);
+  telemetry.onLoad(() => member.disk.load());
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
   const health: HttpHandler = (request) => serveHealth(member, request);

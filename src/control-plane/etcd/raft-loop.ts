@@ -1,9 +1,12 @@
 /**
  * Connects the Raft core to the network, the disk and the replicated state. The core decides what may be sent, written and applied, and
- * this loop asks it after each input. Sending and applying continue while a write is in progress.
+ * this loop asks it after each input. Sending and applying continue during a write to a disk that keeps up.
+ *
+ * etcd ticks, sends and syncs its WAL in one goroutine, so a member that waits for a slow disk falls silent and its election timer stops.
+ * A slow leader is therefore replaced by fast followers, but stays if they wait as long as it does.
  */
 import type { Records } from '#host';
-import type { ConfirmedRead, Entry, Message, Raft, Snapshot, Write } from '#raft';
+import type { Configuration, ConfirmedRead, Entry, Message, Raft, Snapshot, Write } from '#raft';
 import type { EntryApplier } from './entry-applier.ts';
 import { saveSnapshot } from './snapshot.ts';
 import type { Wal } from './wal.ts';
@@ -12,6 +15,7 @@ interface RaftLoopParts {
   readonly raft: Raft;
   readonly wal: Wal;
   readonly applier: EntryApplier;
+  readonly disk: { readonly isStalled: boolean; readonly committing: Promise<void> | undefined; noteApplied(entry: Entry): void };
   readonly snapshots: Records;
   readonly snapshotCount: number;
   readonly catchUpEntries: number;
@@ -34,6 +38,8 @@ export class RaftLoop {
   #isStopped = false;
   /** The last index of the write in progress, or 0 between writes. */
   #writingIndex = 0;
+  /** The commit index when messages last left. An entry is applied only once the peers could learn that it's committed. */
+  #sentCommit = 0;
   #snapshotIndex: number;
   #savingSnapshot: Promise<void> | undefined;
 
@@ -82,14 +88,27 @@ export class RaftLoop {
   }
 
   #run(): void {
-    if (this.#isStopped) return;
-    const { raft, applier } = this.#parts;
+    const { raft, disk } = this.#parts;
+    if (this.#isStopped || disk.isStalled) return;
     // The peers and the disk get their work first, so that they don't wait while this member applies entries.
     this.#sendAndWrite();
-    raft.applyCommitted((entry) => applier.apply(entry));
+    if (!disk.committing) raft.applyCommitted(this.#apply);
     this.#sendAndWrite();
     this.#parts.applied(raft.takeReads());
     this.#snapshotIfDue();
+  }
+
+  readonly #apply = (entry: Entry): Configuration | undefined => {
+    this.#parts.disk.noteApplied(entry);
+    return this.#parts.applier.apply(entry);
+  };
+
+  /** Applies the entries that waited for a commit of the database, even if the WAL is stalled. */
+  resumeApplying(): void {
+    if (this.#isStopped) return;
+    this.#parts.raft.applyCommitted(this.#apply, this.#sentCommit);
+    this.#parts.applied([]);
+    this.wake();
   }
 
   #sendAndWrite(): void {
@@ -97,6 +116,7 @@ export class RaftLoop {
     this.#parts.checkLeadership();
     const messages = raft.takeMessages();
     if (messages.length > 0) this.#parts.send(messages);
+    this.#sentCommit = raft.commit;
     const write = raft.takeWrite();
     if (write) this.#write(write).catch(this.#fail);
   }

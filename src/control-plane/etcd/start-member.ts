@@ -7,6 +7,7 @@ import type { Bootstrap } from './bootstrap.ts';
 import type { EtcdConfig } from './config.ts';
 import { checkCorruption } from './corruption-check.ts';
 import type { DataDirectory } from './data-directory.ts';
+import type { MemberDisk } from './disk-work.ts';
 import { recoverMember } from './member-directory.ts';
 import { StartError } from './start-error.ts';
 import { EtcdMember } from './member.ts';
@@ -15,7 +16,6 @@ import { raftIdOf } from './membership.ts';
 import { createMemberMetrics } from './metrics.ts';
 import { PEER_SILENCE_MS, PeerTransport, type Transport } from './peer-transport.ts';
 import { RaftLoop } from './raft-loop.ts';
-import { slowWorkWarning } from './slow-work.ts';
 import { StalledEntries } from './stalled-entries.ts';
 import { SnapshotCorruptError } from './state-image.ts';
 import { traceAppend, traceApply } from './tracing.ts';
@@ -27,8 +27,6 @@ const INFLIGHT_MAX = 512;
 /** How often peers are looked for before election ticks are passed over. */
 const PEER_CHECK_MS = 50;
 const CAMPAIGN_AGAIN_MS = 10;
-/** etcd allows a second, but from two heartbeats on its leader warns that they are late. Here they never wait for the disk. */
-const SYNC_EXPECTED_MS = 200;
 
 /** A member that runs, and what is still to be done to make it known. */
 export interface StartedMember {
@@ -39,7 +37,8 @@ export interface StartedMember {
 }
 
 /** What a member stands on once its disk is read. */
-export type MemberGround = Pick<Process, 'clock' | 'random' | 'telemetry' | 'yield'> & Partial<Pick<Process, 'checkpoint'>>;
+export type MemberGround = { readonly diskDevice: MemberDisk } & Pick<Process, 'clock' | 'random' | 'telemetry' | 'yield'> &
+  Partial<Pick<Process, 'checkpoint'>>;
 
 function createMember(process: MemberGround, config: EtcdConfig, { identity }: Bootstrap, lifecycle: MemberLifecycle): EtcdMember {
   const metrics = createMemberMetrics(process.telemetry.metrics);
@@ -59,7 +58,7 @@ function createMember(process: MemberGround, config: EtcdConfig, { identity }: B
     isQuotaDefault: config.isQuotaDefault,
     release: config.release,
   };
-  return new EtcdMember({ settings, clock, random: process.random.fork('etcd'), telemetry, metrics, lifecycle });
+  return new EtcdMember({ settings, clock, random: process.random.fork('etcd'), telemetry, metrics, disk: process.diskDevice, lifecycle });
 }
 
 function createRaft({ random }: MemberGround, config: EtcdConfig, start: Bootstrap, member: EtcdMember, roles: MemberLifecycle): Raft {
@@ -212,7 +211,7 @@ export async function runMember(
   { start: found, directory, lifecycle, stalled, onReplayed }: MemberOrigin,
   makeTransport: (member: EtcdMember) => Transport,
 ): Promise<StartedMember> {
-  const { clock, telemetry } = process;
+  const { telemetry } = process;
   let isAttached = false;
   const start = withKeptCommit(process, found, (): Raft | undefined => (isAttached ? raft : undefined));
   const member = createMember(process, config, start, lifecycle);
@@ -221,12 +220,12 @@ export async function runMember(
   if (start.isFirst) await wal.append(start.firstEntries, start.hardState, 1);
   const transport = makeTransport(member);
   const raft = createRaft(process, config, start, member, lifecycle);
-  const warnOfSync = slowWorkWarning(process, 'slow fdatasync', SYNC_EXPECTED_MS);
   const loop = new RaftLoop(
     {
       raft,
       wal,
       applier: member.applier,
+      disk: member.disk,
       snapshots: directory.snapshots,
       snapshotCount: config.snapshotCount,
       catchUpEntries: config.snapshotCatchUpEntries,
@@ -237,12 +236,11 @@ export async function runMember(
         member.roundApplied(reads);
       },
       writing: (entries) => {
-        const startedMs = clock.monotonicMs();
+        member.disk.beginSync();
         const endSpans = traceAppend(member, entries);
         return () => {
-          const durationMs = clock.monotonicMs() - startedMs;
-          member.metrics.walFsync.observe(durationMs / 1000);
-          warnOfSync(durationMs);
+          member.disk.endSync(entries);
+          member.synced();
           endSpans();
           stalled?.onWritten(entries);
         };

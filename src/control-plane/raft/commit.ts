@@ -21,9 +21,9 @@ export function advanceCommit(member: Member): void {
 }
 
 /** Applies the committed entries in order. It stops where the disk ends, so that a crash can't leave the application ahead of the log. */
-export function applyCommitted(member: Member, apply: (entry: Entry) => Configuration | undefined): void {
+export function applyCommitted(member: Member, apply: (entry: Entry) => Configuration | undefined, maxIndex: number): void {
   if (member.receivedSnapshot) return;
-  while (member.applied < Math.min(member.commit, member.durable.index)) {
+  while (member.applied < Math.min(maxIndex, member.commit, member.durable.index)) {
     const entry = member.log.entryAt(member.applied + 1);
     if (!entry) throw new Error(`Committed entry ${member.applied + 1} is missing from the log.`);
     const configuration = apply(entry);

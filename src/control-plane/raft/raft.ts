@@ -56,8 +56,8 @@ export class Raft {
   }
 
   /** Passes each entry that's ready to `apply`, which returns the new configuration if it accepts a membership change. */
-  applyCommitted(apply: (entry: Entry) => Configuration | undefined): void {
-    applyCommitted(this.#member, apply);
+  applyCommitted(apply: (entry: Entry) => Configuration | undefined, maxIndex = Infinity): void {
+    applyCommitted(this.#member, apply, maxIndex);
   }
 
   /** Returns every message that may leave now. */

@@ -328,6 +328,7 @@ export class Clusters {
       links: {},
       hasNoisyClient: undefined,
       disks: {},
+      diskLatencies: undefined,
       plan,
       removed: [],
       replaces: undefined,

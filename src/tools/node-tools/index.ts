@@ -43,6 +43,7 @@ export { OPENSSL_CONFIG, OPENSSL_CONFIG_TEXT } from './openssl/default-configura
 export { SSHD_CONFIG, SSHD_CONFIG_TEXT } from './ssh/access.ts';
 
 const loadUnzip = () => import('./system/unzip.ts');
+const loadSysstat = () => import('./system/sysstat.ts');
 const loadSocat = () => import('./system/socat.ts');
 const loadAccountCommands = () => import('./system/useradd.ts');
 const loadKeygen = () => import('./ssh/keygen.ts');
@@ -102,6 +103,8 @@ export function nodeTools(node: NodeServices): ReadonlyMap<string, Program> {
     ['mkswap', mkswap],
     ['swapoff', swapoff],
     ['swapon', swapon],
+    ['iostat', lazyProgram(loadSysstat, ({ iostat }) => iostat)],
+    ['pidstat', lazyProgram(loadSysstat, ({ pidstat }) => pidstat)],
     ['socat', lazyProgram(loadSocat, ({ socat }) => socat)],
     ['unzip', lazyProgram(loadUnzip, ({ unzip }) => unzip)],
     ['whereis', whereis],

@@ -226,8 +226,14 @@ export class Cluster {
       (error) => this.world.fail(error),
     );
     const origin = { start, directory: { ...directory, log }, lifecycle: new MemberLifecycle(clock, telemetry, site.config.preVote) };
+    const diskDevice = {
+      get isBusy() {
+        return site.diskLatencyMs > 0;
+      },
+      writeThrough: () => (site.diskLatencyMs > 0 ? clock.sleep(site.diskLatencyMs) : undefined),
+    };
     const { member, published } = await runMember(
-      { clock, random, telemetry, yield: () => Promise.resolve() },
+      { clock, random, telemetry, diskDevice, yield: () => Promise.resolve() },
       site.config,
       origin,
       (made) => {

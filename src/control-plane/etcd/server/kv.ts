@@ -6,12 +6,9 @@ import type { EtcdMember } from '../member.ts';
 import { applyTxn } from '../mvcc/apply-kv.ts';
 import { checkRangeRequest, executeRange } from '../mvcc/range-request.ts';
 import { checkDeleteRequest, checkPutRequest, checkTxnRequest, txnWrites } from '../mvcc/txn-check.ts';
-import { slowWorkWarning } from '../slow-work.ts';
+import { slowApplyWarning } from '../slow-work.ts';
 import type { GuardedCall } from './callers.ts';
 import { proposeWithinQuota } from './quota.ts';
-
-/** etcd's --experimental-warning-apply-duration. */
-const APPLY_EXPECTED_MS = 100;
 
 /** The request with its caller, where one is known. */
 const from = <Request extends object>(request: Request, { caller }: GuardedCall): Request => (caller ? { ...request, caller } : request);
@@ -25,13 +22,14 @@ const isSerializable = (request: etcd.TxnRequest): boolean =>
 /** The unary methods of the KV service. */
 export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
   const write = <Response>(propose: () => Promise<Response>): Promise<Response> => costs?.propose()?.then(propose) ?? propose();
-  const warnOfRead = slowWorkWarning(member, 'apply request took too long', APPLY_EXPECTED_MS);
+  const warnOfRead = slowApplyWarning(member);
   return {
     async 'KV/Range'(request: etcd.RangeRequest, call: GuardedCall): Promise<etcd.RangeResponse> {
       checkRangeRequest(request);
       member.metrics.ranges.add();
       const startedMs = member.clock.monotonicMs();
       if (!request.serializable) await member.linearize();
+      if (member.disk.committing) await member.disk.committing;
       member.state.auth.check(call.caller, 'READ', request.key, request.rangeEnd);
       const outcome = executeRange(member.state.store, request);
       const header = member.header();
@@ -56,6 +54,7 @@ export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
       member.metrics.txns.add();
       if (txnWrites(request)) return write(() => proposeWithinQuota(member, from({ txn: request }, call), call));
       if (!isSerializable(request)) await member.linearize();
+      if (member.disk.committing) await member.disk.committing;
       if (member.state.auth.isEnabled) checkTxnPermitted(member.state, call.caller, request);
       const { store, lessor } = member.state;
       const response = applyTxn({ store, lessor }, request, (revision) => member.headerAt(revision));

@@ -10,6 +10,8 @@ export interface DiskDevice {
   totals(): DiskTotals;
   /** Takes the time of a synced write. If the program puts these bytes in a file later, they don't count again. */
   writeThrough(bytes: number): Promise<void> | undefined;
+  /** Counts bytes as written but not synced. Writing a file does this by itself. */
+  noteFileWrite(path: string, length: number): void;
   /** Makes this process's next `files.sync()` wait for the unsynced bytes of all processes, as sync(2) does. */
   adoptDirty(): void;
 }
@@ -19,6 +21,8 @@ export class ProcessWrites implements DiskDevice {
   bytes = 0;
   #dirtyBytes = 0;
   #aheadBytes = 0;
+  /** Everything since the last sync was written through, so the next one has nothing to wait for. */
+  #isWrittenThrough = false;
 
   constructor(
     private readonly queue: DiskQueue,
@@ -36,6 +40,7 @@ export class ProcessWrites implements DiskDevice {
   writeThrough(bytes: number): Promise<void> | undefined {
     this.bytes += bytes;
     this.#aheadBytes += bytes;
+    this.#isWrittenThrough = true;
     const wait = this.queue.submit(bytes, () => undefined);
     return wait && this.scope.guard(wait);
   }
@@ -55,6 +60,9 @@ export class ProcessWrites implements DiskDevice {
 
   /** Calls `flush` when the disk has taken what this process wrote. */
   sync(flush: () => Promise<void>): Promise<void> {
+    const isClean = this.#isWrittenThrough && this.#dirtyBytes === 0;
+    this.#isWrittenThrough = false;
+    if (isClean) return flush();
     const bytes = this.queue.takeDirty(this.#dirtyBytes);
     this.#dirtyBytes = 0;
     return this.queue.submit(bytes, flush);

@@ -117,6 +117,7 @@ lsof; 4.95.0-1; lsof; Lists open sockets
 nfs-common; 1:2.6.2-4+deb12u1;; Empty, because the lab's kubelet mounts NFS volumes itself
 nftables; 1.0.6-2+deb12u2; nft; nft, the successor to iptables
 socat; 1.7.4.4-2; socat; Relays data between two connections
+sysstat; 12.6.1-1; iostat pidstat; Reports disk activity
 unzip; 6.0-28; unzip; Unpacks ZIP archives
 software-properties-common; 0.99.30-4.1~deb12u1; add-apt-repository apt-add-repository; Adds sources for apt`;
 

@@ -26,7 +26,7 @@ const SETTINGS_DIRECTORIES = ['/etc/default', '/etc/modules-load.d', '/etc/sysct
 
 const SERVER = 'apparmor iptables kmod lsof openssh-server systemd';
 const CLIENTS = 'etcd-client kubeadm kubectl';
-const NODE = `${SERVER} ${CLIENTS} conntrack containerd.io cri-tools ipvsadm kubelet kubernetes-cni nfs-common nftables`;
+const NODE = `${SERVER} ${CLIENTS} conntrack containerd.io cri-tools ipvsadm kubelet kubernetes-cni nfs-common nftables sysstat`;
 const PREINSTALLED: Readonly<Record<Role, string>> = {
   host: SERVER,
   workstation: `${CLIENTS} git`,

@@ -1,10 +1,11 @@
 /** dd: copies blocks; if, of, bs, ibs, obs, count, skip, seek, conv (notrunc, ucase, lcase, sync, noerror, fsync), status. */
-import { demandOrFillSpace, demandSpace, FileError, type Program } from '#host';
+import { demandOrFillSpace, demandSpace, DiskError, FileError, type Program } from '#host';
 import { INPUT_MAX_BYTES } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { createPace } from '../../pace.ts';
 import { resolvePath } from '../../paths.ts';
+import { mountOf } from '../system/mounts.ts';
 import type { Tool } from '../../applet.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -23,6 +24,11 @@ const UNITS: Readonly<Record<string, number>> = {
 const OPERANDS = ['if', 'of', 'bs', 'ibs', 'obs', 'cbs', 'count', 'skip', 'seek', 'conv', 'status', 'iflag', 'oflag'];
 const ENDLESS_INPUTS = ['/dev/zero', '/dev/full', '/dev/urandom', '/dev/random'];
 
+/** A healthy disk takes this long for each synced write. */
+const SYNC_MS = 1;
+/** From this size on, a file isn't stored again if its content stays the same, so that a loop of dd costs little real work. */
+const LARGE_FILE_BYTES = 1024 ** 2;
+
 class DdError extends Error {}
 
 function numberOf(text: string | undefined, fallback: number): number {
@@ -32,7 +38,7 @@ function numberOf(text: string | undefined, fallback: number): number {
   return Number(digits) * UNITS[unit];
 }
 
-/** Flags about caches and blocking, which change nothing in the lab. */
+/** Only `append`, `direct`, `dsync` and `sync` change anything in the lab, and only for the output. */
 const IO_FLAGS = 'append binary direct dsync noatime nocache noctty nonblock sync text';
 /** The operands that take keywords: what dd calls them, and the keywords that the lab has. */
 const KEYWORDS: Readonly<Record<string, readonly [noun: string, keywords: string]>> = {
@@ -128,7 +134,9 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
   let skipped = numberOf(given.get('skip'), 0) * size;
   let rest = new Uint8Array(0);
   let isEnded = false;
+  const zeros = input === '/dev/zero' && count > 0 ? new Uint8Array(size) : undefined;
   const refill = async (): Promise<void> => {
+    if (zeros) return void (rest = zeros);
     const parts = [rest];
     let length = rest.length;
     while (length < size && !isEnded) {
@@ -162,6 +170,18 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
   return copied;
 }
 
+/** Whether a large file that this process may write already consists of this many zeros. */
+function holdsZeros(process: Tool, path: string, length: number): boolean {
+  const { files, credentials } = process;
+  const stat = files.stat(path);
+  if (length < LARGE_FILE_BYTES || length % 4 !== 0 || stat?.sizeBytes !== length) return false;
+  if (stat.uid !== credentials.uid || (stat.mode & 0o600) !== 0o600 || mountOf(process, path)?.options.startsWith('ro')) return false;
+  const { buffer, byteOffset } = files.readBytes(path);
+  const words = new DataView(buffer, byteOffset, length);
+  for (let at = 0; at < length; at += 4) if (words.getInt32(at) !== 0) return false;
+  return true;
+}
+
 /** Gathers the output and writes the file at once. An output that is known not to fit is refused before anything is read or changed. */
 function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(block: Uint8Array): Promise<void>; finish(): void } {
   const { files } = process;
@@ -180,10 +200,13 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   const freeBytes = (): number => process.fileSpace().availableBytes + (files.stat(path)?.sizeBytes ?? 0);
   let content = new Uint8Array(Math.max(seek + knownBytes, isKept ? before.length : 0));
   content.set(before.subarray(0, isKept ? before.length : seek));
+  const isBlank = given.get('if') === '/dev/zero' && before.length === 0;
   let end = seek;
   const finish = (): void => {
     const length = isKept ? Math.max(end, before.length) : end;
-    files.write(path, length === content.length ? content : content.slice(0, length));
+    const result = length === content.length ? content : content.slice(0, length);
+    if (!isBlank || !holdsZeros(process, path, length)) return files.write(path, result);
+    process.diskDevice.noteFileWrite(path, length);
   };
   return {
     finish,
@@ -194,7 +217,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
         content = larger;
       }
       const fitting = block.subarray(0, content.length - end);
-      content.set(fitting, end);
+      if (!isBlank) content.set(fitting, end);
       end += fitting.length;
       if (fitting.length === block.length) return Promise.resolve();
       finish();
@@ -203,26 +226,44 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   };
 }
 
+/** Copies the input to the output, and waits for the disk where the operands ask for that. */
+async function copy(process: Tool, given: ReadonlyMap<string, string>): Promise<Copied> {
+  const target = given.get('of');
+  const output = openOutput(process, given);
+  if (!output) return copyBlocks(process, given, (block) => (target === undefined ? process.stdout.write(block) : Promise.resolve()));
+  const type = mountOf(process, resolvePath(process.cwd, target!))?.type ?? '';
+  const syncsBlocks = type !== 'tmpfs' && ['direct', 'dsync', 'sync'].some((flag) => hasKeyword(given, 'oflag', flag));
+  const syncsAtEnd = type !== 'tmpfs' && ['fsync', 'fdatasync'].some((conversion) => hasKeyword(given, 'conv', conversion));
+  const takeSynced = async (block: Uint8Array): Promise<void> => {
+    await (process.diskDevice.writeThrough(block.length) ?? process.clock.sleep(SYNC_MS));
+    await output.take(block);
+  };
+  const copied = await copyBlocks(process, given, syncsBlocks ? takeSynced : output.take);
+  output.finish();
+  if (!syncsBlocks && !syncsAtEnd) return copied;
+  await process.files.sync().catch((error: unknown) => {
+    throw error instanceof DiskError
+      ? new DdError(`fsync failed for '${target!}': ${error.message.replace(/^./, (first) => first.toUpperCase())}`)
+      : error;
+  });
+  return copied;
+}
+
 /** dd */
 export const dd: Program = async (process: Tool) => {
   const started = process.clock.monotonicMs();
   try {
     const given = readOperands(process);
-    const target = given.get('of');
-    const output = openOutput(process, given);
-    const copied = await copyBlocks(
-      process,
-      given,
-      output?.take ?? ((block) => (target === undefined ? process.stdout.write(block) : Promise.resolve())),
-    );
-    output?.finish();
+    const copied = await copy(process, given);
     if (given.get('status') === 'none') return 0;
     const records = `${copied.whole}+${copied.partial} records`;
     const seconds = Math.max(process.clock.monotonicMs() - started, 0.5) / 1000;
-    const speed = `${(copied.bytes / seconds / 1e6).toFixed(1)} MB/s`;
+    const rate = copied.bytes / seconds;
+    const speed = rate < 1e6 ? `${(rate / 1e3).toFixed(1)} kB/s` : `${(rate / 1e6).toFixed(1)} MB/s`;
+    const binarySpeed = rate < 1024 ** 2 ? `${(rate / 1024).toFixed(1)}KB/s` : `${(rate / 1024 ** 2).toFixed(1)}MB/s`;
     const summary = process.isBusybox
-      ? `${copied.bytes} bytes${copied.bytes >= 1024 ? ` (${(copied.bytes / 1024).toFixed(1)}KB)` : ''} copied, ${seconds.toFixed(6)} seconds, ${(copied.bytes / seconds / 1024 ** 2).toFixed(1)}MB/s`
-      : `${copied.bytes} byte${copied.bytes === 1 ? '' : 's'}${human(copied.bytes)} copied, ${seconds} s, ${speed}`;
+      ? `${copied.bytes} bytes${copied.bytes >= 1024 ? ` (${(copied.bytes / 1024).toFixed(1)}KB)` : ''} copied, ${seconds.toFixed(6)} seconds, ${binarySpeed}`
+      : `${copied.bytes} byte${copied.bytes === 1 ? '' : 's'}${human(copied.bytes)} copied, ${Number(seconds.toPrecision(6))} s, ${speed}`;
     await process.stderr.write(`${records} in\n${records} out\n${given.get('status') === 'noxfer' ? '' : `${summary}\n`}`);
     return 0;
   } catch (error) {

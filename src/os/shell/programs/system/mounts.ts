@@ -37,6 +37,12 @@ function mountsOf({ files, peers }: Process): MountLine[] {
 /** The directories on which a file system is mounted. */
 export const mountPointsOf = (process: Process): ReadonlySet<string> => new Set(mountsOf(process).map(({ path }) => path));
 
+/** Returns the mount that holds an absolute path. */
+export const mountOf = (process: Process, path: string): MountLine | undefined =>
+  mountsOf(process)
+    .filter((line) => line.path === '/' || `${path}/`.startsWith(`${line.path}/`))
+    .sort((a, b) => b.path.length - a.path.length)[0];
+
 /** Root in a privileged container really may mount, so "permission denied" would be the wrong reason. */
 function refusePrivileged({ kernel, peers, credentials }: Process): void {
   if (kernel && peers && credentials.uid === 0) throw new UsageError("the lab doesn't support changing a container's mounts", 32);

@@ -1,0 +1,76 @@
+/**
+ * Times a member's two kinds of disk work: syncing the WAL, and committing the database. The lab's database is in memory and is rebuilt
+ * from the WAL, so its commit stores nothing. It only takes the disk's time, and holds up applies and reads as bbolt's lock does.
+ */
+import type { load } from '#contracts';
+import type { Process } from '#host';
+import type { Entry } from '#raft';
+import type { MemberCore } from './member-core.ts';
+import { slowWorkWarning } from './slow-work.ts';
+
+/** etcd allows a second. The lab warns earlier, so that its default slow disk shows in a single member's log. */
+const SYNC_EXPECTED_MS = 200;
+
+export type MemberDisk = Pick<Process['diskDevice'], 'isBusy' | 'writeThrough'>;
+
+export class DiskWork {
+  /** It's set while a commit of the database waits for the disk. */
+  committing: Promise<void> | undefined;
+  readonly #counts;
+  readonly #warnOfSync;
+  #syncingSinceMs: number | undefined;
+  #lastSyncMs = 0;
+  #uncommittedBytes = 0;
+
+  constructor(
+    private readonly member: Pick<MemberCore, 'clock' | 'telemetry' | 'metrics' | 'settings'>,
+    private readonly disk: MemberDisk,
+  ) {
+    this.#counts = { startedMs: member.clock.monotonicMs(), writes: 0, fsyncs: 0, fsyncMs: 0 };
+    this.#warnOfSync = slowWorkWarning(member, 'slow fdatasync', SYNC_EXPECTED_MS);
+  }
+
+  /** Whether the WAL is waiting for the simulated disk. The browser's own storage doesn't count, so it can't cause an election. */
+  get isStalled(): boolean {
+    return this.#syncingSinceMs !== undefined && this.disk.isBusy;
+  }
+
+  load(): load.EtcdLoad {
+    const atMs = this.member.clock.monotonicMs();
+    return { ...this.#counts, atMs, pendingFsyncMs: atMs - (this.#syncingSinceMs ?? atMs) };
+  }
+
+  beginSync(): void {
+    this.#syncingSinceMs = this.member.clock.monotonicMs();
+  }
+
+  endSync(entries: readonly Entry[]): void {
+    const tookMs = (this.#lastSyncMs = this.member.clock.monotonicMs() - this.#syncingSinceMs!);
+    this.#syncingSinceMs = undefined;
+    this.#counts.writes += entries.length;
+    this.#counts.fsyncs++;
+    this.#counts.fsyncMs += tookMs;
+    this.member.metrics.walFsync.observe(tookMs / 1_000);
+    this.#warnOfSync(tookMs);
+  }
+
+  noteApplied(entry: Entry): void {
+    this.#uncommittedBytes += entry.data.length;
+  }
+
+  /** Commits what has been applied, with one sync for the data and one for the page that points to it. Returns a promise if that waits. */
+  commit(): Promise<void> | undefined {
+    if (this.committing || this.#uncommittedBytes === 0) return undefined;
+    const { clock, metrics, settings } = this.member;
+    const data = settings.isFsyncOff ? undefined : this.disk.writeThrough(this.#uncommittedBytes);
+    this.#uncommittedBytes = 0;
+    // A disk that keeps up takes no lab time, so the WAL's last sync stands in for the two.
+    if (!data) return void metrics.backendCommit.observe((2 * this.#lastSyncMs) / 1_000);
+    const startedMs = clock.monotonicMs();
+    return (this.committing = data.then(async () => {
+      await this.disk.writeThrough(0);
+      this.committing = undefined;
+      metrics.backendCommit.observe((clock.monotonicMs() - startedMs) / 1_000);
+    }));
+  }
+}
