@@ -13,7 +13,7 @@ async function savedAndChanged(store: LabStore = memoryStore()) {
   await lab.ready;
   dataCentre.disks.set('worker-1', diskOf('saved ü \ud800'));
   await lab.machines.powerOff('worker-1');
-  await lab.disk.fault('worker-1', 'slow');
+  await lab.disk.latency('worker-1', 1_500);
   const file = await lab.save();
   await lab.reset({ workers: 2 });
   dataCentre.disks.set('worker-2', diskOf('later'));
@@ -33,7 +33,7 @@ test('a load brings back disks, switches and faults, and leaves nothing of its o
   expect(dataCentre.disks.get('worker-1')).toEqual(diskOf('saved ü \ud800'));
   expect([...dataCentre.disks.keys()]).toEqual(['load-balancer', 'control-plane', 'worker-1', 'workstation']);
   expect(dataCentre.running).toEqual(['load-balancer', 'control-plane', 'workstation']);
-  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow', latencyMs: 400 }]);
+  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow', latencyMs: 1_500 }]);
   expect(JSON.stringify(await store.load())).not.toContain('replaces');
 });
 
