@@ -7,6 +7,8 @@ const IN_MEMORY = /^\/(?:dev|proc|run|sys)\//;
 /** A program's view of the disk's queue. Each wait is undefined while the disk keeps up. */
 export interface DiskDevice {
   readonly isBusy: boolean;
+  /** The machine's file contents that dd has found to be all zeros. A content is replaced and never changed, so one scan is enough. */
+  readonly knownZeros: WeakSet<Uint8Array>;
   totals(): DiskTotals;
   /** Takes the time of a synced write. If the program puts these bytes in a file later, they don't count again. */
   writeThrough(bytes: number): Promise<void> | undefined;
@@ -31,6 +33,10 @@ export class ProcessWrites implements DiskDevice {
 
   get isBusy(): boolean {
     return this.queue.isBusy;
+  }
+
+  get knownZeros(): WeakSet<Uint8Array> {
+    return this.queue.knownZeros;
   }
 
   totals(): DiskTotals {

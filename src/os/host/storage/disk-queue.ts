@@ -30,6 +30,7 @@ interface QueuedWrite {
 }
 
 export class DiskQueue {
+  readonly knownZeros = new WeakSet<Uint8Array>();
   readonly #waiting: QueuedWrite[] = [];
   readonly #totals;
   #latencyMs = 0;

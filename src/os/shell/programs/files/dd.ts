@@ -174,11 +174,13 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
 function holdsZeros(process: Tool, path: string, length: number): boolean {
   const { files, credentials } = process;
   const stat = files.stat(path);
-  if (length < LARGE_FILE_BYTES || length % 4 !== 0 || stat?.sizeBytes !== length) return false;
+  if (length < LARGE_FILE_BYTES || stat?.sizeBytes !== length) return false;
   if (stat.uid !== credentials.uid || (stat.mode & 0o600) !== 0o600 || mountOf(process, path)?.options.startsWith('ro')) return false;
-  const { buffer, byteOffset } = files.readBytes(path);
-  const words = new DataView(buffer, byteOffset, length);
-  for (let at = 0; at < length; at += 4) if (words.getInt32(at) !== 0) return false;
+  const content = files.readBytes(path);
+  const { knownZeros } = process.diskDevice;
+  if (knownZeros.has(content)) return true;
+  for (let at = 0; at < length; at++) if (content[at] !== 0) return false;
+  knownZeros.add(content);
   return true;
 }
 
@@ -200,13 +202,10 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   const freeBytes = (): number => process.fileSpace().availableBytes + (files.stat(path)?.sizeBytes ?? 0);
   let content = new Uint8Array(Math.max(seek + knownBytes, isKept ? before.length : 0));
   content.set(before.subarray(0, isKept ? before.length : seek));
-  const isBlank = given.get('if') === '/dev/zero' && before.length === 0;
   let end = seek;
   const finish = (): void => {
     const length = isKept ? Math.max(end, before.length) : end;
-    const result = length === content.length ? content : content.slice(0, length);
-    if (!isBlank || !holdsZeros(process, path, length)) return files.write(path, result);
-    process.diskDevice.noteFileWrite(path, length);
+    files.write(path, length === content.length ? content : content.slice(0, length));
   };
   return {
     finish,
@@ -217,7 +216,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
         content = larger;
       }
       const fitting = block.subarray(0, content.length - end);
-      if (!isBlank) content.set(fitting, end);
+      content.set(fitting, end);
       end += fitting.length;
       if (fitting.length === block.length) return Promise.resolve();
       finish();
@@ -226,20 +225,37 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   };
 }
 
+type BlockWait = (bytes: number) => Promise<void> | undefined;
+
+/** If the copy would replace zeros with the same zeros, this takes its time without moving any data. Otherwise it returns undefined. */
+async function rewriteZeros(process: Tool, given: ReadonlyMap<string, string>, path: string, wait: BlockWait): Promise<Copied | undefined> {
+  const [size, count] = [numberOf(given.get('bs'), 0), numberOf(given.get('count'), 0)];
+  const isPlain = !given.has('seek') && !hasKeyword(given, 'oflag', 'append') && !hasKeyword(given, 'conv', 'excl');
+  if (given.get('if') !== '/dev/zero' || !isPlain || !holdsZeros(process, path, size * count)) return undefined;
+  process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes: size });
+  const pace = createPace(process);
+  for (let block = 0; block < count; block++) await (wait(size) ?? pace.spend(1 + Math.floor(size / 4096)));
+  process.diskDevice.noteFileWrite(path, size * count);
+  return { whole: count, partial: 0, bytes: size * count };
+}
+
+async function copyData(process: Tool, given: ReadonlyMap<string, string>, wait: BlockWait): Promise<Copied> {
+  const output = openOutput(process, given);
+  if (!output) return copyBlocks(process, given, (block) => (given.has('of') ? Promise.resolve() : process.stdout.write(block)));
+  const copied = await copyBlocks(process, given, (block) => wait(block.length)?.then(() => output.take(block)) ?? output.take(block));
+  output.finish();
+  return copied;
+}
+
 /** Copies the input to the output, and waits for the disk where the operands ask for that. */
 async function copy(process: Tool, given: ReadonlyMap<string, string>): Promise<Copied> {
   const target = given.get('of');
-  const output = openOutput(process, given);
-  if (!output) return copyBlocks(process, given, (block) => (target === undefined ? process.stdout.write(block) : Promise.resolve()));
-  const type = mountOf(process, resolvePath(process.cwd, target!))?.type ?? '';
-  const syncsBlocks = type !== 'tmpfs' && ['direct', 'dsync', 'sync'].some((flag) => hasKeyword(given, 'oflag', flag));
-  const syncsAtEnd = type !== 'tmpfs' && ['fsync', 'fdatasync'].some((conversion) => hasKeyword(given, 'conv', conversion));
-  const takeSynced = async (block: Uint8Array): Promise<void> => {
-    await (process.diskDevice.writeThrough(block.length) ?? process.clock.sleep(SYNC_MS));
-    await output.take(block);
-  };
-  const copied = await copyBlocks(process, given, syncsBlocks ? takeSynced : output.take);
-  output.finish();
+  const path = resolvePath(process.cwd, target ?? '/dev/stdout');
+  if (path.startsWith('/dev/') || mountOf(process, path)?.type === 'tmpfs') return copyData(process, given, () => undefined);
+  const syncsBlocks = ['direct', 'dsync', 'sync'].some((flag) => hasKeyword(given, 'oflag', flag));
+  const syncsAtEnd = ['fsync', 'fdatasync'].some((conversion) => hasKeyword(given, 'conv', conversion));
+  const wait: BlockWait = (bytes) => (syncsBlocks ? (process.diskDevice.writeThrough(bytes) ?? process.clock.sleep(SYNC_MS)) : undefined);
+  const copied = (await rewriteZeros(process, given, path, wait)) ?? (await copyData(process, given, wait));
   if (!syncsBlocks && !syncsAtEnd) return copied;
   await process.files.sync().catch((error: unknown) => {
     throw error instanceof DiskError
