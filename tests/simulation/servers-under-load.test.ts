@@ -50,6 +50,11 @@ test.each([
   expect(await slowestSeconds(name, 25)).toBeGreaterThan(0.8);
 });
 
+test('abandoned requests leave no backlog', async () => {
+  await inClient('seq 60 | xargs -P 0 -I{} curl -so /dev/null -m 0.3 stand-in; true');
+  expect(await slowestSeconds('stand-in', 1)).toBeLessThan(1);
+});
+
 test('a throttled server misses its probes', async () => {
   expect(await student.sh('kubectl events --for pod/php')).toMatch(/Readiness probe failed.*(deadline exceeded|Timeout)/);
   await student.sh('kubectl delete pods nginx stand-in php');
