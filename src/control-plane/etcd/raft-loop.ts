@@ -34,6 +34,8 @@ interface RaftLoopParts {
 
 export class RaftLoop {
   readonly #parts: RaftLoopParts;
+  /** A real member's database already has the entries up to here, so replaying them doesn't load the disk. */
+  readonly #commitAtStart: number;
   #isScheduled = false;
   #isStopped = false;
   /** The last index of the write in progress, or 0 between writes. */
@@ -46,6 +48,7 @@ export class RaftLoop {
   /** `snapshotIndex` belongs to the snapshot on disk, and is 0 without one. */
   constructor(parts: RaftLoopParts, snapshotIndex: number) {
     this.#parts = parts;
+    this.#commitAtStart = parts.raft.commit;
     this.#snapshotIndex = snapshotIndex;
   }
 
@@ -99,7 +102,7 @@ export class RaftLoop {
   }
 
   readonly #apply = (entry: Entry): Configuration | undefined => {
-    this.#parts.disk.noteApplied(entry);
+    if (entry.index > this.#commitAtStart) this.#parts.disk.noteApplied(entry);
     return this.#parts.applier.apply(entry);
   };
 

@@ -29,3 +29,16 @@ it('slows down under a flood of large writes', async () => {
   await cluster.settle(Promise.all(Array.from({ length: 40 }, () => client.put({ key: 'a', value }))));
   expect(cluster.simulation.nowMs - startedMs).toBeGreaterThan(500);
 });
+
+it("doesn't load the disk when it replays its log", async () => {
+  const cluster = await createEtcdCluster(1, 'replay');
+  await cluster.leader();
+  for (const value of ['x'.repeat(100_000), 'y']) await cluster.settle(cluster.client(1).put({ key: 'a', value }));
+  const { kernel } = cluster.simulation.machine(memberName(1))!;
+  kernel.signal(cluster.children.get(1)!.pid, 'KILL');
+  await cluster.simulation.run(100);
+  await cluster.start(1);
+  await cluster.leader();
+  await cluster.simulation.run(1_000);
+  expect(kernel.processes().find(({ name }) => name === 'etcd')!.writtenBytes).toBeLessThan(50_000);
+});
