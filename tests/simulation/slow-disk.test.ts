@@ -34,6 +34,7 @@ describe('a slow disk', { timeout: BOOT_LIMIT_MS }, () => {
     expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'etcd-1', fault: 'slow', latencyMs: 250 }]);
     const dd = 'dd if=/dev/zero bs=1k count=6';
     expect(await onMember(`${dd} of=/var/test oflag=dsync`)).toContain('copied, 1.5');
+    expect(await onMember(`${dd} oflag=dsync >/var/test`)).toContain('copied, 1.5');
     expect(await onMember(`${dd} of=/var/test conv=fsync`)).toContain('copied, 0.25');
     expect(await onMember(`${dd} of=/run/test oflag=dsync`)).toContain('copied, 0.00');
     expect(await onMember('time sync')).toContain('0m0.25');

@@ -152,6 +152,7 @@ const xargs = (programs: Programs): Program =>
       );
       if (unreadable) return unreadable;
       const parallel = Math.min(PARALLEL_MAX, wholeNumber(options.value('P') ?? '1', 'invalid number') || PARALLEL_MAX);
+      if (parallel < 0) throw new UsageError(`value ${parallel} for -P option should be >= 0`);
       const running = new Set<Promise<void>>();
       let status = 0;
       let fatalStatus: number | undefined;

@@ -31,6 +31,7 @@ describe('a refusal', SLOW, () => {
     ['yes | sort', 'sort: memory exhausted'],
     ['yes | tail -1', 'tail: memory exhausted'],
     ['yes | xargs echo', 'xargs: memory exhausted'],
+    ['echo a | xargs -P -1 echo', 'xargs: value -1 for -P option should be >= 0'],
     ['yes | jq -s .', 'jq: memory exhausted'],
     [`(echo [; yes 1111111111,) | jq .`, 'jq: memory exhausted'],
     ['od /dev/zero', 'od: memory exhausted'],

@@ -26,7 +26,7 @@ const ENDLESS_INPUTS = ['/dev/zero', '/dev/full', '/dev/urandom', '/dev/random']
 
 /** A healthy disk takes this long for each synced write. */
 const SYNC_MS = 1;
-/** From this size on, a file isn't stored again if its content stays the same, so that a loop of dd costs little real work. */
+/** From this size on, a file isn't stored again if its content stays the same, so that a loop of synced copies costs little real work. */
 const LARGE_FILE_BYTES = 1024 ** 2;
 
 class DdError extends Error {}
@@ -230,7 +230,7 @@ type BlockWait = (bytes: number) => Promise<void> | undefined;
 /** If the copy would replace zeros with the same zeros, this takes its time without moving any data. Otherwise it returns undefined. */
 async function rewriteZeros(process: Tool, given: ReadonlyMap<string, string>, path: string, wait: BlockWait): Promise<Copied | undefined> {
   const [size, count] = [numberOf(given.get('bs'), 0), numberOf(given.get('count'), 0)];
-  const isPlain = !given.has('seek') && !hasKeyword(given, 'oflag', 'append') && !hasKeyword(given, 'conv', 'excl');
+  const isPlain = given.has('of') && !given.has('seek') && !hasKeyword(given, 'oflag', 'append') && !hasKeyword(given, 'conv', 'excl');
   if (given.get('if') !== '/dev/zero' || !isPlain || !holdsZeros(process, path, size * count)) return undefined;
   process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes: size });
   const pace = createPace(process);
@@ -241,25 +241,25 @@ async function rewriteZeros(process: Tool, given: ReadonlyMap<string, string>, p
 
 async function copyData(process: Tool, given: ReadonlyMap<string, string>, wait: BlockWait): Promise<Copied> {
   const output = openOutput(process, given);
-  if (!output) return copyBlocks(process, given, (block) => (given.has('of') ? Promise.resolve() : process.stdout.write(block)));
-  const copied = await copyBlocks(process, given, (block) => wait(block.length)?.then(() => output.take(block)) ?? output.take(block));
-  output.finish();
+  const take = output?.take ?? ((block: Uint8Array) => (given.has('of') ? Promise.resolve() : process.stdout.write(block)));
+  const copied = await copyBlocks(process, given, (block) => wait(block.length)?.then(() => take(block)) ?? take(block));
+  output?.finish();
   return copied;
 }
 
 /** Copies the input to the output, and waits for the disk where the operands ask for that. */
 async function copy(process: Tool, given: ReadonlyMap<string, string>): Promise<Copied> {
   const target = given.get('of');
-  const path = resolvePath(process.cwd, target ?? '/dev/stdout');
+  const path = resolvePath(process.cwd, target ?? process.stdout.path ?? '/dev/stdout');
   if (path.startsWith('/dev/') || mountOf(process, path)?.type === 'tmpfs') return copyData(process, given, () => undefined);
   const syncsBlocks = ['direct', 'dsync', 'sync'].some((flag) => hasKeyword(given, 'oflag', flag));
   const syncsAtEnd = ['fsync', 'fdatasync'].some((conversion) => hasKeyword(given, 'conv', conversion));
   const wait: BlockWait = (bytes) => (syncsBlocks ? (process.diskDevice.writeThrough(bytes) ?? process.clock.sleep(SYNC_MS)) : undefined);
+  if (!syncsBlocks && !syncsAtEnd) return copyData(process, given, wait);
   const copied = (await rewriteZeros(process, given, path, wait)) ?? (await copyData(process, given, wait));
-  if (!syncsBlocks && !syncsAtEnd) return copied;
   await process.files.sync().catch((error: unknown) => {
     throw error instanceof DiskError
-      ? new DdError(`fsync failed for '${target!}': ${error.message.replace(/^./, (first) => first.toUpperCase())}`)
+      ? new DdError(`fsync failed for '${target ?? 'standard output'}': ${error.message.replace(/^./, (first) => first.toUpperCase())}`)
       : error;
   });
   return copied;
