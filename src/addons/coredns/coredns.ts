@@ -6,10 +6,10 @@ import { releaseOf } from '#releases';
 import { errorMessage, type FlagNames } from '#stdlib';
 import { cacheSettingsOf } from './cache.ts';
 import { hasPlugin, IGNORED_PLUGINS, parseCorefile, type ServerBlock } from './corefile.ts';
-import { createQueryCosts, OBJECT_BYTES, resizableMemory, type QueryCosts } from './costs.ts';
+import { createQueryCosts, OBJECT_BYTES, resizableMemory } from './costs.ts';
 import { createForwarder, maxConcurrentOf } from './forward.ts';
 import { createLoopDetector } from './loop.ts';
-import { createDnsMetrics, metricsPage, type DnsMetrics } from './metrics.ts';
+import { createDnsMetrics, exposeRuntimeMetrics, type DnsMetrics } from './metrics.ts';
 import { withPatterns, type PluginSurroundings } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
 import { createResponder } from './responder.ts';
@@ -146,7 +146,7 @@ async function blocksOf(process: Process, text: string, path: string): Promise<r
   return withPatterns(process, blocks);
 }
 
-async function serveHealth(process: Process, isSynced: () => boolean, costs: QueryCosts): Promise<void> {
+async function serveHealth(process: Process, isSynced: () => boolean): Promise<void> {
   const { network, telemetry } = process;
   const fault = (error: unknown): void => telemetry.log('error', String(error));
   const plain = (status: number, body: string) =>
@@ -163,7 +163,7 @@ async function serveHealth(process: Process, isSynced: () => boolean, costs: Que
     network,
     9153,
     {},
-    ({ path }) => (path === '/metrics' ? plain(200, metricsPage(process, costs.inFlight())) : plain(404, '404 page not found\n')),
+    ({ path }) => (path === '/metrics' ? plain(200, telemetry.metrics.text()) : plain(404, '404 page not found\n')),
     fault,
   );
 }
@@ -188,7 +188,8 @@ const serve: FlagProgram = async (process, flags) => {
   const costs = createQueryCosts(process);
   const surroundings = surroundingsOf(process, names, metrics);
   const loops = createLoopDetector(process, surroundings);
-  await serveHealth(process, isSynced, costs);
+  exposeRuntimeMetrics(process, () => costs.inFlight());
+  await serveHealth(process, isSynced);
   const socket = await network.datagram(block.port);
   const responder = createResponder(process, { socket, surroundings, metrics, costs, isSynced });
   const configure = (blocks: readonly ServerBlock[]): void => {

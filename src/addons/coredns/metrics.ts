@@ -1,5 +1,5 @@
 /** CoreDNS's main metrics. */
-import { familyText, type Metrics, type Process } from '#host';
+import { exposeProcessMetrics, familyText, type Metrics, type Process } from '#host';
 import type { ServerBlock } from './corefile.ts';
 
 const IDLE_GOROUTINES = 40;
@@ -29,13 +29,8 @@ export function createDnsMetrics(metrics: Metrics) {
   };
 }
 
-/** The page at /metrics. Each query in flight has a goroutine. */
-export function metricsPage(process: Process, inFlight: number): string {
-  const { cpuMs, memoryBytes } = process.usage();
-  return (
-    process.telemetry.metrics.text() +
-    familyText('go_goroutines', 'Goroutines that exist.', [[IDLE_GOROUTINES + inFlight]]) +
-    familyText('process_cpu_seconds_total', 'CPU time used.', [[cpuMs / 1_000]]) +
-    familyText('process_resident_memory_bytes', 'Memory in use.', [[memoryBytes]])
-  );
+/** Adds the metrics of the process. Each query in flight has a goroutine. */
+export function exposeRuntimeMetrics(process: Process, inFlight: () => number): void {
+  process.telemetry.metrics.collect(() => familyText('go_goroutines', 'Goroutines that exist.', [[IDLE_GOROUTINES + inFlight()]]));
+  exposeProcessMetrics(process);
 }
