@@ -134,12 +134,7 @@ class RunningLab implements Lab {
     });
     this.network = this.#changing(this.#links.network);
     this.disk = this.#changing(this.#links.disk);
-    const noisyClient = createNoisyClient(this, this.#state, this.#onFaults);
-    this.faults = {
-      list: () => [...this.#certificates.faults(), ...this.#links.faults.list(), ...this.#skews.faults(), ...noisyClient.faults()],
-      setNoisyClient: noisyClient.set,
-      ...faultActs(this),
-    };
+    this.faults = this.#createFaults();
     this.#roster = this.#createRoster();
     this.#roster.replace(this.#plan);
     this.#power = new Power({
@@ -166,6 +161,15 @@ class RunningLab implements Lab {
       switches: () => this.machines,
       isResuming: () => this.#boot.isResuming,
     });
+  }
+
+  #createFaults(): Lab['faults'] {
+    const noisyClient = createNoisyClient(this, this.#state, this.#onFaults);
+    return {
+      list: () => [...this.#certificates.faults(), ...this.#links.faults.list(), ...this.#skews.faults(), ...noisyClient.faults()],
+      setNoisyClient: noisyClient.set,
+      ...faultActs(this),
+    };
   }
 
   /** The lab's own module starts, suspends and wakes its cluster. These aren't part of the API. */

@@ -33,7 +33,7 @@ export function createLinksAndDisks(state: LabState, power: () => Power, onFault
         kind: 'disk' as const,
         machine,
         fault,
-        ...(fault === 'slow' && { latencyMs: diskSettingsOf(state.stored, machine)[1] }),
+        ...(state.stored.diskLatencies?.[machine] && { latencyMs: state.stored.diskLatencies[machine] }),
       })),
     ],
   };

@@ -70,6 +70,7 @@ interface RequestInit {
 }
 interface Response {
   readonly status: number;
+  text(): Promise<string>;
 }
 
 /** The same for `lab.save` and `lab.load`. */

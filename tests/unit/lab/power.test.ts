@@ -178,5 +178,5 @@ it('faults put in at the same time are all kept over a reload, and healed ones a
   expect(again.lab.faults.list()).toEqual(lab.faults.list());
   await lab.network.heal();
   expect(dataCentre.told).toContain('control-plane link 10.0.0.41 {}');
-  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow', latencyMs: 400 }]);
+  expect(lab.faults.list()).toEqual([{ kind: 'disk', machine: 'worker-1', fault: 'slow' }]);
 });

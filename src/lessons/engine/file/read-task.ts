@@ -95,7 +95,7 @@ function readActions(field: Field): Play[] {
 
 function readIncident(field: Field): Incident {
   const fields = field.fields('says', 'cause');
-  return { says: line(field.need(fields, 'says')), cause: readActions(field.need(fields, 'cause')) };
+  return { summary: line(field.need(fields, 'says')), cause: readActions(field.need(fields, 'cause')) };
 }
 
 function checksBlock(section: Section, allowed: readonly Fenced[]): Field | undefined {
@@ -172,10 +172,10 @@ function translatePlain(task: Task, text: string, start: Place): Task {
   const section = steps[0]!;
   if (section.hints.length !== task.hints.length || section.why.length > 0 !== task.why.length > 0)
     report(section.place, "the translation doesn't have the same hints and Why as the task");
-  const says = task.incident && readOptional(head, (field) => line(field.need(Object.fromEntries(field.entries()), 'incident')));
+  const summary = task.incident && readOptional(head, (field) => line(field.need(Object.fromEntries(field.entries()), 'incident')));
   return {
     ...translateTaskHead(task, text, start.file),
-    ...(task.incident && says && { incident: { ...task.incident, says } }),
+    ...(task.incident && summary && { incident: { ...task.incident, summary } }),
     text: [...introduction, ...section.text],
     checks: readOptional(checksBlock(section, ['checks']), (checks) => translateChecks(task.checks, checks)) ?? [],
     hints: section.hints,

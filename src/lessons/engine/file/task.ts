@@ -31,7 +31,7 @@ export interface TaskCheck extends CommonCheck {
 /** An outage that begins after the setup, on a healthy cluster. */
 export interface Incident {
   /** The cause in one sentence, which starts the timeline. */
-  readonly says: readonly Inline[];
+  readonly summary: readonly Inline[];
   readonly cause: readonly Play[];
 }
 

@@ -77,7 +77,7 @@ export function timelineOf(events: readonly IncidentEvent[], task: Task, nowMs: 
   const byMachine = joinAt(single, 1, ['exited', 'started']);
   return countRepeats(joinAt(byMachine, 0, ['exited', 'started', 'onMachine', 'created', 'deleted'])).map(({ name, values, ...times }) => {
     const goal = OF_GOALS.includes(name) ? task.checks.find(({ id }) => id === values[0]![0]) : undefined;
-    const says = (name === 'cause' ? task.incident : goal)?.says;
+    const says = name === 'cause' ? task.incident?.summary : goal?.says;
     const words = says ? [lineText(says, fill)] : values.map((all) => all.join('`, `'));
     return { ...times, kind: kindOf(name), text: sentenceOf(name, words, language) };
   });

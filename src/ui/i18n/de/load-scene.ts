@@ -60,6 +60,7 @@ export const loadScene: Catalogue['loadScene'] = {
     queues: 'Queues',
     seats: 'Belegte Seats',
     rejected: 'Abgelehnt',
+    rejectedStatus: 'HTTP 429',
     empty: 'Leer',
     noQueues: 'Keine',
     waiting: (count) => `${count} wartend`,

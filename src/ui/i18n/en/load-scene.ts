@@ -60,6 +60,7 @@ export const english = {
     queues: 'Queues',
     seats: 'Seats in use',
     rejected: 'Rejected',
+    rejectedStatus: 'HTTP 429',
     empty: 'Empty',
     noQueues: 'None',
     waiting: (count: number) => `${count} waiting`,

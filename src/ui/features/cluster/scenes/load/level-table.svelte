@@ -49,7 +49,7 @@
         </td>
         <td class="rate">
           {#if row.rejected > 0}<div class="value">{rateText(row.rejected)}</div>
-            <b class="amber">HTTP 429</b>
+            <b class="amber">{texts.rejectedStatus}</b>
           {:else}<span class="soft">0</span>{/if}
           {#if row === rows[0]}<i class="flow"></i>{/if}
         </td>
