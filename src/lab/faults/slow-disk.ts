@@ -1,5 +1,5 @@
 /** Every write to a disk takes much longer. */
-import { DISK_LATENCY_MAX_MS, SLOW_DISK_MS } from '../spec/disk-latency.ts';
+import { DISK_LATENCY_MAX_MS } from '../spec/disk-latency.ts';
 import { diskFault, drawnDisk } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 
@@ -13,6 +13,6 @@ export const slowDisk: Fault = {
     },
   }),
   maxLatencyMs: DISK_LATENCY_MAX_MS,
-  act: (lab, { machine, latencyMs = SLOW_DISK_MS }) => lab.disk.latency(machine, latencyMs),
+  act: (lab, { machine, latencyMs }) => (latencyMs === undefined ? lab.disk.fault(machine, 'slow') : lab.disk.latency(machine, latencyMs)),
   draw: drawnDisk('slow'),
 };
