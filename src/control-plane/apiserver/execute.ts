@@ -9,6 +9,9 @@ import { isLongRunning, isReadOnly, withTimeout } from './limits.ts';
 import { requestTimeoutMs } from './request-timeout.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
+/** A real client's timer starts before the server's, so it reports its own timeout. The lab's network is too fast to ensure that. */
+const CLIENT_TIMEOUT_GRACE_MS = 50;
+
 /** From this verbosity on, a request that takes SLOW_MS is logged. */
 const TRACE_VERBOSITY = 2;
 const SLOW_MS = 500;
@@ -46,9 +49,10 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   if (isLongRunning(info)) return dispatchAndPay({ ...core, work }, exchange, work);
   // The time in a queue counts toward the deadline.
   const [startMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
+  const graceMs = info.query.has('timeout') ? CLIENT_TIMEOUT_GRACE_MS : 0;
   const leftMs = Math.max(0, requestTimeoutMs(core.config, info) - Math.max(0, wallMs - receivedMs));
   const own: Core = { ...core, work, store: core.store.during(work, trace), ...(trace ? { trace } : {}) };
-  const answer = withTimeout(clock, leftMs, dispatchAndPay(own, exchange, work), abort);
+  const answer = withTimeout(clock, leftMs + graceMs, dispatchAndPay(own, exchange, work), abort);
   if (!steps) return answer;
   return answer.finally(() => {
     const endMs = clock.monotonicMs();
