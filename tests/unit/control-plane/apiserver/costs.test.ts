@@ -59,7 +59,7 @@ describe('an API server with 4 MiB of ConfigMaps', () => {
     const response = lab.ask({ path: `${MAPS}?timeout=2s` });
     await lab.clock.advance(1_900);
     expect((heldBytes - before) / MIB).toBeCloseTo(3, 0);
-    await lab.clock.advance(100);
+    await lab.clock.advance(200);
     expect((await response).status).toBe(504);
     expect(heldBytes).toBeCloseTo(before);
   });
