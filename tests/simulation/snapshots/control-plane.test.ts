@@ -64,6 +64,8 @@ test.each([0, 20_000])(
   '%i ms after the quorum was lost, clients see the same as without the resume, and the cluster recovers',
   async (waitMs) => {
     student = await preparedCluster('no quorum', { controlPlanes: 3 });
+    // Lookups would fail at random if a CoreDNS pod lost its power too.
+    await student.sh('kubectl cordon control-plane-2 control-plane-3 && kubectl -n kube-system delete pods -l k8s-app=kube-dns');
     await student.apply(busybox('client', 'sleep 9999'));
     await runsPod('web');
     await student.sh('kubectl expose deployment web --port=80; sleep 2; kubectl create configmap last; sleep 0.2');
