@@ -26,7 +26,7 @@ export function createLoopDetector(process: Process, surroundings: PluginSurroun
         const name = `${random.below(2 ** 30)}.${random.below(2 ** 30)}.${block.zone}`.toLowerCase().replace(/\.+$/, '');
         if (!hasPlugin(block, 'loop') || !upstreamsOf(block, name, surroundings)?.servers.length) continue;
         probes.set(name, { block, arrivals: 0 });
-        ignoreFailure(queryServer(process, '127.0.0.1', name, 'HINFO'), 'only how often the probe arrives matters');
+        void ignoreFailure(queryServer(process, '127.0.0.1', name, 'HINFO'), 'only how often the probe arrives matters');
       }
     },
     check({ name }, from) {

@@ -77,7 +77,7 @@ export function createNoisyClient(lab: Pick<Lab, 'run' | 'fetch' | 'on'>, state:
   };
   lab.on('cluster', () => generation++);
   lab.on('change', () => {
-    if (state.stored.hasNoisyClient) ignoreFailure(noticeDeletion(), 'the fault stays listed until the next change');
+    if (state.stored.hasNoisyClient) void ignoreFailure(noticeDeletion(), 'the fault stays listed until the next change');
   });
   return {
     faults: () => (state.stored.hasNoisyClient ? [{ kind: 'client', namespace: NAMESPACE, name: NAME }] : []),

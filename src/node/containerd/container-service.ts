@@ -234,7 +234,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
     } else if (state.state === 'running' && record.config.oomScoreAdj === undefined) {
       // A shim from an earlier version's snapshot knows neither the container's request nor its pod's CPU limit.
-      ignoreFailure(updateTask(record), 'a task that has ended needs no update');
+      void ignoreFailure(updateTask(record), 'a task that has ended needs no update');
     } else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';
       ended({ ...record, startedAt: state.startedAt }, state.exitCode, state.exitedAt, reason, state.message);
