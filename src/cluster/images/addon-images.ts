@@ -58,7 +58,13 @@ const FILE_SERVER = {
   memoryBytes: 12 * MIB,
 } as const;
 
-const NOISY_CLIENT = { versions: ['v1.0.0'], program: lazyAddon('noisyClient'), sizeBytes: 6_800_000, cpuMillis: 5, memoryBytes: 16 * MIB } as const;
+const NOISY_CLIENT = {
+  versions: ['v1.0.0'],
+  program: lazyAddon('noisyClient'),
+  sizeBytes: 6_800_000,
+  cpuMillis: 5,
+  memoryBytes: 16 * MIB,
+} as const;
 
 const ADDON_IMAGES: readonly AddonImage[] = [
   { repository: 'quay.io/prometheus/prometheus', ...PROMETHEUS },

@@ -59,7 +59,9 @@ async function maintain(core: Core, kind: Kind, defaults: readonly Configuration
 export async function ensureFlowControl(core: Core): Promise<void> {
   const now = formatTime(core.clock.wallMs());
   const [schemaKind, levelKind] = flowControlKinds;
-  const schemas = defaultFlowSchemas.filter(({ metadata }) => !isRetiredIn(core.config.release, metadata.name)).map((schema) => reported(schema, now));
+  const schemas = defaultFlowSchemas
+    .filter(({ metadata }) => !isRetiredIn(core.config.release, metadata.name))
+    .map((schema) => reported(schema, now));
   const levels = defaultPriorityLevels.map((level) => ({ ...level, status: {} }));
   await Promise.all([maintain(core, schemaKind, schemas), maintain(core, levelKind, levels)]);
 }

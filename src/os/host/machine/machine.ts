@@ -15,7 +15,7 @@ import type { RunQueue } from './run-queue.ts';
 import type { Recorder, TelemetryRecords } from './recorder.ts';
 import type { TimerHeap } from './timers.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
-import { Autosave } from '../snapshot/autosave.ts';
+import { type Autosave } from '../snapshot/autosave.ts';
 import type { MachineChanges } from '../snapshot/machine-image.ts';
 import { MachineSnapshots } from '../snapshot/machine-snapshots.ts';
 import { createParts, type MachineOptions } from './machine-parts.ts';

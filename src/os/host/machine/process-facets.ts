@@ -13,7 +13,7 @@ import type { ProcessGroup } from './process-group.ts';
 import type { Capacity } from '../capacity/capacity.ts';
 import type { ProcessAccount } from '../capacity/process-account.ts';
 import type { MachineFacts } from './kernel.ts';
-import { ProcessScope } from './process-scope.ts';
+import { type ProcessScope } from './process-scope.ts';
 import { withProcessFiles, type Viewer } from './process-files.ts';
 import type { PidNamespaces } from './pid-namespaces.ts';
 import type { MachineBody } from './machine-body.ts';

@@ -1,7 +1,7 @@
 /** These wrappers tie resources to a process's scope, so their results wait while it's stopped and never arrive once it has ended. */
 import type { Files } from '../storage/files.ts';
 import type { Kernel, Child, Process } from './process.ts';
-import { ProcessScope } from './process-scope.ts';
+import { type ProcessScope } from './process-scope.ts';
 import type { ProcessWrites } from './process-writes.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { ByteReader, ByteWriter } from './streams.ts';

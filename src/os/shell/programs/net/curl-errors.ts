@@ -1,5 +1,5 @@
 /** These are curl's messages and exit codes for a failed transfer. */
-import { NetworkError } from '#host';
+import { type NetworkError } from '#host';
 import { withCause } from '../../outside.ts';
 
 /** A failure curl tells as `curl: (code) text`. */
