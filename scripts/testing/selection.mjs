@@ -49,8 +49,8 @@ export const SMOKE = Object.values({
 
 export const JOURNEY = named('page', 'journey');
 
-/** These compare the lab with the real clock, so no other step runs beside them. They mostly wait, so they can share the cores. */
-export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog');
+/** These depend on the real clock, so no other step runs beside them. They mostly wait, so they can share the cores. */
+export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog weight');
 
 /** In the long run, these repeat for all lessons what the full suite checks for some. */
 export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('practice', 'omissions')], page: named('page', 'learn-path') };
