@@ -1,4 +1,4 @@
-/** Works out where a request comes from, so that the lab's scenes can show clients in pods and on the bridge. */
+/** Works out where a request comes from, so that the page can show clients that run in pods or connect from outside through the bridge. */
 import { header, type Attributes, type HeaderPairs, type IncomingRequest } from '#host';
 import type { User } from './authentication/user.ts';
 import type { Trace } from './trace.ts';
@@ -9,7 +9,10 @@ const CLUSTER_POD = /^(kube-|local-path-storage\/)/;
 export const bridgeConnectionOf = (headers: HeaderPairs): string | undefined =>
   /^1\.1 (bridge-\d+)$/.exec(header(headers, 'via') ?? '')?.[1];
 
-/** A command on the bridge sends only a few requests, so they can be traced through etcd. A controller may send thousands. */
+/**
+ * Whether a request comes from a command-line tool on the bridge. Such a tool sends few enough requests to trace each one through etcd,
+ * whereas a controller may send thousands.
+ */
 export const isBridgeCommand = (headers: HeaderPairs): boolean =>
   bridgeConnectionOf(headers) !== undefined && /^(kubectl|helm|curl|wget)\b/i.test(header(headers, 'user-agent') ?? '');
 
@@ -19,7 +22,10 @@ export function podOf(user: User | undefined): string | undefined {
   return name && `${user?.name.split(':')[2]}/${name}`;
 }
 
-/** Returns the span's attributes for the scenes. The cluster's own pods get them only when they're forbidden something. */
+/**
+ * Returns the span attributes that tell the page who the client is and what was decided. For the cluster's own pods, they're normally only
+ * set on a 403.
+ */
 export function clientAttributes({ headers, peer }: IncomingRequest, user: User | undefined, trace: Trace, status: number): Attributes {
   const [pod, connection] = [podOf(user), bridgeConnectionOf(headers)];
   if (CLUSTER_POD.test(pod ?? '') && status !== 403 && !connection && !header(headers, 'traceparent')) return {};

@@ -65,7 +65,7 @@ export interface ApiServerConfig {
   /** --default-not-ready-toleration-seconds, --default-unreachable-toleration-seconds. */
   readonly notReadyTolerationSeconds: number;
   readonly unreachableTolerationSeconds: number;
-  /** kube-system's extension-apiserver-authentication ConfigMap; '' leaves a key out. */
+  /** The CA bundles as PEM, for the extension-apiserver-authentication ConfigMap in kube-system. An empty one is left out of it. */
   clientCaPem: string;
   requestHeaderCaPem: string;
   /** --service-account-jwks-uri replaces the server's own URL in the OpenID configuration. */

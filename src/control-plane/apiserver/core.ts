@@ -78,14 +78,14 @@ export interface ApiServerOptions {
   readonly etcd: Etcd;
   readonly clock: Clock;
   readonly random: Random;
-  /** A resumed server keeps its identity, and doesn't create the default objects again. */
+  /** State saved in a lab snapshot, which lets a resumed server keep its identity and skip creating the default objects. */
   readonly checkpoint?: Checkpoint;
   readonly crypto: Crypto;
   readonly metrics: Metrics;
   readonly capacity: Capacity;
-  /** --proxy-client-cert-file. Without it, extension servers don't trust the forwarded user. */
+  /** The client certificate in --proxy-client-cert-file. Without it, extension servers don't trust the forwarded user. */
   readonly frontProxy?: Identity | undefined;
-  /** Without it, logs, exec and other kubelet requests return 503. */
+  /** The connection to kubelets. Without it, logs, exec and other kubelet requests return 503. */
   readonly kubelets?: KubeletConnector;
   /** Opens an HTTP client. Without it, the server can't proxy to pods or Services, or call webhooks. */
   readonly connect?: (target: ConnectTarget) => HttpClient;
@@ -123,7 +123,7 @@ export interface Core extends ApiServerOptions {
   readonly serverMetrics: ServerMetrics;
   priorityLevels(): readonly Level[];
   readonly costs: ServerCosts;
-  /** It starts as --v, and /debug/flags/v changes it. */
+  /** The log verbosity, which starts as --v and can be changed through /debug/flags/v. */
   readonly logging: { verbosity: number };
   /** The request's CPU and memory costs. Only per-request copies of the core have it. */
   readonly work?: RequestWork;
@@ -140,13 +140,13 @@ export interface Core extends ApiServerOptions {
 export interface Exchange {
   readonly info: RequestInfo;
   readonly auditId: string;
-  /** The server's release decides which fields the body may have. */
+  /** The server's Kubernetes release, which decides which fields the body may have. */
   readonly release: Release;
   readonly headers: HeaderPairs;
   readonly peer: Peer | undefined;
   readonly signal: AbortSignal;
   readonly user: User;
-  /** Resource versions below this one may be from before a restore of the lab. */
+  /** Resource versions below this one count as expired, because they may predate a restore of the lab. See revision-floor.ts. */
   readonly revisionFloor: number;
   /** Wall time at which the request came. */
   readonly nowMs: number;

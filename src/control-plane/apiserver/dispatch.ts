@@ -46,7 +46,7 @@ async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   );
 }
 
-/** Throws StatusError. */
+/** Routes a request to its handler, and returns the response. Throws StatusError. */
 export async function dispatch(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const { info } = exchange;
   if (!info.isResource) return servePath(core, exchange);

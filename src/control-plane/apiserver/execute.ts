@@ -9,14 +9,20 @@ import { isLongRunning, isReadOnly, withTimeout } from './limits.ts';
 import { requestTimeoutMs } from './request-timeout.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
-/** A real client's timer starts before the server's, so it reports its own timeout. The lab's network is too fast to ensure that. */
+/**
+ * Extra time before the server enforces `?timeout=`, so that the client times out first and reports its own error. On a real network,
+ * latency has that effect.
+ */
 const CLIENT_TIMEOUT_GRACE_MS = 50;
 
-/** From this verbosity on, a request that takes SLOW_MS is logged. */
+/** The lowest verbosity at which slow requests (see SLOW_MS) are logged. */
 const TRACE_VERBOSITY = 2;
 const SLOW_MS = 500;
 
-/** The fixed cost comes first, so that a busy server also writes late. The rest is known only afterward. */
+/**
+ * Runs the handler and spends the request's CPU time. The fixed cost is spent first, so that a busy server also delays the write itself.
+ * The rest depends on what the handler did, and is spent afterward.
+ */
 async function dispatchAndPay(core: Core, exchange: Exchange, work: RequestWork): Promise<HttpAnswer> {
   const before = work.pay();
   if (before) await before;
@@ -37,7 +43,7 @@ async function dispatchAndPay(core: Core, exchange: Exchange, work: RequestWork)
   }
 }
 
-/** `receivedMs` is the wall time at which the request arrived. */
+/** Runs an authorized request. `receivedMs` is the wall time at which it arrived. */
 export function execute(core: Core, exchange: Exchange, receivedMs: number): Promise<HttpAnswer> {
   const { clock } = core;
   const { info, trace, signal } = exchange;

@@ -1,7 +1,7 @@
 /** The flags of kube-apiserver, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
-/** The flags that it does not share with other components. */
+/** The flags that kube-apiserver doesn't share with other components. */
 export const API_SERVER_FLAGS: FlagNames = Object.freeze({
   bool: `aggregator-reject-forwarding-redirect allow-privileged anonymous-auth audit-log-batch-throttle-enable audit-log-compress
     audit-log-truncate-enabled audit-webhook-batch-throttle-enable audit-webhook-truncate-enabled emulation-forward-compatible

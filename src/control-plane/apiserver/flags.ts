@@ -28,7 +28,7 @@ export interface ServerSettings {
     readonly identity: Identity | undefined;
     readonly rootCas: readonly Certificate[];
   };
-  /** Without --encryption-provider-config, everything is stored as it is. */
+  /** The content of --encryption-provider-config. Undefined if objects are stored unencrypted. */
   readonly encryption: ReloadableFile<readonly EncryptedKinds[]> | undefined;
   readonly reloadsEncryption: boolean;
   /** Undefined if audit logging is off. */
@@ -56,7 +56,7 @@ class FileReader {
     private readonly flags: Flags,
   ) {}
 
-  /** Text of the file a flag names; '' without the flag. Throws an Error as Go would print it. */
+  /** Returns the content of the file that a flag names, or '' if the flag isn't set. Throws an Error with Go's message. */
   text(flag: string): string {
     const path = this.flags.get(flag);
     return path ? this.read(path) : '';
@@ -82,7 +82,9 @@ class FileReader {
   }
 }
 
-/** A file of --service-account-key-file may hold several public keys, private keys and certificates. */
+/**
+ * Reads the public keys for verifying tokens. Each --service-account-key-file may hold several public keys, private keys and certificates.
+ */
 function verificationKeys({ crypto }: Process, flags: Flags, files: FileReader): Uint8Array[] {
   return flags.list('service-account-key-file').flatMap((path) => {
     const blocks = [
@@ -228,7 +230,7 @@ async function readEncryption({ files, random, load }: Process, flags: Flags): P
   }
 }
 
-/** Reads the command line of a process. Throws an Error with the text the real program would end with. */
+/** Parses the command line into settings. Throws an Error with the message that the real kube-apiserver exits with. */
 export async function readSettings(process: Process, log: (message: string) => void): Promise<ServerSettings> {
   const flags = parseComponentFlags('kube-apiserver', releaseOf(process), process.argv, [SERVING_FLAGS, API_SERVER_FLAGS]);
   const warnings: string[] = [];
@@ -277,7 +279,7 @@ export async function readSettings(process: Process, log: (message: string) => v
       identity: files.identity('kubelet-client-certificate', 'kubelet-client-key'),
       rootCas: files.certificates('kubelet-certificate-authority'),
     },
-    // This comes last, when every other setting has been read.
+    // Keep this property last: a flag counts as unused if none of the settings above has read it.
     warnings: warnings.concat(defaultWarnings(flags, config), unusedFlagsWarning(flags) ?? []),
   };
 }

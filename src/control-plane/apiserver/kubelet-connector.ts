@@ -2,12 +2,12 @@
 import { createHttpClient, type Certificate, type HttpClient, type Identity, type Process } from '#host';
 import type { KubeletConnector } from './core.ts';
 
-/** The connection cache is larger than any cluster's node count. */
+/** The most kubelet connections to keep open, which is more than any cluster has nodes. */
 const KEPT_MAX = 64;
 /** The timeout for a kubelet's response headers. */
 const ANSWER_MS = 30_000;
 
-/** As in real clusters, a kubelet's certificate is only verified with --kubelet-certificate-authority. */
+/** Creates the kubelet client. As in real clusters, it only verifies a kubelet's certificate with --kubelet-certificate-authority. */
 export function createKubeletConnector(
   process: Process,
   identity: Identity | undefined,

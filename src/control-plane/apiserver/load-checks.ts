@@ -1,2 +1,2 @@
-/** The admission plugins share this importer, so that one download serves them all. */
+/** Loads lazy-checks.ts on demand. The admission plugins share this one import, so that one download serves them all. */
 export const loadChecks = () => import('./lazy-checks.ts');

@@ -1,4 +1,4 @@
-/** Reports the server's load to the lab, and keeps a flood's spans from overwhelming the page. */
+/** Reports the server's load to the lab, and samples spans so that a flood of requests doesn't overwhelm the page. */
 import type { load } from '#contracts';
 import type { Process } from '#host';
 import type { User } from './authentication/user.ts';
@@ -7,7 +7,7 @@ import type { RequestInfo } from './request-info.ts';
 
 const STARVED_SHARE = 0.5;
 const SLOW_REQUEST_MS = 200;
-/** Similar requests from pods get this many spans at once, and then one in each interval. */
+/** How many similar requests from pods get a span in a burst. After that, only one per SPAN_INTERVAL_MS does. */
 const SPAN_BURST = 200;
 const SPAN_INTERVAL_MS = 500;
 const SPAN_KINDS_MAX = 256;
@@ -15,7 +15,7 @@ const SPAN_KINDS_MAX = 256;
 type Totals = Readonly<Record<'atMs' | 'cpuWaitMs' | 'rejected' | 'finished' | 'executedMs' | 'waiting', number>>;
 
 /**
- * Overload means that the server is short of CPU, or that requests pile up behind slow ones. Throttling a client to its share doesn't
+ * Whether the server was short of CPU between two samples, or requests piled up behind slow ones. Throttling a client to its share doesn't
  * count.
  */
 export function isOverloaded(before: Totals, now: Totals): boolean {
@@ -25,7 +25,7 @@ export function isOverloaded(before: Totals, now: Totals): boolean {
   return isCongested && added('executedMs') >= SLOW_REQUEST_MS * added('finished');
 }
 
-/** Offers the counters to the machine's history, and updates the fact `isOverloaded` with each of its samples. */
+/** Supplies the request counters for the machine's load history, and publishes `isOverloaded` each time the history stores a sample. */
 export function reportLoad(process: Process, read: () => load.ApiLoad): void {
   const { telemetry, clock } = process;
   let before: Totals | undefined;
@@ -50,7 +50,10 @@ export function reportLoad(process: Process, read: () => load.ApiLoad): void {
   });
 }
 
-/** The returned function says whether a request's span is recorded. A new kind of request or response always is. */
+/**
+ * Creates a function that decides whether to record a request's span. It rate-limits requests from pods, separately for each user, verb,
+ * resource and status.
+ */
 export function createSpanSampler(): (user: User | undefined, info: RequestInfo, status: number, nowMs: number) => boolean {
   const paidUntilMs = new Map<string, number>();
   return (user, { verb, resource }, status, nowMs) => {

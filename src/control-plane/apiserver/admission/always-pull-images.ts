@@ -11,7 +11,7 @@ export const alwaysPullImages: AdmissionPlugin = {
     const { initContainers, containers, ephemeralContainers, volumes } = (object as Pod).spec ?? {};
     for (const container of [...(initContainers ?? []), ...(containers ?? []), ...(ephemeralContainers ?? [])])
       container.imagePullPolicy = 'Always';
-    // The volumes of an existing pod can't change.
+    // Only on create, because the volumes of an existing pod can't change.
     if (operation === 'CREATE') for (const { image } of volumes ?? []) if (image) image.pullPolicy = 'Always';
   },
 };

@@ -10,19 +10,19 @@ export interface AdmissionAttributes {
   readonly kind: Kind;
   readonly subresource: string;
   readonly namespace: string;
-  /** '' while a name is still to be generated. */
+  /** The object's name, or '' if it has yet to be generated from generateName. */
   readonly name: string;
   /** The object to be stored, changed in place by mutating plugins; undefined for DELETE. */
   readonly object: KubeObject | undefined;
   readonly old: KubeObject | undefined;
   readonly user: User;
   readonly dryRun: boolean;
-  /** The second round, after a webhook has changed the object. */
+  /** Whether the plugins are running a second time, because a webhook has changed the object. */
   readonly isReinvocation?: boolean;
   readonly nowMs: number;
   /** Texts for Warning headers. */
   readonly warnings: Set<string>;
-  /** ResourceQuota sets this to the charges that must be stored together with the object. */
+  /** Set by ResourceQuota: returns the quota updates to store in the same transaction as the object. */
   linked?: PrepareLinked;
 }
 

@@ -1,4 +1,4 @@
-/** Lists what a mutating plugin has changed, for the Access scene. */
+/** Lists what a mutating admission plugin has changed in an object, for display in the page's Access scene. */
 import { deepEqual, formatJson } from '#apimachinery';
 
 const VALUE_LENGTH_MAX = 120;

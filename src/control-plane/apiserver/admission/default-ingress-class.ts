@@ -4,7 +4,10 @@ import { isAbout, refuse, type AdmissionPlugin } from './plugin.ts';
 
 const DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
-/** The lab puts a warning here if a class is the default only so that older manifests keep working. */
+/**
+ * An IngressClass annotation whose text is returned as a warning. The lab sets it on a class that's the default only to keep older
+ * manifests working.
+ */
 const WARNING = 'tabernetes.dev/default-class-warning';
 const classes = kindByGroupKind('networking.k8s.io', 'IngressClass')!;
 

@@ -93,7 +93,7 @@ function judge(attributes: AdmissionAttributes, all: readonly string[]): void {
   if (found.length > 1) throw refuse(attributes, `[${found.join(', ')}]`);
 }
 
-/** Only a create and a resize set a pod's resources. */
+/** Whether the request sets a pod's resources, which only a create and a resize do. */
 const setsResources = ({ kind, operation, subresource }: AdmissionAttributes): boolean =>
   kind.group === '' && kind.plural === 'pods' && (subresource ? subresource === 'resize' : operation === 'CREATE');
 

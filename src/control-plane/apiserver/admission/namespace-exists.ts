@@ -10,7 +10,7 @@ export const namespaceExists: AdmissionPlugin = {
     if (operation === 'CONNECT' || !namespace || kind.scope !== 'Namespaced') return;
     const namespaces = kindByGroupKind('', 'Namespace')!;
     const key = storageKey(namespaces, namespace);
-    // The cache may be a moment behind a namespace that was just made.
+    // Ask etcd too, because the cache may not have a namespace that was just created.
     if (!core.caches.of(namespaces).get(key) && !(await core.store.get(namespaces, key)))
       throw notFound({ group: '', resource: 'namespaces' }, namespace);
   },

@@ -5,7 +5,7 @@ import type { Core } from '../core.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 
 const immortal: readonly string[] = ['default', 'kube-system', 'kube-public'];
-/** Reviews are exempt because they store nothing in the namespace. */
+/** Resources that are exempt from this plugin, because they store nothing in the namespace. */
 const accessReviews: readonly string[] = ['localsubjectaccessreviews'];
 
 async function namespaceOf(core: Core, name: string): Promise<Namespace | undefined> {
@@ -14,7 +14,7 @@ async function namespaceOf(core: Core, name: string): Promise<Namespace | undefi
   const key = storageKey(kind, name);
   const cached = core.caches.of(kind).get(key);
   if (cached) return cached.object as Namespace;
-  // The cache may be a moment behind a namespace that was just made.
+  // Ask etcd, because the cache may not have a namespace that was just created.
   return (await core.store.get(kind, key))?.object as Namespace | undefined;
 }
 

@@ -10,9 +10,9 @@ export type { AdmissionAttributes } from './chain.ts';
 /** One admission plugin. `name` is its name in --enable-admission-plugins. */
 export interface AdmissionPlugin {
   readonly name: string;
-  /** Whether it runs unless --disable-admission-plugins names it; the others have to be enabled. */
+  /** Whether the plugin runs unless --disable-admission-plugins names it. If false, it runs only with --enable-admission-plugins. */
   readonly isOnByDefault: boolean;
-  /** Releases without this feature gate accept the plugin's name, but don't run it. */
+  /** The feature gate that the plugin needs. Releases without the gate accept the plugin's name, but don't run it. */
   readonly since?: Change;
   /** Changes the object in place, or throws. */
   admit?(attributes: AdmissionAttributes, core: Core): Promise<void>;

@@ -1,6 +1,6 @@
 /**
- * ResourceQuota: refuses a write that would exceed a quota of the namespace, and charges the others to the quota's status. Kubernetes
- * stores the charge before the object, so a recount between the two can erase it. Here both are stored in one transaction.
+ * ResourceQuota: refuses a write that would exceed a quota of the namespace, and adds an allowed write's usage to the quota's status.
+ * Kubernetes stores the usage before the object, so a recount between the two can erase it. Here both are stored in one transaction.
  */
 import {
   addUsage,
@@ -104,12 +104,15 @@ export const resourceQuotaAdmission: AdmissionPlugin = {
     const names = quotas.filter((quota) => Object.keys(requestedOf(attributes, quota)).length > 0).map(({ metadata }) => metadata.name);
     if (names.length === 0) return;
     attributes.linked = () => chargesOf(attributes, core, names);
-    // This check refuses dry runs too, and it refuses before an address or a port is allocated.
+    // Check the quotas once now, so that a dry run is refused too, and a refused Service is never allocated an IP or port.
     await attributes.linked();
   },
 };
 
-/** Refuses a pod that omits a request or limit that the quota counts. `toleratesMistakes` excuses only init containers. */
+/**
+ * Refuses a pod that omits a request or limit that the quota counts. If only init containers omit one and the release has
+ * `toleratesMistakes`, it adds a warning instead.
+ */
 function requireAmounts(attributes: AdmissionAttributes, { config }: Core, quota: ResourceQuota): void {
   const pod = attributes.object as Pod;
   const missing = missingAmounts(quota, pod);

@@ -5,10 +5,10 @@ import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from 
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
-/** A little over an hour: the kubelet renews at 80 %, and legacy clients never reload. */
+/** The lifetime of the projected token: a little over an hour, as in Kubernetes. The kubelet renews it after 80 % of that time. */
 const tokenExpirationSeconds = 3607;
 
-/** A new namespace gets its default account from a controller, which may take a moment. */
+/** How often to look for the `default` service account, which a controller creates shortly after the namespace. */
 const DEFAULT_TRIES = 10;
 const RETRY_MS = 100;
 

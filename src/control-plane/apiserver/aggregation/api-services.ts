@@ -13,7 +13,7 @@ import { loopbackContext } from '../registry/write-context.ts';
 const apiServices = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
 const managedLabel = 'kube-aggregator.kubernetes.io/automanaged';
 
-/** Priorities of built-in groups: a group's place in discovery. */
+/** Priorities of built-in groups, which set their order in discovery. */
 const groupPriorities: Readonly<Record<string, number>> = {
   '': 18_000,
   apps: 17_800,
@@ -66,7 +66,7 @@ function apiServiceOf({ group, version, ownSchema }: Kind, now: string): APIServ
   };
 }
 
-/** One kind for each group and version; the aggregator does not list its own group. */
+/** Returns one kind for each group version, by APIService name. The aggregator's own group is left out. */
 function groupVersions(kinds: readonly Kind[]): Map<string, Kind> {
   const found = new Map<string, Kind>();
   for (const kind of kinds) if (kind.group !== apiServices.group) found.set(nameOf(kind), found.get(nameOf(kind)) ?? kind);

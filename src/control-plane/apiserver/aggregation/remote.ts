@@ -29,7 +29,7 @@ export interface RemoteVersion {
   readonly resources?: readonly RemoteResource[];
 }
 
-/** The APIServices that name a Service. */
+/** Returns the APIServices that are backed by a Service, that is, by an extension API server. */
 export function remoteServices(core: Core): readonly APIService[] {
   return core.caches
     .of(apiServices)

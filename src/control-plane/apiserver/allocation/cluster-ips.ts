@@ -10,7 +10,7 @@ import { cidrContains, ipv4Range, isDottedQuad, networkAddress, numberToIpv4 } f
 import type { Etcd } from '../store/etcd.ts';
 
 const prefix = '/registry/ipaddresses/';
-/** Random addresses tried before the range is walked. */
+/** How many random addresses are tried before the range is searched in order. */
 const RANDOM_TRIES = 32;
 const WALK_MAX = 65_536;
 
@@ -25,11 +25,11 @@ export interface ClusterIpPool {
 }
 
 export interface ClusterIps extends ClusterIpPool {
-  /** Returns a pool that stores nothing. As on a real server, it only checks the range and hands out the network address. */
+  /** Returns a pool for dry runs, which stores nothing. As on a real server, it only checks the range and hands out the network address. */
   dryRun(): ClusterIpPool;
 }
 
-/** min(max(16, size/16), 256) addresses at the beginning are left to static allocation (KEP-3070). */
+/** Returns how many addresses at the start of a range are left for static allocation (KEP-3070). */
 function staticBand(size: number): number {
   return Math.min(Math.max(16, Math.floor(size / 16)), 256);
 }

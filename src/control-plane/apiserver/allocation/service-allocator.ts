@@ -16,7 +16,7 @@ export interface Reservation {
   settle(): Promise<void>;
 }
 
-/** Does nothing for kinds other than Service. */
+/** Reserves and releases a Service's cluster IP and node ports. It does nothing for other kinds. */
 export interface ServiceAllocator {
   reserve(kind: Kind, object: KubeObject, old: KubeObject | undefined, dryRun: boolean): Promise<Reservation>;
   release(kind: Kind, object: KubeObject): Promise<void>;
@@ -64,7 +64,8 @@ class ServiceReservation implements Reservation {
       if (!this.ips.inRange(wanted)) throw failure(this.ips.outOfRangeText(wanted));
       const outcome = await this.ips.take(wanted, namespace, name);
       if (!outcome) throw failure('provided IP is already allocated');
-      // A failed write mustn't release an IP that the Service already had, because another server may be creating the same Service.
+      // Only a newly allocated IP is released if the write fails. An IP that was already allocated to this Service may be in use by another
+      // server that's creating the same Service.
       if (outcome === 'new') this.takenIp = wanted;
     } else {
       const address = await this.ips.takeAny(namespace, name);

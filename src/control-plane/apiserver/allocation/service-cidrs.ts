@@ -17,7 +17,7 @@ const addressKind = kindByGroupKind('networking.k8s.io', 'IPAddress')!;
 const DEFAULT_NAME = 'kubernetes';
 const MANAGER = 'service-cidr-controller';
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
-/** Every API server gets this long to stop allocating from a deleted range. */
+/** How long a deleted ServiceCIDR is kept, so that every API server has stopped allocating from it. */
 const DELETION_GRACE_MS = 10_000;
 const READY: Condition = { type: 'Ready', status: 'True', reason: '', message: 'Kubernetes Service CIDR is ready' };
 const IN_USE: Condition = {
@@ -27,7 +27,7 @@ const IN_USE: Condition = {
   message: 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 };
 
-/** Returns the object for --service-cluster-ip-range. It needs no further write until it's deleted. */
+/** Builds the ServiceCIDR for --service-cluster-ip-range, already with its finalizer and Ready condition. */
 export function defaultServiceRange(cidr: string, now: string): ServiceCIDR {
   return {
     kind: 'ServiceCIDR',

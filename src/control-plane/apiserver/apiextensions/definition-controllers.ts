@@ -171,7 +171,7 @@ class Controllers {
     else void this.work(name);
   }
 
-  /** A CRD may be waiting for a name that another CRD in its group has just released. */
+  /** Queues every CRD of a group, because one may be waiting for a name that another has just released. */
   enqueueGroup(group: string): void {
     for (const { spec, metadata } of this.definitions()) if (spec.group === group) this.enqueue(metadata.name);
   }
@@ -195,7 +195,7 @@ class Controllers {
   }
 }
 
-/** Requires a synced CRD cache. */
+/** Starts the CRD controllers. The CRD cache must already be synced. */
 export function startDefinitionControllers(core: Core): { stop(): void } {
   const controllers = new Controllers(core);
   controllers.start();

@@ -16,11 +16,11 @@ const SETTLING_MS = 2_000;
 const HASH_BYTES = 8;
 
 export interface ServedKinds {
-  /** Built-in kinds come first. The array is replaced on every change. */
+  /** Every served kind, with the built-in ones first. The array is replaced on every change. */
   readonly all: readonly Kind[];
   /** The kind served at /apis/GROUP/VERSION/PLURAL. */
   at(group: string, version: string, plural: string): Kind | undefined;
-  /** Settles when an object of the kind may be created; rejects while its definition is being deleted. */
+  /** Resolves when an object of the kind may be created. Rejects if the kind's CRD is being deleted. */
   readyForCreation(kind: Kind): Promise<void>;
   /** Returns a CRD's kinds, even if they aren't served yet. */
   ofDefinition(crd: CustomResourceDefinition): readonly Kind[];
@@ -118,7 +118,7 @@ class Registry implements ServedKinds {
   }
 }
 
-/** The registry has only the built-in kinds until `start` is called. */
+/** Creates the registry of served kinds. It has only the built-in kinds until `start` is called. */
 export function createServedKinds(caches: WatchCaches, clock: Clock, crypto: Crypto, release: Release): ServedKinds {
   const builtIn = builtInKinds.filter(({ schema }) => hasSchema(schema, release));
   return new Registry(caches, clock, crypto, builtIn);

@@ -16,7 +16,7 @@ export interface AuditFacts {
 }
 
 export interface AuditedRequest {
-  /** The request, whose body is remembered when it is read. */
+  /** A wrapper of the request that saves the body for the audit event when a handler reads it. */
   readonly request: IncomingRequest;
   /** Logs the response. A stream is wrapped so that its end is logged too. */
   finish(answer: HttpAnswer, facts: AuditFacts): HttpAnswer;
@@ -29,12 +29,12 @@ function jsonOf(text: unknown): unknown {
   try {
     return parseJson(text);
   } catch {
-    // The request handler reports invalid JSON.
+    // Leave the body out of the event. The request handler reports the invalid JSON.
     return undefined;
   }
 }
 
-/** A large list can be iterated too, but it's a single response. */
+/** Whether a body is a stream, such as a watch. A large list (`LazyBody`) is iterable too, but counts as a single response. */
 const isStream = (body: HttpAnswer['body']): body is AsyncIterable<BodyChunk> =>
   typeof body === 'object' && Symbol.asyncIterator in body && !(body instanceof LazyBody);
 

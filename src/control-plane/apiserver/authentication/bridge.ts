@@ -11,11 +11,14 @@ import type { User } from './user.ts';
 
 const EVERYTHING = { verb: '*', group: '*', version: '*', resource: '*', subresource: '', namespace: '', name: '', path: '' };
 
-/** Requires full access. Permission to impersonate one user isn't enough, since that user might be able to impersonate others. */
+/**
+ * Whether the user may send the lab's own headers, such as X-Bridge-Identity. That takes full access: permission to impersonate one user
+ * isn't enough, since that user might be able to impersonate others.
+ */
 export const maySpeakForLab = ({ authorizer }: Core, user: User): boolean =>
   authorizer.authorize({ ...EVERYTHING, isResource: true, user }).allowed;
 
-/** Throws 400 if the header is damaged. */
+/** Parses the X-Bridge-Identity header, if there is one. Throws 400 if it's malformed. */
 export function bridgeIdentityOf(headers: HeaderPairs): workstation.BridgeIdentity | undefined {
   const text = header(headers, 'x-bridge-identity');
   try {

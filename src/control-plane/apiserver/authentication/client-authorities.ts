@@ -5,7 +5,7 @@ import { authenticationConfig } from '../bootstrap/authentication-config.ts';
 import type { Core } from '../core.ts';
 import { reloadableFile } from '../reloadable-file.ts';
 
-/** A shell empties a file before it writes the new content. */
+/** The delay before a changed file is reloaded, because a shell empties a file before it writes the new content. */
 const SETTLE_MS = 100;
 const RETRY_MS = 10_000;
 
@@ -17,7 +17,7 @@ const BUNDLES = [
 /** The paths in `--client-ca-file` and `--requestheader-client-ca-file`. */
 export type AuthorityFiles = Readonly<Record<(typeof BUNDLES)[number]['cas'], string | undefined>>;
 
-/** Keeps the server's configuration up to date, and returns a function that gives the CAs for a handshake. */
+/** Reloads the CA bundles into `core.config` when their files change. Returns a getter for the CAs that a TLS handshake should trust. */
 export function followClientAuthorities(
   { files, crypto, clock }: Process,
   core: Core,

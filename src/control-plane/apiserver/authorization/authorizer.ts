@@ -11,7 +11,7 @@ export interface Authorizer {
 
 const known: readonly string[] = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
-/** Open to everyone, like the default of --authorization-always-allow-paths. */
+/** Paths that everyone may read, like the default of --authorization-always-allow-paths. */
 const alwaysAllowedPaths: readonly string[] = ['/healthz', '/readyz', '/livez'];
 
 /**

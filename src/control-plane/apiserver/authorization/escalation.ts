@@ -47,7 +47,9 @@ function rulesOfReference(core: Core, reference: RoleRef, namespace: string): re
   return (found?.object as Role | undefined)?.rules ?? [];
 }
 
-/** Returns the rules that the writer must hold. There are none if the grant is unchanged, or the writer can escalate or bind. */
+/**
+ * Returns the rules that the writer must hold. There are none if the write changes no permissions, or the writer may `escalate` or `bind`.
+ */
 function grantedRules(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): readonly PolicyRule[] {
   const namespace = object.metadata.namespace ?? '';
   const { name } = object.metadata;
@@ -60,7 +62,7 @@ function grantedRules(core: Core, user: User, kind: Kind, object: KubeObject, ol
   const binding = object as Binding;
   if (old && deepEqual(binding.subjects ?? [], (old as Binding).subjects ?? []) && deepEqual(binding.roleRef, (old as Binding).roleRef))
     return [];
-  // Kubernetes looks for the role before it validates the binding, and answers with a plain error.
+  // Respond with 500 rather than 422, as Kubernetes does: it looks up the role before it validates the binding.
   if (binding.roleRef.kind !== 'ClusterRole' && binding.roleRef.kind !== 'Role')
     throw failure(500, '', `unsupported role reference kind: ${JSON.stringify(binding.roleRef.kind ?? '')}`);
   const resource = binding.roleRef.kind === 'ClusterRole' ? 'clusterroles' : 'roles';
@@ -75,7 +77,7 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
   if (missing.length === 0) return;
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${describePermissions(missing)}`;
-  // Kubernetes names the resource that is being written here, whatever the kind of the missing role is.
+  // As in Kubernetes, the message calls a missing role by the resource being written (`kind.plural`), whatever the role's own kind.
   const unresolved = missingRolesMessage(core.rules.danglingBindings(user, namespace), kind.plural);
   throw forbidden(
     { group: rbacGroup, resource: kind.plural },

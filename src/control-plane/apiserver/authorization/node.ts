@@ -34,7 +34,7 @@ const selectsImageOf = (pod: Pod, selector: string): boolean =>
     (image = '') => ownImageOf(image)?.labelSelector === selector,
   );
 
-/** Whether a pod names a Secret, ConfigMap or claim of its namespace. */
+/** Whether a pod references the given Secret, ConfigMap or claim in its namespace. */
 function podNames(pod: Pod, resource: string, name: string): boolean {
   const { spec } = pod;
   if (!spec) return false;

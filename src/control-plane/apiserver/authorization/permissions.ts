@@ -2,7 +2,10 @@
 import type { PolicyRule } from '#api';
 import { ruleAllows, type Access } from './rules.ts';
 
-/** Yields each request that a rule spells out, with the smallest rule that allows it. A wildcard stays as text, so only a wildcard matches it. */
+/**
+ * Expands a rule into single requests, one per verb, resource and name, each paired with a rule that allows only that request. A `*` isn't
+ * expanded, so only a rule that also has `*` matches it.
+ */
 function* requestsOf({ verbs, nonResourceURLs, apiGroups, resources, resourceNames }: PolicyRule): Generator<[Access, PolicyRule]> {
   const names = resourceNames?.length ? resourceNames : [undefined];
   const targets = (apiGroups ?? []).flatMap((group) => (resources ?? []).map((text) => ({ group, text })));
@@ -33,7 +36,9 @@ export function missingPermissions(held: readonly PolicyRule[], wanted: readonly
 
 const listText = (label: string, values: readonly string[] | undefined): string => (values ? `${label}:["${values.join('" "')}"]` : '');
 
-/** Formats the result of `missingPermissions` for a refusal. The verbs of a resource share a line, but those of a URL don't. */
+/**
+ * Formats the result of `missingPermissions` for an error message: one line per resource with all its verbs, and one line per URL and verb.
+ */
 export function describePermissions(permissions: readonly PolicyRule[]): string {
   const lines = new Set<string>();
   const verbsByTarget = new Map<string, string[]>();

@@ -15,7 +15,7 @@ const rbacGroup = 'rbac.authorization.k8s.io';
 type Binding = KubeObject & { roleRef: RoleRef; subjects?: Subject[] };
 type Role = KubeObject & { rules?: PolicyRule[] };
 
-/** A rule that holds for a user, and the binding it comes from. */
+/** A rule that applies to a user, and the binding it comes from. */
 export interface BoundRule {
   readonly rule: PolicyRule;
   /** 'ClusterRoleBinding "x" of ClusterRole "y" to Group "z"'. */
@@ -88,7 +88,7 @@ function requireKind(name: string): Kind {
   return kind;
 }
 
-/** Reports the missing roles of bindings, each once. It's empty if there are none. */
+/** Builds the error text that names each missing role of these bindings once. Returns '' if there are no bindings. */
 export function missingRolesMessage(bindings: readonly Binding[], resource?: string): string {
   const messages = new Set(
     bindings.map(({ roleRef }) => `${resource ?? roleRef.kind.toLowerCase()}.${rbacGroup} "${roleRef.name}" not found`),

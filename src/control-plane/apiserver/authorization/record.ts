@@ -1,4 +1,4 @@
-/** Records an authorization for the Access scene, with the rules as this server saw them at that moment. */
+/** Records an authorization decision for the page's Access scene, with the RBAC rules as this server saw them at that moment. */
 import type { KubeObject } from '#apimachinery';
 import type { decisions } from '#contracts';
 import type { Attributes, Decision } from './attributes.ts';
@@ -54,7 +54,7 @@ export function recordOf(attributes: Attributes, { allowed, reason }: Decision, 
     asked: { verb, resource: isResource ? [resource, subresource].filter(Boolean).join('/') : path, group, name, namespace },
     isAllowed: allowed,
     dangling: allowed ? [] : rbac.danglingBindings(user, namespace).slice(0, RULES_MAX).map(namesOf),
-    // If a rule matches a refused request, RBAC is turned off.
+    // Show the allowing rule, or the nearest misses. Show none if a rule matches a refused request, which means that RBAC is turned off.
     rules: rules.slice(0, allowed ? 1 : rules[0]?.misses.length === 0 ? 0 : RULES_MAX),
   };
 }

@@ -38,7 +38,9 @@ export function ruleAllows(rule: PolicyRule, attributes: Access): boolean {
   return !rule.resourceNames?.length || rule.resourceNames.some((name) => name === attributes.name);
 }
 
-/** Returns the parts in which a rule doesn't match. `ruleAllows` is the quick form, which stops at the first. */
+/**
+ * Returns every part of a rule that doesn't match the request, such as the verb. `ruleAllows` is faster, as it stops at the first mismatch.
+ */
 export function missesOf(
   rule: PolicyRule,
   { verb, isResource, path, group, resource, subresource, name }: Attributes,

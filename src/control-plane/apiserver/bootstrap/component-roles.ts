@@ -1,4 +1,4 @@
-/** The roles of the components kubeadm gives certificates to, and of add-ons every cluster has. */
+/** The default roles of the cluster components that get a certificate from kubeadm, and of the add-ons that every cluster has. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '#api';
 import { nodeRules } from './node-rules.ts';
 import { account, clusterBinding, clusterRole, namespacedBinding, namespacedRole, rule, since, user } from './policy.ts';
@@ -57,7 +57,8 @@ const controllerManagerRules: readonly PolicyRule[] = [
 ];
 
 export const componentRoles: readonly ClusterRole[] = Object.freeze([
-  // A real Node authorizer grants the rules after `nodeRules` only for objects of the node itself, which the lab's kubelet never asks for.
+  // The extra rules aren't in `nodeRules`, which the Node authorizer grants to every kubelet. A real Node authorizer allows them only for
+  // the node's own objects, and the lab's kubelet never needs them.
   clusterRole('system:node', [
     ...nodeRules,
     ...since(

@@ -7,7 +7,9 @@ const read = 'get list watch';
 const manage = 'create delete get list patch update watch';
 const events: PolicyRule = rule('create patch update', 'core events.k8s.io', 'events');
 
-/** A workload's controller reports its status, and makes it the owner of other objects. */
+/**
+ * The rules that let a controller update a workload's status and finalizers. It needs the latter to make the workload an owner of objects.
+ */
 const ownerRules = (groups: string, resource: string): PolicyRule[] =>
   ['status', 'finalizers'].map((subresource) => rule('update', groups, `${resource}/${subresource}`));
 

@@ -49,7 +49,7 @@ export async function ensureWithStatus(core: Core, object: KubeObject, manager: 
   if (statusManager) {
     const subresource = kind.subresources.find(({ name }) => name === 'status');
     const write = { ...fieldWriteOf(kind, subresource, context), manager: statusManager, force: true };
-    // The manager doesn't own a field that it leaves empty.
+    // Drop empty strings, so that the status manager doesn't own the fields that it leaves empty.
     const reported: unknown = JSON.parse(JSON.stringify(status, (_, value: unknown) => (value === '' ? undefined : value)));
     const applied = { kind: object.kind, apiVersion: object.apiVersion, metadata: { name: object.metadata.name }, status: reported };
     withStatus.metadata = applyConfiguration(created, applied, schemaOf(kind), write).metadata;
@@ -58,12 +58,12 @@ export async function ensureWithStatus(core: Core, object: KubeObject, manager: 
   await core.store.create(kind, key, withStatus);
 }
 
-/** Creates every object that is missing, all at once: etcd writes them in few batches. */
+/** Creates all missing objects concurrently, so that etcd can write them in a few batches. */
 export async function ensureObjects(core: Core, objects: readonly KubeObject[]): Promise<void> {
   await Promise.all(objects.map((object) => ensureObject(core, object)));
 }
 
-/** The usual number of API servers in a highly available cluster. */
+/** The number of batches in `ensureInShares`: one for each API server of a typical highly available cluster. */
 const SHARES = 3;
 
 /** Like `ensureObjects`, but in batches. Each server begins with a different batch, so servers that start together split the work. */

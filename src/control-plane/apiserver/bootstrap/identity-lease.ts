@@ -12,7 +12,7 @@ import { repeat } from './repeat.ts';
 const RENEW_MS = 10_000;
 const DURATION_SECONDS = 3600;
 
-/** apiserver- and 26 characters of the host name's SHA-256 in base 32, as real servers are named. */
+/** Returns the Lease's name, built as on a real server: `apiserver-` and 26 base-32 characters of the host name's SHA-256. */
 function identityOf(core: Core): string {
   const digest = core.crypto.sha256(core.config.hostname).slice(0, 16);
   let bits = BigInt(`0x${toHex(digest)}`) << 2n;

@@ -26,7 +26,10 @@ import { checkServiceCidrs, defaultServiceRange, serviceCidrKind } from '../allo
 import { checkFlowSchemas, flowControlKinds } from '../flowcontrol/dangling.ts';
 
 const RETRY_MS = 1_000;
-/** Like a real server, this one exits if it can't create the roles and priority classes in time, usually because etcd has no quorum. */
+/**
+ * The deadline for creating the default roles and priority classes. Like a real server, this one exits if it misses it, usually because
+ * etcd has no quorum.
+ */
 const FATAL_AFTER_MS = 30_000;
 
 export interface Bootstrap {
@@ -110,7 +113,7 @@ export function startBootstrap(core: Core): Bootstrap {
   const hooks = createHookRunner(core);
   const finished = core.checkpoint?.map<true>('hooks') ?? new Map<string, true>();
   const run: typeof hooks.run = (name, work, fatally) => hooks.run(name, () => work().then(() => void finished.set(name, true)), fatally);
-  /** Runs a hook that only creates objects, unless it had finished before a resume. */
+  /** Like `run`, but skips a hook that had already finished when the server was checkpointed. For hooks that only create objects. */
   const once: typeof run = (name, work, fatally) => (finished.has(name) ? Promise.resolve() : run(name, work, fatally));
   const kubernetesService = createKubernetesService(core);
   const identity = createIdentityLease(core);

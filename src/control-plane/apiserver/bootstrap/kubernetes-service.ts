@@ -142,7 +142,7 @@ export function createKubernetesService(core: Core): KubernetesService {
     },
     async stop() {
       stopTimer();
-      // An unreachable etcd mustn't block shutdown.
+      // Wait only for a limited time, so that an unreachable etcd can't block shutdown.
       await new Promise<void>((resolve) => {
         const giveUp = core.clock.after(2 * RECONCILE_MS, () => {
           core.log('error', 'RemoveEndpoints() timed out');

@@ -1,4 +1,4 @@
-/** A short way to write the default RBAC rules, and the objects they become. */
+/** Shorthand builders for the default RBAC rules, roles and bindings. */
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, Subject } from '#api';
 import { availableIn, isRemovedIn, type Availability, type Change, type Release } from '#releases';
 
@@ -6,7 +6,7 @@ export const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
 const split = (text: string): string[] => (text === '' ? [] : text.split(' '));
 
-/** Verbs, API groups ('core' is ''), resources, and names: rule('get list watch', 'apps', 'deployments'). */
+/** Builds a rule from space-separated lists: rule('get list watch', 'apps', 'deployments'). The group 'core' stands for ''. */
 export function rule(verbs: string, groups: string, resources: string, names = ''): PolicyRule {
   const apiGroups = split(groups).map((group) => (group === 'core' ? '' : group));
   return { verbs: split(verbs), apiGroups, resources: split(resources), ...(names ? { resourceNames: split(names) } : {}) };
@@ -21,7 +21,7 @@ export const changedBy = (change: Change, make: (isNew: boolean) => PolicyRule):
   { ...make(true), since: change },
 ];
 
-/** Returns the entries that a release has, each with the rules that it has there. */
+/** Filters roles or bindings, and the rules inside them, down to those that exist in a Kubernetes release. */
 export function inRelease<T extends object>(release: Release, entries: readonly T[]): T[] {
   return availableIn(release, entries as readonly (Availability & { rules?: PolicyRule[] })[])
     .filter((entry) => !isRemovedIn(release, entry))
@@ -44,7 +44,6 @@ const bootstrapMeta = (
   labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults', ...labels },
 });
 
-/** A default ClusterRole. */
 export function clusterRole(name: string, rules: readonly PolicyRule[], labels: Record<string, string> = {}): ClusterRole {
   return { kind: 'ClusterRole', apiVersion, metadata: bootstrapMeta(name, labels), rules: [...rules] } as ClusterRole;
 }
@@ -76,12 +75,10 @@ export function clusterBinding(roleName: string, subjects: readonly Subject[], n
   } as ClusterRoleBinding;
 }
 
-/** A default Role in a namespace. */
 export function namespacedRole(namespace: string, name: string, rules: readonly PolicyRule[]): Role {
   return { kind: 'Role', apiVersion, metadata: { ...bootstrapMeta(name), namespace }, rules: [...rules] } as Role;
 }
 
-/** A default RoleBinding in a namespace. */
 export function namespacedBinding(namespace: string, name: string, roleName: string, subjects: readonly Subject[]): RoleBinding {
   const roleRef = { apiGroup, kind: 'Role', name: roleName };
   return {

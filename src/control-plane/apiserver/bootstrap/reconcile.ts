@@ -12,7 +12,7 @@ type Policy = KubeObject & Pick<ClusterRole, 'rules' | 'aggregationRule'> & Part
 const isReconciled = (stored: Policy, wanted: Policy): boolean =>
   wanted.metadata.annotations?.[AUTOUPDATE] !== undefined && stored.metadata.annotations?.[AUTOUPDATE] !== 'false';
 
-/** A binding's role can't be changed, so such a binding has to be replaced. */
+/** Whether a default binding points to the wrong role. It then has to be replaced, because `roleRef` is immutable. */
 export const bindsOtherRole = (stored: Policy, wanted: Policy): boolean =>
   isReconciled(stored, wanted) && !deepEqual(stored.roleRef, wanted.roleRef);
 
@@ -21,7 +21,7 @@ const union = <T>(stored: readonly T[] = [], wanted: readonly T[] = []): T[] => 
   ...wanted.filter((item) => !stored.some((each) => deepEqual(each, item))),
 ];
 
-/** Returns a completed copy of the stored object, or undefined if it lacks nothing. */
+/** Returns a copy of the stored role or binding with the missing defaults added, or undefined if it needs no update. */
 export function completedPolicy(stored: Policy, wanted: Policy): Policy | undefined {
   if (!isReconciled(stored, wanted) || bindsOtherRole(stored, wanted)) return undefined;
   const completed = { ...stored, metadata: { ...stored.metadata } };

@@ -13,7 +13,7 @@ import type { WriteOptions } from '../registry/write-options.ts';
 import { parseYamlBody } from '../yaml-body.ts';
 import { faultsOf, strictText, type ParsedBody } from './strict-faults.ts';
 
-/** Bytes of a body shown in messages. */
+/** How many bytes of a request body an error message quotes. */
 const BODY_SHOWN_MAX = 30;
 
 function bodyShown(text: string): string {
@@ -21,7 +21,7 @@ function bodyShown(text: string): string {
   return text.length > BODY_SHOWN_MAX ? `${text.slice(0, BODY_SHOWN_MAX)} ...` : text;
 }
 
-/** The value of a JSON text and the paths of its duplicate fields. Throws an Error with Go's text. */
+/** Parses a JSON body, and finds the paths of its duplicate fields. Throws an Error with Go's message. */
 export function parseJsonBody(text: string): ParsedBody {
   const value = parseJson(text);
   checkNesting(value);
@@ -45,7 +45,7 @@ export function parseBody(exchange: Exchange, text: string, wanted: string): Par
 
 const packageOf = (group: string): string => (group === '' ? 'core' : (group.split('.')[0] ?? group));
 
-/** A custom resource isn't converted, so its apiVersion and kind must match exactly. */
+/** Checks that a custom resource's apiVersion and kind match the endpoint exactly, because custom resources aren't converted. */
 function checkCustomKind(kind: Kind, value: unknown): void {
   const { apiVersion, kind: name, metadata } = (value ?? {}) as Partial<KubeObject>;
   if (!name) throw badRequest(`Object 'Kind' is missing in '${formatJson(value)}'`);

@@ -3,7 +3,7 @@ import type { AdmissionAttributes } from '../admission/plugin.ts';
 import type { Core } from '../core.ts';
 import { staged } from '../trace.ts';
 
-/** Throws the first rejection. */
+/** Runs the validating plugins. Throws the first rejection. */
 export function admitValidating(core: Core, attributes: AdmissionAttributes): Promise<void> {
   return staged(core.trace, 'validating admission', () => core.admission.validate(attributes, core));
 }

@@ -7,7 +7,7 @@ import type { KubeObject } from '#apimachinery';
 import type { Core } from '../core.ts';
 import type { PrepareLinked, Stored, UpdateDecision } from '../store/object-store.ts';
 
-/** Stores a new object, with the addresses and ports it needs. Undefined when its name is taken. */
+/** Stores a new object, and allocates the IP and ports that a Service needs. Returns undefined if the name is taken. */
 export async function storeNew(
   core: Core,
   kind: Kind,
@@ -27,7 +27,10 @@ export async function storeNew(
   }
 }
 
-/** Carries out the result of `decide` and returns the resulting object. `cached` saves the first read. */
+/**
+ * Updates, removes or keeps a stored object as `decide` says, and returns the resulting object. Passing `cached` avoids the first read from
+ * etcd.
+ */
 export async function storeDecision(
   core: Core,
   kind: Kind,

@@ -23,7 +23,7 @@ export class RequestWork {
     private readonly capacity: Capacity,
     private readonly clock: Clock,
     isWrite: boolean,
-    /** Steps are recorded only if the server logs slow requests. */
+    /** The list that collects the request's steps. Undefined unless the server logs slow requests. */
     readonly steps: Step[] | undefined,
   ) {
     this.owedMs = API_COSTS.requestMs + (isWrite ? API_COSTS.writeMs : 0);
@@ -40,7 +40,7 @@ export class RequestWork {
     this.memoryBytes += bytes * API_COSTS.readBytesPerByte;
   }
 
-  /** A written object is taken to need as much memory as one that was read. */
+  /** Charges for writing an object, which is assumed to need as much memory as reading one. */
   wrote(bytes: number): void {
     this.owedMs += (bytes / MIB) * API_COSTS.writeMsPerMiB;
     this.memoryBytes += bytes * API_COSTS.readBytesPerByte;
@@ -55,7 +55,7 @@ export class RequestWork {
     this.memoryBytes += bytes * API_COSTS.sentBytesPerByte;
   }
 
-  /** A watch sends its initial events one by one, so they hold no memory. */
+  /** Charges for a watch's initial events. They're sent one by one, so they cost CPU time but no memory. */
   replayed(events: number, bytes: number): void {
     this.owedMs += events * API_COSTS.initialEventMs + (bytes / MIB) * API_COSTS.encodeMsPerMiB;
   }
@@ -67,7 +67,7 @@ export class RequestWork {
     this.paidMs += this.owedMs;
     this.owedMs = 0;
     if (this.running) return this.running.then(this.capacity.holdMemory(this.memoryBytes));
-    // One large request can exceed a memory limit, however briefly it runs.
+    // Hold the memory and release it at once, so that one large request can exceed a memory limit even if it takes no time.
     if (this.memoryBytes >= MIB) this.capacity.holdMemory(this.memoryBytes)();
     return undefined;
   }

@@ -21,7 +21,7 @@ export class ServerCosts {
     this.addMemory(count * API_COSTS.watchBytes);
   }
 
-  /** A watch waits for the result, so it falls behind on a busy server. */
+  /** Spends the CPU time for sending watch events. The watch awaits the result, so it falls behind on a busy server. */
   sendEvents(count: number, bytes: number): Promise<void> | undefined {
     return this.capacity.spendCpu(count * API_COSTS.eventMs + (bytes / MIB) * EVENT_MS_PER_MIB);
   }

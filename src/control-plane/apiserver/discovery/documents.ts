@@ -70,25 +70,25 @@ function kindsOf(served: readonly Kind[], group: string, version: string): Kind[
   return served.filter((kind) => kind.group === group && kind.version === version && kind.verbs.length > 0).sort(byPlural);
 }
 
-/** One group of /apis. */
+/** Builds one group's entry in /apis. */
 export function groupDocument({ name, versions }: Group): object {
   const entries = versions.map((version) => ({ groupVersion: `${name}/${version}`, version }));
   return { name, versions: entries, preferredVersion: entries[0] };
 }
 
-/** /apis/GROUP; undefined for one that is not served. */
+/** Builds the response for /apis/GROUP, or returns undefined if the group isn't served. */
 export function apiGroup(served: readonly Kind[], name: string): object | undefined {
   const group = servedGroups(served).find((each) => each.name === name);
   return group && { kind: 'APIGroup', apiVersion: 'v1', ...groupDocument(group) };
 }
 
-/** /apis. */
+/** Builds the response for /apis. */
 export function apiGroupList(served: readonly Kind[]): { readonly groups: readonly object[] } {
   const head = { kind: 'APIGroupList', apiVersion: 'v1' };
   return { ...head, groups: servedGroups(served).map(groupDocument) };
 }
 
-/** /api. */
+/** Builds the response for /api. */
 export function apiVersions(serverAddress: string): object {
   return { kind: 'APIVersions', versions: ['v1'], serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress }] };
 }
@@ -117,7 +117,7 @@ function legacyResources(kind: Kind): object[] {
   return [main, ...below];
 }
 
-/** /api/v1, /apis/GROUP/VERSION; undefined for one that is not served. */
+/** Builds the response for /api/v1 or /apis/GROUP/VERSION, or returns undefined if that version isn't served. */
 export function apiResourceList(served: readonly Kind[], group: string, version: string): object | undefined {
   const kinds = kindsOf(served, group, version);
   const first = kinds[0];

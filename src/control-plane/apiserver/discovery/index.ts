@@ -43,7 +43,7 @@ function aggregatedAnswer(core: Core, exchange: Exchange, remote?: readonly Remo
   if (!exchange.release.has('omitsUnsetCreationTimestamp'))
     for (const { metadata } of items) Object.assign(metadata, { creationTimestamp: null });
   const body = `${JSON.stringify({ ...document, items })}\n`;
-  // SHA-256 of the whole document is slow in JavaScript, and a checksum tells its versions apart just as well.
+  // Derive the ETag from a quick checksum, because SHA-256 of the whole document is slow in JavaScript.
   const digest = toHex(core.crypto.sha256(`${body.length} ${hashText(body)}`)).toUpperCase();
   const etag = `"${digest}${digest}"`;
   const headers: [string, string][] = [

@@ -60,7 +60,7 @@ export function isSelected(core: Core, attributes: AdmissionAttributes, { namesp
   return isEmpty(objectSelector) || labelsMatch(objectSelector, object) || labelsMatch(objectSelector, old);
 }
 
-/** Admission configuration is exempt, so that a policy or webhook can't lock out the administrator. */
+/** Whether a write skips all policies and webhooks. Writes to admission configuration do, so that the administrator can't be locked out. */
 export const isExempt = ({ kind }: AdmissionAttributes): boolean => kind.group === 'admissionregistration.k8s.io';
 
 /** The request as policies and webhooks see it (admission/v1 AdmissionRequest without its objects). */

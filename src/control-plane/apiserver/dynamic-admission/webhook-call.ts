@@ -44,7 +44,7 @@ function causeOf(error: unknown, url: string, { address, port }: Place): Error {
   return known instanceof Error ? known : new Error(String(known));
 }
 
-/** Rejects unless the webhook responds with a success status. */
+/** Posts the AdmissionReview, and returns the response body. Rejects unless the webhook responds with a success status. */
 async function send(core: Core, webhook: MutatingWebhook, review: object): Promise<string> {
   const { clientConfig, timeoutSeconds } = webhook;
   const { service } = clientConfig;
@@ -114,7 +114,7 @@ function checked(text: string, apiVersion: string, uid: string, isMutating: bool
   return { isAllowed: allowed === true, status: status ?? undefined, warnings: warnings ?? [], patch: operations };
 }
 
-/** A rejection's message is worded to follow `failed calling webhook "NAME": `. */
+/** Calls a webhook and returns its validated response. An error's message is worded to follow `failed calling webhook "NAME": `. */
 export async function callWebhook(
   core: Core,
   webhook: MutatingWebhook,

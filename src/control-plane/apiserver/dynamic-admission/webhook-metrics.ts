@@ -3,7 +3,7 @@ import type { Metrics } from '#host';
 
 const BUCKETS: readonly number[] = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
 const PREFIX = 'apiserver_admission_webhook_';
-/** All higher status codes count as this one. */
+/** The highest status code in a metric label. Higher codes are reported as this one. */
 const CODE_MAX = 600;
 
 /** `ignored` is a failed call of a webhook with `failurePolicy: Ignore`. */

@@ -1,4 +1,4 @@
-/** etcd with values that only an API server can read: they are encrypted on their way in and decrypted on their way out. */
+/** Encryption at rest: wraps the etcd client to encrypt values before they're written, and decrypt them when they're read. */
 import type { etcd } from '#contracts';
 import { decodeBase64, encodeBase64, errorMessage } from '#stdlib';
 import type { Etcd } from '../store/etcd.ts';
@@ -33,7 +33,7 @@ function decryptValue(providers: readonly Provider[], key: string, value: string
   }
 }
 
-/** Resources that aren't configured are stored unencrypted. */
+/** The identity provider, for resources that aren't configured. They're stored unencrypted. */
 const plain: readonly Provider[] = Object.freeze([{ prefix: '' }]);
 
 /** Wraps `inner` so that the configured resources are encrypted. */

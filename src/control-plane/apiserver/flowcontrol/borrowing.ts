@@ -1,4 +1,7 @@
-/** Divides the server's seats among its priority levels: by their shares at first, and then by their demand (KEP-1040). */
+/**
+ * Divides the server's seats (units of request concurrency) among its priority levels: by their shares at first, and then by their demand
+ * (KEP-1040).
+ */
 
 /** The fraction of past demand that remains after one period, for a half-life of five minutes. */
 const DEMAND_DECAY = 0.977;
@@ -22,7 +25,7 @@ export interface Demand {
   readonly peak: number;
   readonly average: number;
   readonly deviation: number;
-  /** It rises at once and falls slowly. */
+  /** The demand smoothed over past periods. It rises at once and falls slowly. */
   readonly smoothed: number;
 }
 
@@ -44,7 +47,10 @@ export function seatBounds(serverSeats: number, levels: readonly Shares[]): Seat
   });
 }
 
-/** A level gets back as many of its lent seats as it has just needed. */
+/**
+ * Returns the seats that a level is entitled to: its last peak demand, at least its lower bound and, unless it's exempt, at most its
+ * nominal seats.
+ */
 const owedSeats = ({ isExempt, bounds, demand }: Claim): number =>
   Math.max(bounds.lower, isExempt ? demand.peak : Math.min(bounds.nominal, demand.peak));
 
@@ -62,7 +68,7 @@ function solve(grow: (value: number) => number, goal: number, high: number): num
 /** Returns each level's limit for the next period. All limited levels get the same multiple of their demand, within their bounds. */
 export function currentLimits(claims: readonly Claim[]): number[] {
   const total = sum(claims.map(({ bounds }) => bounds.nominal));
-  // Exempt requests cost the others something only when not all levels can get what they're owed.
+  // Whether the seats that the levels are entitled to use up the total. Only then do exempt levels take seats away from limited ones.
   const isScarce = sum(claims.map(owedSeats)) >= total;
   const seatsAt = (factor: number, claim: Claim): number => {
     const { isExempt, bounds, demand } = claim;

@@ -19,7 +19,7 @@ function isSubject(subject: FlowSubject, user: User): boolean {
 
 const has = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
 
-/** Unlike in RBAC, a URL also covers everything below it without a final asterisk. */
+/** Whether one of a rule's URLs matches the path. Unlike in RBAC, `/a` also matches `/a/b`, without a trailing `*`. */
 function isPath(urls: readonly string[], path: string): boolean {
   return urls.some((url) => url === '*' || url === path || path.startsWith(url.replace(/\/?\*?$/, '/')));
 }

@@ -15,7 +15,7 @@ export function danglingCondition(level: string, exists: boolean): Condition {
     : { type: 'Dangling', status: 'True', reason: 'NotFound', message: `${start} but there is no such object` };
 }
 
-/** The condition depends on objects of these kinds. */
+/** The kinds whose objects the Dangling condition depends on. */
 export const flowControlKinds = [schemas, levels] as const;
 
 /** Brings the condition of every FlowSchema up to date. */

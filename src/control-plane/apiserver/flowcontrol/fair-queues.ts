@@ -1,10 +1,11 @@
 /**
- * The queues of one priority level. Each flow may use only a few of them, its hand, so that a flood fills those and leaves room for other
- * flows (shuffle sharding). The queue that has had the least seat time goes next. Only the queues that are in use exist as objects.
+ * The queues of one priority level. Each flow, such as one user's requests, may use only a few queues (its "hand"), so a flood from one
+ * flow leaves room for the others (shuffle sharding). The queue that has had the least seat time goes next. Only the queues that are in use
+ * exist as objects.
  */
 import { hashText } from '#host';
 
-/** A request is charged this much when it starts, and the rest when its duration is known. */
+/** The seat time that a request is charged up front when it starts. The rest is charged once its duration is known. */
 export const ADVANCE_MS = 3;
 const HANDS_MAX = 256;
 
@@ -25,7 +26,7 @@ export interface Queue<T> {
 function dealHand(flow: string, { queues, handSize }: Queuing): number[] {
   const hand: number[] = [];
   while (hand.length < Math.min(handSize, queues)) {
-    // The hash's lowest bits are poorly mixed.
+    // Drop the hash's lowest eight bits, which are poorly mixed.
     let index = (hashText(`${hand.length} ${flow} ${hand.length} hand`) >>> 8) % queues;
     while (hand.includes(index)) index = (index + 1) % queues;
     hand.push(index);
@@ -36,13 +37,16 @@ function dealHand(flow: string, { queues, handSize }: Queuing): number[] {
 export class FairQueues<T extends { readonly seats: number }> {
   readonly active = new Map<number, Queue<T>>();
   waitingCount = 0;
-  /** The seat time per queue under equal service. A newly active queue starts here, so it can't build up credit while idle. */
+  /**
+   * The seat time that each queue would have used if all were served equally. A queue that becomes active starts from this value, so it
+   * can't build up credit while idle.
+   */
   private fairSeatMs = 0;
   private turn = 0;
   private dealtFor: Queuing | undefined;
   private readonly hands = new Map<string, readonly number[]>();
 
-  /** Returns the shortest queue of the flow's hand. Equal ones take turns. */
+  /** Returns the shortest of the queues that the flow may use. Queues of equal length take turns. */
   choose(flow: string, queuing: Queuing): Queue<T> {
     if (queuing !== this.dealtFor || this.hands.size > HANDS_MAX) this.hands.clear();
     this.dealtFor = queuing;
@@ -58,7 +62,7 @@ export class FairQueues<T extends { readonly seats: number }> {
   }
 
   add(queue: Queue<T>, request: T): void {
-    // Seat time used without contention doesn't count against a queue.
+    // If no request is waiting, reset every queue's usage, because seat time used without contention shouldn't count against a queue.
     if (this.waitingCount === 0) for (const each of this.active.values()) each.usedSeatMs = this.fairSeatMs;
     if (queue.waiting.length === 0) queue.usedSeatMs = Math.max(queue.usedSeatMs, this.fairSeatMs);
     queue.waiting.push(request);

@@ -15,7 +15,7 @@ import { createFlowMetrics, type FlowMetrics } from './metrics.ts';
 import { createInFlightRouter, PriorityRouter, type Route, type Router } from './router.ts';
 import { estimateSeats } from './seat-estimate.ts';
 
-/** A request may spend this part of its time limit in a queue. */
+/** The fraction of its timeout that a request may spend in a queue. */
 const WAIT_PART = 0.25;
 const WAIT_MS_MAX = 60_000;
 /** While requests wait, the limits are checked this often even if no other request arrives. */
@@ -29,7 +29,7 @@ export interface Admission extends Ticket {
   refusal?: HttpAnswer;
 }
 
-/** The body is plain text, because a real server refuses before it looks at what the client accepts. */
+/** Builds the 429 response. It's plain text, because a real server refuses before it reads the Accept header. */
 const tooManyRequests = (retrySeconds: number): HttpAnswer => ({
   status: 429,
   headers: [
@@ -55,7 +55,10 @@ export class FlowControl {
     this.startedMs = core.clock.monotonicMs();
   }
 
-  /** Returns nothing for a request that isn't limited. Any other has to be released unless it's refused. */
+  /**
+   * Starts, queues or refuses a request. Returns undefined if flow control doesn't apply to it. Unless the request is refused, the caller
+   * must `release` the result.
+   */
   admit(info: RequestInfo, user: User, signal: AbortSignal): Admission | undefined {
     const timeoutMs = requestTimeoutMs(this.core.config, info);
     const route = this.router.route(info, user);

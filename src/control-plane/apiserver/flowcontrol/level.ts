@@ -11,10 +11,10 @@ import { DemandMeter, type Demand, type SeatBounds, type Shares } from './borrow
 import { FairQueues, type Queue, type Queuing } from './fair-queues.ts';
 import { RetryAfter } from './retry-after.ts';
 
-/** A small request holds its seat about this long on a real server, which is longer than it uses a CPU. */
+/** The shortest time for which a request holds its seat: about what a small request takes on a real server, including time off the CPU. */
 const SERVICE_MS_MIN = 5;
 
-/** As on a real server, a client that leaves a queue counts as a time-out. */
+/** What a level decides about a request. As on a real server, a client that disconnects while queued counts as a time-out. */
 export type Verdict = 'dispatched' | 'concurrency-limit' | 'queue-full' | 'time-out';
 
 /** One request at a level. The level fills in the optional fields. */
@@ -60,7 +60,7 @@ export class Level {
     return this.name === 'exempt';
   }
 
-  /** An idle level takes any request, so even one without seats serves one at a time. */
+  /** Whether no request is executing. An idle level accepts any request, so even a level with zero seats serves one at a time. */
   get isIdle(): boolean {
     return this.executing.size === 0;
   }
@@ -70,7 +70,7 @@ export class Level {
     this.dispatch();
   }
 
-  /** Returns nothing if the request has to `wait`. */
+  /** Starts or rejects a request. Returns undefined if it has to be queued, which the caller does with `wait`. */
   enter(ticket: Ticket): Verdict | undefined {
     const { queuing, queues } = this;
     this.counts.requests++;
@@ -151,7 +151,10 @@ export class Level {
     this.dispatch();
   }
 
-  /** If the next request needs more seats than are free, it blocks the smaller ones behind it. Otherwise, it could starve. */
+  /**
+   * Starts queued requests while there are enough free seats. A request that doesn't fit blocks the smaller ones behind it, so it can't
+   * starve.
+   */
   private dispatch(): void {
     for (let next = this.queues.peek(); next && this.hasRoomFor(next); next = this.queues.peek()) {
       this.start(next, this.clock.monotonicMs());

@@ -8,14 +8,17 @@ import type { Level } from './level.ts';
 const CLIENTS_MAX = 64;
 const PODS_MAX = 64;
 const POD_MEMORY_MS = 60_000;
-/** A client's main request changes after at most this many others in a row. */
+/** The cap on `lead`, so that a client's displayed verb and resource change after at most this many different requests in a row. */
 const LEAD_MAX = 20;
 
 export interface ClientCounts {
   readonly shown: { -readonly [Key in Exclude<keyof load.ClientLoad, 'pods'>]: load.ClientLoad[Key] };
   /** When each pod was last seen. */
   readonly pods: Map<string, { seenMs: number }>;
-  /** How far the main verb and resource are ahead of all others together, as in a majority vote. */
+  /**
+   * A majority-vote counter for the client's most common verb and resource: +1 for a request that has them, and -1 for any other. At 0, the
+   * next request replaces them.
+   */
   lead: number;
   seenMs: number;
 }

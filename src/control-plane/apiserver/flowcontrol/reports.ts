@@ -71,7 +71,7 @@ function levelRows(levels: readonly Level[]): Row[] {
     ...levels.map(({ name, queues, isIdle, isQuiescing, executing, counts }) => {
       const activeQueues = [...queues.active.values()].filter(({ waiting }) => waiting.length > 0).length;
       const { dispatched, rejected, cancelled } = counts;
-      // A real server counts time-outs as cancellations, and leaves their own column at 0.
+      // The time-out column is always 0, because a real server counts time-outs as cancellations.
       return [name, activeQueues, isIdle, isQuiescing, queues.waitingCount, executing.size, dispatched, rejected, 0, cancelled];
     }),
   ];
@@ -117,7 +117,7 @@ function requestRows(levels: readonly Level[], clock: Clock, hasDetails: boolean
   };
   const detailNames = hasDetails ? ' UserName Verb APIPath Namespace Name APIVersion Resource SubResource' : '';
   return [
-    // The real server misspells FlowDistinguisher in this way.
+    // "FlowDistingsher" is misspelled on purpose, to match the real server.
     heading(`PriorityLevelName FlowSchemaName QueueIndex RequestIndexInQueue FlowDistingsher ArriveTime
       InitialSeats FinalSeats AdditionalLatency StartTime${detailNames}`),
     ...levels.flatMap((level) => [...waitingAt(level), ...executingAt(level)].map((ticket) => rowOf(level, ticket))),
@@ -131,7 +131,7 @@ function dumpRows(levels: readonly Level[], clock: Clock, { path, query }: Reque
   return name === 'requests' ? requestRows(levels, clock, Boolean(query.get('includeRequestDetails'))) : undefined;
 }
 
-/** Returns nothing if the path isn't that of a dump. */
+/** Serves a dump under /debug/api_priority_and_fairness, or returns undefined for any other path. */
 export function serveFlowDump(levels: readonly Level[], clock: Clock, info: RequestInfo): HttpAnswer | undefined {
   const rows = dumpRows(levels, clock, info);
   if (!rows) return undefined;

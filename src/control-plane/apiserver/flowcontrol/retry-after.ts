@@ -1,7 +1,7 @@
 /** The Retry-After of one priority level. It doubles while rejections keep coming, and shrinks by a second at a time once they're rare. */
 
 const SECONDS_MAX = 32;
-/** Rejections per second. */
+/** The rates, in rejections per second, below which the delay shrinks and from which it doubles. */
 const [RARE_RATE, FREQUENT_RATE] = [1, 3];
 
 export class RetryAfter {
@@ -9,7 +9,9 @@ export class RetryAfter {
   private sinceMs = 0;
   private count = 0;
 
-  /** Counts a rejection and returns its delay in seconds. Each delay is judged after the first clients have waited it out. */
+  /**
+   * Counts a rejection and returns its Retry-After in seconds. The delay is only adjusted once it has passed, when the first clients retry.
+   */
   next(nowMs: number): number {
     const elapsedSeconds = (nowMs - this.sinceMs) / 1000;
     if (elapsedSeconds >= this.seconds) {

@@ -1,6 +1,6 @@
 /**
- * Sends each request to its level. The levels follow the FlowSchemas and PriorityLevelConfigurations in the watch caches. They're brought up
- * to date when they're used, so a quiet server needs no timer for them.
+ * Routes each request to its priority level, according to the FlowSchemas and PriorityLevelConfigurations in the watch caches. The levels
+ * are refreshed on use, so an idle server needs no timer for them.
  */
 import type { FlowSchema, PriorityLevelConfiguration } from '#api';
 import type { KubeObject } from '#apimachinery';
@@ -21,7 +21,7 @@ const BORROWING_PERIOD_MS = 10_000;
 
 export interface Route {
   readonly level: Level;
-  /** There is none if API Priority and Fairness is off. */
+  /** The matching FlowSchema. Undefined if API Priority and Fairness is off. */
   readonly schema?: FlowSchema;
   readonly headers: HeaderPairs;
 }
@@ -29,7 +29,7 @@ export interface Route {
 export interface Router {
   /** Returns nothing for a request that isn't limited, such as an exec. */
   route(info: RequestInfo, user: User): Route | undefined;
-  /** Applies changed objects, and lends seats again if that's due. */
+  /** Applies changed FlowSchemas and priority levels, and redistributes the seats among the levels if that's due. */
   refresh(): void;
   readonly levels: readonly Level[];
 }
@@ -49,7 +49,9 @@ export function createInFlightRouter({ config, clock }: ApiServerOptions): Route
   };
 }
 
-/** The mandatory objects apply even while they're deleted, and all the defaults apply until the cache is filled. */
+/**
+ * Returns the cached objects by name, plus missing defaults: all of them until the cache is synced, and afterward only the mandatory ones.
+ */
 function objectsInEffect<T extends KubeObject>(cache: WatchCache, defaults: readonly T[]): Map<string, T> {
   const assumed = defaults.filter(({ metadata }) => !cache.isSynced || isMandatory(metadata.name));
   return new Map([...assumed, ...cache.list().map(({ object }) => object as T)].map((object) => [object.metadata.name, object]));

@@ -9,9 +9,11 @@ import type { Level } from './level.ts';
 const OBJECTS_PER_SEAT = 100;
 const BYTES_PER_SEAT = 100_000;
 const SEATS_MAX = 10;
-/** This applies to a list from etcd that is estimated by its size, because it isn't streamed. */
+/**
+ * The most seats for a list from etcd, in releases that estimate lists by size. It's above SEATS_MAX because such a list isn't streamed.
+ */
 const BUFFERED_SEATS_MAX = 100;
-/** A request takes at most this part of a level that has queues. */
+/** The largest fraction of a level's seats that one request can take, if the level has queues. */
 const LEVEL_PART_MAX = 0.15;
 
 function listSeats({ served, caches, config }: Core, { verb, group, version, resource, name, query }: RequestInfo): number {

@@ -17,17 +17,17 @@ const MANAGER = 'api-priority-and-fairness-config-producer-v1';
 
 type Configuration = KubeObject & { readonly spec?: object };
 
-/** Returns nothing if the annotation is missing or isn't a boolean. */
+/** Reads the autoupdate annotation. Returns undefined if it's missing or isn't a boolean. */
 function autoUpdateOf({ metadata }: KubeObject): boolean | undefined {
   const text = metadata.annotations?.[AUTO_UPDATE] ?? '';
   return /^(1|t|true)$/i.test(text) ? true : /^(0|f|false)$/i.test(text) ? false : undefined;
 }
 
-/** Returns the stored object itself if it needs no change. */
+/** Returns a default object with its spec and autoupdate annotation brought up to date, or `stored` itself if nothing changes. */
 function revised(stored: Configuration, wanted: Configuration): Configuration {
   const { metadata } = stored;
   const isOurs = isMandatory(metadata.name) || (autoUpdateOf(stored) ?? metadata.generation === 1);
-  // The exempt level's shares always belong to the administrator.
+  // Never overwrite the exempt level's spec, because the administrator may always change its shares.
   const { spec } = isOurs && !('exempt' in wanted.spec!) ? wanted : stored;
   if (autoUpdateOf(stored) === isOurs && deepEqual(spec, stored.spec)) return stored;
   return { ...stored, metadata: { ...metadata, annotations: { ...metadata.annotations, [AUTO_UPDATE]: String(isOurs) } }, spec };

@@ -37,7 +37,7 @@ export const postStartHooks: readonly string[] = Object.freeze([
   'apiservice-openapiv3-controller',
 ]);
 
-/** This hook also controls the autoregister-completion check. */
+/** The post-start hook whose result is also reported as the autoregister-completion check. */
 const AUTOREGISTRATION = 'kube-apiserver-autoregistration';
 
 export interface HealthChecks {

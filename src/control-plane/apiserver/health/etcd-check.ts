@@ -6,7 +6,10 @@ import type { Check } from './checks.ts';
 const PROBE_INTERVAL_MS = 1_000;
 const PROBE_TIMEOUT_MS = 2_000;
 
-/** At most one call per second probes etcd and waits. The others repeat the result of the newest finished probe, or succeed without one. */
+/**
+ * Creates a check that probes etcd at most once per second. Calls in between repeat the result of the newest finished probe, or succeed if
+ * none has finished yet.
+ */
 export function etcdCheck(clock: Clock, probe: () => Promise<unknown>): Check {
   // Newest first. The last entry is the only finished one, because a probe that finishes drops all older ones.
   const probes: Promise<unknown>[] = [Promise.resolve()];
