@@ -33,7 +33,7 @@ const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|(etcd-)?seeds|scenarios|upgrade-power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes|large-scenes)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes|large-scenes)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

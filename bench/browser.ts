@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import type { Page } from 'playwright';
 import { build } from 'vite';
 import { serveFolder } from '../scripts/static-server.mjs';
-import { checkLinearizable, register } from '../tests/simulation/linearizability.ts';
+import { checkLinearizable, register } from '../tests/simulation/control-plane/etcd/linearizability.ts';
 import { createProfile } from '../tests/page/chromium.ts';
 import { CRASHES, crashOnce } from '../tests/page/crash-runs.ts';
 import { failOver, WAYS } from '../tests/page/failover.ts';

@@ -1,9 +1,9 @@
 /** How fast whole clusters, etcd alone and the consensus core are simulated, and what a fresh boot takes. */
 import type { ClusterSpec } from '../src/lab/index.ts';
-import { simulatedLab } from '../tests/simulation/data-centre.ts';
-import { runEtcdCore } from '../tests/simulation/etcd-core/etcd-simulation.ts';
-import { runEtcd } from '../tests/simulation/etcd-run.ts';
-import { RaftClusterSimulation } from '../tests/simulation/raft-cluster.ts';
+import { simulatedLab } from '../tests/simulation/simulated-lab.ts';
+import { runEtcdCore } from '../tests/simulation/control-plane/etcd/core/etcd-simulation.ts';
+import { runEtcd } from '../tests/simulation/control-plane/etcd/etcd-run.ts';
+import { RaftClusterSimulation } from '../tests/simulation/control-plane/raft/raft-cluster.ts';
 import { atTheKeyboard, hereDocument, READY_LIMIT_MS, type Student } from '../tests/simulation/student.ts';
 
 /** Figures by their name, which ends in the unit. */

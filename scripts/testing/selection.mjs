@@ -25,25 +25,25 @@ export const filesIn = (...folders) =>
     .sort();
 
 /** These cross every component between kubectl and a container. */
-export const END_TO_END = named('simulation', 'one-pod services workloads');
+export const END_TO_END = named('simulation', 'cluster/one-pod node/kube-proxy/services control-plane/controllers/workloads');
 
 /** The smoke run has the cheapest broad tests of each subsystem. A new file runs only in the full suite until it's listed here. */
 export const SMOKE = Object.values({
   endToEnd: [...END_TO_END, ...named('simulation', 'edge-cases')],
-  etcd: named('simulation', 'raft-cluster linearizability etcd-auth member-loss quorum-loss etcd-restore'),
-  availability: named('simulation', 'high-availability-stacked high-availability-external load-balancer-loss kills broken-watches'),
+  etcd: [...named('simulation/control-plane/raft', 'raft-cluster'), ...named('simulation/control-plane/etcd', 'linearizability auth member-loss restore'), ...named('simulation/cluster', 'quorum-loss')],
+  availability: [...named('simulation/cluster', 'high-availability-stacked high-availability-external kills'), ...named('simulation/load-balancing', 'load-balancer-loss'), ...named('simulation/tools/kubectl', 'broken-watches')],
   apiServer: [...named('real', 'sample bootstrap options'), ...named('conformance', 'http behaviours document')],
-  controllers: [...named('real', 'controllers'), ...named('simulation', 'controllers jobs storage scheduling cloud')],
-  nodes: named('simulation', 'nodes node-objects pod-life pod-hooks pod-probes pod-volumes pod-surroundings'),
-  network: named('simulation', 'packets network-policies ingress gateway'),
-  addOnsAndImages: named('simulation', 'monitoring logging prometheus databases'),
-  kubectl: [...named('real', 'describe printers'), ...named('simulation', 'edit course-habits')],
-  kubeadm: named('simulation', 'kubeadm-phases administrator node-tool-guards'),
-  helm: [...named('real', 'helm-cases'), ...named('simulation', 'helm-releases')],
-  terminal: [...named('real', 'bash vim shell shell-errors'), ...named('simulation', 'terminal files')],
-  lifecycles: filesIn('simulation/lifecycles'),
-  storedWork: named('simulation', 'old-clusters save-and-load share library snapshots/changes snapshots/prepared'),
-  map: named('simulation', 'map-truth node-scene budgets'),
+  controllers: [...named('real', 'controllers'), ...named('simulation/control-plane/controllers', 'controllers'), ...named('simulation/control-plane/controllers/job', 'jobs'), ...named('simulation/addons/storage', 'storage'), ...named('simulation/control-plane/scheduler', 'scheduling'), ...named('simulation/addons/cloud', 'cloud')],
+  nodes: [...named('simulation/cluster', 'node-loss'), ...named('simulation/node', 'node-objects'), ...named('simulation/node/kubelet', 'pod-life pod-hooks pod-probes container-environment'), ...named('simulation/node/kubelet/volumes', 'pod-volumes')],
+  network: [...named('simulation/node/kube-proxy', 'packets'), ...named('simulation/node/cni', 'network-policies'), ...named('simulation/addons/ingress', 'ingress'), ...named('simulation/addons/gateway', 'gateway')],
+  addOnsAndImages: [...named('simulation/addons/prometheus', 'monitoring prometheus'), ...named('simulation/addons/logging', 'logging'), ...named('simulation/images/databases', 'databases')],
+  kubectl: [...named('real', 'describe printers'), ...named('simulation', 'tools/workstation/edit tools/minikube/course-habits')],
+  kubeadm: named('simulation', 'tools/kubeadm/phases tools/node-tools/administrator tools/node-tools/guards'),
+  helm: [...named('real', 'helm-cases'), ...named('simulation', 'tools/helm/releases')],
+  terminal: [...named('real', 'bash vim shell shell-errors'), ...named('simulation', 'os/shell/terminal/terminal lab/api/files')],
+  lifecycles: filesIn('simulation/kubernetes/lifecycle'),
+  storedWork: [...named('simulation/lab/storage', 'old-clusters'), ...named('simulation/lab', 'save-and-load'), ...named('simulation/lab/share', 'share'), ...named('simulation/lab/library', 'library'), ...named('simulation/lab/snapshots', 'changes prepared')],
+  map: named('simulation', 'ui/features/cluster/map/map-truth ui/features/cluster/scenes/node-scene cluster/budgets'),
   course: [...named('lessons', 'election first-answer'), ...named('practice', 'practice')],
 }).flat();
 
@@ -59,7 +59,7 @@ export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('prac
 export const SEEDED = {
   node: named('unit/control-plane/raft', 'interleavings'),
   simulation: [
-    ...named('simulation', 'seeds snapshots/stored load-balancing/power-loss'),
+    ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
   page: named('page', 'random-user resume'),

@@ -3,7 +3,7 @@
  * After you edit that file, run `npm run conformance -- --print` to update docs/reference/CONFORMANCE.md.
  */
 import { describe, expect, it } from 'vitest';
-import { simulatedLab } from '../simulation/data-centre.ts';
+import { simulatedLab } from '../simulation/simulated-lab.ts';
 import { play } from './play.ts';
 import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine } from './scenarios.ts';
 import { workstationShell, type LabRun } from './shells.ts';

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type LessonOptions } from '#lab';
 import { Course, type Device } from '#lessons';
-import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
+import { simulatedLab, type SimulatedLab } from '../simulation/simulated-lab.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
 import { prepared } from '../simulation/student.ts';
 import { FakeDevice } from './fake-device.ts';

@@ -1,7 +1,7 @@
 /** A crash of the page under write load, at a moment that differs from run to run, and what is left after it. */
 import { hasProcesses } from './browser-processes.ts';
 import { until, type LabPage } from './lab-page.ts';
-import { checkLinearizable, register, type Verdict } from '../simulation/linearizability.ts';
+import { checkLinearizable, register, type Verdict } from '../simulation/control-plane/etcd/linearizability.ts';
 import { keepAcknowledged, lostWrites, operationsOf, readRegisters, startLoad, stopLoad, type Acknowledged } from './write-load.ts';
 
 /** How a page can come to its end while its lab writes. */

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { failOver, WAYS, type Failover } from './failover.ts';
 import { openLab, type LabPage } from './lab-page.ts';
-import { checkLinearizable, register } from '../simulation/linearizability.ts';
+import { checkLinearizable, register } from '../simulation/control-plane/etcd/linearizability.ts';
 import {
   createRegisters,
   keepAcknowledged,

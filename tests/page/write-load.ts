@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright';
 import type { LabPage } from './lab-page.ts';
-import type { Operation, RegisterAction } from '../simulation/linearizability.ts';
+import type { Operation, RegisterAction } from '../simulation/control-plane/etcd/linearizability.ts';
 
 /** How many registers; each is a ConfigMap with one writer and one reader. */
 export const REGISTERS = 3;

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import type { Classroom, Lab } from '#lab';
 import { CURRENT } from '#releases';
-import { simulatedLab, type SimulatedLab } from '../simulation/data-centre.ts';
+import { simulatedLab, type SimulatedLab } from '../simulation/simulated-lab.ts';
 import { Course, examScore } from '#lessons';
 import { prepared } from '../simulation/student.ts';
 import { EMPTY_CLASSROOM, FakeDevice } from '../lessons/fake-device.ts';

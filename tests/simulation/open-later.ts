@@ -1,6 +1,6 @@
 /** Lets years pass for a saved cluster. */
 import { labFile } from '#lab/file';
-import type { SimulatedLab } from './data-centre.ts';
+import type { SimulatedLab } from './simulated-lab.ts';
 
 /** The file as if its cluster's clock had run on for `laterMs` while all machines were off. */
 export async function movedOn(file: Blob, laterMs: number): Promise<Blob> {

@@ -6,14 +6,14 @@
  * --no-shrink  --stop-at-failure  --verbose (a line per seed, and what befalls it)
  */
 import { parseArgs } from 'node:util';
-import { runCluster } from './cluster-run.ts';
-import { runEtcd } from './etcd-run.ts';
-import { EVENTS_PER_SEED, runEtcdCore } from './etcd-core/etcd-simulation.ts';
-import { faultText } from './etcd-core/faults.ts';
-import { addMarks, MARKS, noMarks } from './etcd-core/marks.ts';
-import { RaftClusterSimulation } from './raft-cluster.ts';
-import { runRestores } from './snapshots/restore-run.ts';
-import { shrink } from './shrink.ts';
+import { runCluster } from './cluster/cluster-run.ts';
+import { runEtcd } from './control-plane/etcd/etcd-run.ts';
+import { EVENTS_PER_SEED, runEtcdCore } from './control-plane/etcd/core/etcd-simulation.ts';
+import { faultText } from './control-plane/etcd/core/faults.ts';
+import { addMarks, MARKS, noMarks } from './control-plane/etcd/core/marks.ts';
+import { RaftClusterSimulation } from './control-plane/raft/raft-cluster.ts';
+import { runRestores } from './lab/snapshots/restore-run.ts';
+import { shrink } from './cluster/shrink.ts';
 
 const TOPOLOGIES = ['stacked', 'external', 'etcd', 'snapshots', 'etcd-machines', 'raft'] as const;
 type Topology = (typeof TOPOLOGIES)[number];

@@ -1,7 +1,7 @@
 /** A student at the workstation of a simulated cluster: runs lines, reads objects through the API, waits in lab time for what should become true. */
 import type { ClusterSpec, LabStore, RunOutput } from '#lab';
 import { createPreparedClusters } from '#lab/simulated';
-import { simulatedLab, type SimulatedLab } from './data-centre.ts';
+import { simulatedLab, type SimulatedLab } from './simulated-lab.ts';
 import { sharedThrough } from './shared-clusters.ts';
 
 /** The parts of an API object that tests look at. */

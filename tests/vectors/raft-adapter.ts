@@ -2,7 +2,7 @@
 // and shown in a vector's form. Nothing here decides anything about Raft.
 
 import { NONE, Raft, type Configuration, type Entry, type Message, type Snapshot } from '#raft';
-import { changedConfiguration, RaftDisk } from '../simulation/raft-disk.ts';
+import { changedConfiguration, RaftDisk } from '../simulation/control-plane/raft/raft-disk.ts';
 import { seededRandom } from '../simulation/random.ts';
 import { roleMachine } from '../unit/control-plane/raft/role-machine.ts';
 import { confFields, readConf, readEntry, readMessage, readSnapshot, writeMessage } from './raft-forms.ts';

@@ -1,7 +1,7 @@
 /** Quotas and limit ranges at the API server: what is filled in, what is refused, what is booked. */
 import { describe, expect, it } from 'vitest';
 import { startLab, type Lab, type Told } from './lab/server.ts';
-import { createQuotaRace } from '../../../simulation/quota-race.ts';
+import { createQuotaRace } from '../../../simulation/cluster/quota-race.ts';
 
 const podOf = (name: string, resources?: object): object => ({
   apiVersion: 'v1',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizable, register, type Judgement, type Operation, type RegisterAction } from '../../../simulation/linearizability.ts';
+import { checkLinearizable, register, type Judgement, type Operation, type RegisterAction } from '../../../simulation/control-plane/etcd/linearizability.ts';
 import { createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
 
 interface Write {

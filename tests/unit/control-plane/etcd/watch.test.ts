@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import { createEtcdClient, type EtcdWatch } from '#etcd/client';
-import { checkWatch, type WatchEvent, type WatchResponse } from '../../../simulation/watch-guarantees.ts';
+import { checkWatch, type WatchEvent, type WatchResponse } from '../../../simulation/control-plane/etcd/watch-guarantees.ts';
 import { createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
 
 /** Takes what a watch gives, without waiting for more. */

@@ -1,0 +1,14 @@
+/** What a leader does with its Lease after SIGTERM. */
+import { expect, it } from 'vitest';
+import { resumedCluster } from '../../student.ts';
+
+it('the scheduler releases its Lease, and the controller manager keeps it', async () => {
+  const { lab, run, settle } = await resumedCluster('lease-release', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+  await run('ssh control-plane mv /etc/kubernetes/manifests/kube-{scheduler,controller-manager}.yaml /tmp/');
+  await settle(lab.time.step(25_000));
+  const holderOf = async (name: string): Promise<string> =>
+    (await run(`kubectl get lease ${name} -n kube-system -o jsonpath='holder={.spec.holderIdentity}'`)).stdout;
+  expect(await holderOf('kube-scheduler')).toBe('holder=');
+  expect(await holderOf('kube-controller-manager')).toContain('holder=control-plane_');
+  lab.close();
+});

@@ -1,0 +1,58 @@
+/** docs/reference/API.md describes every member, event and fault of a real lab, and its examples print what their comments say. */
+import { runInThisContext } from 'node:vm';
+import { afterAll, expect, test } from 'vitest';
+import type { Lab, LabEvents } from '#lab';
+import { faults } from '#lab/faults';
+import { createLab } from '../../../../src/lab/library/simulated.ts';
+import { readText } from '../../../gates/source.ts';
+
+const page = readText('docs/reference/API.md');
+const lab = await createLab();
+afterAll(() => lab.close());
+
+/** The compiler keeps this list equal to the lab's events. */
+const EVENTS: Record<keyof LabEvents, 0> = {
+  machine: 0,
+  change: 0,
+  snapshots: 0,
+  restore: 0,
+  show: 0,
+  raft: 0,
+  span: 0,
+  log: 0,
+  traffic: 0,
+  time: 0,
+  faults: 0,
+  cluster: 0,
+  lesson: 0,
+  notice: 0,
+  error: 0,
+};
+/** This method of the class isn't part of the type `Lab`. */
+const INTERNAL = ['constructor'];
+const GROUPS = ['files', 'machines', 'network', 'disk', 'faults', 'time', 'lessons', 'practice', 'snapshots'] as const;
+
+const firstCells = (text: string): string[] => [...text.matchAll(/^\| `([\w.-]+)/gm)].map(([, name]) => name!).sort();
+const tableAfter = (start: string): string => /^(\|.*\n)+/m.exec(page.slice(page.indexOf(start)))![0];
+
+test('the reference lists exactly the members of a lab', () => {
+  const names = [...Object.keys(lab), ...Object.getOwnPropertyNames(Object.getPrototypeOf(lab))].filter((name) => !INTERNAL.includes(name));
+  const members = names.flatMap((name) => {
+    const group = GROUPS.find((each) => each === name);
+    return group ? Object.keys(lab[group]).map((member) => `lab.${group}.${member}`) : [`lab.${name}`];
+  });
+  expect(firstCells(page).filter((name) => name.startsWith('lab.'))).toEqual(members.sort());
+});
+
+test('the reference lists exactly the events, the faults and the fields of the spec', () => {
+  expect(firstCells(tableAfter('| Event |'))).toEqual(Object.keys(EVENTS).sort());
+  expect(firstCells(tableAfter('| Fault |'))).toEqual(faults.map(({ name }) => name).sort());
+  expect(firstCells(tableAfter('### The spec'))).toEqual([...Object.keys(lab.spec), 'hosts'].sort());
+});
+
+test.each([...page.matchAll(/```js\n([^`]+)```/g)].map(([, code]) => code!))('example %# prints what its comments say', async (code) => {
+  const printed: string[] = [];
+  const example = runInThisContext(`async (lab, console) => {${code}}`) as (lab: Lab, console: object) => Promise<void>;
+  await example(lab, { log: (value: unknown) => printed.push(String(value)) });
+  expect(printed).toEqual([...code.matchAll(/; \/\/ (.+)/g)].map(([, output]) => output));
+});

@@ -1,0 +1,49 @@
+/** A cluster that was running when format 6 stored it resumes whole, and then survives a power cut. */
+import { expect, it } from 'vitest';
+import { createSimulation } from '#host/simulated';
+import { decodeSnapshot, memoryStore, STORED_FORMAT } from '#lab';
+import { resumableCluster } from '../../../fixtures/old-clusters/index.ts';
+import { simulatedLab } from '../../simulated-lab.ts';
+import { atTheKeyboard, BOOT_LIMIT_MS } from '../../student.ts';
+
+it.each(['stored cluster', 'snapshot'])('resumes a %s of format 6', { timeout: BOOT_LIMIT_MS }, async (kind) => {
+  const { wallMs, state, disks, snapshot } = resumableCluster();
+  const store = memoryStore();
+  const simulation = createSimulation({ seed: 'old', turn: (callback) => void setImmediate(callback), startWallMs: wallMs });
+  if (kind === 'stored cluster') {
+    await store.save(state);
+    for (const [name, image] of Object.entries(disks)) simulation.disk(name).fill(image);
+  }
+  const origin = kind === 'snapshot' ? { from: decodeSnapshot(snapshot) } : { resume: true };
+  const { lab, settle, sh, eventually, run } = atTheKeyboard(await simulatedLab('old', {}, store, { simulation, wallMs, ...origin }));
+  await settle(lab.ready);
+  expect(await sh('cat note.txt; kubectl exec client -- cat /tmp/state')).toBe('homework\nrunning\n');
+  expect(await sh('kubectl exec client -- wget -qO- web')).toContain('Welcome to nginx');
+  expect(await sh('ssh worker-1 systemctl is-active kubelet containerd')).toBe('active\nactive\n');
+  expect(await sh('ssh load-balancer systemctl show -P NRestarts load-balancer ssh')).toBe('0\n0\n');
+  expect(await sh('kubectl get node worker-1')).toMatch(/ Ready .* v1\.35\./);
+  await sh('kubectl create configmap later');
+  expect(await sh('ssh control-plane crictl ps -a | grep -c etcd')).toBe('1\n');
+
+  await settle(Promise.all(['load-balancer', 'control-plane', 'worker-1'].map((name) => lab.machines.restart(name))));
+  const check = 'sleep 2; kubectl get configmap/later deployment/web && kubectl exec client -- true';
+  await eventually('the cluster is back', 90_000, async () => (await run(check)).exitCode === 0);
+  expect((await store.load())?.format).toBe(STORED_FORMAT);
+  lab.close();
+});
+
+it("keeps the routes and the FORWARD chain's policy of format 6", { timeout: BOOT_LIMIT_MS }, async () => {
+  const { wallMs, snapshot } = resumableCluster();
+  const dropping = JSON.parse(JSON.stringify(snapshot).replace(/(policy\\":\\")ACCEPT/g, '$1DROP')) as unknown[];
+  const simulation = createSimulation({ seed: 'old', turn: (callback) => void setImmediate(callback), startWallMs: wallMs });
+  const { lab, settle, sh, run } = atTheKeyboard(
+    await simulatedLab('old', {}, memoryStore(), { simulation, wallMs, from: decodeSnapshot(dropping) }),
+  );
+  await settle(lab.ready);
+  expect(await sh('ssh worker-1 ip route')).toMatch(/^10\.244\.\d\.0\/24 via /m);
+  const request = 'kubectl exec client -- timeout 3 wget -qO- web';
+  expect((await run(request)).exitCode).not.toBe(0);
+  await sh('for node in control-plane worker-1; do ssh $node iptables -P FORWARD ACCEPT; done');
+  expect(await sh(request)).toContain('Welcome to nginx');
+  lab.close();
+});

@@ -1,0 +1,105 @@
+/** Helm's releases in a running cluster. `npm run test:real -- --record --only releases` records the transcripts with the real Helm. */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../../real/helm-release-steps.ts';
+import { bootWithChart, labHelm, runScenario, TRANSCRIPTS_FOLDER } from '../../../real/helm-transcripts.ts';
+import { BOOT_LIMIT_MS, type Student } from '../../student.ts';
+
+let student: Student;
+beforeAll(async () => {
+  student = await bootWithChart();
+}, BOOT_LIMIT_MS);
+afterAll(() => student.lab.close());
+
+async function errorOf(line: string): Promise<string | undefined> {
+  const output = await student.attempt(line, 120_000);
+  expect(output?.exitCode).toBe(1);
+  return output?.stderr;
+}
+
+/** Installs a manifest as the only variable part of the scenarios' chart. */
+const installing = (name: string, manifest: object, flags: string): string =>
+  `helm upgrade -i ${name} ./app -n ${name} --create-namespace ${flags} --set-literal 'extra=${JSON.stringify(manifest)}'`;
+
+const podTemplate = (port: number): object => ({
+  selector: { matchLabels: { app: 'web' } },
+  template: {
+    metadata: { labels: { app: 'web' } },
+    spec: { containers: [{ name: 'web', image: 'nginx:1.27', readinessProbe: { periodSeconds: 1, tcpSocket: { port } } }] },
+  },
+});
+
+describe('helm', () => {
+  it('creates the definitions in crds/ unless --skip-crds is set', async () => {
+    await student.sh('kubectl delete crd widgets.example.com --ignore-not-found');
+    const install = 'helm install crds ./app -n crds --create-namespace --set widget.a=1';
+    expect(await errorOf(`${install} --skip-crds`)).toContain('no matches for kind "Widget"');
+    await student.sh(install);
+    expect(await student.sh('kubectl get widgets -n crds -o name')).toBe('widget.example.com/crds\n');
+  });
+
+  it.each(Object.keys(SCENARIOS))('prints what the real Helm prints in the scenario "%s"', async (name) => {
+    expect(await runScenario(student, name, labHelm(student))).toBe(readFileSync(`${TRANSCRIPTS_FOLDER}/${name}.txt`, 'utf8'));
+  });
+
+  it('installs a chart that helm create made', async () => {
+    await student.sh('helm create shop');
+    await student.sh('helm install one ./shop');
+    expect(await student.sh('helm list')).toMatch(/one\s+default\s+1\s.*deployed/);
+    expect(await student.sh('kubectl get deployment one-shop')).toMatch(/one-shop +\d\/1/);
+  });
+
+  it('makes a name from the chart or from a template, and lists releases across namespaces and by date', async () => {
+    await student.sh('helm install ./app/ -g -n names --create-namespace');
+    await student.sh(`helm install ./app --name-template 'app-{{ "X" | lower }}' -n names`);
+    expect(await student.sh('helm list -Aq --filter ^app-')).toMatch(/^app-\d{10}\napp-x\n$/);
+    await student.sh('helm install a ./app -n names');
+    expect(await student.sh('helm list -q --date -n names')).toMatch(/^app-\d{10}\napp-x\na\n$/);
+  });
+
+  it.each([
+    ['StatefulSet', {}],
+    ['ReplicaSet', {}],
+    ['DaemonSet', { updateStrategy: { rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } } }],
+  ])('waits for the pods of a %s', async (kind, spec) => {
+    const name = kind.toLowerCase();
+    const workload = (port: number): object => ({
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { name },
+      spec: { ...podTemplate(port), ...spec },
+    });
+    expect(await errorOf(installing(name, workload(81), '--atomic --timeout 5s'))).toContain('context deadline exceeded');
+    await student.sh(installing(name, workload(80), '--wait'));
+    expect(await student.sh(`kubectl get pods -n ${name}`)).toMatch(/1\/1 +Running/);
+  });
+
+  it.each([
+    ['Service', { type: 'LoadBalancer', loadBalancerClass: 'example.com/none', ports: [{ port: 80 }] }],
+    ['PersistentVolumeClaim', { storageClassName: 'none', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }],
+  ])('times out on a %s that stays pending', async (kind, spec) => {
+    const name = kind.toLowerCase();
+    const line = installing(name, { apiVersion: 'v1', kind, metadata: { name }, spec }, '--wait --timeout 3s');
+    expect(await errorOf(line)).toBe('Error: context deadline exceeded\n');
+  });
+
+  it('skips a damaged record with a warning', async () => {
+    await student.sh('helm install good ./app -n damaged --create-namespace');
+    await student.sh('kubectl -n damaged create secret generic bad --from-literal release=AAAA');
+    await student.sh('kubectl -n damaged label secret bad owner=helm');
+    expect(await student.sh('helm list -q -n damaged 2>&1')).toBe(
+      `WARNING: skipping the Secret "bad", which doesn't hold a valid release\ngood\n`,
+    );
+  });
+
+  it.each([
+    ['helm list --kube-as-user ada', /^Error: list: failed to list: secrets is forbidden: User "ada"/],
+    ['helm list --kube-apiserver https://127.0.0.1:1', /^Error: Kubernetes cluster unreachable: Get .*connection refused/],
+    ['helm list --filter "("', /^Error: error parsing regexp: missing closing \)/],
+    ['helm list -l "a b"', /^Error: unable to parse requirement/],
+    ['HELM_DRIVER=configmap helm list', /HELM_DRIVER=configmap/],
+    ['helm test one --filter check', /use name=TEST/],
+  ])('refuses %s', async (line, message) => {
+    expect(await errorOf(line)).toMatch(message);
+  });
+});

@@ -1,0 +1,207 @@
+/** What an administrator does on the machines of a cluster and in its system pods, as courses have it. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+
+let student: Student;
+
+beforeAll(async () => {
+  student = await bootedCluster('administrator', { controlPlanes: 1, workers: 1 });
+}, BOOT_LIMIT_MS);
+
+/** A command in the container of a system pod. */
+const within = (pod: string, command: string): string => `kubectl exec -n kube-system ${pod} -- ${command}`;
+
+describe('a TLS client on a control plane node', () => {
+  const ETCD = '/etc/kubernetes/pki/etcd';
+  const IDENTITY = `-cert ${ETCD}/server.crt -key ${ETCD}/server.key`;
+  it.each([
+    ['openssl s_client -connect localhost:6443', 'Verify return code: 21 (unable to verify the first certificate)'],
+    ['openssl s_client -connect localhost:6443 -CAfile /etc/kubernetes/pki/ca.crt', 'Verify return code: 0 (ok)'],
+    [`openssl s_client -connect localhost:6443 -CAfile ${ETCD}/ca.crt -brief`, 'CN = kube-apiserver\nVerification error: unable'],
+    [`openssl s_client -connect localhost:2379 -CAfile ${ETCD}/ca.crt ${IDENTITY}`, 'Verification: OK'],
+    [`openssl s_client -connect localhost:2379 -cert ${ETCD}/server.crt -key ${ETCD}/ca.key`, 'error setting private key'],
+    [`curl -sSk -E ${ETCD}/server.crt --key ${ETCD}/server.key https://localhost:2379/health`, '"health":"true"'],
+  ])('%s', async (line, part) => expect(await student.sh(`ssh control-plane ${line} < /dev/null 2>&1 || true`)).toContain(part));
+});
+
+describe('the containers of the control plane', () => {
+  it.each([
+    ['kube-apiserver-control-plane', 'kube-apiserver --version', /^Kubernetes v1\.33\.13\n$/],
+    ['kube-scheduler-control-plane', 'kube-scheduler --version', /^Kubernetes v1\.33\.13\n$/],
+    ['kube-controller-manager-control-plane', 'kube-controller-manager --version', /^Kubernetes v1\.33\.13\n$/],
+    ['etcd-control-plane', 'etcd --version', /^etcd Version: 3\.5\.21\n/],
+    [
+      'kube-apiserver-control-plane',
+      'kube-apiserver -h | grep enable-admission-plugins',
+      /^ +--enable-admission-plugins strings .*\(NamespaceLifecycle, LimitRanger, .*NodeRestriction/,
+    ],
+    ['kube-controller-manager-control-plane', 'kube-controller-manager --help | grep node-monitor-grace', /\(default 50s\)/],
+    ['etcd-control-plane', 'etcdutl version', /^etcdutl version: 3\.5\.21\n/],
+  ])('%s answers %s', async (pod, command, answer) => {
+    expect(await student.sh(within(pod, command))).toMatch(answer);
+  });
+
+  it('kube-proxy shows the rules of its node', async () => {
+    const [pod] = (await student.list('/api/v1/namespaces/kube-system/pods')).filter(({ metadata }) =>
+      metadata.name.startsWith('kube-proxy'),
+    );
+    const rules = await student.sh(within(pod!.metadata.name, 'iptables -t nat -L KUBE-SERVICES -n'));
+    expect(rules).toMatch(/^Chain KUBE-SERVICES \(2 references\)\n/);
+    expect(rules).toContain('default/kubernetes:https cluster IP');
+    expect(await student.sh(within(pod!.metadata.name, 'sh -c "iptables-save | grep -c KUBE-SVC"'))).toMatch(/^\d+\n$/);
+  });
+});
+
+/** A line in a root shell of a machine. */
+const on = (machine: string, line: string): string => `ssh ${machine} '${line}'`;
+const versionsOf = async (): Promise<readonly string[]> =>
+  (await student.list('/api/v1/nodes')).map(({ metadata, status }) => `${metadata.name} ${status.nodeInfo.kubeletVersion}`);
+const isReady = async (name: string): Promise<boolean> =>
+  ((await student.read(`/api/v1/nodes/${name}`))!.status.conditions as { type: string; status: string }[]).some(
+    ({ type, status }) => type === 'Ready' && status === 'True',
+  );
+
+it('the kubelet of a node tells its version and its flags', async () => {
+  expect(await student.sh(on('worker-1', 'kubelet --version'))).toBe('Kubernetes v1.33.13\n');
+  expect(await student.sh(on('worker-1', 'kubelet -h'))).toMatch(/\n +--bootstrap-kubeconfig string .*\n/);
+});
+
+describe('a node whose kubelet does not start', () => {
+  const dropIn = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
+
+  it('says why, and is Ready again once its unit is mended', async () => {
+    await student.sh(on('worker-1', `sed -i s,/usr/bin/kubelet,/usr/local/bin/kubelet, ${dropIn}`));
+    await student.sh(on('worker-1', 'systemctl daemon-reload && systemctl restart kubelet'));
+    await student.eventually('it is NotReady', 90_000, async () => !(await isReady('worker-1')));
+    const status = await student.run(on('worker-1', 'systemctl status kubelet'));
+    expect(status.exitCode).toBe(3);
+    expect(status.stdout).toContain('Active: activating (auto-restart) (Result: exit-code)');
+    expect(status.stdout).toContain('(code=exited, status=203/EXEC)');
+    expect(await student.sh(on('worker-1', 'journalctl -u kubelet | tail -20'))).toContain(
+      "Unable to locate executable '/usr/local/bin/kubelet': No such file or directory",
+    );
+    await student.sh(on('worker-1', `sed -i s,/usr/local/bin/kubelet,/usr/bin/kubelet, ${dropIn}`));
+    await student.sh(on('worker-1', 'systemctl daemon-reload && systemctl restart kubelet'));
+    await student.eventually('it is Ready', 30_000, () => isReady('worker-1'));
+  });
+});
+
+describe('a user with a certificate over an RSA key', () => {
+  it('is who the certificate says, with the rights that role bindings give', async () => {
+    await student.sh('openssl genrsa -out jane.key 2048');
+    await student.sh('openssl req -new -key jane.key -subj "/CN=jane/O=dev" -out jane.csr');
+    await student.sh(`cat <<EOF | kubectl apply -f -
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata:
+  name: jane
+spec:
+  request: $(base64 -w0 jane.csr)
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+EOF`);
+    await student.sh('kubectl certificate approve jane');
+    await student.eventually(
+      'it is signed',
+      10_000,
+      async () => (await student.read('/apis/certificates.k8s.io/v1/certificatesigningrequests/jane'))?.status?.certificate !== undefined,
+    );
+    await student.sh("kubectl get csr jane -o jsonpath='{.status.certificate}' | base64 -d > jane.crt");
+    await student.sh('kubectl config set-credentials jane --client-certificate=jane.crt --client-key=jane.key --embed-certs');
+    await student.sh('kubectl config set-context jane --cluster=kubernetes --user=jane');
+    expect((await student.run('kubectl --context jane get pods')).stderr).toContain('User "jane" cannot list resource "pods"');
+    await student.sh('kubectl create rolebinding dev --clusterrole=view --group=dev');
+    expect((await student.run('kubectl --context jane get pods')).exitCode).toBe(0);
+    await student.sh('kubectl delete csr jane');
+  });
+});
+
+describe('a worker that is reset', () => {
+  it('joins again with a new token and gets a certificate of its own, once its old Node is gone', async () => {
+    const command = (await student.sh(on('control-plane', 'kubeadm token create --print-join-command'))).trim();
+    await student.sh(on('worker-1', 'kubeadm reset -f'));
+    expect((await student.run(on('worker-1', command))).stderr).toContain(
+      'a Node with name "worker-1" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node',
+    );
+    await student.sh('kubectl delete node worker-1');
+    expect(await student.sh(on('worker-1', command), 300_000)).toContain('This node has joined the cluster:');
+    await student.eventually(
+      'it is Ready',
+      60_000,
+      async () => (await student.read('/api/v1/nodes/worker-1')) !== undefined && isReady('worker-1'),
+    );
+    const [request] = await student.list('/apis/certificates.k8s.io/v1/certificatesigningrequests');
+    expect(request!.status.conditions).toMatchObject([{ type: 'Approved', reason: 'AutoApproved' }]);
+    expect(await student.sh(on('worker-1', 'cat /etc/kubernetes/kubelet.conf'))).toContain('kubelet-client-current.pem');
+  });
+});
+
+describe('an upgrade to the next patch', () => {
+  const install = (names: string): string =>
+    `apt-mark unhold ${names} && apt-get update && apt-get install -y ${names
+      .split(' ')
+      .map((name) => `${name}=1.33.14-*`)
+      .join(' ')} && apt-mark hold ${names}`;
+
+  it('needs the new kubeadm first', async () => {
+    expect(await student.sh(on('control-plane', 'kubeadm upgrade plan'))).toContain('\tkubeadm upgrade apply v1.33.14\n');
+    expect((await student.run(on('control-plane', 'kubeadm upgrade apply -y v1.33.14'))).stderr).toContain(
+      'is higher than the kubeadm version "v1.33.13"',
+    );
+    expect((await student.run(on('control-plane', 'apt-get install -y kubeadm=1.33.14-*'))).stderr).toContain(
+      'E: Held packages were changed and -y was used without --allow-change-held-packages.',
+    );
+    await student.sh(on('control-plane', install('kubeadm')));
+    expect(await student.sh(on('control-plane', 'kubeadm version -o short'))).toBe('v1.33.14\n');
+  });
+
+  it('gives the control plane its new images', async () => {
+    await student.sh('kubectl drain control-plane --ignore-daemonsets');
+    expect(await student.sh(on('control-plane', 'kubeadm upgrade apply -y v1.33.14'), 600_000)).toContain(
+      '[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.33.14".',
+    );
+    const pods = (await student.list('/api/v1/namespaces/kube-system/pods')).filter(({ metadata }) =>
+      /^kube-.*-control-plane$/.test(metadata.name),
+    );
+    expect(new Set(pods.map(({ spec }) => (spec.containers[0].image as string).split(':')[1]))).toEqual(new Set(['v1.33.14']));
+    expect(await student.sh('kubectl version')).toContain('Server Version: v1.33.14\n');
+  });
+
+  it('changes the version of each node when its kubelet is restarted', async () => {
+    expect(await versionsOf()).toEqual(['control-plane v1.33.13', 'worker-1 v1.33.13']);
+    await student.sh(on('control-plane', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
+    await student.sh('kubectl uncordon control-plane');
+    await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === 'control-plane v1.33.14');
+    await student.sh(on('worker-1', `${install('kubeadm')} && kubeadm upgrade node`));
+    expect((await versionsOf())[1]).toBe('worker-1 v1.33.13');
+    await student.sh(on('worker-1', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
+    await student.eventually('the worker tells it', 30_000, async () => (await versionsOf())[1] === 'worker-1 v1.33.14');
+  });
+});
+
+describe('a cluster that is set up by hand', () => {
+  const flannel = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml';
+
+  it('begins with kubeadm init, and is ready once it has a pod network', async () => {
+    for (const machine of ['worker-1', 'control-plane']) await student.sh(on(machine, 'kubeadm reset -f && rm -rf /etc/cni/net.d'));
+    const said = await student.sh(on('control-plane', 'kubeadm init --pod-network-cidr=10.244.0.0/16'), 300_000);
+    expect(said).toContain('[certs] Generating "ca" certificate and key\n');
+    expect(said).toContain('Your Kubernetes control-plane has initialized successfully!');
+    expect((await student.run('kubectl get nodes')).stderr).toContain('certificate is valid for 10.96.0.1, 10.0.0.11, not 10.0.0.10');
+    await student.sh('scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config');
+    expect(await student.sh('kubectl describe node control-plane')).toContain('cni plugin not initialized');
+    await student.sh(`kubectl apply -f ${flannel}`);
+    await student.sh('kubectl wait node control-plane --for=condition=Ready --timeout=60s', 70_000);
+  });
+
+  it('takes in a worker, and its pods reach each other', async () => {
+    const joining = (await student.sh(on('control-plane', 'kubeadm token create --print-join-command'))).trim();
+    await student.sh(on('worker-1', joining), 300_000);
+    await student.sh('kubectl wait node worker-1 --for=condition=Ready --timeout=60s', 70_000);
+    await student.sh('kubectl create deployment web --image=nginx && kubectl expose deployment web --port=80');
+    await student.sh('kubectl rollout status deployment web --timeout=60s', 70_000);
+    expect(await student.sh('kubectl run asks --image=busybox --restart=Never --rm -i -- wget -qO- http://web')).toContain(
+      '<h1>Welcome to nginx!',
+    );
+  });
+});
