@@ -20,9 +20,9 @@ export interface BrowserMachineOptions extends MachineOptions, Pick<StartRequest
   readonly nowLabMs: number;
   /** Asset name → absolute URL. */
   readonly assets: Readonly<Record<string, string>>;
-  /** Asks the data centre for a link to the machine at an address. */
+  /** Asks the data center (the page's side) for a network link to the machine at an address. */
   readonly requestLink: (address: Address) => void;
-  /** Asks the data centre for this machine's disk in memory, to be served on a port. */
+  /** Asks the data center to serve this machine's in-memory disk on `port`. */
   readonly requestMemoryDisk: (port: MessagePort) => void;
   /** Reports a failure that the user should see, such as lost or full storage. */
   readonly onFailure: (failure: string) => void;
@@ -31,12 +31,12 @@ export interface BrowserMachineOptions extends MachineOptions, Pick<StartRequest
 /** A machine with its network, time and disk controls. */
 export interface BrowserMachine {
   readonly machine: Machine;
-  /** `memory` when IndexedDB could not be opened, whatever was asked for. */
+  /** The storage in use. It's `memory` if IndexedDB couldn't be opened, even if the options asked for IndexedDB. */
   readonly storage: 'indexeddb' | 'memory';
   connect(address: Address, incarnation: number, port: MessagePort): void;
   disconnect(address: Address): void;
   attachTime(port: MessagePort, onMode?: () => void): void;
-  /** Whether lab time passes as real time does. */
+  /** Whether lab time is running at normal speed (1×). */
   isRealTime(): boolean;
   setDiskFault(fault: BrowserDiskFault, latencyMs: number): void;
   /** Ends the machine and closes everything that it holds, so that the worker can run another one. */
@@ -47,8 +47,8 @@ export interface BrowserMachine {
 type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: Packet[]];
 
 /**
- * Manages the ports to other machines. `postMessage` is expensive, so all packets for one peer from one run of work go in a single message.
- * `onSent` is called after each message.
+ * Manages the ports to other machines. `postMessage` is expensive, so the packets for one peer are collected until the current task ends,
+ * and go in a single message. `onSent` is called after each message.
  */
 function createLinks(turns: BrowserTurns, labMs: () => number, onSent: () => void) {
   const links = new Map<Address, { readonly port: MessagePort; waiting: Packet[] }>();
@@ -93,7 +93,8 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
   try {
     return { disk: await openIndexedDbDisk(options.cluster, options.disk, options.onFailure), storage: 'indexeddb' };
   } catch (error) {
-    // The stored disk is intact. An empty one in memory would hide it, and would be saved in its place.
+    // If storage is full, fail instead of falling back to memory. The stored disk is intact, and an empty in-memory disk would hide it and
+    // later be saved over it.
     if (error instanceof DiskError && error.code === 'full') {
       options.onFailure(STORAGE_FULL);
       throw error;
@@ -108,13 +109,14 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   const { disk, storage } = await openDisk(options);
   const start = await findStart(disk, options);
   const turns = createTurns();
-  // Work triggered by the page or an asset load runs outside the queue, but the time keeper must still learn of the frames it sends.
+  // Check for idleness after every send. Work triggered by the page or an asset load runs outside the run queue, but the time keeper (the
+  // shared clock) must still count the frames that it sends.
   const links = createLinks(
     turns,
     () => driver.labMs(),
     () => machine.queue.checkIdle(),
   );
-  // A resumed machine's own clock continues where it was.
+  // For a resumed machine, backdate the boot by the saved uptime, so that its monotonic clock continues where it stopped.
   const driver = createTimeDriver(() => machine, options.nowLabMs - (start.resume?.uptimeMs ?? 0), turns);
   const assets = new Map<string, Promise<string>>();
   const atTheRightTime = (callback: () => void) => (): void => {

@@ -8,7 +8,10 @@ import { wrap, type IDBPDatabase, type IDBPTransaction, type StoreNames } from '
 import { errorMessage, ignoreFailure } from '#stdlib';
 
 const RETRY_DELAYS_MS = [0, 100, 1_000, 4_000];
-/** Storage that has never worked is probably broken, and the lab should start from memory soon. */
+/**
+ * The number of retries for a database that has never opened. It's low, because such storage is probably broken and the lab should fall
+ * back to memory soon.
+ */
 const FIRST_OPENING_RETRIES = 2;
 
 export interface Layout {
@@ -16,7 +19,10 @@ export interface Layout {
   readonly stores: readonly string[];
 }
 
-/** It may run more than once, even after its transaction has committed. It has to create that transaction before its first `await`. */
+/**
+ * A database operation. It may be retried, even after its transaction has committed. It must create that transaction before its first
+ * `await`.
+ */
 export type Work<Schema, T> = (database: IDBPDatabase<Schema>) => Promise<T>;
 
 interface Call<Schema> {
@@ -28,7 +34,7 @@ interface Call<Schema> {
 
 export class MissingDatabaseError extends Error {}
 
-/** Without a layout, it opens the database as it is, and rejects with MissingDatabaseError if there is none. */
+/** Opens a database. Without `layout`, it neither creates nor upgrades it, and rejects with MissingDatabaseError if it doesn't exist. */
 const open = (name: string, layout: Layout | undefined): Promise<IDBDatabase> =>
   new Promise((resolve, reject) => {
     const request = indexedDB.open(name, layout?.version);
@@ -44,10 +50,13 @@ const open = (name: string, layout: Layout | undefined): Promise<IDBDatabase> =>
     };
   });
 
-/** IndexedDB reports a failure of the browser's storage process under this name. */
+/** Whether an error is worth retrying. IndexedDB reports a failure of the browser's storage process as `UnknownError`. */
 const isTransient = (error: unknown): boolean => error instanceof DOMException && error.name === 'UnknownError';
 
-/** The `close` event comes after the aborted transactions' errors, if it comes at all. */
+/**
+ * Tests the connection by starting a transaction. The `close` event isn't usable, because it fires after the transactions' errors, or
+ * never.
+ */
 function isClosed(database: IDBDatabase): boolean {
   try {
     database.transaction([...database.objectStoreNames]);
@@ -60,7 +69,7 @@ function isClosed(database: IDBDatabase): boolean {
 export class Connection<Schema = unknown> {
   readonly #calls: Call<Schema>[] = [];
   #database: IDBDatabase | undefined;
-  /** The version at the first opening. */
+  /** The database's version when it was first opened. */
   #version: number | undefined;
   #isOpening = false;
   #retries = 0;
@@ -84,7 +93,7 @@ export class Connection<Schema = unknown> {
     }) as Promise<T>;
   }
 
-  /** Transactions that have begun still finish, but nothing is repeated. */
+  /** Closes the connection permanently. Transactions that have begun still finish, but failed ones aren't retried. */
   close(reason = new Error(`the database ${this.name} is closed`)): void {
     this.#endedBy ??= reason;
     if (this.#database) this.#database.close();
@@ -122,7 +131,7 @@ export class Connection<Schema = unknown> {
     for (const call of this.#calls) void this.#start(call, database);
   }
 
-  /** Once the retries are used up, the waiting calls fail, and the next call tries again. */
+  /** Reopens the database after a delay. Once the retries are used up, the waiting calls fail, and the next call starts over. */
   #retry(cause: unknown): void {
     this.#database?.close();
     this.#database = undefined;
@@ -149,13 +158,16 @@ export class Connection<Schema = unknown> {
   }
 }
 
-/** Opens a database for one piece of work. */
+/** Opens a database, runs `work` and closes the database again. */
 export function withConnection<Schema, T>(name: string, layout: Layout | undefined, work: Work<Schema, T>): Promise<T> {
   const connection = new Connection<Schema>(name, layout);
   return connection.run(work).finally(() => connection.close());
 }
 
-/** Use it instead of idb's shortcuts such as `database.get`, which leave an unhandled rejection when the connection is lost. */
+/**
+ * Starts a read-only transaction. Use it instead of idb's shortcuts such as `database.get`, which leave an unhandled rejection when the
+ * connection is lost.
+ */
 export function readTransaction<Schema, Names extends StoreNames<Schema>[]>(
   database: IDBPDatabase<Schema>,
   ...stores: Names

@@ -38,11 +38,11 @@ export interface WorkerMachine<Boot extends BootLike> {
 }
 
 export interface BrowserDataCentreOptions {
-  /** A pool is shared with the page's other labs. A function gets a pool of its own. */
+  /** The source of workers: a pool shared with the page's other labs, or a function that starts a worker, for a private pool. */
   readonly workers: WorkerPool | ((entry: WorkerEntry, name: string) => Worker);
   /** With `memory`, the data center never touches the browser's storage. */
   readonly storage: 'indexeddb' | 'memory';
-  /** A clock that it shares with others. Default: one of its own. */
+  /** A clock to share with other data centers. By default, it creates its own. */
   readonly clock?: SharedClock | undefined;
 }
 
@@ -71,7 +71,7 @@ interface Running<Boot extends BootLike, Management> {
   /** The addresses of the machines that it's linked to. */
   readonly links: Set<string>;
   hasBooted?: true;
-  /** Why it no longer runs. */
+  /** Why the machine stopped running. */
   endReason?: string;
 }
 
@@ -200,7 +200,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       return machine.management;
     },
     powerOff: (name: string): void => cut(name),
-    // A worker that is still booting may be in the middle of opening its disk.
+    // Stops the machine and keeps its worker for reuse. A worker that is still booting is terminated, because it may be opening its disk.
     retire: (name: string): void => cut(name, undefined, running.get(name)?.hasBooted),
     warmUp(machines: readonly Pick<BootLike, 'machine' | 'role'>[], writesDisks: boolean): void {
       pool.warmUp(machines.map(({ machine, role }) => [entryOf(role), machine]));

@@ -20,7 +20,7 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
     started = undefined;
     calls.fail(new Error(reason));
   };
-  /** After closing, another tab may own the stored cluster. */
+  /** Throws once the store is closed, because another tab may own the stored cluster by then. */
   const demandOpen = (): void => {
     if (isClosed) throw new Error('the lab was closed');
   };

@@ -21,18 +21,19 @@ interface Schema extends DBSchema {
 
 const STORES = ['log', 'records', 'fence'];
 
-/** This disk holds the lab's own state, beside those of the machines. */
+/** The name of the disk that holds the lab's own state and belongs to no machine. */
 export const DATA_CENTRE = 'data-centre';
 const MAX_KEY = '\uffff';
 
-/** `end` is one past the batch's last index. */
+/** Where a stored batch of log entries ends. `end` is one past its last index. */
 interface BatchEnd {
   readonly sequence: number;
   readonly end: number;
 }
 
 /**
- * A machine's first disk has the suffix `.1`, because a reset in the first release deletes the unsuffixed databases, even in memory mode.
+ * Returns the name of a disk's IndexedDB database. A machine's first disk gets the suffix `.1` to protect it from the lab's first release,
+ * whose reset deletes the unsuffixed databases, even in memory mode.
  */
 export const databaseName = (cluster: string, disk: string): string =>
   `tabernetes/${cluster}/${disk}${disk === DATA_CENTRE || disk.includes('.') ? '' : '.1'}`;
@@ -90,7 +91,7 @@ async function raiseFence(database: IDBPDatabase<Schema>): Promise<number> {
   return (await Promise.all([raise(), done]))[0];
 }
 
-/** Opens a machine's database for one piece of work. Rejects with DiskError. */
+/** Opens a machine's database, runs `work` and closes the database again. Rejects with DiskError. */
 export const withDatabase = <T>(cluster: string, machine: string, work: Work<Schema, T>): Promise<T> =>
   withConnection(databaseName(cluster, machine), { version: 1, stores: STORES }, work).catch(throwDiskError);
 
@@ -173,7 +174,10 @@ export async function openIndexedDbDisk(
     return known;
   };
   const ends = new Map<string, Promise<BatchEnd[]>>();
-  /** Reads a log. Transactions take effect in the order they are made in, so from now on every append is noted in `ends`. */
+  /**
+   * Reads a log. The first read also starts the log's entry in `ends`. Transactions run in the order of their creation, so every append
+   * either shows up in this read or is added to `ends` later.
+   */
   const readLog = (log: string): Promise<readonly [keys: [string, number][], runs: StoredRun[]]> => {
     const range = IDBKeyRange.bound([log, -1], [log, Infinity]);
     const found = read('log', (store) => Promise.all([store.getAllKeys(range), store.getAll(range)]));
@@ -216,7 +220,7 @@ export async function openIndexedDbDisk(
       const known = ends.get(name);
       await write('log', (store) => store.put({ ...batch, checksum: checksumOf(batch) } satisfies StoredBatch, [name, sequence]));
       const held = await known;
-      // A read that was repeated after a lost connection may have seen this batch already.
+      // Record the batch unless it's already listed, which happens if the log was read again after a lost connection.
       if (sequence > (held?.at(-1)?.sequence ?? 0)) held?.push({ sequence, end: endOf([batch]) });
     },
     async compactTo(index) {

@@ -11,7 +11,10 @@ export function withinDeadline<T>(promise: Promise<T>, what: string, deadlineMs 
   });
 }
 
-/** Why a worker failed. An error without a message means that its entry script couldn't be downloaded; the build adds a hash to its name. */
+/**
+ * Describes why a worker failed. An error without a message means that its entry script couldn't be downloaded. The `*` stands for the hash
+ * in the file name.
+ */
 export const workerFailure = ({ message }: { readonly message?: string }, entry: string): string =>
   message || `the file ${entry}-*.js could not be loaded`;
 

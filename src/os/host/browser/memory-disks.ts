@@ -80,7 +80,7 @@ export interface MemoryDisks {
   close(): void;
 }
 
-/** Each disk is created when it's first opened. */
+/** Creates the collection of in-memory disks. Each disk is created when it's first opened. */
 export function createMemoryDisks(): MemoryDisks {
   const platters = new Map<string, Platter>();
   const ports = new Map<string, MessagePort>();
@@ -119,7 +119,7 @@ export function createMemoryDisks(): MemoryDisks {
   };
 }
 
-/** The disk behind `port`, as its machine sees it. */
+/** Creates a machine's client for the in-memory disk that is served on `port`. */
 export function connectMemoryDisk(port: MessagePort): BrowserDisk {
   const waiting = new Map<number, (value: unknown) => void>();
   let lastId = 0;

@@ -42,7 +42,7 @@ function holdLock(name: string, options: LockOptions, onStolen: () => void): Pro
         isHeld = true;
         return new Promise<void>((release) => resolve({ release: () => (release(), held) }));
       });
-    // After it was held, a rejection means that another page stole it.
+    // If the lock was already held, a rejection means that another page stole it.
     const held: Promise<void> = hold().catch(() => (isHeld ? onStolen() : resolve('denied')));
   });
 }
@@ -69,7 +69,7 @@ function waitFor(
   });
 }
 
-/** A channel between the pages of one browser; undefined where it is denied. */
+/** Opens a channel to the browser's other pages. Returns undefined if the browser denies it. */
 function openChannel(name: string): BroadcastChannel | undefined {
   try {
     return new BroadcastChannel(name);
@@ -145,7 +145,10 @@ class Claim implements Ownership {
     if (insists && !this.isOwner) await this.#lock({ steal: true });
   }
 
-  /** A page that is unloading no longer answers, but its lock is about to become free. */
+  /**
+   * Asks the owner to give up an unused cluster, and waits for the lock unless the owner refuses. Silence isn't a refusal: a page that is
+   * unloading no longer answers, but is about to release its lock.
+   */
   async #lockUnlessRefused(): Promise<void> {
     const refusal = new AbortController();
     this.#post('take-if-unused');

@@ -1,4 +1,7 @@
-/** Reads from a database that may be another tab's. A disk's fence stays as it is, and a database that isn't there isn't created. */
+/**
+ * Reads from a database that another tab may be using. It doesn't lock that tab out by raising the disk's fencing token, and doesn't create
+ * a missing database.
+ */
 import { MissingDatabaseError, readTransaction, withConnection, type Work } from './connection.ts';
 import { databaseName } from './indexeddb-disk.ts';
 
@@ -15,5 +18,5 @@ export const peekRecord = (cluster: string, machine: string, set: string, key: s
     (database) => readTransaction(database, 'records').store.get([set, key]) as Promise<string | undefined>,
   );
 
-/** Resolves to 0 if there is no such database. */
+/** Returns a database's version, or 0 if it doesn't exist. */
 export const peekVersion = async (name: string): Promise<number> => (await peek(name, ({ version }) => Promise.resolve(version))) ?? 0;

@@ -6,7 +6,10 @@ import { peek } from './peek-record.ts';
 
 const STORES = ['log', 'records', 'fence'] as const;
 
-/** The original goes last, so an interrupted call can be repeated until the machine boots. Entries are copied unread, even damaged ones. */
+/**
+ * Copies a disk to its new name, including damaged entries. The original is deleted last, so an interrupted call can be repeated as long as
+ * the machine hasn't booted.
+ */
 export async function renameOldDisk(cluster: string, machine: string): Promise<void> {
   const oldName = `tabernetes/${cluster}/${machine}`;
   const contents = await peek(oldName, (old) =>

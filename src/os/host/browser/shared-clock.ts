@@ -1,5 +1,6 @@
 /**
- * The page's side of the clock worker. Data centers that join the same clock share one time, so each grant waits for all their machines.
+ * The page's side of the clock worker. Data centers that join the same clock share one lab time, which advances only when all their
+ * machines are ready.
  */
 import * as Comlink from 'comlink';
 import { createOpenCalls, isWorkerMissing, workerFailure } from './management-calls.ts';
@@ -29,7 +30,7 @@ function unlessMissing(worker: Comlink.Endpoint): <T>(call: Promise<T>) => Promi
   return (call) => (failure ? Promise.reject(failure) : calls.track(call));
 }
 
-/** The clock in `worker`, which ends when the last data centre has left. */
+/** Connects to the clock that runs in `worker`. The worker is terminated when the last data center has left. */
 export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'terminate'>) {
   const keeper = Comlink.wrap<TimeKeeper & { referenceWork(): number }>(worker);
   const answerOf = unlessMissing(worker);
@@ -56,7 +57,7 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
   const join = () => {
     const seat: Seat = { isFastForwarding: false, isHeld: false };
     seats.add(seat);
-    // Machines of different data centres have the same names.
+    // Prefix the machine names, because different data centers use the same ones.
     const prefix = `${++joined}/`;
     const own = (reported: TimeStatus): TimeStatus => ({
       ...reported,

@@ -1,4 +1,4 @@
-/** The clusters that this browser keeps for the site, known by the names of their machines' databases. */
+/** Lists and deletes the clusters stored in this browser. It finds them by the names of their machines' IndexedDB databases. */
 import { deleteDB } from 'idb';
 import { claimCluster, claimedClusters } from './ownership.ts';
 

@@ -5,10 +5,10 @@
 import type { RecordedSpan, Recorder } from '../machine/recorder.ts';
 import type { ComponentFacts } from '../machine/telemetry.ts';
 
-/** How long a record waits at most, in real milliseconds. */
+/** The longest delay before a notable record is sent, in real milliseconds. */
 const NEWS_MS = 100;
 const ROUTINE_MS = 1_000;
-/** An etcd member may apply this many entries before that is news. The map shows no lag for so few. */
+/** How many entries an etcd member may apply before the page is updated promptly. The map shows no lag for so few. */
 const ROUTINE_ENTRIES = 2;
 
 function isRoutineProgress(sent: ComponentFacts['raft'], now: ComponentFacts['raft']): boolean {
@@ -16,7 +16,7 @@ function isRoutineProgress(sent: ComponentFacts['raft'], now: ComponentFacts['ra
 }
 
 interface PaceOptions {
-  /** At any other speed, and while time is paused, everything is news. */
+  /** Whether the lab runs at normal speed. At any other speed, and while paused, every record is sent promptly. */
   readonly isRealTime: () => boolean;
   readonly isRoutineSpan: (span: RecordedSpan) => boolean;
 }
@@ -27,7 +27,7 @@ interface PaceOptions {
  */
 export function paceTelemetry(recorder: Recorder, { isRealTime, isRoutineSpan }: PaceOptions, send: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether the timer fires soon enough for news. */
+  /** Whether the pending timer fires within `NEWS_MS`. */
   let isPrompt = false;
   let raft: ComponentFacts['raft'];
   let sentRaft: ComponentFacts['raft'];

@@ -9,13 +9,13 @@ import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, t
 import type { BrowserTurns } from './turns.ts';
 
 export interface TimeDriver {
-  /** A timer was set; it may be earlier than what the driver waits for. */
+  /** Call this when the machine sets a timer, which may be due before the driver's next wake-up. */
   onTimerSet(): void;
   /** Call this before the machine does work. In free mode, it advances the clock from the last timer to the present. */
   onWork(): void;
   /** This machine's current lab time. */
   labMs(): number;
-  /** Whether lab time passes as real time does. */
+  /** Whether lab time is running at normal speed (1×). */
   isRealTime(): boolean;
   /** Call this when frames arrive. In granted mode, it advances the clock toward the time at which they were sent. */
   onFrames(sentLabMs: number): void;
@@ -42,7 +42,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
   const freeNowMs = (realMs = realNowMs()): number =>
     mode.kind === 'free' ? mode.labMs + (realMs - mode.realMs) * mode.rate - bootedLabMs : 0;
   const deadlineMs = (): number => (machine().isFrozen ? Infinity : machine().timers.deadlineMs());
-  /** After the device sleeps, the machine's clock continues where it stopped. */
+  /** Detects that the device has slept, and leaves that gap out of lab time, so the machine's clock continues where it stopped. */
   const noticeSleep = (): void => {
     const nowMs = realNowMs();
     const gapMs = nowMs - lastCheckMs;
@@ -63,7 +63,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
     });
     waitSoon();
   };
-  /** One wake-up sets many timers, and one real timer is enough for all of them. */
+  /** Schedules `wait` in a microtask, so that a burst of new machine timers sets the real timer only once. */
   const waitSoon = (): void => {
     if (willWait) return;
     willWait = true;
@@ -172,5 +172,5 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
   };
 }
 
-/** How often a free-running machine looks at the time even without timers, so that a sleep is noticed. */
+/** How often a machine in free mode checks the real time even if no timer is due, so that it can detect when the device has slept. */
 const HEARTBEAT_MS = 1_000;

@@ -52,14 +52,14 @@ export interface TimeKeeper {
   expect(name: string): void;
   attach(name: string, port: MessagePort): void;
   detach(name: string): void;
-  /** A ceiling on lab milliseconds per real one: 0 pauses, up to 1 runs free, above is granted. */
+  /** Sets the maximum speed, in lab milliseconds per real millisecond. 0 pauses, up to 1 uses free mode, and above 1 uses granted mode. */
   setRate(rate: number): void;
   /** Grants time as fast as possible, ignoring the rate. */
   setFastForward(fastForward: boolean): void;
   /** Stops time whatever the rate is, once a step in progress has ended. */
   setHeld(isHeld: boolean): void;
   close(): void;
-  /** Moves a paused lab by exactly `ms`. Resolves when every machine is idle there. */
+  /** Advances a paused lab by exactly `ms`. Resolves when every machine has reached that time and is idle. */
   step(ms: number): Promise<void>;
   status(): TimeStatus;
   onStatus(listener: (status: TimeStatus) => void): void;
@@ -75,7 +75,7 @@ export function createTimeKeeper(): TimeKeeper {
   let isHeld = false;
   let mode: TimeStatus['mode'] = 'free';
   let labMs = 0;
-  /** Where free-running or paced time started: lab and real time then. */
+  /** A lab time and the real time that corresponds to it. Elapsed time is measured from here. */
   let anchor = { labMs: 0, realMs: realNowMs() };
   let round = 0;
   let isGranting = false;
@@ -116,7 +116,7 @@ export function createTimeKeeper(): TimeKeeper {
     emitStatus();
   };
   const updateMode = (): void => {
-    // Whole milliseconds add up exactly, so a step never falls short of a timer by a rounding error.
+    // Round to whole milliseconds, which add up exactly, so that a step never falls short of a timer by a rounding error.
     labMs = Math.ceil(nowMs());
     const unheld = fastForward || rate > 1 ? 'granted' : rate === 0 ? 'paused' : 'free';
     const wanted: TimeStatus['mode'] = stepTo ? 'granted' : isHeld ? 'paused' : unheld;

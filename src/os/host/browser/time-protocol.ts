@@ -31,5 +31,5 @@ const ORIGIN_MS = performance.timeOrigin;
 /** Real milliseconds, comparable between all workers of a page. */
 export const realNowMs = (): number => ORIGIN_MS + performance.now();
 
-/** A gap in real time beyond this is a sleep, not a late timer. */
+/** A longer gap in real time means that the device slept, and not that a timer fired late. */
 export const SLEEP_GAP_MS = 2_000;

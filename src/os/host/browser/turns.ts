@@ -9,7 +9,7 @@ import { ForcedGc } from './forced-gc.ts';
 const MOMENTS_PER_MESSAGE = 24;
 
 export interface BrowserTurns {
-  /** A macrotask that no timer throttling touches. */
+  /** Runs a callback in a new macrotask, which isn't subject to the browser's timer throttling. */
   readonly turn: Turn;
   /** Runs a callback after all microtasks, within the current message event if possible. */
   readonly settled: Turn;

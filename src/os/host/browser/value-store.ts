@@ -14,7 +14,10 @@ const write = (name: string, version: number, changes: Readonly<Record<string, u
     ]);
   });
 
-/** Each call rejects where storage is denied. Only a write creates the database or raises its version, and one that fails changes nothing. */
+/**
+ * Returns the store in the database `name`. Its calls reject if the browser denies storage. Only a write creates or upgrades the database,
+ * and a failed write changes nothing.
+ */
 export const valueStore = (name: string, version = 1) => ({
   read: (key: string): Promise<unknown> => peek(name, (database) => readTransaction(database, VALUES).store.get(key)),
   list: async (prefix: string): Promise<unknown[]> =>

@@ -4,24 +4,27 @@
  * timeout scales with the device's speed.
  */
 
-/** Real milliseconds between two rounds, at least. */
+/** The minimum interval between the watchdog's checks ("rounds"), in real milliseconds. */
 const ROUND_MS = 1_000;
-/** Rounds without a message until a worker is pinged, until the reference work begins, and until it may be reported. */
+/** After this many rounds without a message, a worker is pinged, becomes suspect (the CPU benchmark starts), and may be reported. */
 const ROUNDS = { ping: 2, suspect: 3, report: 6 } as const;
-/** Pieces of reference work that must be finished while a worker is suspected: together about a second on a laptop. */
+/**
+ * How many runs of the CPU benchmark (reference-work.ts) must finish before a suspect worker is reported. They take about a second on a
+ * laptop.
+ */
 const REFERENCE_PIECES = 20;
 
 export interface WatchdogOptions {
   /** Calls back once, after `ms` or any time later. */
   readonly after: (ms: number, callback: () => void) => void;
-  /** Runs one piece of reference work on a thread that isn't watched. */
+  /** Runs the CPU benchmark once, on a thread that isn't watched. */
   readonly work: () => Promise<void>;
   /** Reports a silent worker in every round, and once more when it responds again. The machine's lifecycle decides what follows. */
   readonly report: (name: string, isSilent: boolean) => void;
 }
 
 export interface Watchdog {
-  /** A message came from a worker's event loop. The first one starts the watch, so a slow download is never reported. */
+  /** Records that a worker has sent a message. A worker is watched only from its first message, so a slow download is never reported. */
   recordActivity(name: string, ping: () => void): void;
   forget(name: string): void;
 }

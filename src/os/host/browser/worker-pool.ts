@@ -5,18 +5,20 @@
 import * as Comlink from 'comlink';
 import { isWorkerMissing, withinDeadline } from './management-calls.ts';
 
-/** Each role has its own entry, except that an etcd host uses the entry of a control plane node. */
+/** The entry scripts for machines. Each role has its own, except that an etcd host uses `control-plane-host`. */
 export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer' | 'workstation';
-/** One worker of each of these entries serves all labs of a page. */
+/** The entry scripts for shared services. Each runs in one worker, which serves all labs on the page. */
 export type ServiceEntry = 'clock' | 'memory-disks';
 export type WorkerEntry = MachineEntry | ServiceEntry;
 
 /** A worker that doesn't answer its reset within this time may be stuck, and is replaced. */
 const RESET_WITHIN_MS = 1_500;
-/** How long a worker waits for a machine: after its cluster has ended, and after it was started in advance. */
+/** How long an unused worker stays in the pool: `retired` after its machine has ended, and `warmed` after it was started in advance. */
 const LINGER_MS = { retired: 2_000, warmed: 20_000 } as const;
 
-/** A machine's worker. Comlink closes an endpoint when its last proxy is collected, so the proxy stays with the worker. */
+/**
+ * A machine's worker. Its Comlink proxy is stored with it, because Comlink closes the endpoint when the last proxy is garbage-collected.
+ */
 export interface PooledWorker {
   readonly entry: MachineEntry;
   readonly name: string;
@@ -38,7 +40,7 @@ interface Service {
 
 /** The pool is empty at first. `startWorker` may throw if the page runs too many workers. */
 export class WorkerPool {
-  /** The value is the timer that terminates the worker. */
+  /** The unused workers, each with the timer that will terminate it. */
   readonly #spares = new Map<PooledWorker, ReturnType<typeof setTimeout>>();
   readonly #services = new Map<ServiceEntry, Service>();
 
@@ -65,7 +67,10 @@ export class WorkerPool {
     );
   }
 
-  /** Makes sure that a worker is waiting for each of these machines. If the page has no room, the machine's own boot reports that. */
+  /**
+   * Starts a worker in advance for each of these machines, unless the pool has one. If the page has too many workers, the machine's boot
+   * reports that later.
+   */
   warmUp(machines: readonly (readonly [entry: MachineEntry, name: string])[]): void {
     const taken: PooledWorker[] = [];
     try {
@@ -93,7 +98,8 @@ export class WorkerPool {
       start: () => port1.start(),
       terminate: () => {
         if (closing.signal.aborted) return;
-        // The default reason's stack would hold the whole lab, and Comlink holds this endpoint until the lab is collected.
+        // Pass a string as the reason. The default error's stack trace would keep the whole lab in memory, because Comlink holds on to this
+        // endpoint.
         closing.abort('closed');
         port1.postMessage('close');
         port1.close();
@@ -113,7 +119,8 @@ export class WorkerPool {
   }
 
   #start(entry: MachineEntry, name: string): PooledWorker {
-    // A worker from the site limits its own download, so a slow link doesn't count toward the boot's deadline.
+    // `loaded` resolves when the worker's script is downloaded. The download has its own timeout, so a slow link doesn't count toward the
+    // boot's deadline.
     let worker: Worker & { readonly loaded?: Promise<unknown> };
     try {
       worker = this.startWorker(entry, name);
@@ -126,7 +133,7 @@ export class WorkerPool {
   }
 
   #keep(spare: PooledWorker, lingerMs: number): void {
-    // The machine that needed it starts another worker, and reports the failure if that one fails too.
+    // Drop an unused worker that fails, without reporting it. The next machine starts a new worker, and reports it if that one fails too.
     spare.worker.onerror = () => this.#terminate(spare);
     spare.worker.onmessage = spare.worker.onmessageerror = null;
     this.#spares.set(

@@ -16,7 +16,7 @@ const DEFAULT_SHARES = 2_600;
 const SYSTEM_SLICE: GroupSettings = { name: 'system.slice', cpuShares: DEFAULT_SHARES };
 const USER_SLICE: GroupSettings = { name: 'user.slice', cpuShares: DEFAULT_SHARES };
 const INIT_SCOPE: GroupSettings = { name: 'init.scope', cpuShares: DEFAULT_SHARES };
-/** A group that hasn't come back this long after a resume loses its saved times. */
+/** For this long after a resume, snapshots keep the saved CPU times of control groups that haven't been recreated yet. */
 const RESUME_MS = 60_000;
 
 /** Returns the group of a process outside containers. */
@@ -27,7 +27,7 @@ export function defaultGroup(unit: string | undefined, isSystem: boolean): Group
 
 /** A snapshot holds only counters, because resumed programs declare their usage again. */
 export interface SavedUsage {
-  /** It's always empty. Earlier versions, which read the same format, need the list. */
+  /** Always empty. It's written only because earlier releases need the field to read a snapshot. */
   readonly groups: readonly unknown[];
   readonly userSeconds: number;
   readonly idleSeconds: number;
@@ -104,7 +104,7 @@ export class Capacity implements KernelUsage, AccountHost, OomHost {
     const { nowMs } = this.timers;
     const busySeconds = this.#root.timesAt(nowMs).cpuMs / 1000;
     const systemSeconds = (SYSTEM_USAGE.cpuMillis * nowMs) / 1e6;
-    // A burst uses time that has already passed as idle, but a counter must not shrink.
+    // Never let the idle counter decrease. It otherwise would after a burst, which is charged to time that was already counted as idle.
     this.#idleSeconds = Math.max(this.#idleSeconds, (this.cpus * nowMs) / 1000 - busySeconds);
     return {
       systemSeconds,

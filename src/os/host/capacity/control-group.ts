@@ -7,7 +7,7 @@
  */
 import type { CpuTimes, GroupSettings } from './usage.ts';
 
-/** The period of a CPU quota. A group can save up one period of it. */
+/** The period of a CPU quota. A group can save up at most one period's quota for bursts. */
 export const CPU_PERIOD_MS = 100;
 /** The kernel's smallest quota is 1 ms per period. */
 export const CPU_LIMIT_MIN_MILLIS = 10;
@@ -56,7 +56,9 @@ export class ControlGroup {
     return Math.min(this.wanted, this.#limit);
   }
 
-  /** As in runc 1.3.0, shares map linearly onto cpu.weight. The processes in a group compete by their threads. */
+  /**
+   * The group's weight among its siblings. As in runc 1.3.0, CPU shares map linearly onto cpu.weight. A process's weight is its CPU demand.
+   */
   get weight(): number {
     if (this.onRateChange) return this.wanted;
     return 1 + Math.floor((Math.max(0, this.#shares - SHARES.min) * (WEIGHT_MAX - 1)) / (SHARES.max - SHARES.min));
@@ -89,7 +91,7 @@ export class ControlGroup {
     this.parent?.addMemory(bytes);
   }
 
-  /** The rates are out of date until the root's next `distribute`. */
+  /** Adds CPU demand. The groups' rates are stale until `distribute` is next called on the root. */
   addDemand(millis: number, nowMs: number): void {
     this.#settle(nowMs);
     const before = this.demand;
@@ -109,7 +111,10 @@ export class ControlGroup {
     for (const child of this.children) child.distribute(child.demand && Math.min(child.demand, child.weight * perWeight), nowMs);
   }
 
-  /** Each round satisfies at least one more child, or is the last. */
+  /**
+   * Returns the CPU rate per unit of weight for the children that want more than their share. The loop ends, because each round satisfies
+   * at least one more child or returns.
+   */
   #ratePerWeight(): number {
     for (let level = 0; ;) {
       let rest = this.rate;

@@ -3,7 +3,7 @@
 const SPANS_MS: readonly number[] = [60_000, 300_000, 900_000];
 const SAMPLE_MS = 5_000;
 
-/** It's brought up to date when the load changes, so it needs no timer. */
+/** The averages are updated whenever the load changes, so no timer is needed. */
 export class LoadAverage {
   #threads = 0;
   #threadMs = 0;
@@ -23,7 +23,7 @@ export class LoadAverage {
     return this.averages.map((average, index) => mean + (average - mean) * Math.exp(-passedMs / SPANS_MS[index]!));
   }
 
-  /** Notes how many threads are runnable from now on, and work that was done at once. */
+  /** Records how many threads are runnable from now on. `burstMs` is CPU time that was spent instantly, without waiting. */
   note(nowMs: number, threads: number, burstMs = 0): void {
     this.#threadMs += this.#threads * (nowMs - this.#changedMs);
     this.#changedMs = nowMs;

@@ -34,7 +34,10 @@ function logKill(host: OomHost, full: ControlGroup, asking: ProcessAccount, vict
   if (!full.parent) host.reportSystemOom({ pid, name });
 }
 
-/** An image's own memory is an estimate, so a container that uses nothing more doesn't count against its limit or its pod's. */
+/**
+ * Returns the processes that count against a group's memory limit. An image's baseline memory is only an estimate, so a container that uses
+ * nothing beyond it isn't counted against its own limit or its pod's.
+ */
 function chargedTo(host: OomHost, group: ControlGroup): ProcessAccount[] {
   const accounts = host.accountsIn(group).filter(({ leaf }) => leaf.memoryBytes > 0);
   if (!group.parent) return accounts;

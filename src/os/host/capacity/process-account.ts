@@ -6,14 +6,14 @@ import type { ProcessScope } from '../machine/process-scope.ts';
 import type { ControlGroup } from './control-group.ts';
 import type { CpuWork, ProcessUsage, ResourceUsage } from './usage.ts';
 
-/** Beyond this limit, new work is merged into the longest piece, and ends or is canceled with it. */
+/** The limit on pending work items. Further work is merged into the longest item, and finishes or is canceled with it. */
 const PIECES_MAX = 10_000;
-/** A piece that would end within this time is done. Otherwise rounding could keep its timer from moving the clock. */
+/** Work that would finish within this time counts as done. Otherwise rounding errors could set timers that never advance the clock. */
 const TOLERANCE_MS = 1e-3;
 const NO_USAGE: ResourceUsage = { cpuMillis: 0, memoryBytes: 0 };
 const AMOUNT_MAX = 2 ** 48;
 
-/** Amounts can come from a user's arguments, and sums have to stay exact. */
+/** Rounds and clamps an amount, because it can come from a user's arguments and sums have to stay exact. */
 const wholeAmount = (amount: number): number => (amount > 0 ? Math.min(AMOUNT_MAX, Math.round(amount)) : 0);
 
 export interface AccountOwner {
@@ -59,12 +59,12 @@ export class ProcessAccount {
     owner.scope.onFreeze(() => this.#updateDemand());
   }
 
-  /** The memory that it uses beyond its image's. */
+  /** The memory that the process uses beyond its image's baseline. */
   get ownBytes(): number {
     return wholeAmount(this.#declared.memoryBytes) + this.#heldBytes;
   }
 
-  /** The time at which its next piece ends. */
+  /** When the next pending work item finishes. */
   get dueMs(): number {
     const speed = this.#speed();
     return speed > 0 ? this.#advancedMs + (this.#pieces.at(-1)!.markMs - this.#progressMs) / speed : Infinity;
@@ -146,18 +146,18 @@ export class ProcessAccount {
     piece.resolve();
   }
 
-  /** Like a Go program, a process runs at most one thread per CPU for its work. */
+  /** The number of threads doing pending work. As in a Go program, there's at most one per CPU. */
   #threads(): number {
     return Math.min(this.#pieces.length, this.host.cpus);
   }
 
-  /** The share of a CPU that each piece gets. */
+  /** The share of a CPU that each pending work item gets. */
   #speed(): number {
     const { rate, wanted } = this.leaf;
     return wanted && ((rate / wanted) * this.#threads()) / this.#pieces.length;
   }
 
-  /** This has to run before anything changes the speed. */
+  /** Updates the work's progress to the present. Call it before anything changes the speed. */
   #advance(): void {
     const passedMs = this.host.timers.nowMs - this.#advancedMs;
     this.#advancedMs = this.host.timers.nowMs;

@@ -1,7 +1,7 @@
 /** The files in /proc that show what a machine uses. As on Linux, they cover the whole machine even inside a container. */
 import type { Kernel } from '../machine/process.ts';
 
-/** The work is spread evenly over the CPUs, and counted in hundredths of a second. */
+/** Formats /proc/stat. Times are in hundredths of a second, and spread evenly over the CPUs. */
 function statText({ usage, facts }: Kernel): string {
   const { userSeconds, systemSeconds, idleSeconds } = usage.read();
   const times = (name: string, shares: number): string =>
@@ -10,7 +10,7 @@ function statText({ usage, facts }: Kernel): string {
   return `${times(' ', 1)}${each.join('')}btime ${Math.floor(facts.bootedWallMs / 1000)}\n`;
 }
 
-/** swapon keeps the lines about swap in the machine's own file. */
+/** Formats /proc/meminfo. The `Swap…` lines are copied from the stored /proc/meminfo, which swapon updates. */
 function meminfoText({ usage, facts, root }: Kernel): string {
   const free = Math.max(0, facts.memoryBytes - usage.read().memoryBytes);
   const swap = root.stat('/proc/meminfo')?.kind === 'file' ? root.readText('/proc/meminfo').match(/^Swap.*\n/gm) : undefined;

@@ -24,18 +24,18 @@ export interface GroupSettings {
   readonly cpuLimitMillis?: number | undefined;
   readonly memoryLimitBytes?: number | undefined;
   readonly oomScoreAdj?: number | undefined;
-  /** The OOM killer ends all processes of a group that has this (memory.oom.group). */
+  /** If this is set, the OOM killer ends all of the group's processes together (memory.oom.group). */
   readonly onOutOfMemory?: (neededBytes: number) => void;
 }
 
 /** Cumulative counters. */
 export interface CpuTimes {
   cpuMs: number;
-  /** How long it has wanted any CPU. */
+  /** The time during which the group wanted CPU. */
   activeMs: number;
-  /** How long its own limit has held it back. */
+  /** The time during which the group's own limit slowed it down. */
   limitedMs: number;
-  /** The CPU time that its limit has denied it. */
+  /** The CPU time that the group wanted but didn't get because of its limit. */
   throttledMs: number;
 }
 
@@ -47,19 +47,19 @@ export interface GroupUsage extends Readonly<CpuTimes> {
 
 export interface ProcessUsage {
   readonly cpuMs: number;
-  /** How long it has had work waiting. */
+  /** The time during which the group had work waiting for a CPU. */
   readonly cpuWaitMs: number;
-  /** How many CPUs it has kept busy lately. */
+  /** The recent average number of CPUs in use. */
   readonly busyCpus: number;
   readonly memoryBytes: number;
 }
 
-/** The seconds add up all CPUs since the boot. */
+/** A machine's resource usage. The seconds are totals over all CPUs since the boot. */
 export interface MachineUsage {
   readonly systemSeconds: number;
   readonly userSeconds: number;
   readonly idleSeconds: number;
-  /** The fraction of its CPUs that has been busy lately. */
+  /** The fraction of the machine's CPU capacity that was recently in use. */
   readonly busyShare: number;
   /** Over 1, 5 and 15 minutes. */
   readonly loadAverages: readonly number[];

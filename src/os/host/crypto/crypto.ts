@@ -67,7 +67,10 @@ export interface Crypto {
   generateKey(): PrivateKey;
   /** An RSA key of 1024 to 4096 bits. A long key has three or four primes of 1024 bits, which are far quicker to find. */
   generateRsaKey(bits: number): PrivateKey;
-  /** The search can take seconds. This one awaits `pause` every few milliseconds, so the machine's other processes keep running. */
+  /**
+   * Like `generateRsaKey`, which can take seconds, but awaits `pause` every few milliseconds so that the machine's other processes keep
+   * running.
+   */
   generateRsaKeyInTurns(bits: number, pause: () => Promise<void>, primeCount?: number): Promise<PrivateKey>;
   /** ES256: 64 bytes r‖s over SHA-256 of `message`. */
   sign(key: PrivateKey, message: Uint8Array): Uint8Array;
@@ -97,5 +100,5 @@ export interface Crypto {
   publicKeyFromPem(pem: string): Uint8Array;
 }
 
-/** The text of a key or a certificate is missing or damaged. */
+/** Thrown when a PEM key or certificate is missing or damaged. */
 export class PemError extends Error {}

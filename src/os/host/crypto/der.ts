@@ -61,7 +61,7 @@ export function derTime(ms: number): Uint8Array {
 /** A bit string of whole bytes. */
 export const derBits = (bytes: Uint8Array, unusedBits = 0): Uint8Array => der(TAG.bitString, Uint8Array.of(unusedBits), bytes);
 
-/** A value as read: its tag, its content, and all its bytes. */
+/** A parsed DER value. `whole` is its complete encoding, including the tag and the length. */
 export interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
@@ -102,7 +102,7 @@ export function oidText(content: Uint8Array): string {
   return arcs.join('.');
 }
 
-/** Milliseconds of a UTCTime or GeneralizedTime. */
+/** Parses a UTCTime or GeneralizedTime into milliseconds since the Unix epoch. */
 export function timeMs(value: DerValue): number {
   const digits = new TextDecoder().decode(value.content);
   const year = value.tag === TAG.utcTime ? `${Number(digits.slice(0, 2)) < 50 ? '20' : '19'}${digits.slice(0, 2)}` : digits.slice(0, 4);

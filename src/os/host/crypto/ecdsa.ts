@@ -8,7 +8,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { memoize } from '#stdlib';
 import { createNewest, type Newest } from './newest.ts';
 
-/** The seed is longer than the 32-byte key, so that the modulo bias is negligible. */
+/** The length of the random seed for a key. It's longer than the 32-byte key, so that the modulo bias is negligible. */
 export const SECRET_SEED_BYTES = 48;
 
 /** The window size for precomputed base point multiples. 4 bits need 520 points, and the library's default of 8 needs 4,224. */
@@ -31,8 +31,8 @@ function field(): typeof curve.Point.Fp {
 }
 
 /**
- * P-256 without blinding against timing attacks, which makes each multiplication 25% slower. A simulated cluster's keys are in the page's
- * memory anyway.
+ * Creates the P-256 curve without blinding. Blinding protects against timing attacks but makes each multiplication 25% slower, and a
+ * simulated cluster's keys are in the page's memory anyway.
  */
 function unblinded() {
   const p256 = ecdsaOver(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
@@ -49,10 +49,15 @@ const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => 
 const publicKeys = createNewest<Uint8Array>();
 /** Signatures by hash and secret. */
 const signatures = createNewest<Uint8Array>();
-/** Secrets by hash and signature. A signature that was made in this thread needs no verification. */
+/**
+ * The private key behind each signature made in this thread, by hash and signature. Verifying such a signature only takes a key comparison.
+ */
 const signers = createNewest<Uint8Array>();
 
-/** Results by hash, signature and public key. A restored cluster checks the same certificates and tokens again. */
+/**
+ * Verification results by hash, signature and public key. They're cached because a restored cluster checks the same certificates and tokens
+ * again.
+ */
 const verdicts = createNewest<boolean>();
 
 function cached(cache: Newest<Uint8Array>, key: string, compute: () => Uint8Array): Uint8Array {

@@ -6,14 +6,14 @@ const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz
 const PASSWORD_LENGTH_MAX = 256;
 const BASIC = /^Basic ((?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}==|[a-z\d+/]{3}=)?)$/i;
 
-/** All texts here have one character per byte. */
+/** Hashes a binary string, which has one character per byte like all strings in this file. */
 const digest = (crypto: Crypto, algorithm: 'md5' | 'sha1', text: string): Uint8Array =>
   crypto.digest(
     algorithm,
     Uint8Array.from(text, (letter) => letter.charCodeAt(0)),
   );
 
-/** Hashes a password as `$1$` or `$apr1$`, which is the `magic`. The password has one character per byte. */
+/** Hashes a password with MD5-crypt. `magic` is the prefix, `$1$` or `$apr1$`. The password has one character per byte. */
 export function md5Crypt(crypto: Crypto, password: string, magic: string, salt: string): string {
   const md5 = (text: string): string => binaryString(digest(crypto, 'md5', text));
   let sum = password + magic + salt + ''.padEnd(password.length, md5(password + salt + password));

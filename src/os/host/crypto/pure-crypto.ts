@@ -82,7 +82,7 @@ const rsaKeyGenerators = (random: Random): Pick<Crypto, 'generateRsaKey' | 'gene
 
 /** Creates cryptography that draws its keys and serial numbers from `random`. */
 export function createCrypto(random: Random): Crypto {
-  // The components of a node read the same few CA files dozens of times while they start.
+  // Cache parsed certificates, because a node's components read the same few CA files dozens of times while they start.
   const parsed = createNewest<readonly Certificate[]>();
   return {
     generateKey: () => keyOf(ecdsa.secretFrom(random.bytes(SECRET_SEED_BYTES))),

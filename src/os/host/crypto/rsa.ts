@@ -56,7 +56,7 @@ function inverse(value: bigint, modulus: bigint): bigint {
   return ((factor % modulus) + modulus) % modulus;
 }
 
-/** Most candidates are divisible by one of these primes. */
+/** Lists the primes below `SIEVE_LIMIT`. Dividing by them cheaply rules out most prime candidates. */
 function smallPrimes(): number[] {
   const [found, isComposite] = [[] as number[], new Uint8Array(SIEVE_LIMIT)];
   for (let candidate = 2; candidate < SIEVE_LIMIT; candidate++) {
@@ -105,7 +105,10 @@ function* prime(bits: number, randomBytes: (length: number) => Uint8Array, small
 
 const productOf = (factors: readonly bigint[]): bigint => factors.reduce((product, factor) => product * factor);
 
-/** Finds a secret key, and yields before each exponentiation. With more than two primes, it's what `openssl genrsa -primes` makes. */
+/**
+ * Generates a private key, yielding before each exponentiation so that the caller can pause. It may have more than two primes, as with
+ * `openssl genrsa -primes`.
+ */
 export function* generateRsa(
   bits: number,
   randomBytes: (length: number) => Uint8Array,
@@ -135,7 +138,7 @@ export function* generateRsa(
 
 const partsOf = (key: Uint8Array): bigint[] => readDer(readDer(key)[0]!.content).map(({ content }) => numberOf(content));
 
-/** Works for public and private keys, because P-256 keys have at most 65 bytes. */
+/** Whether a public or private key is RSA. P-256 keys are never longer than 65 bytes. */
 export const isRsa = (key: Uint8Array): boolean => key.length > 65 && key[0] === TAG.sequence;
 
 export function rsaPublicKeyOf(secret: Uint8Array): Uint8Array {
@@ -157,7 +160,7 @@ export function signRsa(hash: Uint8Array, secret: Uint8Array): Uint8Array {
   const length = bytesOf(modulus!).length;
   const message = numberOf(padded(hash, length));
   const others = readDer(readDer(readDer(secret)[0]!.content)[9]?.content ?? new Uint8Array()).map(({ whole }) => partsOf(whole));
-  // The Chinese remainder theorem adds one prime at a time.
+  // Combine the results for the individual primes, one at a time, using the Chinese remainder theorem.
   let [signature, product] = [power(message, exponentQ!, q!), q!];
   for (const [r, exponent, factor] of [[p, exponentP, coefficient], ...others] as [bigint, bigint, bigint][]) {
     signature += (((power(message, exponent, r) + r - (signature % r)) * factor) % r) * product;

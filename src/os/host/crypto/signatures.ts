@@ -21,11 +21,11 @@ export const derNull = (): Uint8Array => der(0x05);
 export const signatureAlgorithm = (secret: Uint8Array, digest: SignatureDigest = 'sha256'): Uint8Array =>
   isRsa(secret) ? der(TAG.sequence, derOid(ALGORITHMS[digest].rsaOid), derNull()) : der(TAG.sequence, derOid(ALGORITHMS[digest].ecdsaOid));
 
-/** ECDSA-Sig-Value (RFC 3279) of r‖s. */
+/** Encodes a raw signature (r and s, 32 bytes each) as an ECDSA-Sig-Value (RFC 3279). */
 const derSignature = (signature: Uint8Array): Uint8Array =>
   der(TAG.sequence, derInteger(signature.subarray(0, 32)), derInteger(signature.subarray(32)));
 
-/** r‖s of an ECDSA-Sig-Value. */
+/** Decodes an ECDSA-Sig-Value into a raw signature: r and s, 32 bytes each. */
 function rawSignature(encoded: Uint8Array): Uint8Array {
   const raw = new Uint8Array(64);
   readDer(readDer(encoded)[0]!.content).forEach(({ content }, index) => {
@@ -35,7 +35,7 @@ function rawSignature(encoded: Uint8Array): Uint8Array {
   return raw;
 }
 
-/** The signature over a message as a certificate carries it. */
+/** Signs a message, and returns the signature in the encoding that certificates use. */
 export function signatureOver(message: Uint8Array, secret: Uint8Array, digest: SignatureDigest = 'sha256'): Uint8Array {
   const hash = ALGORITHMS[digest].hash(message);
   return isRsa(secret) ? signRsa(hash, secret) : derSignature(ecdsa.sign(hash.subarray(0, CURVE_BYTES), secret));

@@ -60,7 +60,7 @@ export function derExtension(oid: string, critical: boolean, value: Uint8Array):
   return der(TAG.sequence, derOid(oid), ...(critical ? [der(TAG.boolean, Uint8Array.of(0xff))] : []), der(TAG.octetString, value));
 }
 
-/** The extension with alternative names; undefined for none. */
+/** Encodes the subjectAltName extension. Returns undefined if there are no names or addresses. */
 export function derSubjectAltName({
   dnsNames = [],
   ipAddresses = [],
@@ -174,7 +174,10 @@ export function parseCertificate(bytes: Uint8Array): Certificate {
   };
 }
 
-/** A version 1 certificate has no extension that could mark it as a CA, so Go and OpenSSL accept it as a trusted root. */
+/**
+ * Whether a certificate can be a trusted root. Go and OpenSSL also accept a version 1 certificate, which has no extension that could mark
+ * it as a CA.
+ */
 export const canBeRoot = (certificate: Certificate): boolean =>
   certificate.isCa || readDer(readDer(readDer(certificate.der)[0]!.content)[0]!.content)[0]!.tag !== 0xa0;
 

@@ -1,8 +1,8 @@
-/** The kernel keeps its loaded AppArmor profiles under /sys, so a snapshot has them and a reboot loses them. */
+/** Stores the kernel's loaded AppArmor profiles. They're files under /sys, so a snapshot includes them and a reboot clears them. */
 import type { Files } from '../storage/files.ts';
 
 export interface AppArmorRule {
-  /** These path patterns have no variables or alternatives left. */
+  /** Path globs, with their variables and `{a,b}` alternatives already expanded. */
   readonly patterns: readonly string[];
   readonly permissions: string;
   readonly isDenial?: boolean;
@@ -17,7 +17,10 @@ export interface AppArmorProfile {
   readonly rules: readonly AppArmorRule[];
 }
 
-/** containerd gives this profile to every unprivileged container that doesn't name another. Read-only mounts stand in for its denials. */
+/**
+ * containerd's default profile for unprivileged containers. It allows everything here, because the lab models its deny rules with read-only
+ * mounts.
+ */
 export const RUNTIME_PROFILE: AppArmorProfile = Object.freeze({
   name: 'cri-containerd.apparmor.d',
   mode: 'enforce',

@@ -15,7 +15,7 @@ export class BackgroundUsage {
 
   constructor(private readonly capacity: Capacity) {}
 
-  /** The work runs as one thread, however much of it there is. */
+  /** Adds CPU time to the next batch. Only one batch runs at a time, so background work never uses more than one CPU. */
   spend(ms: number): void {
     this.owedMs += ms;
     if (this.owedMs < BATCH_MS || this.isWorking) return;

@@ -3,15 +3,21 @@
 /** Cancels a timer or subscription. Calling it again does nothing. */
 export type Stop = () => void;
 
-/** How a periodic timer shares wake-ups with other timers. The clock asks before each wait. */
+/** Options that let a periodic timer share wake-ups with other timers. Both functions are called again before each wait. */
 export interface TickOptions {
-  /** How long the next tick may wait for a wake-up that happens anyway. The default is a quarter of the period, up to 125 ms. */
+  /**
+   * How long the next tick may be delayed so that it runs together with another timer. The default is a quarter of the period, up to 125
+   * ms.
+   */
   readonly slackMs?: () => number;
-  /** While this is true, ticks fall on whole seconds of the wall clock, on all machines together. One tick is delayed to get there. */
+  /** While this returns true, each tick is delayed to a whole second of the wall clock, so that all machines wake up together. */
   readonly isAligned?: () => boolean;
 }
 
-/** The time from `wallMs` to the next whole second. It is 0 within a millisecond after one, so rounding never costs a second. */
+/**
+ * Returns the time from `wallMs` to the next whole second. Less than 1 ms past a second counts as 0, so a rounding error never adds a full
+ * second.
+ */
 export function untilWholeSecondMs(wallMs: number): number {
   const pastMs = wallMs % 1_000;
   return pastMs < 1 ? 0 : 1_000 - pastMs;
@@ -21,7 +27,7 @@ export function untilWholeSecondMs(wallMs: number): number {
 export interface Clock {
   /** Milliseconds since the machine's power-on; never jumps, never runs backwards. */
   monotonicMs(): number;
-  /** Milliseconds since the Unix epoch as this machine believes; clock skew changes only this one. */
+  /** Milliseconds since the Unix epoch, according to this machine. Clock skew affects this value but not `monotonicMs`. */
   wallMs(): number;
   /** Resolves after `ms`. Rejects with the signal's reason if `signal` aborts first. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;

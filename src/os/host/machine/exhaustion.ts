@@ -8,7 +8,9 @@ const STACK_OVERFLOW = /call stack size|too much recursion|too many (function )?
 const TOO_LARGE =
   /invalid (string|array|typed array) length|allocation (failed|size overflow)|out of memory|maximum (string )?size|string longer than|length too large/i;
 
-/** The reason in the C library's style if `error` means that space, processes, memory or the stack ran out; otherwise undefined. */
+/**
+ * Returns a libc-style message if `error` means that disk space, processes, memory or the stack ran out. Otherwise it returns undefined.
+ */
 export function exhaustionText(error: unknown): string | undefined {
   if (error instanceof ProcessLimitError) return `fork: ${error.message}`;
   if (error instanceof MemoryExhausted) return error.message;
@@ -19,7 +21,7 @@ export function exhaustionText(error: unknown): string | undefined {
   return TOO_LARGE.test(error.message) ? 'memory exhausted' : undefined;
 }
 
-/** A program that has run out of the lab's memory counts as exceeding any memory limit, so a container that has one is OOM-killed. */
+/** If `error` is "memory exhausted", briefly declares infinite memory use, so that a container with a memory limit is OOM-killed. */
 export function chargeExhaustion(process: Pick<Process, 'declareUsage'>, error: unknown): void {
   if (exhaustionText(error) !== 'memory exhausted') return;
   for (const minimumMemoryBytes of [Infinity, 0]) process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes });

@@ -16,7 +16,7 @@ export const KERNEL_PARAMETERS = Object.freeze({
 export const readParameter = (files: Files, path: string): string | undefined =>
   files.stat(path)?.kind === 'file' ? files.readText(path).trim() : undefined;
 
-/** Applies each change of a parameter. A new host name reaches the processes that start afterward. */
+/** Watches the parameter files and applies each change. A new host name affects only processes that start afterward. */
 export function followParameters(files: Files, links: PodLinks, facts: { hostname: string }): void {
   const { ipForward, allForwarding, bridgeFilter, hostname } = KERNEL_PARAMETERS;
   const read = (path: string): string | undefined => readParameter(files, path);

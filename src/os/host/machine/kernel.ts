@@ -10,7 +10,7 @@ import type { Files } from '../storage/files.ts';
 /** An entry in the process table. */
 export interface ProcessInfo {
   readonly pid: number;
-  /** In a container's view, this is its ID on the machine. */
+  /** The PID on the host. It's set when a container lists its own processes. */
   readonly machinePid?: number;
   readonly parentPid: number;
   readonly name: string;
@@ -96,7 +96,7 @@ export interface ExtraAddresses {
   add(extra: ExtraAddress): boolean;
   /** Returns false if the machine doesn't have it. */
   remove(address: Address): boolean;
-  /** Makes the other machines send here, even if another one has the address too, as gratuitous ARP does. */
+  /** Makes the other machines send this address's traffic here, even if another machine also has the address, like a gratuitous ARP. */
   announce(address: Address): void;
 }
 
@@ -113,9 +113,9 @@ export interface Bridge {
   /** Its address and prefix length, such as `10.244.1.1/24`. */
   readonly cidr: string;
   readonly isUp: boolean;
-  /** Whether it stays when its last pod is gone. */
+  /** Whether the bridge remains after its last pod is removed. */
   readonly outlivesPods: boolean;
-  /** Whether other machines see the connections of its pods come from this machine. */
+  /** Whether the pods' connections to other machines use this machine's address as their source (SNAT). */
   readonly masquerades?: boolean;
 }
 
@@ -149,11 +149,14 @@ export interface NetworkMount {
   unmount(): void;
 }
 
-/** The boot fills this in from the cluster's spec. It isn't on the disk, so a snapshot doesn't hold it. */
+/**
+ * The Kubernetes version and compatibility settings for this machine. They're set from the cluster's spec at each boot, and aren't stored
+ * on disk or in snapshots.
+ */
 export interface Installation {
   kubernetesVersion?: string | undefined;
   keepsRemoved?: boolean | undefined;
-  /** The version is a default, because none was named. */
+  /** Whether the spec named no version, so that `kubernetesVersion` is the default. */
   isUnversioned?: boolean | undefined;
   /** See `Release.toleratesMistakes`. */
   toleratesMistakes?: boolean | undefined;
@@ -173,5 +176,5 @@ export interface MachineFacts {
   readonly bootedWallMs: number;
 }
 
-/** The firmware's UUID has the digits of the machine ID, as on a virtual machine. */
+/** Returns the firmware's system UUID. As on a virtual machine, it has the same digits as the machine ID. */
 export const systemUuidOf = ({ machineId }: MachineFacts): string => machineId.replace(/^(\w{8})(\w{4})(\w{4})(\w{4})/, '$1-$2-$3-$4-');

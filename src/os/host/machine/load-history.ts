@@ -1,6 +1,6 @@
 /**
- * Keeps the last five minutes of the components' load counters, also across their restarts. It has no timer: a sample is taken when the
- * machine records something anyway, which a component that serves requests does all the time.
+ * Keeps the last five minutes of the components' load counters, even across their restarts. It needs no timer, because it samples whenever
+ * the machine records other telemetry, which busy components do all the time.
  */
 import type { management } from '#contracts';
 
@@ -8,7 +8,7 @@ const SAMPLE_MS = 5_000;
 const SAMPLES_MAX = 62;
 
 export class LoadHistory {
-  /** Each running component's function that reads its counters. */
+  /** The functions that read the load counters, by the name of the running component. */
   readonly readers = new Map<string, (isKept: boolean) => management.LoadReading>();
   readonly #samples: management.LoadSample[] = [];
   #dueMs = 0;

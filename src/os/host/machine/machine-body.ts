@@ -16,7 +16,7 @@ export interface MachineBody {
   /** Runs a callback in its own event loop turn after `ms` of real time, even while the lab is paused. */
   afterRealTime(ms: number, run: () => void): void;
   readonly disk: Disk;
-  /** Reads the disk's logs and records, but not its files, as they are after the writes that have begun. */
+  /** Reads the disk's logs and records, but not its files. The result includes all writes that have already started. */
   readDisk(): Promise<DiskImage>;
   /**
    * Sends a frame to the machine at `address`. Returns false if there is no link yet, and the network card then queues it and requests one.
@@ -27,7 +27,7 @@ export interface MachineBody {
   asset(name: string): Promise<string>;
   /** Overrides lazy module loading where its timing must be deterministic. */
   readonly load?: Process['load'];
-  /** The machine's timers have changed, so the driver of its clock has to check them again. */
+  /** Called when a timer is set, so that the platform can reschedule the machine's next wake-up. */
   onTimerSet(): void;
   /** Notifies the time keeper whenever the run queue drains. The listener must still check `isIdle`, because disk I/O may be pending. */
   readonly idleWatch?: IdleWatch;

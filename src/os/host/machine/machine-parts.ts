@@ -90,7 +90,10 @@ function diskOf(disk: Disk, queue: RunQueue, timers: TimerHeap, autosave?: Autos
 
 const bootedWallMsOf = ({ wallMs, resume }: MachineOptions): number => wallMs - (resume?.uptimeMs ?? 0);
 
-/** The ID in /etc/machine-id comes first, because a prepared cluster resumes under another seed. */
+/**
+ * Returns the ID in /etc/machine-id, or else derives one from the seed. The stored ID wins because a cluster restored from a prebuilt
+ * snapshot has a different seed.
+ */
 function machineIdOf({ seed, name }: MachineOptions, files: Files): string {
   const path = '/etc/machine-id';
   const stored = files.stat(path)?.kind === 'file' ? /^[\da-f]{32}$/m.exec(files.readText(path))?.[0] : undefined;

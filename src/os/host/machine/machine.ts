@@ -39,19 +39,19 @@ export interface Machine {
   readonly files: Files;
   readonly kernel: Kernel;
   readonly origin: management.MachineOrigin;
-  /** Its monotonic clock when it was switched on, which is 0 after a boot. */
+  /** The monotonic clock's value at power-on: 0 after a boot, or the saved uptime after a resume. */
   readonly startUptimeMs: number;
-  /** Only a machine of a stored cluster has one. */
+  /** Saves the machine's state automatically. It's undefined unless the cluster is stored. */
   readonly autosave: Pick<Autosave, 'start' | 'noteChange' | 'afterWrites'> | undefined;
   /** Loads the files from disk. It must finish before any process is spawned. */
   load(): Promise<void>;
   /** Like `process.load`, for work that belongs to no process. */
   readonly loadModule: Process['load'];
-  /** All its files as they are now, and the batches that wait to be written back. */
+  /** Returns all current files, and the log batches that haven't been written to disk yet. */
   pageCache(): DiskImage;
-  /** Writes those files and batches to the disk. */
+  /** Writes all changed files and pending log batches to the disk. */
   sync(): Promise<unknown>;
-  /** While a machine is held, it runs nothing and sends nothing, whatever its clock does. */
+  /** Suspends or releases the machine. While it's held, it runs no tasks and sends no packets, even if its clock advances. */
   setHeld(isHeld: boolean): void;
   readonly snapshots: { cut(isWhole: boolean): void; collect(): Promise<MachineChanges> };
   /** The total size of the machine's files and its containers' writable layers. */
@@ -71,12 +71,14 @@ export interface Machine {
   counts(): MachineCounts;
   /** Lists the established connections and their peers. */
   connections(): ReturnType<NetworkStack['connections']>;
-  /** Runs everything due until `untilMs`, draining between instants; resolves when idle at `untilMs`. */
+  /**
+   * Runs all timers due up to `untilMs`, and drains the run queue after each point in time. Resolves when the machine is idle at `untilMs`.
+   */
   advanceTo(untilMs: number): Promise<void>;
   nextTimerAtMs(): number | undefined;
   /** Whether the run queue is empty and no disk operation is pending. */
   readonly isIdle: boolean;
-  /** Includes pending lazy module loads. */
+  /** The number of unfinished disk operations, including lazy module loads. */
   readonly pendingDiskOperations: number;
   readonly isFrozen: boolean;
   readonly card: NetworkCard;

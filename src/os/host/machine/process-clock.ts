@@ -10,10 +10,16 @@ import type { TimerHeap } from './timers.ts';
  */
 const SHORT_TIMERS = { belowMs: 0.1, burst: 1_000, perSecond: 100 } as const;
 
-/** The default slack of a periodic timer. Its limit is longer than etcd's heartbeat, which wakes a control plane node anyway. */
+/**
+ * How long a periodic timer may be delayed by default to share a wake-up. `maxMs` exceeds etcd's heartbeat interval, so on a control plane
+ * node a heartbeat always comes first.
+ */
 const SLACK = { shareOfPeriod: 0.25, maxMs: 125 } as const;
 
-/** Every callback goes through the process's scope, so it waits while the process is stopped and is dropped once it has ended. */
+/**
+ * Creates a process's clock. Callbacks go through the process's scope, so they wait while the process is stopped and are dropped once it
+ * has ended.
+ */
 export function processClock(
   timers: TimerHeap,
   queue: RunQueue,

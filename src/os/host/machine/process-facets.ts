@@ -58,16 +58,16 @@ export interface ProcessParts {
   readonly parentPid: number;
   /** System processes are exempt from the file space limit. */
   isSystem: boolean;
-  /** How long it waits before its program starts. */
+  /** How long the process waits before its program starts. */
   readonly delayMs: number;
   readonly space: SpaceLedger;
-  /** Its own group if it has a `checkpointKey`, and otherwise its parent's. */
+  /** Where the process saves state for snapshots: a group of its own if it has a `checkpointKey`, and otherwise its parent's. */
   checkpoints: CheckpointGroup | undefined;
   readonly program: Program;
   spawnOptions: SpawnOptions;
   readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
   readonly load: Process['load'];
-  /** Returns the daemon's new checkpoint, if it needs one. */
+  /** Called when the process becomes a daemon. Returns a new checkpoint group for it, if it needs one. */
   readonly onDaemon: () => CheckpointGroup | undefined;
   readonly onEnd: () => void;
   readonly machineProgram: Process['machineProgram'];
@@ -244,7 +244,8 @@ function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: s
   parts.checkpoints = own ?? parts.checkpoints;
   control.setDaemon(component);
   const { files, network, kernel, telemetry, checkpoint, uplink } = processFor(parts, control);
-  // A second copy usually fails on a port that is in use. It must not replace what the first one has reported.
+  // Ignore the telemetry of a second instance while the first is running. It usually fails on a port in use, and must not overwrite the
+  // first one's reports.
   const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
   const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
   const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));

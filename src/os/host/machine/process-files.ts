@@ -104,7 +104,10 @@ function directoryOf(info: ProcessInfo, options: SpawnOptions, root: Files, isVi
   return directory;
 }
 
-/** Returns a tree with the current text of a file such as /proc/loadavg. A container has these among its mounts, until it changes its root. */
+/**
+ * Generates a usage file such as /proc/loadavg, in a tree of its own. Returns undefined for other paths, and for a container that already
+ * has these files mounted.
+ */
 function usageFileAt(path: string, { kernel, options }: Viewer): Files | undefined {
   const text = path.startsWith('/proc/') && USAGE_FILES.get(path.slice('/proc/'.length));
   if (!text || (options.controlGroup && options.files?.stat('/proc/loadavg'))) return undefined;
@@ -114,7 +117,7 @@ function usageFileAt(path: string, { kernel, options }: Viewer): Files | undefin
   return tree;
 }
 
-/** Only root and a process's own user may use its streams and its root directory. */
+/** Throws EACCES unless the viewer is root or the process's own user. It guards the process's streams and root directory under /proc. */
 function demandAccess(viewer: Viewer, { credentials = ROOT_CREDENTIALS }: SpawnOptions, path: string): void {
   const { uid } = viewer.options.credentials ?? ROOT_CREDENTIALS;
   if (uid !== 0 && uid !== credentials.uid) throw new FileError('EACCES', path);
@@ -134,7 +137,7 @@ function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
   return viewer.guard(Number(fd) === 0 ? { reader: stdin } : { writer: Number(fd) === 1 ? stdout : stderr });
 }
 
-/** The program can't wait for a write to a stream, so a failure ends it afterward. Output that nothing reads any more is dropped. */
+/** Crashes the process after a failed write to a stream, because the synchronous `write` has already returned. A broken pipe is ignored. */
 function failLater(viewer: Viewer, error: unknown): void {
   if (error instanceof BrokenPipeError) return;
   viewer.deliver(() => {
@@ -158,7 +161,10 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
     demandAccess(viewer, options, path);
     return read(root, rest.slice('/root'.length) || '/');
   }
-  /** A stream can't be read without waiting, unless it's empty. `bufferStdin` reads standard input ahead for that. */
+  /**
+   * Returns true for an empty stream and false for a regular path. Any other stream throws EINVAL, because it can't be read synchronously.
+   * Programs avoid that with `bufferStdin`.
+   */
   function isEmptyStream(path: string): boolean {
     const stream = streamAt(path, viewer);
     if (stream && stream.reader !== emptyReader) throw new FileError('EINVAL', path);
@@ -191,7 +197,7 @@ export function withProcessFiles(files: Files, viewer: Viewer): Files {
       if (PROCESS_PATH.test(path)) throw new FileError('ENOENT', path);
       files.makeDirectory(path, options);
     },
-    // A stream has no attributes to keep, but `touch "$LOG"` has to work for /dev/null too.
+    // Ignore attribute changes on streams instead of failing, so that `touch "$LOG"` also works for /dev/null.
     changeMode: (path, mode) => void (streamAt(path, viewer) ?? files.changeMode(path, mode)),
     changeOwner: (path, owner, options) => void (streamAt(path, viewer) ?? files.changeOwner(path, owner, options)),
     changeTime: (path, modifiedMs) => void (streamAt(path, viewer) ?? files.changeTime(path, modifiedMs)),

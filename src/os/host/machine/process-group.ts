@@ -9,7 +9,7 @@ export interface ProcessGroup {
 /** `signalLeader` signals only the process that leads the group. */
 export function createProcessGroup(signalLeader: (signal: Signal) => void, handles: (signal: CatchableSignal) => boolean): ProcessGroup {
   let children: Set<Child> | undefined;
-  /** The signal that is ending the leader. A child that it still starts gets it too. */
+  /** The fatal signal that the group's leader has received. It's also sent to any child that starts afterward. */
   let fatal: Signal | undefined;
   return {
     add(child) {

@@ -48,7 +48,7 @@ export function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNul
     const withdraw = (): void => aborter.abort();
     const letGo = scope.hold('pipe', withdraw);
     signal?.addEventListener('abort', withdraw, { once: true });
-    // The result comes from outside the machine, so it waits for the machine's next turn.
+    // The result arrives from outside the machine, so deliver it through the run queue.
     const nextTurn = (): Promise<void> => new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()));
     return scope.guard(
       uplink(request, aborter.signal)

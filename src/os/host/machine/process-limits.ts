@@ -1,7 +1,7 @@
 /**
- * How many processes may run. They are counted by session, which is everything that descends from one container command, one
- * `kubectl exec`, one ssh login or one terminal. A fork bomb uses up its own session, and a new session can still start and end it.
- * All systemd units share one session. systemd itself can always start a command in it, because the number of units is limited.
+ * Limits the number of processes. They're counted per session, which is everything that descends from one container command, one `kubectl
+ * exec`, one ssh login or one terminal. A fork bomb fills only its own session, so a new session can still start and kill it. All systemd
+ * units share one session. systemd itself can always start a command in it, because the number of units is limited.
  */
 import { ProcessLimitError } from './process.ts';
 import { createRateLimit, type RateLimit } from './rate-limit.ts';
@@ -12,12 +12,18 @@ const CROWDED_PROCESSES = 1_536;
 const CROWDED_SESSION_PROCESSES_MAX = 16;
 /** When a machine runs this many, it starts only system processes and init's children. */
 const MACHINE_PROCESSES_MAX = 2_048;
-/** Starting processes takes time. Otherwise scripts that start each other would never let the lab's clock move. */
+/**
+ * The rate limit for starting processes in one session. Without it, scripts that start each other would keep the lab's clock from
+ * advancing.
+ */
 const STARTS = { burst: 2_048, perSecond: 500 } as const;
 /** Rate-limits units that restart each other, so that they can't stall the lab's clock. */
 const UNIT_STARTS = { burst: 256, perSecond: 100 } as const;
 
-/** An ordinary script runs a few processes at a time, close to the session's first one. Its shell paces it, so its starts aren't counted. */
+/**
+ * A session with at most this many processes and levels of nesting is an ordinary script. Its shell already paces it, so the rate limit on
+ * starts doesn't apply.
+ */
 const ORDINARY = { processes: 16, generations: 16 } as const;
 
 interface Session {
@@ -27,7 +33,7 @@ interface Session {
 
 /** The handle of a process that passed the limit check. */
 export interface Admission {
-  /** How long it waits before its program starts. */
+  /** How long the process must wait before its program starts. */
   readonly delayMs: number;
   /** From now on, each of its children starts a new session. The process itself still counts. */
   detach(): void;

@@ -14,7 +14,7 @@ import { ByNumber } from './by-number.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { Stop } from './clock.ts';
 
-/** How many completions in a row a process gets before its machine's other work has a turn. */
+/** How many results a process may receive in a row before the machine's other work gets to run. */
 const COMPLETIONS_PER_TURN = 64;
 
 export type ResourceKind = 'timer' | 'listener' | 'connection' | 'file-watch' | 'file-lock' | 'pipe' | 'relay' | 'mount' | 'terminal';
@@ -28,7 +28,7 @@ export interface ScopeOwner {
 /** A scope covers one run of a process. Exceptions from its callbacks go to `onCrash`. `onResult` is called whenever a promise of its program settles. */
 export class ProcessScope {
   state: 'running' | 'stopped' | 'dead' = 'running';
-  /** Promises handed out and not settled. */
+  /** The number of promises given to the program that haven't settled yet. */
   pendingCount = 0;
   private sinceTurn = 0;
   private held: (() => void)[] = [];
@@ -49,7 +49,7 @@ export class ProcessScope {
     return count;
   }
 
-  /** Hands a promise to the program: settles only while the scope is running. */
+  /** Wraps a promise for the program. The wrapper settles only while the process is running. */
   guard<T>(promise: Promise<T>): Promise<T> {
     if (this.state === 'dead') {
       // The process is dead, so suppress the unhandled rejection.

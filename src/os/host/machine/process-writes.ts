@@ -4,26 +4,26 @@ import type { ProcessScope } from './process-scope.ts';
 
 const IN_MEMORY = /^\/(?:dev|proc|run|sys)\//;
 
-/** A program's view of the disk's queue. Each wait is undefined while the disk keeps up. */
+/** A program's interface to the disk queue. Methods that wait return undefined instead of a promise if there's no delay. */
 export interface DiskDevice {
   readonly isBusy: boolean;
-  /** The machine's file contents that dd has found to be all zeros. A content is replaced and never changed, so one scan is enough. */
+  /** A cache of the file contents that dd has found to be all zeros. The buffers are immutable, so each needs only one scan. */
   readonly knownZeros: WeakSet<Uint8Array>;
   totals(): DiskTotals;
-  /** Takes the time of a synced write. If the program puts these bytes in a file later, they don't count again. */
+  /** Waits as long as a synchronous write of this size takes. If the program then writes the bytes to a file, they aren't counted again. */
   writeThrough(bytes: number): Promise<void> | undefined;
-  /** Counts bytes as written but not synced. Writing a file does this by itself. */
+  /** Counts bytes as written but not yet synced. File writes call it automatically. */
   noteFileWrite(path: string, length: number): void;
   /** Makes this process's next `files.sync()` wait for the unsynced bytes of all processes, as sync(2) does. */
   adoptDirty(): void;
 }
 
 export class ProcessWrites implements DiskDevice {
-  /** As in /proc/PID/io, this includes the children that have exited. */
+  /** The total bytes written. As in /proc/PID/io, it includes the children that have exited. */
   bytes = 0;
   #dirtyBytes = 0;
   #aheadBytes = 0;
-  /** Everything since the last sync was written through, so the next one has nothing to wait for. */
+  /** Whether `writeThrough` has been used since the last sync. If no bytes are dirty either, the next sync needn't wait. */
   #isWrittenThrough = false;
 
   constructor(
