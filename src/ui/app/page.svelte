@@ -33,12 +33,12 @@
   let size = $state.raw<DOMRectReadOnly>();
   $effect(() => size && views.layout.resize(size.width, size.height));
 
-  // The address bar writes first, so that the previous entry of the history keeps its title.
+  // Set the title a tick later, after the URL has changed, so that the previous history entry keeps its own title.
   $effect(() => {
     const title = tabTitle(views);
     void tick().then(() => (document.title = title));
   });
-  // A URL can outlive the task or the editor's tabs that it names.
+  // If the URL points to a task or editor tabs that no longer exist, leave that view.
   $effect(() => {
     const { lab, router, learning, addressBar, layout, workbench } = views;
     if (layout.isEditorInFront && !workbench.hasTabs) layout.show({ editor: false });

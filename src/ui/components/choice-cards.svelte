@@ -7,12 +7,12 @@
 
   interface Props {
     choices: readonly Choice[];
-    /** With a list, the user puts the cards in order. */
+    /** The chosen card's ID. If it's a list of IDs, the user puts the cards in order instead of picking one. */
     chosen: string | readonly string[] | undefined;
     onChoose: (id: string) => void;
     /** The correct answer. Setting it marks that card, and the chosen one if it's wrong. */
     answer?: string | undefined;
-    /** Short answers share a line. */
+    /** Whether the cards sit side by side, which suits short answers. */
     isInline?: boolean;
     children: Snippet<[Choice]>;
   }

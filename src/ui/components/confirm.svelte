@@ -1,10 +1,12 @@
-<!-- Asks before something is lost, below the button that opened it. The focus starts on Cancel, and returns to that button. -->
+<!--
+  A confirmation for a destructive action, shown below the button that opened it. The focus starts on Cancel, and returns to that button.
+-->
 <script lang="ts">
   import { componentTexts } from '../i18n/en/components.ts';
   import Button from './button.svelte';
 
   interface Props {
-    /** It may be left out if `action` says everything. */
+    /** The question to ask. It can be omitted if the `action` label is clear enough. */
     question?: string | undefined;
     /** The label of the confirmation button. */
     action: string;

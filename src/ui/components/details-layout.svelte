@@ -13,7 +13,7 @@
     place?: Snippet;
     sentence: string;
     why?: string;
-    /** A problem comes before the description, so that it's in view in a low dock. */
+    /** What is wrong, if anything. It's shown before the description, so that it stays visible when the dock is short. */
     problem?: Snippet;
     children: Snippet;
   }
@@ -23,7 +23,7 @@
     const verbs = currentTarget.closest('aside')?.querySelector<HTMLElement>('[data-breaks]');
     if (!verbs) return;
     verbs.focus({ preventScroll: true });
-    // Only the panel scrolls: scrollIntoView would move a page that embeds the lab, too.
+    // Scroll only the panel. scrollIntoView would also scroll a page that embeds the lab.
     const body = verbs.closest('aside > *');
     body?.scrollBy({ top: verbs.getBoundingClientRect().top - body.getBoundingClientRect().top });
   }
@@ -88,7 +88,7 @@
       grid-area: 1 / 3;
       margin-left: var(--s1h);
     }
-    /* The faults are already in view. */
+    /* Hide the shortcut to the fault buttons when they follow so closely that they're already in view. */
     :global(aside.docked) .details > :global(.to-faults:has(+ [data-breaks], + * + [data-breaks], + p + button + [data-breaks])) {
       display: none;
     }
@@ -109,7 +109,7 @@
       font-size: inherit;
     }
   }
-  /* A phone's sheet shows little more than the first sentence. */
+  /* On a phone, show the shortcut to the fault buttons, because the panel has room for little more than one sentence. */
   @container page (max-width: 599.98px) {
     :global(aside:has([data-breaks] button)) .details > :global(.to-faults) {
       display: block;

@@ -9,11 +9,11 @@
 
   interface Props extends Omit<HTMLDialogAttributes, 'children' | 'onclose'> {
     heading: string;
-    /** The heading then only names the dialog for screen readers. */
+    /** Hides the heading visually. Screen readers still use it as the dialog's name. */
     isHeadingHidden?: boolean;
     /** A `full` dialog fills most of the page, and has a Close button. */
     size?: 'small' | 'medium' | 'full';
-    /** It gets the answer that was passed to `close`, or '' after Escape. */
+    /** Called with the answer that was passed to `close`, or with '' after Escape. */
     onClose: (answer: string) => void;
     children: Snippet;
     buttons?: Snippet<[Close]>;
@@ -22,7 +22,7 @@
   const { heading, isHeadingHidden = false, size = 'small', onClose, children, buttons, ...rest }: Props = $props();
   let dialog: HTMLDialogElement;
 
-  /** Unlike unmounting the dialog, this returns the focus to where it was. */
+  /** Closes the dialog. Unlike unmounting it, this returns the focus to where it was. */
   export const close: Close = (answer) => dialog.close(answer);
 
   $effect(() => dialog.showModal());

@@ -6,10 +6,13 @@
   import CopyField from './copy-field.svelte';
   import Button from './button.svelte';
 
-  /** The message gets the `class`, so that a layout can put it where the content was. */
+  /** `class` is applied to the error message, so that a layout can put the message where the content was. */
   const { children, class: className }: { children: Snippet; class?: string | undefined } = $props();
 
-  /** Only Chromium repeats the message in the stack. The query is left out, because a shared link holds the user's files. */
+  /**
+   * Formats an error for a bug report. The message is removed from the stack, where only Chromium repeats it. The URL's query is left out,
+   * because a shared link holds the user's files.
+   */
   function detailsOf(error: unknown): string {
     const stack = error instanceof Error ? error.stack?.replace(String(error), '') : undefined;
     return [String(error), stack?.trim(), location.hash, navigator.userAgent].filter(Boolean).join('\n');

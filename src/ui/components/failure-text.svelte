@@ -17,7 +17,7 @@
   async function onclick(): Promise<void> {
     if (isRetrying) return;
     isRetrying = true;
-    // An error can quote a link's parameters, so the URL may be another site's.
+    // Download only same-origin URLs. The error text can quote a link's parameters, so it could name another site.
     const url = missing?.url?.startsWith(`${location.origin}/`) && missing.url;
     const isAvailable = !url || (await ignoreFailure(downloadOptional(url, { cache: 'reload' }), 'the message stays'))?.ok;
     isRetrying = false;

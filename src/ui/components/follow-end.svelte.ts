@@ -1,7 +1,7 @@
 /** Keeps growing content scrolled to its end, unless the user has scrolled up. */
 import type { Attachment } from 'svelte/attachments';
 
-/** Distance from the end that still counts as being there. */
+/** A scroll position within this distance of the end counts as being at the end. */
 const NEAR_END_PX = 24;
 
 /** An attachment for a scroll container. It scrolls again whenever the state that `content` reads changes. */

@@ -8,7 +8,7 @@
     load: () => Promise<{ default: Component<Props> }>;
     props?: Props;
     failedClass?: string;
-    /** This reports a failed download, where the usual message has no room. */
+    /** Reports a failed download instead of the default message. Use it where that message has no room. */
     Failure?: Component<{ error: unknown; retry: () => void }>;
   }
 
@@ -23,7 +23,7 @@
     retries++;
   }
 
-  // An await block can remount the component when an effect changes unrelated state, which would reset the component's state.
+  // Load in an effect and not in an await block. That block can remount the component when unrelated state changes, which would reset it.
   $effect.pre(() => {
     void retries;
     const of = loader;

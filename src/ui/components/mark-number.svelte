@@ -1,4 +1,4 @@
-<!-- The number of a mark. It looks the same in the lesson and in the terminal. -->
+<!-- The numbered badge for a part of a command's output that a lesson points out. It looks the same in the lesson and in the terminal. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

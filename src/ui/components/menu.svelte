@@ -8,7 +8,7 @@
     readonly title: string;
     readonly description?: string;
     readonly isDestructive?: boolean;
-    /** This makes the item a switch. */
+    /** If set, the item is an on/off switch with this state. */
     readonly isChecked?: boolean;
     readonly onChoose: () => unknown;
   }

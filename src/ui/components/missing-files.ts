@@ -1,11 +1,11 @@
 /** Recognizes a file that couldn't be downloaded. Such errors cross workers as text, so this reads their messages. */
 
-/** The messages of the lab's loader, and of browsers for an import that it can't repair. */
+/** Matches the lab loader's error, and the browsers' errors for a failed dynamic import that the loader couldn't recover from. */
 const MESSAGES = /the file (\S+) could not be loaded|dynamically imported module|Importing a module script failed/;
 
 interface MissingFile {
   readonly url: string | undefined;
-  /** The whole sentences that come before the error. */
+  /** The complete sentences of the text that precede the download error. */
   readonly introduction: string;
 }
 

@@ -3,7 +3,7 @@
   import type { HTMLAttributes } from 'svelte/elements';
 
   interface Props extends HTMLAttributes<HTMLDivElement> {
-    /** An error is announced at once. Give any other notice a `role` if it should be announced. */
+    /** Screen readers announce an `error` at once. Give any other notice a `role` if it should be announced. */
     tone?: 'info' | 'warning' | 'error';
     /** A banner spans its region, with a paragraph and then buttons on one line. */
     isBanner?: boolean;

@@ -8,7 +8,7 @@
   interface Props {
     label: string;
     role?: 'dialog' | 'menu';
-    /** The button spreads these attributes. */
+    /** Renders the button that opens the popover. It must spread the given attributes onto that button. */
     trigger?: Snippet<[HTMLButtonAttributes]> | undefined;
     /** Without a button, the popover opens at once beside this element. */
     anchor?: HTMLElement | undefined;

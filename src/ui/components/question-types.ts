@@ -2,9 +2,9 @@
 
 export interface Question {
   readonly title: string;
-  /** The question is about this literal text, such as a URL. */
+  /** Literal text that the question is about, such as a URL. */
   readonly code?: string;
-  /** It cancels the question while that is open. */
+  /** Aborting this signal cancels the open question. */
   readonly signal?: AbortSignal;
   readonly lines?: readonly string[];
   /** The buttons after Cancel. */

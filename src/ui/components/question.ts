@@ -1,4 +1,6 @@
-/** Asks a question in a modal dialog. The dialog belongs to no view, because a drop can lead to one anywhere on the page. */
+/**
+ * Asks a question in a modal dialog. The dialog is mounted outside the views, because dropping a file anywhere on the page can trigger one.
+ */
 import { mount, unmount } from 'svelte';
 import QuestionDialog from './question-dialog.svelte';
 import type { Question } from './question-types.ts';

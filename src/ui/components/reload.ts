@@ -1,4 +1,7 @@
-/** A reload without a server or an offline copy would replace the running lab with the browser's error page. */
+/**
+ * Reloads the page only if it's reachable. Without a server or an offline copy, a reload would replace the running lab with the browser's
+ * error page.
+ */
 import { ignoreFailure } from '#stdlib';
 
 const RESPONSE_LIMIT_MS = 10_000;
@@ -10,7 +13,7 @@ export async function canReload(): Promise<boolean> {
   return (await ignoreFailure(fetching, 'the answer is no'))?.ok ?? false;
 }
 
-/** Resolves to false if the page stays. */
+/** Reloads the page, or resolves to false if it can't be loaded again. */
 export async function reloadIfPossible(): Promise<boolean> {
   const isPossible = await canReload();
   if (isPossible) location.reload();

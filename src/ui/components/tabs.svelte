@@ -20,7 +20,7 @@
   const value = $derived(items.includes(chosen!) ? String(items.indexOf(chosen!)) : '');
   let widthPx = $state(0);
 
-  /** A hidden row can't scroll, so this runs again when its width changes. */
+  /** Scrolls a tab to the middle of the row. It runs again when the row's width changes, because a hidden row can't scroll. */
   function reveal({ parentElement, offsetLeft, offsetWidth }: HTMLElement): void {
     parentElement?.scrollTo({ left: offsetLeft + offsetWidth / 2 - widthPx / 2 });
   }
@@ -29,7 +29,7 @@
 <Tabs.Root activationMode="manual" bind:value={() => value, (at) => onChoose(items[Number(at)]!)}>
   {#snippet child({ props })}
     <div {...props} class="tab-row" bind:clientWidth={widthPx}>
-      <!-- A tab list may hold only tabs, so it names them instead of wrapping them and their Close buttons. -->
+      <!-- A tab list may contain only tabs, so it references them with `aria-owns` instead of wrapping them and their Close buttons. -->
       <Tabs.List aria-label={label} aria-owns={items.map((_, at) => `${id}-${at}`).join(' ')} hidden={items.length === 0} />
       {#each items as item, at (at)}
         {@const isChosen = item === chosen}

@@ -1,6 +1,9 @@
 /** Splits text so that characters without a glyph can be shown by their code points. Pure. */
 
-/** Control and format characters (escape, direction marks, zero width), unusual spaces, and enough ordinary ones to push text out of sight. */
+/**
+ * Matches control and format characters (escape, direction marks, zero width), unusual spaces, and runs of ordinary spaces long enough to
+ * push text out of sight.
+ */
 const INVISIBLE = /( {40,}|(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}])/u;
 
 /** A run of ordinary text, or the name of an invisible character: `U+001B`, `U+0020×80`. */

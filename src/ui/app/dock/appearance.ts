@@ -34,11 +34,11 @@ export function applyAppearance({ background, text, accent, font }: DockAppearan
   const root = document.documentElement;
   for (const name of ['--panel', '--bg', '--ink', '--accent', '--sans']) root.style.removeProperty(name);
   const token = (name: string): string => getComputedStyle(root).getPropertyValue(name);
-  // The host's web fonts aren't available in the frame.
+  // Keep the lab's fonts as a fallback, because the host's web fonts aren't available in the frame.
   if (font) root.style.setProperty('--sans', `${font}, ${token('--sans')}`);
   const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
   if (!canvas || root.dataset['looks'] !== 'normal') return;
-  /** Painting resolves every color syntax, and transparency too. */
+  /** Converts a CSS color in any syntax to RGB, by painting it on a canvas over the panel's background. */
   const paint = (color: string): Rgb => {
     for (const layer of [token('--panel'), color]) {
       canvas.fillStyle = layer;

@@ -23,7 +23,7 @@
   import { applyAppearance } from './appearance.ts';
   import NodeSummary from './node-summary.svelte';
 
-  /** Higher notices would leave the terminal only a few rows. */
+  /** The notices' maximum height. Any more would leave the terminal only a few rows. */
   const NOTICES_MAX_PX = 60;
   const DIALOG_CHECK_MS = 200;
 
@@ -39,7 +39,7 @@
 
   layout.show({ terminal: panels[0] === 'terminal' });
 
-  // A view has to be visible before its own effects can focus it.
+  // Show the requested view before the DOM updates, because it has to be visible before its own effects can focus it.
   $effect.pre(() => {
     if (terminals.isKeyboardWanted || terminals.waitingLines.length > 0) layout.show({ terminal: true });
   });
@@ -50,7 +50,7 @@
     workbench.showEditor(true);
   });
   $effect(() => (needsRoom ? untrack(() => dock.borrowRoom()) : undefined));
-  // A dialog takes the focus when it opens, but no event says that it was unmounted.
+  // Poll while a dialog is open. Its opening shows up as a focus event, but no event says that it was unmounted.
   $effect(() => (hasDialog ? every(DIALOG_CHECK_MS, checkDialog) : undefined));
   $effect(() => {
     applyAppearance(dock.appearance);

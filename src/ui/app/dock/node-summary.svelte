@@ -20,7 +20,7 @@
   const pods = $derived(podsByNode(lab.pods.all.filter((pod) => !isSystemPod(pod))));
   const nodes = $derived(lab.nodes.all.map((node) => ({ name: node.metadata.name, labels: nodeStatusLabels(node) })).sort(byCountedName));
 
-  /** The button disappears, so the map's tab takes the focus. */
+  /** Opens the map and focuses its tab, because the button that was clicked disappears. */
   async function openMap(): Promise<void> {
     router.go('map');
     await tick();
@@ -29,7 +29,7 @@
 </script>
 
 <section class="flex-column" aria-label={texts.title}>
-  <!-- A panel that was open before the terminal would cover the scene that a cause links to. -->
+  <!-- A click here closes any panel that was left open. It would cover the scene that a diagnosis in the headline links to. -->
   <div class="head flex-row" onclickcapture={() => router.adjust({ panel: undefined })}>
     <ClusterHeadline />
     <Button variant="quiet" onclick={openMap}>{texts.openMap} <Icon name="ChevronRight" /></Button>
@@ -72,7 +72,7 @@
     margin: 0;
     font-size: var(--text);
   }
-  /* A cause has its own link, and needs the room. */
+  /* Hide the map button while the headline shows a diagnosis, which has its own link and needs the room. */
   .head > :global(h2.diagnosis + button) {
     display: none;
   }
@@ -95,7 +95,7 @@
     gap: var(--s1) var(--s1h);
     min-width: 0;
   }
-  /* The terminal needs the width more. */
+  /* On a narrow page, hide the summary and give its width to the terminal. */
   @container page (max-width: 1099.98px) {
     section {
       display: none;

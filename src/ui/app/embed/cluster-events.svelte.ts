@@ -21,13 +21,14 @@ function emitEtcdEvents(link: ParentLink, view: LabView): void {
   });
 }
 
-/** To be called within an effect. */
+/** Sends the cluster's events to the host page. Call it within an effect. */
 export function emitClusterEvents(link: ParentLink, view: LabView): void {
   let emittedId = 0;
   $effect(() => view.lab?.on('error', (error) => link.emit('error', error)));
   $effect(() => {
     if (view.phase === 'failed') link.emit('error', { message: untrack(() => view.problem) });
-    // A restored cluster becomes ready again, and its term may be lower.
+    // Reading `isRestoring` reruns this effect after a restore, so `ready` is sent again and etcd's term, which may be lower, is tracked
+    // afresh.
     if (view.phase !== 'ready' || !view.lab || view.isRestoring) return;
     link.emit('ready', { version: view.lab.version, protocol: PROTOCOL });
     emitEtcdEvents(link, view);

@@ -39,7 +39,10 @@
   const hasWork = $derived(hasView || firstBeside !== undefined);
   const session = $derived(learning.session);
   const isLearning = $derived(session !== undefined || ((parameters.task ?? parameters.lesson) !== undefined && !lab.lab));
-  /** The etcd task never stands in for a lesson or task that couldn't be opened. Blank machines have no etcd. */
+  /**
+   * Whether to offer the built-in etcd exercise. It's not offered if the URL names a lesson or task, even one that couldn't be opened, or
+   * on blank machines, which have no etcd.
+   */
   const offersTask = $derived(
     panels.includes('lesson') &&
       hasBuiltInContent() &&
@@ -47,7 +50,7 @@
       (lab.spec ?? parameters.spec).controlPlanes !== 0,
   );
   const hasLesson = $derived(isLearning && panels.includes('lesson'));
-  /** Lessons need the time bar, because they ask the learner to step time and change its speed. */
+  /** Whether the time bar is shown. Lessons need it, because they ask the learner to step time and change its speed. */
   const hasTime = $derived(panels.includes('timeline') || (isLearning && !parameters.isConfined));
   const isTerminalAlone = $derived(hasTerminal && !hasWork && !hasLesson);
   const px = $state({ workWidth: 0, top: 0, foot: 0 });
@@ -57,7 +60,7 @@
   const hasStrip = $derived(hasView && showsStrip(views));
   const usualTerminalPx = $derived(hasLesson && !learning.task ? WANTED_PX.sixRows : WANTED_PX.terminalBelow);
   const terminalPx = $derived(terminals.heightPx ?? usualTerminalPx);
-  /** A panel never covers the view. If they don't fit side by side, it goes below. */
+  /** Whether the panel goes below the view, because they don't fit side by side. A panel never covers the view. */
   const isPanelBelow = $derived(px.workWidth < (hasLesson ? 900 : 700));
   const workPx = $derived.by(() => {
     if (!hasWork) return 0;
@@ -75,12 +78,12 @@
   $effect(() => {
     if ((isTabbed || isSideBySide) && hasTerminal) terminals.resetHeight();
   });
-  // With no view behind it, a panel cannot be closed.
+  // If the embed has no view, reopen a panel whenever none is open.
   $effect(() => {
     if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
   });
   $effect(() => {
-    // Beside a lesson, the terminal takes its height from the scene, so the frame stays as it is.
+    // Beside a lesson, count the terminal's default height. Resizing the terminal then changes the scene's height and not the frame's.
     const sharedPx = hasLesson ? usualTerminalPx : terminalPx;
     const belowPx = px.foot + (isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? sharedPx : 0);
     const mainPx = isTabbed ? WANTED_PX.lesson : Math.max(hasLesson ? WANTED_PX.lesson : 0, workPx + belowPx);

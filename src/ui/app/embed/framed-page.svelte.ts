@@ -16,7 +16,7 @@ function oneOf<Choice extends string>(choices: readonly Choice[], asked: string)
   return found;
 }
 
-/** To be called within an effect. */
+/** Creates the object that handles the host page's calls. Call it within an effect. */
 export function framedPage(views: Views, onRun: (run: TerminalRun) => void): FramedPage {
   const { lab: view, learning, preferences, startup } = views;
   const waiting: (() => void)[] = [];
@@ -27,7 +27,8 @@ export function framedPage(views: Views, onRun: (run: TerminalRun) => void): Fra
   async function lab(): Promise<Lab> {
     if (!isDecided()) await new Promise<void>((resolve) => waiting.push(resolve));
     if (!view.lab) throw new Error(view.problem || 'this cluster runs in another tab or frame');
-    // Calls through `window.lab` count as a script's, so they resume an embed that is out of view. The page's own calls don't.
+    // Prefer `window.lab`: calls through it count as coming from a script, and resume an embed that is scrolled out of view. Calls through
+    // `view.lab` don't.
     return window.lab ?? view.lab;
   }
   return {
@@ -45,12 +46,12 @@ export function framedPage(views: Views, onRun: (run: TerminalRun) => void): Fra
         const { lessons } = await lab();
         await lessons.list();
         if (!learning.course) throw new Error('a lesson needs a frame of its own, but this one shows the cluster of another frame');
-        // A host may ask for its lesson at every visit, which must not discard the stored attempt.
+        // Resume a stored attempt rather than discard it, because a host may request its lesson on every page load.
         if (learning.lesson?.lesson.id === id && !learning.attempt?.subject.isResumed) await lessons.open(id, step);
         else await (step === undefined ? learning.course.choose(id) : learning.course.resume(id, step));
       } catch (cause) {
         if (!isOwnLesson(id)) throw cause;
-        // The reason may quote a file of this site, which the parent has no right to read.
+        // Show the reason only inside the lab. It may quote a file of this site, which the host page must not be able to read.
         view.notify(reasonOf(cause), 'bad');
         throw new Error('the lesson cannot be opened; the lab shows why', { cause });
       }

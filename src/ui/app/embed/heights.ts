@@ -7,7 +7,7 @@ import { layoutFor, type MapLayout, type RowNeeds } from '../../features/cluster
 import { FIRST_CLUSTER } from '../../model/first-cluster.ts';
 import { zoomOf } from '../../components/styles/zoom-of.ts';
 
-/** The heights of the parts that scroll by themselves. A lesson's is fixed, so that its footer stays put. */
+/** Preferred heights of the regions that have their own scrollbar. The lesson's height is fixed, so that its footer doesn't move. */
 export const WANTED_PX = {
   view: 460,
   panel: 360,
@@ -20,11 +20,11 @@ export const WANTED_PX = {
 } as const;
 const MAP = { leastPx: 200, mostPx: 900, stepPx: 4, headlinePx: 32, podLines: 1 };
 
-/** The rows of the map for a cluster of this shape. */
+/** Returns the map's rows for a cluster with this spec. */
 export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
   const { topology, controlPlanes = 1, etcdMembers = 3, workers = 1, hosts = [] } = { ...FIRST_CLUSTER, ...shape };
   const isExternal = topology === 'external';
-  // A frame keeps its height, so blank machines get the room that a cluster on them will need.
+  // Reserve room for the cluster that will be installed on the blank machines, so that the frame doesn't have to grow later.
   if (controlPlanes === 0) return rowsOf({ controlPlanes: 1, workers: Math.max(0, hosts.length - 1) });
   return [
     { machines: controlPlanes, hasPlane: true, hasEtcd: !isExternal, podLines: () => 0, hasFault: true },
@@ -34,7 +34,7 @@ export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
   ].filter(({ machines }) => machines > 0);
 }
 
-/** The least height at which the map has cards wherever the width allows them, and doesn't have to squeeze them. */
+/** Returns the smallest height at which the map isn't dense and uses the same card sizes as it would with unlimited height. */
 export function mapHeightPx(shape: Partial<ClusterSpec>, width: number): number {
   const rows = rowsOf(shape);
   const best = layoutFor({ width, height: Infinity }, rows);

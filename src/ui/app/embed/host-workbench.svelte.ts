@@ -12,7 +12,7 @@ import { every } from '../../state/updates/every.ts';
 import { dock } from '../dock/dock.svelte.ts';
 
 const COMMANDS_LENGTH_MAX = 200_000;
-/** A file waits this long for earlier commands, which may change the directory but may also never end. */
+/** How long opening a file waits for earlier commands. They may change the directory, but they may also never end. */
 const EARLIER_COMMANDS_MS = 1_500;
 const SHELL_OPENS_MS = 10_000;
 
@@ -50,7 +50,9 @@ function offerExit({ lab, terminals }: Views, login: string): void {
   lab.notices.add(message, 'plain', { label: () => dockTexts().wrongShell.exit, run });
 }
 
-/** Call it within an effect. Calls wait while the cluster is starting or another tab has it. */
+/**
+ * Creates the host's terminal and editor calls, which wait while the cluster is starting or runs in another tab. Call it within an effect.
+ */
 export function hostWorkbench(
   views: Views,
   emit: (run: TerminalRun) => void,

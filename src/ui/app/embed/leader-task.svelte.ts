@@ -19,7 +19,7 @@ interface TaskStep {
   readonly act?: (() => Promise<void> | void) | undefined;
 }
 
-/** Each cluster gets a new instance. */
+/** The exercise's state. Each cluster gets a new instance. */
 export class LeaderTask {
   guess = $state<Guess>();
   readonly #view: LabView;
@@ -45,7 +45,7 @@ export class LeaderTask {
     return { number: 1, label: texts.ask, verb: texts.cut, act: leader && (() => this.#cut(leader.machine)) };
   }
 
-  /** The latest failover message. While a new leader is in charge, it stays on the election, which explains the outcome. */
+  /** The latest failover message. Once there's a new leader, it keeps showing the election's message, which explains the outcome. */
   get statusText(): string {
     const { steps = [], phase } = this.#view.failover.story ?? {};
     const latest = steps.findLast(({ key }) => phase !== 'led' || key.startsWith('led/'));

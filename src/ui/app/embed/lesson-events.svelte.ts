@@ -4,7 +4,7 @@ import type { ParentLink, Progress } from '#lab/embedding';
 import type { OpenLesson } from '#lessons';
 import type { Views } from '../../state/context.ts';
 
-/** Undefined without a lesson. */
+/** Returns the open lesson's progress, or undefined if no lesson is open. */
 export function progressOf(open: OpenLesson | undefined): Progress | undefined {
   if (!open) return undefined;
   const { step, passed, phase } = open.session.state;
@@ -13,7 +13,7 @@ export function progressOf(open: OpenLesson | undefined): Progress | undefined {
   return { lesson: open.lesson.id, step: Math.min(step + 1, steps), steps, score, done: phase === 'finished' };
 }
 
-/** To be called within an effect. */
+/** Sends the open lesson's progress and completion to the host page. Call it within an effect. */
 export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): void {
   let emitted: { readonly session: OpenLesson['session']; readonly step: number } | undefined;
   function emitStep(open: OpenLesson): void {
@@ -25,7 +25,7 @@ export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): vo
     const progress = progressOf(open)!;
     const { lesson, step, score, done } = progress;
     link.emit('progress', progress);
-    // A resumed attempt's completion has already been reported.
+    // Don't report completion again when a finished attempt is resumed.
     if (done && isFirst && learning.attempt?.subject.isResumed) return;
     if (done) {
       const seconds = Math.round((learning.course?.progress.all.lessons.get(lesson)?.spentMs ?? 0) / 1_000);
@@ -44,7 +44,7 @@ export function emitLessonEvents(link: ParentLink, { lab, learning }: Views): vo
   );
 }
 
-/** To be called within an effect. An exam's grades stay in the exam. */
+/** Sends each new task grade to the host page, except during an exam. Call it within an effect. */
 export function emitTaskEvents(link: ParentLink, { learning }: Views): void {
   const grade = $derived(learning.task?.isExam ? undefined : learning.task?.grade);
   $effect(() => {

@@ -13,6 +13,6 @@ export async function timeNextWrite(lab: Lab): Promise<number> {
   return Math.round((stored - began) * 10) * 100;
 }
 
-/** No answer is correct for a time between three and ten seconds. */
+/** Whether the learner's guess matches the measured time. Between three and ten seconds, every guess is wrong. */
 export const isRight = (guess: Guess, tookMs: number): boolean =>
   ({ under: tookMs < 1_000, seconds: tookMs >= 1_000 && tookMs <= 3_000, over: tookMs > 10_000 })[guess];

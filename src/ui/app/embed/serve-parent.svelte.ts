@@ -21,7 +21,7 @@ function emitHeight(link: ParentLink): () => void {
   return () => observer.disconnect();
 }
 
-/** The page starts over when its cluster moves to another frame or tab. The calls that arrive meanwhile wait here for the next one. */
+/** Buffers the host's calls while the page is being recreated, which happens when its cluster moves to another frame or tab. */
 let missed: MessageEvent[] | undefined;
 const keepMessage = (message: MessageEvent): void => void missed?.push(message);
 

@@ -15,7 +15,7 @@ export interface Box {
   readonly height: number;
 }
 
-/** An arrow from the client, or for Raft from the leader. */
+/** An arrow from a client to its server, or from the Raft leader to a follower. */
 interface Wire {
   readonly points: readonly Point[];
   readonly isRaft?: boolean;
@@ -34,7 +34,7 @@ const CARD = { leastPx: 108, mostPx: 190, gapPx: 6 };
 const LEAST_WIDTH_PX = 3 * (CARD.leastPx + CARD.gapPx);
 const LINE_PX = 24;
 const ROW_GAP_PX = 26;
-/** Wires run this far inside a card's edge, beside its name and its indented parts. */
+/** The distance from a card's edge to the wires inside it, which run beside the card's name and components. */
 const LANE_PX = 8;
 
 const centerOf = ({ x, width }: Box): number => x + width / 2;
@@ -42,7 +42,7 @@ const bottomOf = ({ y, height }: Box): number => y + height;
 const middleOf = ({ y, height }: Box): number => y + height / 2;
 const rightOf = ({ x, width }: Box): number => x + width;
 
-/** Runs vertically to `y`, across, and vertically again. */
+/** Returns a wire that runs vertically to `y`, then horizontally, then vertically to `to`. */
 const viaRow = (from: Point, y: number, to: Point): Wire => ({ points: [from, [from[0], y], [to[0], y], to] });
 const viaColumn = (from: Point, x: number, to: Point): Wire => ({ points: [from, [x, from[1]], [x, to[1]], to] });
 
@@ -62,7 +62,7 @@ function partOf({ x, y, width }: Box, line: number, label: string, indentPx = 4)
   return { kind: 'part', label, x: x + indentPx, y: y + line * LINE_PX, width: width - 2 * indentPx, height: LINE_PX - 4 };
 }
 
-/** If the names don't all fit, the last card stands for the rest. */
+/** Lays out a centered row of cards. If the names don't all fit, the last card shows how many are left out. */
 function rowOf(names: readonly string[], y: number, parts: number, widthPx: number, texts: Texts): Box[] {
   const room = Math.floor(widthPx / (CARD.leastPx + CARD.gapPx));
   const labels = names.length > room ? [...names.slice(0, room - 1), texts.more(names.length - room + 1)] : names;
@@ -74,7 +74,7 @@ function rowOf(names: readonly string[], y: number, parts: number, widthPx: numb
 const membersIn = (cards: readonly Box[], line: number, { parts }: Texts): Box[] =>
   cards.map((card, at) => (at === 0 ? { ...partOf(card, line, parts.leader), kind: 'leader' } : partOf(card, line, parts.follower)));
 
-/** Blank machines have no parts and no wires. */
+/** The diagram of blank machines: one row of cards, without components or wires. */
 export function hostsDiagram({ hosts = [] }: Partial<ClusterSpec>, widthPx: number, texts: Texts): Diagram {
   const width = Math.max(widthPx, LEAST_WIDTH_PX);
   return {
@@ -87,7 +87,7 @@ export function hostsDiagram({ hosts = [] }: Partial<ClusterSpec>, widthPx: numb
   };
 }
 
-/** Requests run from top to bottom: kubelets, the load balancer, API servers, etcd. */
+/** The diagram of a whole cluster. Requests run from top to bottom: kubelets, the load balancer, API servers, etcd. */
 export function clusterDiagram(shape: Partial<ClusterSpec>, widthPx: number, texts: Texts): Diagram {
   const { isExternal, ...names } = namesOf(shape);
   const { parts } = texts;
@@ -126,7 +126,7 @@ export function clusterDiagram(shape: Partial<ClusterSpec>, widthPx: number, tex
 const quorumText = (members: number, texts: Texts): string =>
   members === 1 ? texts.onlyMember : texts.quorum(members, Math.floor(members / 2) + 1);
 
-/** The leader is on the left, and its followers are on the right. */
+/** The diagram of etcd, with the leader on the left and its followers on the right. */
 export function etcdDiagram(shape: Partial<ClusterSpec>, widthPx: number, texts: Texts): Diagram {
   const [first, ...others] = namesOf(shape).members;
   const width = Math.max(widthPx, LEAST_WIDTH_PX);

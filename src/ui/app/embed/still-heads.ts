@@ -1,4 +1,4 @@
-/** The build replaces this file (scripts/still-heads.ts). */
+/** Lesson and task metadata for an embed's placeholder. The build replaces this file with the real data (scripts/still-heads.ts). */
 import type { ClusterSpec } from '#lab';
 import type { Language } from '../../i18n/languages.ts';
 
@@ -8,5 +8,5 @@ export interface StillHead {
   readonly shape: Partial<ClusterSpec>;
 }
 
-/** By `lesson/ID` and `task/ID`. */
+/** Keyed by `lesson/ID` or `task/ID`. */
 export const STILL_HEADS: Readonly<Record<string, StillHead>> = {};

@@ -19,7 +19,7 @@
 
   /** The height of the lab's header, task and collapsed terminal. Reserving it keeps the host page from shifting when the lab starts. */
   const AROUND_MAP_PX = 148;
-  /** The title, the caption, the button and the line below it. */
+  /** The combined height of the title, the caption, the button and the line below it. */
   const AROUND_DIAGRAM_PX = 170;
   const PADDING_PX = 16;
   /** The defaults for a lesson's `cluster`. */
@@ -50,7 +50,9 @@
   }
   let loading = load();
 
-  /** Without its file, the lab would start a cluster that has nothing to do with the lesson. */
+  /**
+   * Starts the lab only if the lesson's file has loaded, and retries a failed load first. Otherwise the cluster wouldn't match the lesson.
+   */
   async function start(): Promise<void> {
     if (problem) loading = load();
     await loading;

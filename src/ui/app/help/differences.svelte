@@ -6,7 +6,7 @@
   import { readMarkdown } from './markdown-blocks.ts';
   import FailureText from '../../components/failure-text.svelte';
 
-  // The page is loaded as text, from the one place where it is written.
+  // Import the docs page as raw text, so that the Help view needs no copy of it.
   const pages = import.meta.glob<string>('/docs/reference/DIFFERENCES.md', { query: '?raw', import: 'default' });
 
   const texts = $derived(helpTexts().differences);

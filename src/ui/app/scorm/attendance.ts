@@ -1,6 +1,6 @@
 /**
- * Keeps a learner's record and the platform in step, while other windows may do the same. Each change is reported at once, because a
- * page that is closing can't be sure to reach a server.
+ * Synchronizes a learner's record with the SCORM platform, while other windows may be doing the same. Each change is reported at once,
+ * because a page that is closing can't be sure to reach a server.
  */
 import type { Language } from '../../i18n/languages.ts';
 import type { scormTexts } from '../../i18n/scorm-texts.ts';
@@ -10,7 +10,7 @@ import { countedOf, lessonLeft, resumed, standingOf, storedIn, withChanges, with
 import type { Session } from './run-time.ts';
 import { recordIn, suspendDataOf } from './suspend-data.ts';
 
-/** Sets the line above the lab. */
+/** Sets the status line above the lab. */
 export type ShowStatus = (text: (texts: (typeof scormTexts)[Language]) => string, tone?: 'problem') => void;
 
 interface Attendance {
@@ -21,10 +21,13 @@ interface Attendance {
   readonly end: () => void;
 }
 
-/** `instanceof Error` is false for an error from the platform's window. */
+/** Returns an error's message without using `instanceof Error`, which is false for an error from the platform's window. */
 export const messageOf = (error: unknown): string => String((error as Partial<Error> | undefined)?.message ?? error);
 
-/** `path` tells this package from the others of its origin. Throws if the platform's record can't be read. */
+/**
+ * Starts synchronizing the record. `path` distinguishes this package from others on the same origin. Throws if the platform's record can't
+ * be read.
+ */
 export function attend(session: Session, { steps, assignment, known }: ScormPackage, path: string, showStatus: ShowStatus): Attendance {
   const counted = countedOf(steps, assignment?.tasks ?? []);
   let seenData = session.suspendData();
@@ -39,7 +42,10 @@ export function attend(session: Session, { steps, assignment, known }: ScormPack
     hasChanges ||= text !== storedIn(record, key);
     record = withStored(record, key, text, counted);
   }
-  /** Merges what other windows have reported. `next` runs only if that could be read. */
+  /**
+   * Merges in the changes that other windows have reported to the platform, and then calls `next`. If reading them fails, `next` is
+   * skipped.
+   */
   function refresh(next?: () => void): void {
     if (!isReporting) return;
     try {
@@ -59,7 +65,7 @@ export function attend(session: Session, { steps, assignment, known }: ScormPack
       hasChanges = false;
       showStatus(({ reported }) => reported(score, progress === 1));
     } finally {
-      // Mark this window's own write as seen. It may be packed with losses, and must not be merged back over the full record.
+      // Mark this window's own write as seen. Packing may have dropped data from it, so it must not be merged back into the full record.
       if (session.suspendData() === suspendData) seenData = suspendData;
     }
   }

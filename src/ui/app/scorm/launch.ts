@@ -38,7 +38,8 @@ export function launch(described: ScormPackage): void {
   } catch (error) {
     showStatus(({ notBegun }) => notBegun(messageOf(error)), 'problem');
   }
-  // A platform's packages share one origin, so they would compete for a stored cluster and show it to the next learner.
+  // Use an in-memory cluster. All packages on a platform share one origin, so they would compete for a stored cluster, and the next learner
+  // would see it.
   const query = new URLSearchParams({ ephemeral: '1' });
   if (described.language) query.set('lang', language);
   if (lesson) query.set('lesson', lesson);
@@ -46,6 +47,6 @@ export function launch(described: ScormPackage): void {
     if (ids.length > 0) query.set(name, ids.join(','));
   frame.src = `index.html?${query}${lesson ? '' : '#learn'}`;
   document.body.append(line, frame);
-  // A page restored from the back/forward cache has already ended its SCORM session.
+  // Reload a page that is restored from the back/forward cache, because it has already ended its SCORM session.
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 }

@@ -8,17 +8,17 @@ export interface Standing {
   readonly progress: number;
 }
 
-/** One learner in one package. */
+/** One learner's progress in one SCORM package. */
 export interface LearnerRecord {
   /** Lesson progress in the lab's storage format. It's undefined until the lab first writes it. */
   readonly progress?: { readonly lessons: Readonly<Record<string, LessonProgress>> };
   readonly practice?: { readonly tasks: Readonly<Record<string, TaskResult>> };
   /**
-   * For each graded lesson and task, the most steps that the learner did, and the most that passed including skipped ones. Neither ever
-   * decreases.
+   * The best step counts for each graded lesson and task. `own` counts the steps that the learner did, and `passed` includes skipped ones.
+   * Neither ever decreases.
    */
   readonly best: Readonly<Record<string, readonly [own: number, passed: number]>>;
-  /** The highest standing so far. It holds when a later package counts more lessons. */
+  /** The highest score and progress so far. They don't drop if a later version of the package has more lessons. */
   readonly reached?: Standing;
   /** The quiz results, as the lab stores them. */
   readonly quizzes?: string;
@@ -27,7 +27,7 @@ export interface LearnerRecord {
 }
 
 const TASK = 'task:';
-/** A task with full points is worth as much as a typical lesson. */
+/** The number of lesson steps that a task with full points is worth. It matches a typical lesson. */
 const TASK_STEPS = 4;
 const KEYS = { progress: 'tabernetes-progress', practice: 'tabernetes-tasks', quizzes: 'tabernetes-quizzes' } as const;
 
@@ -73,7 +73,10 @@ export function withStored(record: LearnerRecord, key: string, text: string, cou
   return withBest({ ...record, [key === KEYS.progress ? 'progress' : 'practice']: JSON.parse(text) as unknown }, counted);
 }
 
-/** The record after another window has changed the platform's from `before` to `after`. It takes the changed stores, and loses no points. */
+/**
+ * Merges another window's change of the platform's record, from `before` to `after`, into `record`. Changed stores are copied over, and the
+ * score never drops.
+ */
 export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: Counted): LearnerRecord {
   return [...Object.values(KEYS), ...Object.keys(after.others ?? {})].reduce(
     (merged, key) => {
@@ -85,8 +88,8 @@ export function withChanges(record: LearnerRecord, before: LearnerRecord, after:
 }
 
 /**
- * A stored record in this package, which may count more lessons than the one that wrote it. A record without `reached` names the lessons
- * that its package counted in `best`, so its standing follows from those.
+ * Adapts a stored record to this package, which may grade more lessons than the package that wrote it. If the record lacks `reached`, that
+ * is computed from the lessons listed in `best`.
  */
 export function resumed(record: LearnerRecord, counted: Counted): LearnerRecord {
   const earlier = Object.entries(counted).filter(([id]) => id in record.best);
@@ -94,7 +97,10 @@ export function resumed(record: LearnerRecord, counted: Counted): LearnerRecord 
   return withBest({ ...record, ...(reached && { reached }) }, counted);
 }
 
-/** Each step is worth the same. Predictions and quizzes aren't graded, and a step that the lab played is progress without points. */
+/**
+ * Computes score and progress, with all steps weighted equally. Predictions and quizzes aren't graded, and a skipped step adds progress but
+ * no points.
+ */
 export function standingOf({ best, reached }: LearnerRecord, counted: Counted): Standing {
   const lessons = Object.entries(counted);
   const all = lessons.reduce((sum, [, steps]) => sum + steps, 0);

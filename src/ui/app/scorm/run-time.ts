@@ -7,7 +7,7 @@ export type ScormApi = Readonly<Record<string, (...values: string[]) => unknown>
 
 /** The data sent to the platform. */
 interface Report extends Standing {
-  /** Undefined leaves the platform's data as it is. */
+  /** The value for `cmi.suspend_data`. Undefined leaves it unchanged. */
   readonly suspendData: string | undefined;
   readonly sessionMs: number;
 }
@@ -36,14 +36,17 @@ const DIALECTS = {
   },
 } as const;
 
-/** The error codes of a successful read: no error, and SCORM 2004's "not initialized" on a first visit. */
+/** The error codes of a successful read: no error, and SCORM 2004's "not initialized" on a first launch. */
 const READ_CODES: readonly string[] = ['0', '403'];
-/** A platform may also leave an element unimplemented, as SCORM 1.2 allows for the mode and the score's range. */
+/** Also accepts the codes for an unimplemented element. SCORM 1.2 lets a platform omit the mode and the score's range. */
 const OPTIONAL_READ_CODES: readonly string[] = [...READ_CODES, '401', '402'];
-/** These go from lowest to highest. Any other status, such as "not attempted", is lower still. */
+/** Statuses from lowest to highest. Any other status, such as "not attempted", is lower still. */
 const STATUSES: readonly string[] = ['incomplete', 'failed', 'completed', 'passed'];
 
-/** Compares a standing with the platform's. Returns the higher one, and the elements that raise the platform's to it. */
+/**
+ * Compares the score and progress with the platform's. Returns the higher values, and the SCORM elements to write to bring the platform up
+ * to them.
+ */
 function raise(
   version: ScormVersion,
   { score, progress }: Standing,
@@ -68,25 +71,28 @@ function raise(
 
 const upFrom = (from: Window | null): readonly Window[] => (from ? [from, ...(from.parent === from ? [] : upFrom(from.parent))] : []);
 
-/** The nearest API in the windows above `from`, or above the one that opened them. Windows of other origins are passed over. */
+/** Finds the nearest SCORM API in the ancestor windows of `from`, and then in those of its opener. Cross-origin windows are skipped. */
 export function findApi(version: ScormVersion, from: Window): ScormApi | undefined {
   const { api, prefix } = DIALECTS[version];
   const windows = [...upFrom(from), ...upFrom(from.top?.opener as Window | null)];
-  // A cross-origin window's prototype is null.
+  // Skip cross-origin windows, which are recognized by their null prototype.
   const found = windows
     .filter((each) => Object.getPrototypeOf(each) !== null)
     .map((each) => Reflect.get(each, api) as ScormApi | undefined);
   return found.find((each) => typeof each?.[`${prefix}Initialize`] === 'function');
 }
 
-/** One visit of a student to a package. */
+/** A SCORM session: one launch of the package by one student. */
 export interface Session {
   readonly student: string | undefined;
-  /** It's false without credit, and in browse and review mode. */
+  /** Whether results count. False if the launch is for no credit, or in browse or review mode. */
   readonly isCounted: boolean;
   readonly suspendLengthMax: number;
   suspendData(): string;
-  /** Never lowers a score or a status, and returns the platform's standing. If one element is rejected, the others are still sent. */
+  /**
+   * Sends a report and returns the platform's resulting score and progress. It never lowers a score or status, and still sends the other
+   * elements if one is rejected.
+   */
   report(report: Report): Standing;
   end(): void;
 }
@@ -109,7 +115,7 @@ export function beginSession(version: ScormVersion, api: ScormApi): Session {
   const read = (name: string): string => getValue(`${core}.${name}`, OPTIONAL_READ_CODES);
   const write = (name: string, value: string | number): string => refusalOf('SetValue', `${core}.${name}`, String(value));
   demand(refusalOf('Initialize', ''));
-  // After any other exit, a platform may begin a new attempt with nothing.
+  // Always exit with `suspend`. After any other exit, a platform may start a new, empty attempt.
   const suspend = (): string => write('exit', 'suspend');
   return {
     student: read(names.student) || undefined,

@@ -14,7 +14,10 @@ const WHOLE = 'tabernetes1:';
 const PACKED = 'tabernetes2:';
 const MINUTE_MS = 60_000;
 
-/** A row's `minutes` count from the row before it. `marks` has a digit for each step: 1 if it was skipped, plus 2 if it was disturbed. */
+/**
+ * A packed lesson. `minutes` is relative to the previous row. `marks` has a digit per step: 1 if it was skipped, plus 2 if outside changes
+ * disturbed it.
+ */
 type LessonRow = readonly [id: string, minutes: number, seed: number, seconds: number, isDone: number, marks: string, ...turn: number[]];
 type TaskRow = readonly [id: string, minutes: number, seed: number, attempts: number, hints: number, ...points: number[]];
 
@@ -26,7 +29,7 @@ interface Packed extends LearnerRecord {
 
 const encode = (format: string, data: unknown): string => format + encodeBase64(zlibSync(strToU8(JSON.stringify(data)), { level: 9 }));
 
-/** Rows may differ in length, and JSON writes null for what they lack. */
+/** Swaps rows and columns. Rows may differ in length: the gaps are undefined, which JSON writes as null. */
 const transposed = (rows: readonly (readonly unknown[])[]): unknown[][] =>
   Array.from({ length: Math.max(0, ...rows.map(({ length }) => length)) }, (_, at) => rows.map((row) => row[at]));
 
@@ -36,7 +39,10 @@ function hashOf(id: string): string {
   return `#${((hash >>> 0) % 36 ** 5).toString(36)}`;
 }
 
-/** IDs that share a hash are written out. A hash that this package doesn't know stays as it is, for a later package that does. */
+/**
+ * Returns converters between IDs and their hashes. IDs whose hashes collide aren't shortened. An unknown hash is kept as it is, because a
+ * later package may know it.
+ */
 function namesOf({ lessons, tasks }: KnownIds): Record<'short' | 'long', (id: string) => string> {
   const ids = new Map<string, string | undefined>();
   for (const id of new Set([...lessons, ...tasks, ...tasks.map(taskKey)])) ids.set(hashOf(id), ids.has(hashOf(id)) ? undefined : id);
@@ -69,12 +75,15 @@ function taskIn([, , seed, attempts, hints, firstPoints = 0, of = 0, points = 0,
   return { seed, attempts, first: { points: firstPoints, of }, best: { points, of: of + more }, hints, atMs };
 }
 
-/** Leaves out the `dropped` oldest lessons and tasks, and keeps the `whole` newest lessons as they are. */
+/**
+ * Encodes a record in the packed format. `dropped` is the number of oldest lessons and tasks to omit, and `whole` the number of newest
+ * lessons to keep unpacked.
+ */
 function pack(record: LearnerRecord, short: (id: string) => string, whole: number, dropped: number): string {
   const lessons = oldestFirst(record.progress?.lessons).slice(dropped);
   const tasks = oldestFirst(record.practice?.tasks).slice(dropped);
   const left = { best: {}, progress: { lessons: Object.fromEntries(lessons) }, practice: { tasks: Object.fromEntries(tasks) } };
-  // `resumed` restores the entries that follow from the rest.
+  // Omit the `best` entries that can be recomputed from the stored progress. `resumed` restores them.
   const best = Object.entries(record.best).filter(([key, steps]) => String(steps) !== String(stepsIn(left, key)));
   function columnsOf<T extends { readonly atMs: number }>(entries: readonly [string, T][], rowOf: (entry: T) => unknown[]): unknown[][] {
     const minuteAt = (at: number): number => Math.floor((entries[at]?.[1].atMs ?? 0) / MINUTE_MS);
@@ -119,14 +128,17 @@ function highestThat(most: number, fits: (count: number) => boolean): number {
   return low;
 }
 
-/** A store that doesn't fit is emptied but keeps its count of resets, so that an older window can't undo one. */
+/** Empties a store that doesn't fit, but keeps its reset count, so that a window with older data can't undo a reset. */
 function stubOf([key, text]: [string, string]): [string, string][] {
   if (!text.includes('"resets"')) return [];
   const store = JSON.parse(text) as { resets?: number };
   return store.resets ? [[key, JSON.stringify(store, (name, value: unknown) => (name && typeof value === 'object' ? {} : value))]] : [];
 }
 
-/** If the record is too long, the oldest lessons lose their predictions, then the longest of `others` go, and then the oldest rows. */
+/**
+ * Encodes a record in at most `lengthMax` characters. To make it fit, it drops the oldest lessons' predictions, then the longest entries of
+ * `others`, and then the oldest rows.
+ */
 export function suspendDataOf(record: LearnerRecord, lengthMax: number, known: KnownIds): string {
   const text = encode(WHOLE, record);
   if (text.length <= lengthMax) return text;

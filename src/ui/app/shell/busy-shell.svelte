@@ -10,7 +10,7 @@
   const { terminals } = getViews();
   const texts = $derived(dockTexts().busy);
 
-  /** The buttons disappear, so the terminal takes the focus. */
+  /** Runs the chosen action and focuses the terminal, because the buttons disappear. */
   function answer(act: () => void): void {
     act();
     terminals.focus();

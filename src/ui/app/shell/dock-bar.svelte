@@ -28,7 +28,7 @@
   const texts = $derived(terminalTexts());
 
   const panels = $derived(PANELS.filter(({ name }) => isDock && router.reaches(name)));
-  /** Browser opens from the menu, and Settings from the page's header. */
+  /** The Browser and Settings panels have a tab only while they're open. They're opened from the menu and the page's header. */
   const tabs = $derived([
     ...terminals.tabs,
     ...panels.filter(({ name }) => name === router.panel || !['browser', 'cluster'].includes(name)),

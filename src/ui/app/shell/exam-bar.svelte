@@ -1,4 +1,4 @@
-<!-- The head of the page during an exam with tasks. It shows the clock, and nothing about the cluster. -->
+<!-- The page's header during an exam with tasks. It shows the clock, and nothing about the cluster. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import AppearanceMenu from './appearance-menu.svelte';

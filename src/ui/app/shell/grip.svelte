@@ -1,4 +1,4 @@
-<!-- The terminal's upper edge: dragged, or moved by the arrow keys, Home and End. -->
+<!-- The resize handle on the terminal's upper edge. It can be dragged, or moved with the arrow keys, Home and End. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { terminalTexts } from '../../i18n/en/terminal.ts';

@@ -8,7 +8,7 @@ import { isTemporary, placeOf } from '../../state/place.ts';
 
 function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOwnChanged: boolean): boolean {
   const { course, attempt, task } = learning;
-  // The learner may have made room since the last write failed.
+  // Retry a failed save first, because the learner may have freed up storage since then.
   if (course?.progress.isUnsaved) course.progress.refresh();
   if (recovered.isUnsaved) return true;
   const isGuest = parameters.embed || platformProgress() !== undefined;
@@ -22,7 +22,7 @@ function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOw
   return course?.isUnsaved || (!isGuest && storage.isInMemory && isOwnChanged);
 }
 
-/** iOS never sends `beforeunload`, and Android closes tabs without it. */
+/** Whether the device may close the page without `beforeunload`. iOS never sends that event, and Android closes tabs without it. */
 const mayCloseUnasked = (): boolean => !('onbeforeunload' in window) || matchMedia('(any-pointer: coarse)').matches;
 
 /** Saves what it can on devices that close a page without `beforeunload`. */
@@ -31,14 +31,14 @@ function saveUnasked(views: Views): void {
   const report = (error: unknown, retry?: () => void): void => lab.notify(() => reasonOf(error), 'bad', retry);
 
   function onChange(): void {
-    // By the time the import resolves, the attempt has registered this change.
+    // The dynamic import also delays the `wouldLoseWork` check until the attempt has recorded this change.
     if (mayCloseUnasked() && isTemporary(views) && storage.refusal === undefined)
       import('./copy-home-files.ts')
         .then(({ copyHomeFiles }) => (lab.lab && wouldLoseWork(views, !learning.session) ? copyHomeFiles(views, lab.lab) : undefined))
         .catch((error: unknown) => report(error, onChange));
   }
 
-  /** A hidden tab's timers may never fire again. */
+  /** Saves unsaved work as soon as the tab is hidden, because a hidden tab's timers may never fire again. */
   function onVisibilityChange(): void {
     const { course } = learning;
     if (!document.hidden || !course?.isUnsaved) return;
@@ -48,7 +48,7 @@ function saveUnasked(views: Views): void {
 
   $effect(() => lab.lab?.on('change', onChange));
   $effect(() => on(document, 'visibilitychange', onVisibilityChange));
-  // An attempt that ends hands over its files itself.
+  // When an attempt ends, clear the backup copies of its files. The attempt moves its files to Recovered files itself.
   const attempt = $derived(learning.attempt);
   $effect(() => {
     const head = attempt?.head;
@@ -56,7 +56,7 @@ function saveUnasked(views: Views): void {
   });
 }
 
-/** Its effects last as long as the component that calls it. */
+/** Sets up the unload warning, the backups and the reopening of editor tabs. Its effects last as long as the component that calls it. */
 export function keepWork(views: Views): void {
   const { lab, learning, layout, parameters, recovered, storage } = views;
   let isOwnChanged = false;
@@ -69,7 +69,7 @@ export function keepWork(views: Views): void {
     const isCopy = attempt ? attempt.status === 'elsewhere' : storage.isInMemory && !parameters.ephemeral;
     if (isCopy || parameters.readonly || attempt !== learning.attempt) return;
     const drafts = recovered.listed.filter(({ draft }) => draft?.tab && draft.place === placeOf(views).key);
-    // The drafts of an earlier attempt stay in Recovered files.
+    // On a new attempt, don't reopen the previous attempt's drafts. Leave them in Recovered files.
     if (attempt && !attempt.subject.isResumed)
       return drafts.forEach((file) => recovered.put({ ...file, draft: { place: attempt.head.key } }));
     if (drafts.length + paths.length === 0) return;

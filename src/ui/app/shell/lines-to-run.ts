@@ -13,18 +13,21 @@ export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
 /** Describes a cluster that another frame on the same host page runs. */
 export interface Joined {
   readonly isNew: boolean;
-  /** Another frame has the same commands. */
+  /** Whether another frame has the same `run` commands, so that this one doesn't need to run them. */
   readonly hasSetup: boolean;
 }
 
-/** Without a terminal, each line runs by itself, unless a command spans several lines. */
+/**
+ * Splits lines into commands for running without a terminal. Each line is one command, but if any command spans lines, all are joined into
+ * one script.
+ */
 export const asCommands = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => /<<|([\\|{]|&&|\bdo|\bthen)$/.test(line.trimEnd())) ? [lines.join('\n')] : lines;
 
 /** A cluster remembers the commands of this many pages, so that a reader who goes back isn't offered them again. */
 const PAGES_MAX = 30;
 
-/** Resolves if the reader accepts the commands. */
+/** Offers the `run` commands in a notice. Resolves only if the reader accepts them. */
 function offerLines({ lab: { notices }, startup }: Views): Promise<void> {
   return new Promise((resolve) => {
     const review = async (): Promise<void> => {
@@ -70,7 +73,10 @@ function linkedLines({ lab, addressBar, startup, parameters: { run, cluster } }:
   return () => answered;
 }
 
-/** Call it when the cluster begins to boot. A cluster whose first boot was interrupted is still new to the address that created it. */
+/**
+ * Decides which `run` commands may run. Call it when the cluster begins to boot. If a cluster's first boot was interrupted, it still counts
+ * as new for the URL that created it.
+ */
 export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): LinesToRun {
   const { learning, parameters, storage } = context;
   const { run, embed, cluster } = parameters;
@@ -79,15 +85,16 @@ export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): L
   if (isNew && !joined) forgetChoice(`run-done/${cluster}`);
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
   if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
-  // If the lesson was closed during its boot, the reader's own cluster is in front.
+  // Check for the lesson again when the cluster is ready. If it was closed during the boot, the commands would hit the reader's own
+  // cluster.
   if (learning.session) return () => (learning.session && !learning.attempt?.subject.isResumed ? run : []);
   if (storage.isInMemory) return () => (joined && !isNew && run.length > 0 ? offerLines(context).then(() => run) : run);
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
-  // A page that takes its cluster back from another tab may have used its link already.
+  // Check the current URL too: a page that takes its cluster back from another tab may have run the commands and removed `run` already.
   const isLinked = run.length > 0 && new URLSearchParams(location.search).has('run');
   const lines = isLinked ? linkedLines(context, isNew || isInterrupted) : () => [];
   return () => {
-    // Once it was ready under any address, the reader may have worked on it.
+    // The cluster no longer counts as new once it has been ready, whichever URL opened it, because the reader may have worked on it.
     forgetChoice(`run-waits/${cluster}`);
     return lines();
   };

@@ -19,7 +19,7 @@
 </script>
 
 {#snippet start()}
-  <!-- A screen has one primary button, and Resume or a failover's fix takes priority. -->
+  <!-- A screen has only one primary button. Start isn't primary while Resume or a button that recovers from a failover is shown. -->
   {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
   <Button variant={isNext && 'primary'} isLarge={hasWelcome} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}
     >{texts.start}</Button
@@ -61,7 +61,7 @@
     color: var(--ink-soft);
     line-height: 24px;
   }
-  /* A compact page has no room for two headlines, and on a low one the welcome scrolls away. */
+  /* On a compact page, the welcome replaces the scene's headline. If the page is too short, the welcome scrolls with the scene. */
   :global(#page .tabbed) .welcome ~ :global(.scene-stage > h2) {
     display: none;
   }

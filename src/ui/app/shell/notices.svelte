@@ -20,7 +20,7 @@
   const texts = $derived(frameTexts().notices);
   let isStorageKnown = $state(false);
   const isFileMissing = $derived(missingFileIn(lab.problem) !== undefined);
-  /** The cause may lie with the browser or the host, where deleting the cluster doesn't help. */
+  /** Whether storage is full or a file failed to download. Deleting the cluster wouldn't fix either. */
   const isCauseOutside = $derived(storage.fullWhile === 'writing' || lab.notices.all.some(({ text }) => missingFileIn(text)));
   // A boot failure has its own banner, so notices that repeat it are hidden.
   const notices = $derived(

@@ -1,10 +1,13 @@
-/** Asks the service worker for an offline copy until it's complete, and announces a newer build. It's in the entry chunk, so no outage stops it. */
+/**
+ * Asks the service worker for an offline copy until it's complete, and announces a newer build. This file is in the entry chunk, so it
+ * works even if later downloads fail.
+ */
 import { succeedsWithin } from '#loader';
 import type { Views } from '../../state/context.ts';
 import { offlineTexts } from '../../i18n/en/offline.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 
-/** The pause after a failure doubles between these limits. A server that comes back causes no `online` event. */
+/** The retry delay doubles from `first` up to `last`. Timed retries are needed because no `online` event fires when a server comes back. */
 const RETRY_AFTER_MS = { first: 5_000, last: 120_000 } as const;
 const REGISTRATION_LIMIT_MS = 60_000;
 
@@ -54,7 +57,7 @@ async function newestWorker(): Promise<{ readonly worker: ServiceWorker; readonl
   }
 }
 
-/** Collects the files that the URL names and those that the page fetches. The service worker picks the teacher's. */
+/** Collects the files that the URL names and those that the page fetches. The service worker picks out a teacher's own files to cache. */
 function collectFiles({ lesson, task, assignment }: Views['parameters'], signal: AbortSignal): ReadonlySet<string> {
   const named = [lesson, task?.id, assignment?.lessons, assignment?.tasks, parent === window ? undefined : 'embed.json'];
   const files = new Set(named.flatMap((each) => each ?? []));
@@ -67,7 +70,10 @@ function collectFiles({ lesson, task, assignment }: Views['parameters'], signal:
   return files;
 }
 
-/** Starts after `idle`, and checks again whenever the reader or the network comes back. Returns a function that stops it. */
+/**
+ * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the reader or the network comes back. Returns a
+ * function that stops it.
+ */
 export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>): () => void {
   const ended = new AbortController();
   const { signal } = ended;
@@ -82,7 +88,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   function fail(error: unknown): void {
-    // A SecurityError doesn't prove that service workers are blocked, because a server's error page causes one too.
+    // Report service workers as blocked only in these two cases. A SecurityError isn't proof, because a server's error page causes one too.
     if (window.origin === 'null' || (error instanceof DOMException && error.name === 'NotSupportedError'))
       return storage.reportOfflineCopy({ phase: 'denied' });
     const failure = { phase: 'failed', reason: reasonOf(error), retry: check } as const;
@@ -108,7 +114,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   function start(): Promise<void> {
-    // In a sandbox, reading this property throws.
+    // In a sandboxed frame, reading `navigator.serviceWorker` throws.
     navigator.serviceWorker?.addEventListener('controllerchange', check, { signal });
     navigator.serviceWorker?.addEventListener('message', ({ data }) => showProgress(data?.tabernetesSaved), { signal });
     addEventListener('online', check, { signal });

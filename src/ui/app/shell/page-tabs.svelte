@@ -7,7 +7,7 @@
   import { inActiveLanguage } from '../../i18n/languages.ts';
   import { PANELS } from './panels.ts';
 
-  /** Without a view, the open panel has the view's tab. */
+  /** If `hasView` is false, the view's tab shows the open panel instead. */
   const { tabs, hasView }: { tabs: readonly PageTab[]; hasView: boolean } = $props();
   const { router, layout, learning } = getViews();
   const texts = $derived(frameTexts().views);
@@ -22,7 +22,7 @@
     return router.stage === 'map' && tabs.includes('lesson') ? mapTexts().scenes.label : texts[router.stage];
   }
 
-  /** A button that opens another tab, such as Run, is hidden afterward and would lose the focus. */
+  /** Focuses `button` if the focused element has just been hidden. That happens to a button that switches tabs, such as Run. */
   function rescueFocus(button: HTMLElement): void {
     const { activeElement } = document;
     if (document.hasFocus() && activeElement && getComputedStyle(activeElement).visibility === 'hidden')

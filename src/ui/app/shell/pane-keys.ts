@@ -10,10 +10,10 @@ const TARGETS = [
   '[tabindex="0"]:not([role=separator]),button,a[href],select,input',
 ];
 
-/** A compact page's other tabs keep their size while they're hidden. */
+/** Checks `visibility` as well as height, because a compact page's hidden tabs keep their size. */
 const isVisible = (element: HTMLElement): boolean => element.offsetHeight > 0 && getComputedStyle(element).visibility === 'visible';
 
-/** Hidden and disabled elements refuse the focus, so this tries one after the other. */
+/** Focuses a region's preferred element. It tries the candidates in turn, because hidden and disabled elements can't take the focus. */
 export function enterPane(pane: HTMLElement): void {
   for (const target of TARGETS.flatMap((selector) => [...pane.querySelectorAll<HTMLElement>(selector)])) {
     target.focus();
@@ -23,14 +23,16 @@ export function enterPane(pane: HTMLElement): void {
   pane.focus();
 }
 
-/** The skip link calls this. */
+/** Focuses the first visible region of the main content. The skip link calls it. */
 export function enterMain(event: Event): void {
   event.preventDefault();
   const pane = [...document.querySelectorAll<HTMLElement>('main[data-pane], main [data-pane]')].find(isVisible);
   if (pane) enterPane(pane);
 }
 
-/** On a wide page, the panels' tabs move between the dock and the side column, and the focus has to follow. */
+/**
+ * Focuses a panel's tab after the DOM updates. On a wide page, the tabs move between the dock and the side column, which loses the focus.
+ */
 export async function focusPanelTab(name: string | undefined): Promise<void> {
   await tick();
   (document.querySelector(`[data-panel="${name}"]`) ?? document.querySelector('[data-panel]'))?.closest('button')?.focus();

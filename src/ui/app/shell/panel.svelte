@@ -1,4 +1,4 @@
-<!-- The panels: details of the selected thing, faults, requests, the browser and the cluster. In the dock, the tabs are the dock's. -->
+<!-- Shows the open panel: Details, Faults, Requests, Browser or Settings. In the dock, the dock's bar shows the panels' tabs. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import Lazy from '../../components/lazy.svelte';
@@ -16,7 +16,10 @@
   const { router, learning, parameters } = getViews();
   const words = $derived(frameTexts().panel);
   const shown = $derived(PANELS.find(({ name }) => name === router.panel));
-  /** The page's header opens Settings. An embedded lab has no such button. */
+  /**
+   * Settings (`cluster`) has a tab only while it's open, because the page's header opens it. An embed has no such header and always shows
+   * the tab.
+   */
   const tabs = $derived(
     PANELS.filter(({ name }) => router.reaches(name) && (name !== 'cluster' || name === router.panel || parameters.embed)),
   );

@@ -15,7 +15,7 @@ export type StoredSpec = (cluster: string) => Promise<ClusterSpec | undefined>;
 
 type Shape = Partial<ClusterSpec>;
 
-/** Leaves room for the shape and a number in a name of 63 letters. */
+/** The most characters kept of the original name. It leaves room for a suffix such as `-1cp-2w-2` within 63 characters. */
 const STEM_MAX = 40;
 const NAMES_MAX = 999;
 
@@ -43,10 +43,13 @@ function* namesFor(cluster: string, { kubernetesVersion, topology, controlPlanes
   for (let number = 2; number <= NAMES_MAX; number++) yield `${stem}-${number}`;
 }
 
-/** A host loads its frame with the same URL every time, so a spec that the user has changed is remembered under this key. */
+/**
+ * The storage key for a spec that the user has changed. It has to be remembered because a host loads its frame with the same URL every
+ * time.
+ */
 const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
 
-/** A shape that was remembered before specs had a version still gives the same text. */
+/** Serializes a spec. The `UNVERSIONED` version is left out, so that the text matches what was stored before specs had a version. */
 const reshapedText = ({ kubernetesVersion, ...shape }: ClusterSpec): string =>
   JSON.stringify(kubernetesVersion === UNVERSIONED ? shape : { ...shape, kubernetesVersion });
 
@@ -60,7 +63,7 @@ export async function chooseCluster(
   const cluster = await courseCluster(parameters.cluster, storedSpec);
   for (const name of namesFor(cluster, spec)) {
     const [read] = await Promise.allSettled([storedSpec(name)]);
-    // Opening the cluster will fail in the same way, and report the error.
+    // Ignore a read error here. Opening the cluster will fail in the same way and report it.
     if (read.status === 'rejected') return { name, isFresh: false };
     const stored = read.value ?? (name === cluster ? running : undefined);
     if (stored && differences(spec, stored).length > 0 && !keptChoice(reshapedKey(name, spec), [reshapedText(stored)])) continue;
@@ -78,7 +81,8 @@ async function noteShape({ parameters: { cluster, spec, embed }, addressBar }: V
   if (!stored) return;
   if ((embed || parent !== window) && differences(spec, stored).length > 0) keepChoice(reshapedKey(cluster, spec), reshapedText(stored));
   const inUrl = readParameters(location.search);
-  // If the URL's version also applies to lessons, remove it. Updating it would switch them all to this cluster's version.
+  // If the URL's version also applies to lessons, remove it instead of updating it. An update would switch every lesson to this cluster's
+  // version.
   const values = inUrl.courseVersion ? { ...stored, kubernetesVersion: undefined } : stored;
   const changed = differences(inUrl.spec, stored).map((name) => [name, values[name]] as const);
   if (changed.length > 0) addressBar.replaceQuery(specAddress(location.search, Object.fromEntries(changed)));

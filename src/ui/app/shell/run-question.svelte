@@ -1,4 +1,7 @@
-<!-- Shows the commands of a link and asks before they run on a stored cluster. The focus starts on the harmless answer, which Escape gives too. -->
+<!--
+  Shows a link's commands and asks before they run on a stored cluster. The answer that runs nothing has the initial focus, and Escape
+  chooses it too.
+-->
 <script lang="ts">
   import Dialog from '../../components/dialog.svelte';
   import { getViews } from '../../state/context.ts';

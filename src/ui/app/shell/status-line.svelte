@@ -46,7 +46,7 @@
     flex: 1;
     min-width: 0;
   }
-  /* The button stays next to the words that explain it. */
+  /* Don't stretch the status when a restart button follows, so that the button stays next to the text that explains it. */
   .status:has(:global(+ .restart)) {
     flex: 0 1 auto;
   }
@@ -65,7 +65,7 @@
     border-radius: 50%;
     background: var(--ok);
   }
-  /* A shape of its own for each light: a circle, a diamond, a square, a ring. */
+  /* Each status light has its own shape as well as its own color: a circle, a diamond, a square or a ring. */
   .limited {
     border-radius: 1px;
     background: var(--warn);

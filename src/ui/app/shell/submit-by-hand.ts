@@ -1,4 +1,7 @@
-/** A sandboxed frame without `allow-forms` fires no `submit`. The page's forms send nothing anywhere, so in a frame it fires that itself. */
+/**
+ * Makes forms work in a sandboxed frame without `allow-forms`, where the browser fires no `submit`. In a frame, the page dispatches the
+ * event itself, which is enough because its forms send nothing to a server.
+ */
 
 function submit(cause: Event, form: HTMLFormElement | null, submitter: HTMLElement | null): void {
   if (!form || cause.defaultPrevented) return;
@@ -12,14 +15,14 @@ function onClick(event: MouseEvent): void {
   if (button?.type === 'submit') submit(event, button.form, button);
 }
 
-/** If the form has a submit button, the browser turns Enter into a click on it. */
+/** Submits on Enter, but only a form without a submit button. If there is one, the browser turns Enter into a click on it. */
 function onKey(event: KeyboardEvent): void {
   const { target, key, isComposing } = event;
   if (key === 'Enter' && !isComposing && target instanceof HTMLInputElement && !target.form?.querySelector('[type=submit]'))
     submit(event, target.form, null);
 }
 
-/** The listeners stay for the window's lifetime. Calling it again has no effect. */
+/** Installs the listeners for the window's lifetime, if the page is in a frame. Calling it again has no effect. */
 export function submitByHandInFrame(): void {
   if (window.parent === window) return;
   addEventListener('click', onClick);

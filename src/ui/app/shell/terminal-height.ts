@@ -1,11 +1,11 @@
-/** Changes the terminal's height for the learner. Beside a lesson, the tallest terminal leaves the strip in the scene's place. */
+/** Resizes the terminal. During a lesson, the tallest size replaces the scene with the strip, a compact summary of the cluster. */
 import type { Views } from '../../state/context.ts';
 
 const STEP_PX = 48;
-/** The header and the lowest scene that is still useful need this much. */
+/** The height needed above the terminal for the header and the smallest useful scene. */
 const ABOVE_TERMINAL_PX = 240;
 
-/** The strip can't stand in for the editor, a replay, a comparison, or the panel that a frame has beside its view. */
+/** Whether the compact strip may replace the view. It can't replace the editor, a replay, a comparison, or an embed's open panel. */
 export function allowsStrip({ layout, router, comparing, parameters }: Views): boolean {
   const isTaken = layout.isEditorInFront || router.isOnList || router.replay || comparing.pair || (parameters.embed && router.panel);
   return layout.large !== undefined && !layout.isCompact && !isTaken;
@@ -21,7 +21,7 @@ export function resizeTerminal(views: Views, heightPx: number, pagePx: number): 
   else terminals.resize(heightPx, pagePx);
 }
 
-/** A positive number of steps makes the terminal taller. One step down from the strip opens the scene. */
+/** Resizes the terminal by `steps`, where positive means taller. If the strip is showing, one step down brings back the full scene. */
 export function stepTerminal(views: Views, steps: number, heightPx: number, pagePx: number): void {
   if (showsStrip(views) && Number.isFinite(steps)) views.layout.enlarge(steps < 0 ? 'scene' : 'terminal');
   else resizeTerminal(views, heightPx + steps * STEP_PX, pagePx);

@@ -23,7 +23,7 @@
   let heightPx = $state(0);
   const pagePx = (): number => panel?.closest('#page')?.clientHeight ?? 0;
   const texts = $derived(terminalTexts());
-  /** Uses the measured height, because below some views the terminal starts collapsed. */
+  /** Whether the terminal is collapsed to its bar. It uses the measured height, because below some views the terminal starts collapsed. */
   const isShut = $derived(heightPx > 0 && heightPx <= BAR_PX);
   const showsPanel = $derived(isDock && router.panel !== undefined);
 

@@ -11,7 +11,7 @@
   const VIEWS = ['learn', 'practice', 'map', 'dashboard', 'files', 'etcd', 'help'] as const;
   type View = (typeof VIEWS)[number];
 
-  /** A name in the URL's `panels` enables the view of that name. These views are also enabled by another name. */
+  /** Maps a view to another name in the URL's `panels` that also enables it. For example, `lesson` enables the Learn view. */
   const BROUGHT_BY: Partial<Record<View, NamedPanel>> = { learn: 'lesson', practice: 'lesson', etcd: 'map' };
 
   const { router, layout, learning, parameters } = getViews();

@@ -1,15 +1,15 @@
 /** Lazy loaders for every view except the map. */
 
-/** The editor alone, in the stage's place. */
+/** The editor, shown instead of the current view. */
 export const loadWorkspace = () => import('../../features/workbench/workspace/workspace.svelte');
 
 /** The open lesson's column. */
 export const loadLesson = () => import('../../features/course/lesson/lesson-pane.svelte');
 
-/** The strip takes the view's place while a lesson's terminal is large. */
+/** The compact strip that replaces the view while a lesson's terminal is large. */
 export const loadStrip = () => import('../../features/cluster/scenes/strip/scene-strip.svelte');
 
-/** By the name of their stage. */
+/** The views' loaders, keyed by the router's stage name. */
 export const LAZY_VIEWS = {
   learn: () => import('../../features/course/learn/path.svelte'),
   practice: () => import('../../features/course/practice/practice-view.svelte'),

@@ -30,7 +30,7 @@
   const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
   const isLearning = $derived(hasLesson && !router.isOnList);
-  /** Learn, Practice and the handbook have no terminal. */
+  /** Whether Learn, Practice or the handbook is showing. These views have no terminal. */
   const isOnPath = $derived(!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson)));
   /** The panels are in the dock when their column is closed, or would squeeze the scene. A compact page has no dock. */
   const isDocked = $derived.by(() => {

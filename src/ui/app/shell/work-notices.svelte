@@ -16,7 +16,7 @@
   const views = getViews();
   const { lab, learning, parameters, recovered, storage } = views;
   const texts = $derived(savingTexts());
-  /** The page's editor reopens its own drafts. */
+  /** The recovered drafts to mention in a notice. Drafts from editor tabs are left out, because the editor reopens them itself. */
   const drafts = $derived(
     recovered.listed.filter(
       ({ draft, isAcknowledged }) => draft?.place === placeOf(views).key && !draft.tab && !isAcknowledged && !parameters.readonly,
@@ -26,12 +26,15 @@
   const status = $derived(learning.watch(learning.attempt)?.status);
   const problem = $derived.by(() => {
     const course = learning.watch(learning.course);
-    // The page has a notice of its own for blocked storage, which only an exam repeats.
+    // If storage is blocked, the page already has a notice for that, so the problem is repeated only during an exam.
     return (course?.exam.running && course.exam.problem) || (storage.refusal === undefined && course?.attempts.problem);
   });
-  /** The attempt whose takeover question has been answered. A frame doesn't ask, because a dialog would steal its host's focus. */
+  /**
+   * The attempt for which the learner has answered the dialog about taking over from another tab. A frame doesn't ask, because a dialog
+   * would steal its host's focus.
+   */
   let answered = $state.raw<object>();
-  /** The learner has dismissed the notice about this attempt's lost cluster. */
+  /** The attempt for which the learner has dismissed the notice that its cluster was lost. */
   let dismissed = $state.raw<object>();
   const loss = $derived(dismissed !== learning.attempt && learning.attempt?.subject.loss);
   let isTakingOver = $state(false);
@@ -42,7 +45,10 @@
     isTakingOver = false;
   }
 
-  /** Drops the URL's other spec fields, because the version wouldn't apply to a lesson or task alongside them. */
+  /**
+   * Reloads the page with this Kubernetes version. It drops the URL's other spec fields, because with them the version wouldn't apply to a
+   * lesson or task.
+   */
   function reopenWith(kubernetesVersion: string): void {
     const dropped = Object.fromEntries(Object.keys(readParameters(location.search).spec).map((name) => [name, undefined]));
     location.replace(urlWith(location.href, { ...dropped, kubernetesVersion }));

@@ -39,7 +39,7 @@ export function machinesOf(shape: ComparedShape): Machines {
   return { planes, hosts, members: hosts.length > 0 ? hosts : planes, steering: [...planes, ...hosts], workers: of('worker'), zone };
 }
 
-/** Returns a machine's power switch. A single control plane node has no number, and shares a switch with the other cluster's first. */
+/** Returns the name of a machine's power switch. A lone `control-plane` shares a switch with the other cluster's `control-plane-1`. */
 export const switchOf = (machine: string): string => (machine === 'control-plane' ? 'control-plane-1' : machine);
 
 /** Returns a switch for each control plane node and etcd host. If just one cluster has the machine, `only` is that cluster's index. */

@@ -22,7 +22,7 @@
   let chosen = $state(comparison.fork && 0);
   let widthPx = $state(0);
   const showsBoth = $derived(comparison.fork !== undefined && widthPx >= BOTH_FROM_PX);
-  /** On a phone the terminal is a view of its own, which is never empty. */
+  /** The index of the shell to show. On a phone the terminal has its own tab, so it falls back to the first shell rather than be empty. */
   const shown = $derived(chosen ?? (layout.isTerminalShown ? 0 : undefined));
   const isShown = (at: number): boolean => shown === at || (showsBoth && shown !== undefined);
 

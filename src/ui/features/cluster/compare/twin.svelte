@@ -58,7 +58,7 @@
   p {
     line-height: 17px;
   }
-  /* Room for the longer text, so that both diagrams begin at one height. */
+  /* Reserve room for the longer of the two descriptions, so that both diagrams line up. */
   @container compare (620px <= width < 1150px) {
     p {
       min-height: 68px;

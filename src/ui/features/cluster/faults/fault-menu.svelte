@@ -37,7 +37,7 @@
       machine: info,
       component: info?.components.find((component) => component.name === part),
       machines: names,
-      // A disk that is slow already can get another latency.
+      // Ignore the existing faults for a latency fault, so that a disk that is already slow can get a different latency.
       faults: part === ALL && !fault.maxLatencyMs ? lab.faults : [],
     }),
   );

@@ -6,7 +6,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
-/** The arrow keys also move to and from a select. Space opens its list. */
+/** The elements that the arrow keys move between. On a select, they move the focus too, and Space opens its list. */
 const THINGS = 'button,select';
 type Thing = HTMLButtonElement | HTMLSelectElement;
 /** The weight of sideways distance, relative to distance in the arrow's direction. */

@@ -22,7 +22,7 @@
     leases,
   });
   const now = $derived(lab.isResuming ? clusterSceneTexts().headline.resuming : clusterHeadline(facts));
-  /** Diagnosing Services needs an extra watch, so skip them while the cluster has only system pods. */
+  /** The extra kinds to diagnose. Services need an extra watch, so they're skipped while the cluster has only system pods. */
   const services = $derived(facts.pods.every(isSystemPod) ? [] : (['Service'] as const));
   const diagnosis = $derived(
     lab.isResuming || isInYourTurn(learning) || machineTrouble(facts)

@@ -1,4 +1,4 @@
-<!-- A component of the control plane, with its state as a mark and, where that fits, as a word. -->
+<!-- A control plane component on the map, with its state as an icon and, if it fits, as a word. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';

@@ -1,9 +1,12 @@
-<!-- Shows the number of a traced request's first hop at this place, with a plus if there are more. A full list would cover the label. -->
+<!--
+  A badge with the number of a traced request's first hop at this component or machine, and a plus if there are more. A full list would
+  cover the label.
+-->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';
 
-  /** With `isWhole`, the badge covers all components on the machine. */
+  /** With `isWhole`, the badge includes the hops of all components on the machine. */
   const { at, isWhole = false }: { at: string; isWhole?: boolean } = $props();
   const { trace } = getViews();
   const numbers = $derived(isWhole ? allOf(at) : trace.numbers.get(at));

@@ -12,7 +12,7 @@ export type Detail = Readonly<Record<(typeof DETAILS)[number], boolean>>;
 
 /** A level of detail at which the map can be drawn. */
 interface Step extends Detail {
-  /** Cards are slim even where they could be wide. */
+  /** Whether to use slim cards even if full cards would fit. */
   readonly isSlim: boolean;
   /** Components and gaps have the smallest height that fits their text. */
   readonly isDense: boolean;
@@ -35,16 +35,16 @@ const STEPS: readonly Step[] = [
 export interface RowNeeds {
   readonly machines: number;
   readonly hasPlane: boolean;
-  /** A cloud-controller-manager takes a line of its own. */
+  /** Whether there's a cloud-controller-manager, which takes an extra line. */
   readonly hasCloud?: boolean;
   readonly hasEtcd: boolean;
-  /** HAProxy, keepalived and kube-vip each take a line. */
+  /** The number of load balancing components (HAProxy, keepalived, kube-vip). Each takes a line. */
   readonly fronts?: number;
   readonly hasNoAgents?: boolean;
   readonly hasNoPods?: boolean;
   /** Returns the number of lines that the fullest machine's pods need at this width. */
   readonly podLines: (linePx: number, detail: Detail) => number;
-  /** A narrow card names its fault on a line of its own. */
+  /** Whether a machine has a fault, which takes an extra line on a narrow card. */
   readonly hasFault?: boolean;
   readonly hasVersions?: boolean;
 }
@@ -53,7 +53,7 @@ export interface RowNeeds {
 export interface RowLayout {
   /** A card shows a machine's parts and how they're wired, and a slim card only lists them. */
   readonly form: 'card' | 'slim';
-  /** A row with more machines than this wraps. */
+  /** The number of cards per line. A row with more machines wraps. */
   readonly columns: number;
   readonly widthPx: number;
   readonly podLines: number;
@@ -63,7 +63,7 @@ export interface RowLayout {
 export interface MapLayout extends Step {
   readonly rows: readonly RowLayout[];
   readonly gapPx: number;
-  /** There is room for larger parts. */
+  /** Whether there's enough spare height to draw the components larger. */
   readonly isRoomy: boolean;
   /** Whether the label "controller manager" fits in half a card's width. */
   readonly hasLongNames: boolean;
@@ -77,7 +77,7 @@ interface Size {
   readonly hasFoot?: boolean;
 }
 
-/** These sizes repeat those of the map's style sheets. A part's height includes the gap above it. */
+/** These sizes must match the map's style sheets. A component's height includes the gap above it. */
 const EDGES = { wide: 50, phone: 24, notes: 195 };
 const GAP = { card: 30, slim: 8 };
 export const LEGEND_PX = 30;
@@ -105,7 +105,7 @@ const CARD_MAX_PX = 340;
 const ROOMY_PX = 96;
 /** The width that isn't available for names when two components share a line. */
 const BESIDE_NAMES_PX = 48;
-/** System pods count as shown if a card has this many lines for pods. */
+/** The most lines that a card reserves for pods in order to show system pods too. */
 const USUAL_POD_LINES = 4;
 
 const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);
@@ -133,7 +133,7 @@ function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, step:
     px.frame +
     (row.hasPlane ? px.part + px.loops * loops : 0) +
     (row.hasEtcd ? px.part + (step.log ? px.log : 0) : 0) +
-    // A card without parts has a line that says so.
+    // A card with no components needs one line to say that it's empty.
     px.part * Math.max(row.fronts ?? 0, row.hasNoAgents && row.hasNoPods ? 1 : 0) +
     (row.hasNoAgents ? 0 : px.agents + px.agentLine * agents) +
     (podLines > 0 ? px.pods + px.podLine * podLines : 0) +
@@ -146,7 +146,10 @@ const rowHeight = (row: RowNeeds, layout: RowLayout, step: Step): number =>
 
 const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Math.max(1, Math.floor((inner + gapPx) / (leastPx + gapPx)));
 
-/** A worker node always has one line, so that the map doesn't jump when its first pod arrives. */
+/**
+ * The number of pod lines to reserve in a row's cards. A worker node always gets one, so that the map doesn't jump when its first pod
+ * arrives.
+ */
 function keptPodLines(row: RowNeeds, linePx: number, step: Step): number {
   const own = row.podLines(linePx, { ...step, systemPods: false });
   return Math.max(isPlaneRow(row) || row.hasNoPods ? 0 : 1, own, Math.min(USUAL_POD_LINES, row.podLines(linePx, step)));
@@ -175,7 +178,7 @@ function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout
   const inner = innerOf(size.width);
   const besideNotes = step.notes && size.width >= NOTES_MIN_PX ? leastRows(inner - EDGES.notes, rows, step) : undefined;
   const notes = besideNotes?.every(({ form }) => form === 'card') ?? false;
-  // Log indexes are always hidden before the notes, even if the notes only lack width.
+  // Reject a layout that has Raft log indexes but no margin notes. The indexes must be hidden first, even if the notes only lack width.
   if (step.log && !notes) return undefined;
   const least = notes ? besideNotes! : leastRows(inner, rows, step);
   const { head, bus } = AROUND[step.isDense ? 'dense' : 'usual'];

@@ -7,7 +7,9 @@
 
   const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
   const { router, messages } = getViews();
-  /** Shared trunks are drawn as one line. A faulty or dead link is marked only on its own branch. */
+  /**
+   * Whether a link is alive and has no fault. Other links are marked only on their own branch, because a shared trunk is drawn as one line.
+   */
   const isHealthy = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
   const wires = $derived(
     paths
@@ -24,7 +26,7 @@
   {#each links as link (link.key)}
     {@const { key, a, b, path, branch, isDead, fault, isCut } = link}
     {#if !isHealthy(link)}<path d={up.has(a) ? branch : path} class:dead={isDead} class:ill={fault !== ''} class:cut={isCut} />{/if}
-    <!-- Keyboard users select a link in either machine's panel. -->
+    <!-- A click target for the mouse only. Keyboard users select a link in either machine's panel. -->
     <path
       d={branch}
       role="presentation"

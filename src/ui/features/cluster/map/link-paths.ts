@@ -42,7 +42,7 @@ interface LinkInput {
 const boxesOf = (boxes: ReadonlyMap<string, Box>, names: readonly string[]): Box[] => names.flatMap((name) => boxes.get(name) ?? []);
 const lowest = (rows: readonly Box[]): number => Math.max(...rows.map(bottom));
 const middle = ({ x, width }: Box): number => x + width / 2;
-/** The horizontal line above a row ends at its leftmost or rightmost box. */
+/** Whether a box is the leftmost in its row. The horizontal line above a row ends at its outermost boxes. */
 const isLeftmost = (box: Box, row: readonly Box[]): boolean => row.every((each) => middle(each) >= middle(box));
 const isRightmost = (box: Box, row: readonly Box[]): boolean => row.every((each) => middle(each) <= middle(box));
 

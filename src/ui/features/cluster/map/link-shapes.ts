@@ -25,7 +25,7 @@ export interface Shape {
   readonly at: Point;
 }
 
-/** Junctions stay sharp. Other corners are rounded. */
+/** A turning point of a path. It's rounded unless `isSharp` is set, as it is for junctions. */
 interface Corner extends Point {
   readonly isSharp?: boolean;
 }
@@ -33,7 +33,7 @@ interface Corner extends Point {
 const RADIUS = 10;
 /** The maximum distance between a branch's label and its box. */
 const LABEL_ABOVE = 16;
-/** In a narrower gap, a label would cover names, so it moves below the row. */
+/** The width that a label needs. In a narrower gap it would cover names, so it moves below the row. */
 const LABEL_WIDTH = 48;
 
 /** Snaps to a pixel's center, so that thin lines aren't blurred. */
