@@ -80,7 +80,7 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
   }, BOOT_LIMIT_MS);
 
   it('include the shop of the home directory', async () => {
-    await expect(await student.sh('cat applications/shop.yaml')).toMatchFileSnapshot('../applications/shop.yaml');
+    await expect(await student.sh('cat applications/shop.yaml')).toMatchFileSnapshot('../../applications/shop.yaml');
   });
 
   it('are all ready within a minute', async () => {
