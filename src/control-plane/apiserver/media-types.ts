@@ -9,7 +9,7 @@ export interface OutputMedia {
   readonly format: 'json' | 'yaml' | 'protobuf';
   readonly as: '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
   readonly pretty: boolean;
-  /** `withEncoder` adds this for protobuf. */
+  /** The protobuf encoder, which `withEncoder` adds when the format is protobuf. */
   readonly encode?: (object: object) => Uint8Array;
 }
 
@@ -81,7 +81,7 @@ export function negotiate(
 
 export const loadProtobuf = () => import('./lazy-protobuf.ts');
 
-/** Loads the encoder of a format that needs one. */
+/** Loads the protobuf encoder and adds it to `media`. Other formats are returned unchanged. */
 export const withEncoder = async (load: Process['load'], media: OutputMedia): Promise<OutputMedia> =>
   media.format === 'protobuf' ? { ...media, encode: (await load(loadProtobuf)).encodeProtobuf } : media;
 
@@ -91,11 +91,11 @@ export function mediaOfError(headers: HeaderPairs, query: URLSearchParams): Outp
   return { format: (known && formatOf(known.type)) ?? 'json', as: '', pretty: isPretty(headers, query) };
 }
 
-/** True for Kubernetes' own protobuf. */
+/** Whether a Content-Type is Kubernetes' protobuf encoding. */
 export const isProtobuf = (contentType: string | undefined): boolean =>
   /^\s*application\/vnd\.kubernetes\.protobuf\s*(;|$)/i.test(contentType ?? '');
 
-/** The format of a request body as it was read (protobuf has become JSON by then); throws 415. */
+/** Returns a request body's format, or throws 415. Protobuf counts as JSON, because it was converted when the body was read. */
 export function bodyFormat(contentType: string | undefined): 'json' | 'yaml' {
   if (contentType === 'application/json') return 'json';
   const type = (contentType ?? '').split(';')[0]?.trim().toLowerCase() ?? '';

@@ -10,7 +10,7 @@ const PODS_MAX = 6_000;
 
 export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
 
-/** A slot reserved for a pod. Call it with the write's revision, or without one if the pod wasn't stored. */
+/** A callback that settles the slot reserved for a pod. Call it with the write's revision, or without one if the pod wasn't stored. */
 export type PodPlace = (revision?: number) => void;
 
 export interface PodLimit {
@@ -18,13 +18,15 @@ export interface PodLimit {
   take(key: string): PodPlace | undefined;
 }
 
-/** Mirror pods are exempt from the limit, so that the control plane stays visible in a full cluster. */
+/**
+ * Whether creating this object counts against the pod limit. Mirror pods don't, so that the control plane stays visible in a full cluster.
+ */
 export function needsPodPlace({ kind, object, user }: AdmissionAttributes): boolean {
   if (kind.group !== '' || kind.plural !== 'pods') return false;
   return !(object?.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined && user.groups.includes('system:nodes'));
 }
 
-/** Counts the pods of a watch cache. */
+/** Creates the pod limit, which counts the pods in a watch cache. */
 export function createPodLimit(podCache: () => Pick<WatchCache, 'size' | 'revision' | 'get'>): PodLimit {
   /** Admitted pods that the cache may not hold yet. The revision is Infinity while the write is under way. */
   const admitted = new Set<{ readonly key: string; revision: number }>();
@@ -32,7 +34,7 @@ export function createPodLimit(podCache: () => Pick<WatchCache, 'size' | 'revisi
     take(key) {
       const cache = podCache();
       for (const pod of admitted) if (pod.revision <= cache.revision || cache.get(pod.key)) admitted.delete(pod);
-      // A name that is taken adds no pod, and gets AlreadyExists.
+      // Let a pod through if its name is taken: it adds no pod, and should fail with AlreadyExists instead.
       if (cache.size + admitted.size >= PODS_MAX && !cache.get(key)) return undefined;
       const pod = { key, revision: Infinity };
       admitted.add(pod);

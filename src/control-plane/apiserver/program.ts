@@ -27,7 +27,7 @@ import { etcdConnection } from './store/etcd-connection.ts';
 import { endpointUrls, reachEtcd } from './store/etcd-dial.ts';
 import { withRevisionWatch } from './store/revision-watch.ts';
 
-/** Time an old EndpointSlice entry may need to leave clients' caches before the listener closes. */
+/** How long the server keeps listening after it has left the `kubernetes` Service, so that clients can see the EndpointSlice change. */
 const SHUTDOWN_GRACE_MS = 1_000;
 
 /** How long a resumed server waits for its caches before it listens. */
@@ -72,7 +72,7 @@ function makeServer(
     clock,
     random: random.fork('etcd-client'),
     endpoints: endpointUrls(settings.etcd),
-    // An etcd call can take as long as an API request. The connection detects failures separately.
+    // Give an etcd call as long as a whole API request. A broken connection is detected separately.
     timeoutMs: settings.config.requestTimeoutMs,
     ...(identity ? { identity } : {}),
     ...(rootCas.length ? { rootCas } : {}),
@@ -119,7 +119,7 @@ function makeServer(
   };
 }
 
-/** Each handshake uses the newest certificate and CAs. */
+/** Builds the TLS listener's options, so that each handshake uses the newest certificate and CAs. */
 function listenOptions(process: Process, settings: ServerSettings, { core }: ApiServer): ListenOptions {
   const { bindAddress } = settings;
   const serving = followServingCertificate(process, settings.servingFiles, settings.serving, (problem) => core.log('error', problem));
@@ -181,7 +181,8 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
   });
   const { network, clock } = process;
   let isListening = false;
-  // A server that was listening carries on without etcd, as it would have done without the snapshot.
+  // A server that was already listening when the lab's snapshot was taken doesn't wait for etcd, because a running server survives an etcd
+  // outage.
   const isResumed = process.checkpoint.keep('listening', (): boolean => isListening || isResumed) ?? false;
   if (!isResumed && !(await reachEtcd(network, clock, settings.etcd, (message) => log('warning', message, 'logging.go:55')))) {
     log('fatal', 'Error creating leases: error creating storage factory: context deadline exceeded', 'instance.go:226');
@@ -194,7 +195,7 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
       () => reportReadiness(true),
       (error: unknown) => fail(errorMessage(error)),
     );
-  // The kernel holds new connections meanwhile, so that clients don't meet empty caches.
+  // After a resume, let the caches fill before listening, so that clients don't see them empty. The kernel holds new connections meanwhile.
   if (isResumed) await Promise.race([start(), clock.sleep(RESUME_WAIT_MS)]);
   const listener = await listenHttp(process.network, config.securePort, options, server.handler, (error) =>
     log('error', `apiserver panic'd on a request: ${errorMessage(error)}`),

@@ -9,7 +9,7 @@ export interface ReloadableFile<Value> {
   reload(): boolean;
 }
 
-/** `first` is what the server read when it started. */
+/** Wraps a file for reloading. `first` is what the server read when it started. */
 export function reloadableFile<Value>(
   files: Files,
   path: string,
@@ -20,7 +20,8 @@ export function reloadableFile<Value>(
     path,
     ...first,
     reload(): boolean {
-      // A resumed server starts from what `readText` last returned, so only usable content is read that way.
+      // Parse the bytes first, and call `readText` only if they're valid: a server resumed from a snapshot starts with what `readText` last
+      // returned.
       const text = new TextDecoder().decode(files.readBytes(path));
       if (text === file.text) return false;
       file.value = parse(text);

@@ -75,7 +75,9 @@ function listBody(result: ListResult, media: OutputMedia, { info, nowMs, release
 
 const LAZY_BYTES_MIN = 32 * 1024;
 
-/** A large list is rendered only when it's sent, so it takes no real memory while it waits for the CPU. */
+/**
+ * Renders a list. A large one is only serialized when it's sent, so that it uses no browser memory while it waits for simulated CPU time.
+ */
 export function renderList(result: ListResult, media: OutputMedia, exchange: Exchange): HttpAnswer {
   let length = 0;
   for (const { bytes } of result.items) length += media.as === '' ? bytes : Math.min(bytes, ROW_BYTES);
@@ -83,7 +85,7 @@ export function renderList(result: ListResult, media: OutputMedia, exchange: Exc
   return answerOf(200, media, length < LAZY_BYTES_MIN ? render() : new LazyBody(length, render));
 }
 
-/** How a watch writes its events; undefined for plain JSON. */
+/** Returns the function that renders watch events as Tables or metadata only, or undefined for plain JSON. */
 export function eventRenderer(kind: Kind, media: OutputMedia, { info, release }: Exchange, nowMs: () => number): EventRenderer | undefined {
   if (media.as === '') return undefined;
   const include = includeObjectOf(info.query);

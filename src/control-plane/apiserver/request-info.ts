@@ -27,7 +27,7 @@ export function decodeSegment(segment: string): string {
   }
 }
 
-/** A parameter of the query as Go's conversion reads a bool: true unless it is absent, 0 or false in any case. */
+/** Reads a boolean query parameter as Go's API machinery does: it's true unless it's absent, `0` or `false` (case-insensitive). */
 export function isSet(query: URLSearchParams, name: string): boolean {
   const value = query.get(name);
   return value !== null && value !== '0' && value.toLowerCase() !== 'false';
@@ -82,10 +82,10 @@ export function requestInfoOf(method: string, target: string): RequestInfo {
   return resourceInfo(plain, group, version, parts.slice(first).map(decodeSegment));
 }
 
-/** After `namespaces/NAME`, these address the Namespace itself. Anything else is a resource inside it. */
+/** The path segments after `namespaces/NAME` that address the Namespace itself. Any other segment names a resource inside it. */
 const NAMESPACE_ENDINGS: readonly (string | undefined)[] = [undefined, 'status', 'finalize'];
 
-/** Reading and deleting have their own verbs for a whole collection. */
+/** Maps the verb for one object to the verb for a collection: get to list or watch, and delete to deletecollection. */
 function collectionVerb(verb: string, query: URLSearchParams): string | undefined {
   if (verb === 'get') return isSet(query, 'watch') ? 'watch' : 'list';
   return verb === 'delete' ? 'deletecollection' : undefined;

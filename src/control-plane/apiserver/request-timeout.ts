@@ -5,7 +5,7 @@ import type { ApiServerConfig } from './config.ts';
 import { isLongRunning } from './limits.ts';
 import type { RequestInfo } from './request-info.ts';
 
-/** Throws 400 if the parameter isn't a duration. A long-running request ignores it. */
+/** Returns a request's timeout. Throws 400 if `?timeout=` isn't a duration. A long-running request ignores the parameter. */
 export function requestTimeoutMs(config: ApiServerConfig, info: RequestInfo): number {
   const text = info.query.get('timeout');
   if (!text || isLongRunning(info)) return config.requestTimeoutMs;

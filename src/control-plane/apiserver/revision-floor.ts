@@ -1,6 +1,7 @@
 /**
- * A client outside the lab may hold resource versions of a cluster that has since been restored or replaced. Its requests then name a
- * floor above all of them (src/lab/snapshots/revision-floor.ts). etcd skips to the floor, and every version below it counts as expired.
+ * Expires the resource versions that a client outside the lab still holds from a cluster that has since been restored or replaced. Such a
+ * client's requests carry a "floor", a revision above all its old ones (see src/lab/snapshots/revision-floor.ts). etcd's revision skips
+ * ahead to the floor, and every version below it counts as expired.
  */
 import { header, type HeaderPairs, type HttpAnswer } from '#host';
 import { errorMessage } from '#stdlib';
@@ -12,7 +13,10 @@ import type { RequestInfo } from './request-info.ts';
 
 const SKIP_TIMEOUT_MS = 2_000;
 
-/** Returns undefined for a client inside the lab, and for a request that shows no resource version. */
+/**
+ * Reads the X-Revision-Floor header. Returns undefined for a client inside the lab, and for a request whose response has no resource
+ * version.
+ */
 export function revisionFloorOf(headers: HeaderPairs, { isResource, subresource }: RequestInfo): number | undefined {
   const text = header(headers, 'x-revision-floor');
   return text && isResource && subresource !== 'proxy' && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
@@ -30,8 +34,9 @@ export function withRevision({ caches }: Core, sent: HeaderPairs, info: RequestI
 }
 
 /**
- * Returns the floor that holds for a request. Only an administrator makes etcd skip, and anyone else's floor counts if etcd has reached
- * it. A failure doesn't fail the request, which a cache may still serve. The next request tries again.
+ * Makes etcd's revision skip ahead to `floor` if the sender is an administrator, and returns the floor to apply. For anyone else, that's 0
+ * unless etcd has already reached `floor`. A failure doesn't fail the request, which a cache may still serve, and the next request tries
+ * again.
  */
 export async function reachFloor(core: Core, floor: number, sender: User): Promise<number> {
   const { etcd, store, clock, log } = core;

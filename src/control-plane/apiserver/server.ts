@@ -60,7 +60,7 @@ export interface ApiServer {
   readonly handler: HttpHandler;
   /** Fills the caches and runs the post-start hooks; settles when the server is ready. */
   start(): Promise<void>;
-  /** Ends watches, takes the server out of the `kubernetes` Service. */
+  /** Ends all watches, and removes the server from the `kubernetes` Service's endpoints. */
   stop(): Promise<void>;
   load(): load.ApiLoad;
   readonly core: Core;
@@ -70,7 +70,7 @@ function quoteWarning(text: string): string {
   return `299 - "${text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', ' ')}"`;
 }
 
-/** A failure fails the request, because clients would cache a document without descriptions. */
+/** Loads the OpenAPI descriptions. If that fails, so does the request, because clients would cache a document without descriptions. */
 async function descriptionsOf({ descriptions }: ApiServerOptions): Promise<Descriptions> {
   return descriptions ? (JSON.parse(await descriptions()) as Descriptions) : {};
 }
@@ -159,7 +159,7 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
   };
 }
 
-/** The stages fill in these details of a request's span. */
+/** The details of a request's span that are filled in as the request passes through the stages. */
 interface SpanDetails {
   readonly auditId: string;
   isWatchExpired?: boolean;
@@ -188,7 +188,7 @@ async function runChain(
   spanDetails.flowHeaders = admission?.route.headers;
   if (admission?.waiting) await admission.waiting;
   if (admission?.refusal) {
-    // There is no decision about access to show.
+    // Drop the trace: flow control refused the request before authorization, so there's no access decision to show.
     spanDetails.trace = undefined;
     return admission.refusal;
   }
@@ -223,7 +223,7 @@ async function runChain(
   }
 }
 
-/** The server handles requests immediately, but isn't ready until `start` resolves. */
+/** Creates an API server. It handles requests immediately, but isn't ready until `start` resolves. */
 export function createApiServer(options: ApiServerOptions): ApiServer {
   const core: Core = createCore(options, () => flowControl.router.levels);
   const flowControl = new FlowControl(core);
@@ -248,7 +248,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       answer = await runChain(core, flowControl, audited?.request ?? request, info, warnings, receivedMs, spanDetails);
     } catch (error) {
       answer = renderError(error, mediaOfError(request.headers, info.query));
-      // The error for an invalid patch quotes the whole object.
+      // Keep a Secret's content out of the trace, because the error for an invalid patch quotes the whole object.
       const mayQuoteSecret = info.resource === 'secrets' && info.verb === 'patch' && ![403, 404, 409].includes(answer.status);
       if (spanDetails.trace && !mayQuoteSecret) spanDetails.trace.decision.message = errorMessage(error).slice(0, 1_000);
       if (answer.status === 500) core.log('error', `${request.method} ${request.path}: ${errorMessage(error)}`);
@@ -276,7 +276,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     async start() {
       bootstrap = startBootstrap(core);
       const informers = core.caches.startAll().then(() => core.health.hookDone('generic-apiserver-start-informers'));
-      // A hook that fails ends the server, even while its caches still wait for etcd.
+      // Wait for both together, so that a failed hook ends the server even while its caches still wait for etcd.
       await Promise.all([bootstrap.ready, informers]);
     },
     async stop() {

@@ -12,7 +12,7 @@ export interface ServingFiles {
   readonly key: string;
 }
 
-/** Throws an Error with Go's text unless the two PEM texts are a certificate and its key. */
+/** Parses a certificate and its key from PEM. Throws an Error with Go's message if they're invalid or don't match. */
 export function keyPairOf(crypto: Crypto, certificatePem: string, keyPem: string): Identity {
   const chain = crypto.certificatesFromPem(certificatePem);
   if (!chain[0]) throw new Error('tls: failed to find any PEM data in certificate input');
@@ -29,7 +29,10 @@ export function followServingCertificate(
   onProblem: (message: string) => void,
 ): () => Identity {
   let current = first;
-  /** The error is only reported at the next handshake, because the two files don't match while they're being replaced. */
+  /**
+   * The last reload's error. It's only reported at the next handshake, because the two files briefly don't match while they're being
+   * replaced.
+   */
   let problem: string | undefined;
   const reload = (): void => {
     try {
@@ -38,7 +41,8 @@ export function followServingCertificate(
       problem = `key failed with : ${errorMessage(error)}`;
     }
   };
-  // A resume starts from the files as they were last read, so reading them can't wait for a handshake.
+  // Reload on every change rather than at the next handshake, because a server resumed from a snapshot starts with the files as they were
+  // last read.
   for (const path of [paths.certificate, paths.key]) files.watch(path, reload);
   return () => {
     if (problem !== undefined) onProblem(problem);
@@ -47,7 +51,10 @@ export function followServingCertificate(
   };
 }
 
-/** A server that is given no certificate creates one in `--cert-dir`, together with a CA for it, and uses it again at the next start. */
+/**
+ * Returns the files of a self-signed serving certificate in `--cert-dir`, for a server that is given none. The certificate and its CA are
+ * created once, and reused at the next start.
+ */
 export function selfSignedFiles(
   { files, crypto, clock }: Process,
   directory: string,

@@ -4,13 +4,13 @@ import { formatDuration, quoteGo } from '#stdlib';
 import type { Core, Exchange } from './core.ts';
 import type { Step } from './costs/request-work.ts';
 
-/** Shorter steps are left out. */
+/** The shortest step that is listed in a slow request's log. */
 const STEP_MIN_MS = 100;
 
-/** The last line of a write to etcd that has succeeded. */
+/** The log line that ends a successful etcd write, by step name. */
 const OUTCOMES: Readonly<Record<string, string>> = { 'Create etcd3': 'Txn call succeeded', 'GuaranteedUpdate etcd3': 'Txn call completed' };
 
-/** `wallMs` is the time of day at `startMs`. The other times are monotonic. */
+/** The timing of a request. `wallMs` is the wall time at `startMs`, and the other times are monotonic. */
 interface Timing {
   readonly wallMs: number;
   readonly startMs: number;

@@ -13,7 +13,7 @@ export interface Trace {
 export function createTrace(isDryRun: boolean, begin?: (stage: string, attributes: Attributes) => Span): Trace {
   const decision: decisions.Access = { stages: [], changes: {}, isDryRun };
   function trace(stage: string, attributes: Attributes = {}): Span {
-    // An update may be tried again after a refusal.
+    // Clear an earlier refusal, because an update may be retried after one.
     decision.refusedAt = undefined;
     if (!decision.stages.includes(stage)) decision.stages.push(stage);
     return begin?.(stage, attributes) ?? { traceparent: '', end: () => undefined };

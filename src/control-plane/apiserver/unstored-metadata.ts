@@ -1,4 +1,4 @@
-/** An object that is never stored has no creation time. Older releases print it as null. */
+/** The metadata of an object that is never stored. It has no creation time, which older releases print as null. */
 import type { Core } from './core.ts';
 
 export const unstoredMetadata = ({ config }: Core): { creationTimestamp: null | undefined } => ({

@@ -1,4 +1,4 @@
-/** The controllers, in teaching order. */
+/** The list of all controllers, in the order in which a teacher would explain them. */
 import { bootstrapSigner } from './bootstrap-signer.ts';
 import { certificateApproving } from './certificatesigningrequest-approving.ts';
 import { certificateCleaner } from './certificatesigningrequest-cleaner.ts';

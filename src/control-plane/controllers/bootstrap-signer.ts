@@ -21,7 +21,7 @@ export function detachedSignature(crypto: Pick<Crypto, 'hmacSha256'>, content: s
   return `${head}..${encodeBase64Url(crypto.hmacSha256(encoder.encode(secret), encoder.encode(`${head}.${payload}`)))}`;
 }
 
-/** The data of cluster-info with a signature of each signing token and no others. */
+/** Returns cluster-info's data with one signature for each signing token, and without any other signatures. */
 export function signedData(
   data: Readonly<Record<string, string>>,
   tokens: readonly BootstrapToken[],

@@ -38,7 +38,7 @@ const templateOf = (daemonset: DaemonSet): PodTemplateSpec => daemonset.spec!.te
 /** The value of controller-revision-hash of a DaemonSet's present template. */
 const revisionHashOf = (daemonset: DaemonSet): string => podTemplateHash(templateOf(daemonset), daemonset.status?.collisionCount);
 
-/** Keeps the ControllerRevisions of a DaemonSet. */
+/** Maintains a DaemonSet's ControllerRevisions, the history of its pod templates. */
 function keepHistory(
   client: RestClient,
   revisions: Informer<ControllerRevision>,

@@ -46,7 +46,7 @@ export const deploymentController: ManagerController = defineController({
       watches: [
         watchObjects(deployments),
         watchObjects(replicasets, (replicaset, old) => new Set([...ownerKeys(replicaset), ...(old ? ownerKeys(old) : [])])),
-        // Only Recreate waits for pods to be gone.
+        // Watch pod deletions for the Recreate strategy, which waits until the old pods are gone.
         { informer: pods, connect: (queue) => pods.addHandler({ deleted: (pod) => ownerOfPod(pod).forEach((key) => queue.add(key)) }) },
       ],
       async reconcile(key): Promise<ReconcileResult | void> {

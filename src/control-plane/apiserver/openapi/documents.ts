@@ -25,7 +25,7 @@ export interface OpenApiDocuments {
   hashOf(groupVersion: string): string;
   version3(groupVersion: string): Promise<EncodedDocument | undefined>;
   version2(): Promise<EncodedDocument>;
-  /** The v2 document as kubectl's validation reads it. */
+  /** Returns the v2 document as protobuf, the form that kubectl's validation reads. */
   version2Protobuf(): Promise<Uint8Array>;
 }
 
@@ -39,7 +39,7 @@ const groupVersionOf = ({ group, version }: Kind): string => groupVersionPath(gr
 const identityOf = (kind: Kind): string =>
   kind.ownSchema ? `${apiVersionOf(kind)} ${kind.kind} ${JSON.stringify(kind.ownSchema.openApi)}` : kind.kind;
 
-/** `descriptions` isn't called until a document is first requested. */
+/** Creates the lazily built documents. `descriptions` isn't called until a document is first requested. */
 export function createOpenApiDocuments(
   crypto: Crypto,
   clock: Clock,

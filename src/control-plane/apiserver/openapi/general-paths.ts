@@ -26,7 +26,7 @@ const fixed: readonly GeneralPath[] = [
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Paths are relative to /openapi/v3. CRD groups have no entry. */
+/** Lists the general paths, relative to /openapi/v3. CRD groups have no entry. */
 export function generalPaths(kinds: readonly Kind[]): readonly GeneralPath[] {
   const groups = [...new Set(kinds.filter(({ group, ownSchema }) => group && !ownSchema).map(({ group }) => group))];
   const ofGroups = groups.map((group) => ({

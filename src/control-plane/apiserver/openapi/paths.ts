@@ -1,4 +1,4 @@
-/** Paths of a group version as OpenAPI: operations with the parameters clients look for (dryRun, fieldValidation, fieldManager). */
+/** Describes a group version's REST paths in OpenAPI, with the parameters that clients look for (dryRun, fieldValidation, fieldManager). */
 import { collectionPath, type Kind, type Subresource, type Verb } from '#api';
 import type { Components, Fields } from './schemas.ts';
 
@@ -22,7 +22,7 @@ const patchTypes: readonly string[] = [
   'application/merge-patch+json',
   'application/strategic-merge-patch+json',
 ];
-/** Strategic merge patches need merge keys, which CRDs don't provide. */
+/** Returns the patch types that a kind accepts. Custom resources lack strategic merge patches, because CRDs don't provide merge keys. */
 const patchTypesOf = (kind: Kind): readonly string[] =>
   kind.ownSchema ? patchTypes.filter((type) => !type.includes('strategic')) : patchTypes;
 const numbers = new Set(['limit', 'timeoutSeconds', 'gracePeriodSeconds']);
@@ -56,7 +56,7 @@ function parameter(name: string, where: 'query' | 'path', isVersion3: boolean): 
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Writes the paths of kinds into documents of one version. */
+/** Collects the `paths` section of an OpenAPI v2 or v3 document. */
 export class PathWriter {
   readonly paths: Record<string, Fields> = {};
   constructor(

@@ -87,7 +87,7 @@ export class Components {
     return text === undefined ? {} : { description: text };
   }
 
-  /** Version 2 has no oneOf. */
+  /** Returns the schema of a special type, such as int-or-string. OpenAPI v2 gets a simpler one, because it has no oneOf. */
   private special(name: string): Fields {
     if (this.root.includes('components')) return specialSchemas[name]!;
     return name === 'int-or-string'
@@ -97,10 +97,10 @@ export class Components {
         : specialSchemas[name]!;
   }
 
-  /** A reference to a type, which is added with all it refers to. */
+  /** Returns a $ref to a type. On first use, it adds the type's schema and those of all types that it refers to. */
   private reference(name: string, make: () => Fields): Fields {
     if (!this.schemas[name]) {
-      // Set before its fields are looked at, because types refer to themselves.
+      // Register the schema before building its fields, so that a recursive type doesn't recurse forever.
       const schema: Fields = {};
       this.schemas[name] = schema;
       Object.assign(schema, make());

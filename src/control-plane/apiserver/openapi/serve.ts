@@ -68,7 +68,7 @@ async function documentAt(core: Core, exchange: Exchange, path: string): Promise
   return document && documentAnswer(exchange, document, 'Accept');
 }
 
-/** Returns undefined for other paths and unknown documents. Throws 406. */
+/** Serves an OpenAPI path. Returns undefined for other paths and unknown documents. Throws 406. */
 export function serveOpenApi(core: Core, exchange: Exchange): Promise<HttpAnswer | undefined> | undefined {
   const path = exchange.info.path.replace(/\/$/, '');
   const isOpenApi = path === '/openapi/v2' || path === '/openapi/v3' || path.startsWith('/openapi/v3/');

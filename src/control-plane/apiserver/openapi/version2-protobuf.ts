@@ -1,6 +1,6 @@
 /**
- * The OpenAPI v2 document as protobuf (gnostic's openapi.v2.Document), which is all that kubectl's client-side validation takes. Only what it
- * reads is written: title, version and definitions; the paths are in the JSON form.
+ * Encodes the OpenAPI v2 document as protobuf (gnostic's openapi.v2.Document), the only format that kubectl's client-side validation
+ * accepts. It has only the parts that kubectl reads: title, version and definitions. The paths are only in the JSON form.
  */
 
 type Json = Readonly<Record<string, unknown>>;
@@ -49,7 +49,7 @@ class Message {
   }
 }
 
-/** Any value, as YAML (JSON is YAML). */
+/** Encodes a value as gnostic's `Any` message, which holds YAML text. JSON is valid YAML. */
 const anyValue = (value: unknown): Message => new Message().text(2, JSON.stringify(value));
 const named = (name: string, value: Message): Message => new Message().text(1, name).message(2, value);
 

@@ -27,12 +27,12 @@ export function containersWhere(spec: PodSpec, test: (container: Container) => b
     .map(({ name }) => name);
 }
 
-/** "a", "b" */
+/** Formats names as `"a", "b"`. */
 export const quoted = (names: Iterable<string>): string => [...names].map((name) => `"${name}"`).join(', ');
 
 export const plural = (one: string, many: string, count: number): string => (count === 1 ? one : many);
 
-/** container "a", or containers "a", "b" */
+/** Formats names as `container "a"` or `containers "a", "b"`. */
 export const named = (names: readonly string[]): string => `${plural('container', 'containers', names.length)} ${quoted(names)}`;
 
 /** Sorts and removes duplicates. */

@@ -86,7 +86,7 @@ function judgeNamespace(core: Core, attributes: AdmissionAttributes): void {
   if (isStricter || isOther) for (const text of existingPods(core, namespace.metadata.name, policy.enforce)) attributes.warnings.add(text);
 }
 
-/** `labels` are those of the object's namespace. */
+/** Enforces the Pod Security Standard for one write. `labels` are those of the object's namespace. */
 export function checkPodSecurity(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
   const { operation, kind, subresource } = attributes;
   if (isAbout(attributes, '', 'namespaces')) return judgeNamespace(core, attributes);

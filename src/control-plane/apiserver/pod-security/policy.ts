@@ -15,7 +15,7 @@ export interface LevelVersion {
   readonly version: string;
 }
 
-/** The `audit` mode's labels are validated, but have no effect in the lab. */
+/** A namespace's Pod Security levels. The `audit` mode is missing: its labels are validated, but have no effect in the lab. */
 export interface NamespacePolicy {
   readonly enforce: LevelVersion;
   readonly warn: LevelVersion;
@@ -26,7 +26,10 @@ const field = path('metadata', 'labels');
 
 const isLevel = (text: string): text is Level => (levels as readonly string[]).includes(text);
 
-/** An unknown level is reported in `errors`. It's treated as restricted for `enforce`, and as privileged otherwise. */
+/**
+ * Reads the policy from a namespace's labels. An unknown level is reported in `errors`, and counts as restricted for `enforce` and as
+ * privileged otherwise.
+ */
 export function policyOf(labels: Readonly<Record<string, string>> = {}): { policy: NamespacePolicy; errors: FieldError[] } {
   const errors: FieldError[] = [];
   const read = (mode: string): LevelVersion => {
@@ -62,10 +65,10 @@ export function violations(
     .filter((finding): finding is NonNullable<Finding> => finding !== undefined);
 }
 
-/** "reason (detail), reason (detail)" */
+/** Formats violations as `reason (detail), reason (detail)`. */
 export function detailText(found: readonly NonNullable<Finding>[]): string {
   return found.map(({ reason, detail }) => `${reason} (${detail})`).join(', ');
 }
 
-/** "restricted:latest" */
+/** Formats a level as in `restricted:latest`. */
 export const levelText = ({ level, version }: LevelVersion): string => `${level}:${version}`;

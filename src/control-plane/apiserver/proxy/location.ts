@@ -11,7 +11,7 @@ export interface Location {
   readonly scheme: 'http' | 'https';
   readonly address: string;
   readonly port: number;
-  /** Only kubelets are sent the API server's client certificate. */
+  /** Whether the target is a kubelet. Only kubelets are sent the API server's client certificate. */
   readonly isKubelet: boolean;
 }
 
@@ -23,7 +23,7 @@ interface ProxyTarget {
 
 const defaultPorts = { http: 80, https: 443 } as const;
 
-/** Reads the name in the path. Throws 400. */
+/** Parses NAME, NAME:PORT or SCHEME:NAME:PORT from the request's path. Throws 400. */
 function parseProxyTarget(id: string, what: string): ProxyTarget {
   const parts = id.split(':');
   const [scheme, name, port] = parts.length === 3 ? parts : ['', ...parts, ''];
@@ -45,7 +45,9 @@ async function objectOf<T extends KubeObject>(core: Core, kindName: string, name
   return stored.object as T;
 }
 
-/** Like Go's dialer, this also accepts `http` and `https` as ports. Throws 503 with the dialer's message. */
+/**
+ * Returns the target's port number. Like Go's dialer, it also accepts `http` and `https` as ports. Throws 503 with the dialer's message.
+ */
 function portNumber({ scheme, port }: ProxyTarget): number {
   if (port === '') return defaultPorts[scheme];
   if (port === 'http' || port === 'https') return defaultPorts[port];

@@ -21,7 +21,7 @@ const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|access-co
 
 const proxyPath = /^(\/+api\/+v1\/+(?:namespaces\/+[^/]+\/+)?(?:pods|services|nodes)\/+[^/]+\/+proxy)(.*)$/;
 
-/** The path up to and after `/proxy`, as the client wrote them. */
+/** Splits the raw request path into the part that ends with `/proxy` and the rest. */
 function splitProxyPath(path: string): { readonly prefix: string; readonly rest: string } {
   const [, prefix = path, rest = ''] = proxyPath.exec(path) ?? [];
   return { prefix, rest };
@@ -65,13 +65,13 @@ async function* bodyOf(response: HttpResponse, close: () => void): AsyncGenerato
   }
 }
 
-/** Throws StatusError if the target is unreachable. */
+/** Forwards a proxy request and returns the target's response. Throws StatusError if the target is unreachable. */
 export async function serveProxy(core: Core, exchange: Exchange, kind: Kind): Promise<HttpAnswer> {
   const { info, headers } = exchange;
   const { prefix, rest } = splitProxyPath(info.path);
   const query = info.queryText ? `?${info.queryText}` : '';
   const location = await locationOf(core, exchange, kind);
-  // Without a trailing slash, the page's relative links would resolve incorrectly.
+  // Redirect to the path with a trailing slash, without which the page's relative links would resolve incorrectly.
   if (rest === '' && header(headers, 'upgrade') === undefined) return { status: 301, headers: [['location', `${info.path}/${query}`]] };
   const host = `${location.address}:${location.port}`;
   const request: HttpRequest = {

@@ -26,7 +26,7 @@ export async function placeOf(
   return { address: spec.clusterIP ?? '', port };
 }
 
-/** Returns whether a stand-in runs in one of the pods that a Service selects. */
+/** Whether a Service selects a pod that runs a stand-in: the placeholder program for an image that the lab doesn't have. */
 export async function selectsStandIn(core: Core, { name, namespace }: { name: string; namespace: string }): Promise<boolean> {
   const serviceKind = kindByGroupKind('', 'Service')!;
   const service = core.caches.of(serviceKind).get(storageKey(serviceKind, name, namespace))?.object as Service | undefined;

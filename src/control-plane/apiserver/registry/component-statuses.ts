@@ -8,7 +8,7 @@ import type { ListResult } from './list.ts';
 import { versionOf } from '../watch-cache/version.ts';
 import { unstoredMetadata } from '../unstored-metadata.ts';
 
-/** Where scheduler and controller manager serve their health on this host. */
+/** The ports on which the scheduler and the controller manager serve their health checks on this host. */
 const ports: Readonly<Record<string, number>> = { scheduler: 10_259, 'controller-manager': 10_257 };
 const names = ['etcd-0', 'scheduler', 'controller-manager'];
 

@@ -22,7 +22,7 @@ export function parseContinueToken(text: string): ContinueToken {
   if (!bytes || wrongAt >= 0) throw fail(`illegal base64 data at input byte ${wrongAt < 0 ? text.length - 1 : wrongAt}`);
   let value: { v?: unknown; rv?: unknown; start?: unknown };
   try {
-    // Byte by byte, as Go's decoder names the first wrong byte.
+    // Decode each byte as one character, so that the error names the first invalid byte, as Go's decoder does.
     value = (parseJsonStrict(String.fromCharCode(...bytes)).value ?? {}) as typeof value;
   } catch (error) {
     throw fail(errorMessage(error));

@@ -12,7 +12,7 @@ import { needsPodPlace, POD_LIMIT_TEXT } from '../pod-limit.ts';
 import { draftOf } from '../store/codec.ts';
 import { fieldWriteOf, recordManagedFields, type WriteContext } from './write-context.ts';
 
-/** Generated names tried before giving up. */
+/** How many generated names are tried before giving up. */
 const NAME_TRIES_MAX = 8;
 
 /** Sets the object's namespace from the request. Throws 400 if they conflict. */

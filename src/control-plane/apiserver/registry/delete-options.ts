@@ -39,7 +39,7 @@ function fromBody(exchange: Exchange, text: string): SentOptions {
   }
 }
 
-/** Throws 422. */
+/** Validates the options of a deletion. Throws 422. */
 export function checkDeleteOptions({ propagationPolicy: policy, orphanDependents, dryRun = [] }: SentOptions, release: Release): void {
   const errors = [];
   if (policy !== undefined && orphanDependents !== undefined)
@@ -48,7 +48,10 @@ export function checkDeleteOptions({ propagationPolicy: policy, orphanDependents
   refuseOptions('DeleteOptions', [...errors, ...dryRunErrors(dryRun)], release);
 }
 
-/** As on a real server, a body replaces all options in the query, even `dryRun`. Throws StatusError. */
+/**
+ * Reads the options from the body or the query. As on a real server, a body replaces all options in the query, even `dryRun`. Throws
+ * StatusError.
+ */
 export async function readDeleteOptions(exchange: Exchange): Promise<DeleteOptions> {
   const text = await exchange.readBody();
   const sent = text === '' ? fromQuery(exchange.info.query) : fromBody(exchange, text);

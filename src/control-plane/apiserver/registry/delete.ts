@@ -53,13 +53,16 @@ function checkPreconditions(kind: Kind, object: KubeObject, { preconditions }: D
 
 const isJob = ({ group, kind }: Kind): boolean => group === 'batch' && kind === 'Job';
 
-/** For compatibility with old clients, these two kinds leave their pods behind unless the request names a policy. */
+/** Whether deleting this kind orphans its pods by default. Jobs and ReplicationControllers do, for compatibility with old clients. */
 const orphansByDefault = (kind: Kind): boolean => isJob(kind) || (kind.group === '' && kind.kind === 'ReplicationController');
 
 const requestedPolicy = ({ propagationPolicy, orphanDependents: orphans }: DeleteOptions): string | undefined =>
   orphans === undefined ? propagationPolicy : orphans ? 'Orphan' : 'Background';
 
-/** Returns the finalizers that tell the garbage collector what to do with the dependents, after the object's other ones. */
+/**
+ * Returns the object's finalizers with `orphan` or `foregroundDeletion` added or removed to match the propagation policy. These two tell
+ * the garbage collector what to do with the dependents.
+ */
 function finalizersFor(kind: Kind, object: KubeObject, policy: string | undefined): string[] {
   const finalizers = object.metadata.finalizers ?? [];
   const others = finalizers.filter((each) => each !== 'orphan' && each !== 'foregroundDeletion');
@@ -113,7 +116,7 @@ function decideDeletion(kind: Kind, old: KubeObject, options: DeleteOptions, now
   return { put: object };
 }
 
-/** `object` is usually a Status once the object is gone. */
+/** The result of a deletion. If the object is gone, `object` is usually a Status. */
 export interface DeleteResult {
   readonly object: KubeObject | Status;
   readonly isGone: boolean;

@@ -6,7 +6,7 @@ import { isSet, type RequestInfo } from '../request-info.ts';
 import { integerParameter, refuseOptions } from './options.ts';
 
 export interface ListOptions {
-  /** As given; '' when absent. */
+  /** The resource version as the client sent it, or '' if there is none. */
   readonly resourceVersion: string;
   readonly resourceVersionMatch: string;
   /** 0: no limit. */
@@ -47,7 +47,9 @@ const listErrors = ({ resourceVersion, resourceVersionMatch: match, continueToke
   ...forbiddenIf(sendInitialEvents !== undefined, INITIAL, 'is forbidden for list'),
 ];
 
-/** Returns 0 for an empty version. A malformed one is a 400 only in a list, and otherwise a 500, as on a real server. */
+/**
+ * Parses a resource version, and returns 0 for an empty one. As on a real server, a malformed one throws 400 in a list, and 500 elsewhere.
+ */
 export function parseResourceVersion(text: string, isList: boolean): number {
   try {
     return text === '' ? 0 : parseGoDecimal(text, false);

@@ -4,7 +4,7 @@ import { badRequest, invalidObject, notSupported, type FieldError } from '#apima
 import type { Release } from '#releases';
 import { errorMessage, parseGoDecimal } from '#stdlib';
 
-/** Throws 400 unless the parameter is missing or a whole number. */
+/** Reads an integer query parameter, if it's present. Throws 400 if it isn't a whole number. */
 export function integerParameter(query: URLSearchParams, name: string): number | undefined {
   const text = query.get(name);
   try {

@@ -67,7 +67,7 @@ export interface ParsedPatch {
   readonly faults: readonly string[];
 }
 
-/** The real server doesn't prefix decoding errors for strategic merge patches. */
+/** Returns the prefix of a decoding error. As on a real server, strategic merge patches have none. */
 const decodingPrefix = (type: PatchType): string => (type === 'strategic' ? '' : 'error decoding patch: ');
 
 function decodePatchText(text: string, type: PatchType): ParsedBody {

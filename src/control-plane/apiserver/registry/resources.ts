@@ -38,7 +38,7 @@ function writeContextOf(
   return { user: exchange.user, nowMs: exchange.nowMs, warnings: exchange.warnings, ...options };
 }
 
-/** Reads one object: from the cache where the client allows it, else through the quorum. Throws 404. */
+/** Reads one object from the cache if the request's resourceVersion allows that, and otherwise from etcd. Throws 404. */
 async function readObject(core: Core, exchange: Exchange, kind: Kind): Promise<ObjectReply> {
   const { name, namespace, query } = exchange.info;
   const key = storageKey(kind, name, namespace);

@@ -24,7 +24,7 @@ export interface UpdateRequest {
   make(current: KubeObject | undefined): KubeObject | Promise<KubeObject>;
   /** Set for PUT, where the body's UID is a precondition. In a patch, a different UID is a validation error. */
   readonly isWhole?: boolean;
-  /** A missing object is created. */
+  /** Whether to create the object if it's missing. */
   readonly mayCreate?: boolean;
   /** `make` has recorded field ownership itself (server-side apply). */
   readonly ownsFields?: boolean;
@@ -116,7 +116,7 @@ export async function updateObject(core: Core, request: UpdateRequest, context: 
   const isMissing = !cached && request.mayCreate === true && !(await core.store.get(kind, key));
   if (isMissing) {
     const object = await request.make(undefined);
-    // Unlike a POST, this accepts the resourceVersion of an object that is gone.
+    // Ignore the resourceVersion, which may belong to a deleted object. A POST would reject it.
     delete object.metadata.resourceVersion;
     placeInNamespace(kind, object, namespace);
     if (!request.ownsFields) recordManagedFields(kind, undefined, object, fieldWriteOf(kind, undefined, context));

@@ -29,7 +29,7 @@ function eventTypeFor(change: Change, selection: Selection): WatchEventType | un
   return was ? 'DELETED' : undefined;
 }
 
-/** One client's watch: a queue of lines between the cache and the connection. */
+/** One client's watch, with a queue of JSON event lines between the cache and the connection. */
 class WatchStream implements Watcher {
   readonly scope;
   private lines: string[] = [];
@@ -69,7 +69,7 @@ class WatchStream implements Watcher {
     return line;
   }
 
-  /** Initial objects come in order of key, so their revisions do not grow. */
+  /** Sends an existing object as ADDED. It leaves `seen` alone, because initial objects come in key order and not in revision order. */
   onInitial(change: Change): void {
     if (change.after && this.selection.matches(change.after.object)) this.push(this.lineOf('ADDED', change));
   }
@@ -106,7 +106,7 @@ class WatchStream implements Watcher {
   }
 
   bookmark(annotations?: Record<string, string>): void {
-    // The cache has delivered all changes up to its revision, including any that this watcher's scope excludes.
+    // Use the cache's revision if it's newer: `seen` doesn't advance for changes outside this watcher's scope.
     const revision = Math.max(this.seen, this.cache.revision);
     const object = {
       kind: this.kind.kind,
@@ -172,7 +172,7 @@ function timeoutOf(core: Core, options: ListOptions): number {
   return Math.floor(least * (1 + core.random.next()) * 1000);
 }
 
-/** Throws StatusError for invalid options. An expired resource version is reported as an ERROR event instead. */
+/** Serves a watch. Throws StatusError for invalid options, but reports an expired resource version as an ERROR event. */
 export async function watchObjects(core: Core, exchange: Exchange, kind: Kind, render?: EventRenderer): Promise<HttpAnswer> {
   const selection = selectionOf(kind, exchange.info);
   const options = listOptionsOf(exchange.info, true, core.config.release);

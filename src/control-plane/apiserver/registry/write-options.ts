@@ -11,7 +11,7 @@ export interface WriteOptions {
   readonly manager: string;
 }
 
-/** Kubernetes keeps managers to 128 bytes. */
+/** The longest field manager name in bytes, as in Kubernetes. */
 const MANAGER_LENGTH_MAX = 128;
 
 function managerOf(exchange: Exchange): string {

@@ -37,7 +37,7 @@ function validateSelector(name: 'fieldSelector' | 'labelSelector', selector: Sel
       : [required(at.child('requirements'), `when ${String(at)} is specified, requirements or rawSelector is required`)];
   const errors = rawSelector ? [invalid(at.child('rawSelector'), rawSelector, 'may not specified at the same time as requirements')] : [];
   const ofRequirements = validateLabelSelector({ matchExpressions: requirements }, at)
-    // An operator may come from a newer client, and the keys and values of fields can be any text.
+    // Accept unknown operators, which may come from a newer client. In a field selector, also accept any text as a key or value.
     .filter(({ field, reason }) => !field.endsWith('.operator') && (name === 'labelSelector' || reason !== 'FieldValueInvalid'))
     .map((error) => ({ ...error, field: error.field.replace('matchExpressions', 'requirements') }));
   return [...errors, ...ofRequirements];

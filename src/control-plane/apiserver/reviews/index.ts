@@ -64,7 +64,10 @@ function accessReview(core: Core, exchange: Exchange, kind: Kind, review: Review
   return review;
 }
 
-/** Only the bridge can verify its own tokens. Its header needs no check here, because the result goes back to the same caller. */
+/**
+ * Returns the user of a token that the bridge issued. Only the bridge can verify such a token, so it sends the result in its header. That
+ * header needs no permission check, because the review goes back to the same caller.
+ */
 function userOfBridgeToken(core: Core, exchange: Exchange, token: string, wanted: readonly string[]): ReturnType<typeof userOfToken> {
   const reviewed = bridgeIdentityOf(exchange.headers)?.reviewed;
   const audiences = wanted.filter((audience) => core.config.audiences.includes(audience));

@@ -11,7 +11,7 @@ function isEmptyField(value: unknown): boolean {
   return typeof value === 'object' && (Array.isArray(value) ? value.length === 0 : Object.keys(value).length === 0);
 }
 
-/** Metadata in wire order, empty fields left out, with a resource version ('' leaves it out). */
+/** Returns the metadata in wire order, without empty fields, and with the given resource version. Pass '' to omit the version. */
 function orderedMetadata(metadata: ObjectMeta, resourceVersion: string): ObjectMeta {
   const ordered: Record<string, unknown> = {};
   for (const key of metadataOrder) {
@@ -58,12 +58,12 @@ export function namespaceOfStored(text: string): string | undefined {
 /** A fast path that splices resourceVersion into the stored JSON. Returns undefined if the object has to be encoded again. */
 export function servedText(kind: Kind, text: string, modRevision: number): string | undefined {
   const head = kind.storedForm ? undefined : storedHead.exec(text)?.[0];
-  // A value written directly to etcd can contain line breaks or its own resourceVersion.
+  // Skip the fast path for a value with line breaks or its own resourceVersion, which can happen if it was written directly to etcd.
   if (head === undefined || text.includes('\n') || text.includes('"resourceVersion"')) return undefined;
   return `${head}"resourceVersion":"${modRevision}",${text.slice(head.length)}`;
 }
 
-/** A copy of an object that a request may change. It shares the managed fields, which are replaced and never changed. */
+/** Returns a copy of an object that a request may mutate. `managedFields` isn't copied, because it's only ever replaced as a whole. */
 export function draftOf<T extends KubeObject>(object: T): T {
   const { managedFields } = object.metadata;
   if (!managedFields) return deepCopy(object);

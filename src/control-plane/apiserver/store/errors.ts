@@ -2,7 +2,7 @@
 import { failure, StatusError } from '#apimachinery';
 import { errorMessage } from '#stdlib';
 
-/** etcd refused because a revision is compacted away. */
+/** Whether an etcd error means that the requested revision has been compacted. */
 export function isCompacted(error: unknown): boolean {
   return error instanceof Error && error.message.includes('required revision has been compacted');
 }

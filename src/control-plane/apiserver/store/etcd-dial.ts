@@ -2,11 +2,14 @@
 import { requestErrorOf } from '#client';
 import { NetworkError, type Certificate, type Clock, type Identity, type Network } from '#host';
 
-/** How long etcd may be absent at the start. */
+/** How long the API server waits for etcd at startup before it exits. */
 const GIVE_UP_MS = 20_000;
-/** The interval is short because etcd and the API server start together, and the cluster's boot waits for both. */
+/**
+ * The interval between connection attempts. It's short because etcd and the API server start together, and the cluster's boot waits for
+ * both.
+ */
 const RETRY_MS = 200;
-/** Failed attempts are logged on gRPC's backoff schedule. */
+/** The first pause between log lines about failed attempts. It grows like gRPC's reconnect backoff. */
 const FIRST_PAUSE_MS = 1_000;
 const PAUSE_GROWTH = 1.6;
 
@@ -17,7 +20,7 @@ export interface EtcdPlace {
   readonly rootCas: readonly Certificate[];
 }
 
-/** Endpoints as URLs: one without a scheme speaks TLS if there are certificates for it. */
+/** Returns the endpoints as URLs. An endpoint without a scheme gets https if TLS credentials are configured, and otherwise http. */
 export function endpointUrls({ endpoints, identity, rootCas }: EtcdPlace): string[] {
   const scheme = identity || rootCas.length > 0 ? 'https' : 'http';
   return endpoints.map((endpoint) =>

@@ -7,7 +7,7 @@ export interface EtcdWatch {
   requestProgress(): void;
 }
 
-/** No callback runs after `onEnd`. */
+/** Receives the responses of an etcd watch. No callback runs after `onEnd`. */
 export interface EtcdWatchListener {
   onResponse(response: etcd.WatchResponse): void;
   /** The watch is over: broken, or cancelled by the server (`compactRevision` is then set in the last response). */

@@ -26,7 +26,7 @@ const STEP_NAMES: Readonly<Record<string, string>> = {
   delete: 'Object deleted from database',
 };
 
-/** Treat the object as read-only, because the watch cache may share it. */
+/** An object as read from etcd. Treat it as read-only, because the watch cache may share it. */
 export interface Stored<T extends KubeObject = KubeObject> {
   readonly key: string;
   readonly object: T;
@@ -34,7 +34,9 @@ export interface Stored<T extends KubeObject = KubeObject> {
   /** The value should be rewritten even if it's unchanged. */
   readonly isOutdated?: boolean;
 }
-/** A new version of another object. `modRevision` is the revision of the version that it replaces. */
+/**
+ * An update of another object, such as a ResourceQuota, in the same transaction as a write. `modRevision` is the revision that it replaces.
+ */
 export interface LinkedWrite extends Stored {
   readonly kind: Kind;
 }
@@ -57,7 +59,7 @@ export interface StoredPage {
 export interface ObjectStore {
   get(kind: Kind, key: string): Promise<Stored | undefined>;
   list(kind: Kind, start: string, end: string, options: { limit?: number; revision?: number }): Promise<StoredPage>;
-  /** Undefined when the key is taken. */
+  /** Stores a new object and returns it, or returns undefined if the key already exists. */
   create(kind: Kind, key: string, object: KubeObject, linked?: PrepareLinked): Promise<KubeObject | undefined>;
   /**
    * Runs a read-modify-write loop that retries on conflict. `cached` saves the first read. `decide` gets undefined for a missing key, and
@@ -98,7 +100,10 @@ class EtcdObjectStore implements ObjectStore {
     private readonly timeToLive: TimeToLive,
     private readonly decode: Decode,
     private readonly leaseFor: LeaseFor = createSharedLeases(etcd, clock),
-    /** The last linked write of each namespace. They wait for each other, because all but one would conflict. */
+    /**
+     * The last write with linked writes in each namespace. Such writes run one at a time, because concurrent ones would conflict on the
+     * same quota.
+     */
     private readonly linkedQueues = new Map<string, Promise<unknown>>(),
     private readonly work?: RequestWork,
     private readonly trace?: Trace,
@@ -197,7 +202,10 @@ class EtcdObjectStore implements ObjectStore {
     }
   }
 
-  /** Every write of an expiring kind attaches a lease again, because a put without one would make the key permanent. */
+  /**
+   * Writes an object if its key is still at `modRevision`, and returns undefined otherwise. A kind with a TTL gets a lease on every write,
+   * because a put without one would make the key permanent.
+   */
   private async putGuarded(
     kind: Kind,
     key: string,
@@ -242,7 +250,7 @@ class EtcdObjectStore implements ObjectStore {
     return answer.succeeded ? withResourceVersion(object, String(answer.header.revision)) : undefined;
   }
 
-  /** Returns undefined if the caller has to retry, because of a conflict or a possibly stale read. */
+  /** Carries out an update decision. Returns undefined if the caller has to retry, because of a conflict or a possibly stale read. */
   private async act(
     kind: Kind,
     key: string,
@@ -290,7 +298,7 @@ class EtcdObjectStore implements ObjectStore {
   }
 }
 
-/** `observe` is called with the duration of each etcd call. */
+/** Creates the store. `observe` is called with the duration of each etcd call. */
 export function createObjectStore(etcd: Etcd, clock: Clock, observe: Observe, timeToLive: TimeToLive, decode: Decode): ObjectStore {
   return new EtcdObjectStore(etcd, clock, observe, timeToLive, decode);
 }

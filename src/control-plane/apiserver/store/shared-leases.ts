@@ -1,10 +1,13 @@
-/** Leases for keys that expire: keys with the same long time to live share one for a minute, as the real server's lease manager does. */
+/**
+ * Grants etcd leases for keys that expire. Keys with the same long TTL that are written within a minute share a lease, as in the real
+ * server.
+ */
 import type { Clock } from '#host';
 import type { Etcd } from './etcd.ts';
 
 /** How long one lease is shared. */
 const LEASE_SHARE_MS = 60_000;
-/** Shorter TTLs get their own lease, because sharing can extend a key's lifetime by up to a minute. */
+/** The shortest TTL for which leases are shared, because sharing can extend a key's lifetime by up to a minute. */
 const SHARED_TTL_SECONDS_MIN = 600;
 
 /** Returns the ID of a lease that lasts at least `ttlSeconds`, or undefined if there's no TTL. */

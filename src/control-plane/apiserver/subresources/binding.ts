@@ -29,7 +29,7 @@ import { placeInNamespace } from '../registry/create.ts';
 const bindingKind = unstoredKind('', 'Binding', 'Namespaced');
 type Binding = KubeObject & { target?: { kind?: string; name?: string } };
 
-/** Kubernetes passes these errors on without a status, so the client gets code 500. */
+/** Validates a Binding's target. Errors are thrown as 500 rather than 422, as in Kubernetes. */
 function checkBinding(binding: Binding): void {
   const errors: FieldError[] = [];
   const targetKind = binding.target?.kind ?? '';
@@ -59,7 +59,7 @@ function bind(pod: Pod, binding: Binding, nowMs: number, release: Release): Pod 
   return pod;
 }
 
-/** Throws 409 if the pod can't be bound. */
+/** Serves POST of a Binding. Throws 409 if the pod can't be bound. */
 export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): Promise<ObjectReply> {
   const { namespace, name } = exchange.info;
   const options = readWriteOptions(exchange, 'CreateOptions');

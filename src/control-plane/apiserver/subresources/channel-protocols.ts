@@ -29,7 +29,7 @@ export function chooseProtocol(offered: readonly string[]): string | undefined {
 
 const bytesOf = (chunk: BodyChunk): Uint8Array => (typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
 
-/** A message in base64: the channel as a digit, then the payload. */
+/** Decodes a message of the base64 protocols: a digit for the channel, followed by the payload in base64. */
 function fromText(message: BodyChunk): Uint8Array {
   const text = typeof message === 'string' ? message : new TextDecoder().decode(message);
   return Uint8Array.from([Number(text[0] ?? 0), ...decodeBase64(text.slice(1))]);
@@ -55,7 +55,7 @@ export function internalErrorMessage(text: string): Uint8Array {
   return Uint8Array.from([ERROR_CHANNEL, ...new TextEncoder().encode(JSON.stringify(status))]);
 }
 
-/** With v5, the API server translates the stream, and reports kubelet failures on the error channel as its own internal errors. */
+/** Whether the protocol is v5, for which the API server translates the stream and reports kubelet failures as its own internal errors. */
 export const isTranslated = (protocol: string): boolean => protocol === 'v5.channel.k8s.io';
 
 function translated(client: Duplex): Duplex {

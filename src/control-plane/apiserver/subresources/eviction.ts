@@ -37,7 +37,7 @@ type Eviction = KubeObject & {
   };
 };
 
-/** Evictions are refused while more than this many await the disruption controller's confirmation. */
+/** The most evicted pods that may await the disruption controller's confirmation. Beyond that, evictions are refused. */
 const MAX_DISRUPTED_PODS = 2_000;
 const RETRY_SECONDS = 10;
 /** The most retries after the pod has changed. */
@@ -92,7 +92,10 @@ function isFreeToGo({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
   return status !== undefined && status.desiredHealthy > 0 && status.currentHealthy >= status.desiredHealthy;
 }
 
-/** Deducts the eviction from the pod's budget, if necessary. `isGuarded` means that the pod mustn't change before it's deleted. */
+/**
+ * Deducts the eviction from the pod's budget, if necessary. The result's `isGuarded` is true if the pod must only be deleted while it's
+ * unchanged.
+ */
 async function checkBudget(core: Core, exchange: Exchange, pod: Pod, dryRun: boolean): Promise<{ isGuarded: boolean; name: string }> {
   const kind = kindByGroupKind('policy', 'PodDisruptionBudget')!;
   const budgets = budgetsOf(core, kind, pod);

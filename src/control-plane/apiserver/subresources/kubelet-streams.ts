@@ -64,7 +64,7 @@ async function refusal(response: HttpResponse): Promise<StatusError> {
   return failure(response.status, reasons[response.status] ?? '', text);
 }
 
-/** Throws StatusError, including when the kubelet is unreachable. */
+/** Sends a request to a node's kubelet. Throws StatusError, including when the kubelet is unreachable. */
 async function requestKubelet(core: Core, exchange: Exchange, nodeName: string, request: HttpRequest): Promise<HttpResponse> {
   if (!core.kubelets) throw serviceUnavailable('this server has no way to its nodes');
   const { address, port } = await kubeletOf(core, nodeName);
@@ -165,7 +165,10 @@ export async function pump(client: Duplex, kubelet: Duplex): Promise<void> {
 
 const kubeletPaths: Readonly<Record<string, string>> = { exec: 'exec', attach: 'attach', portforward: 'portForward' };
 
-/** A WebSocket starts with a GET, so older releases let a user who may only read run commands. */
+/**
+ * Requires the `create` verb for exec, attach and portforward, in releases that check it. A WebSocket starts with a GET, so in older
+ * releases `get` is enough to run commands.
+ */
 function requireCreate({ config: { release }, authorizer }: Core, { info, user, warnings }: Exchange): void {
   const change = 'AuthorizePodWebsocketUpgradeCreatePermission';
   if (info.verb === 'create' || !release.has(change)) return;

@@ -1,4 +1,4 @@
-/** scale: replicas of a workload through autoscaling/v1 Scale, whatever the workload's own form (kubectl scale). */
+/** The scale subresource, which `kubectl scale` uses. It reads and sets any workload's replica count as an autoscaling/v1 Scale. */
 import type { Kind, ScaleAccess, Subresource } from '#api';
 import { storageKey } from '#api';
 import { ageOf, applyConfiguration, conflict, deepCopy, fieldsOf, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
@@ -61,7 +61,7 @@ async function readChange(
     };
   const applied = checkApplyRequest(exchange, scaleKind, patch.value) as Scale;
   const write = { manager: '', apiVersion: applied.apiVersion, subresource: '', nowMs: exchange.nowMs, force: true };
-  // A configuration that doesn't fit the type is refused before any conflict is looked for.
+  // Apply to an empty object first and discard the result, so that type errors are reported before conflicts.
   applyConfiguration(undefined, deepCopy(applied), schemaOf(scaleKind), write);
   const change = (current: Scale): Scale => {
     const value = applyConfiguration(deepCopy(current), deepCopy(applied), schemaOf(scaleKind), write);

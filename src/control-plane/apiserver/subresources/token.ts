@@ -19,8 +19,8 @@ const tokenRequestKind = unstoredKind('authentication.k8s.io', 'TokenRequest', '
 const EXPIRATION_MIN_SECONDS = 600;
 const EXPIRATION_DEFAULT_SECONDS = 3600;
 /**
- * Projected volumes request exactly this duration. Such tokens are extended to a year for clients that never reload them, and their
- * `warnafter` claim has the requested expiration.
+ * The token lifetime that projected volumes request. A token with exactly this lifetime is extended to a year, for clients that never
+ * reload it, and the requested expiration goes into its `warnafter` claim.
  */
 const EXTENDED_FOR_SECONDS = 3607;
 const EXTENDED_SECONDS = 365 * 24 * 3600;
@@ -41,7 +41,7 @@ async function readStored(core: Core, kindName: string, namespace: string, name:
   return kind && (await core.store.get(kind, storageKey(kind, name, namespace)))?.object;
 }
 
-/** As in kube-apiserver, a pod's node comes from the watch cache if it's there. */
+/** Reads a Node from the watch cache, or from etcd if it isn't cached, as kube-apiserver does. */
 async function readNode(core: Core, name: string): Promise<KubeObject | undefined> {
   const kind = kindByGroupKind('', 'Node')!;
   return core.caches.of(kind).get(storageKey(kind, name, ''))?.object ?? readStored(core, 'Node', '', name);
@@ -114,7 +114,8 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   await admitMutating(core, attributes);
   await admitValidating(core, attributes);
   checkExpiration(seconds);
-  // Reads that reach etcd together share one round of confirmation. A problem with the account is reported first.
+  // Read both at once, so that etcd confirms the reads in one quorum round trip. `allSettled` lets an error about the account be reported
+  // first.
   const [account, [binding]] = await Promise.all([
     readStored(core, 'ServiceAccount', namespace, name),
     Promise.allSettled([boundTo(core, namespace, name, request.spec?.boundObjectRef)]),
@@ -152,7 +153,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   return { status: 201, object };
 }
 
-/** A request that names a UID is meant for that very service account, and not for a later one of the same name. */
+/** Checks the UID in a TokenRequest, if it has one, so that no token is issued for a recreated service account of the same name. */
 function matchUid(
   { config }: Core,
   { warnings }: Exchange,

@@ -18,7 +18,7 @@ import { createWatcherIndex, type Watcher, type WatcherIndex, type WatchScope } 
 /** How long a read waits for the cache to reach a revision, as in the real cacher. */
 const FRESHNESS_TIMEOUT_MS = 3_000;
 const RETRY_MS = 1_000;
-/** If etcd hasn't responded this long after a resume, the cache serves what it held before. */
+/** How long a resumed cache waits for etcd before it serves its checkpointed contents. */
 const RESUME_WAIT_MS = 500;
 
 export interface WatchCache {
@@ -156,7 +156,7 @@ class Cache implements WatchCache {
   private take(response: etcd.WatchResponse): void {
     for (const event of response.events) this.apply(event);
     const last = response.events.at(-1)?.kv.modRevision ?? response.header.revision;
-    // A fragment may be followed by more events of the same revision.
+    // Don't advance the cache's revision for a fragment, because more events of the same revision may follow.
     if (response.fragment) return;
     this.reach(response.events.length > 0 ? last : response.header.revision);
     if (response.events.length === 0) this.watchers.progress(this.revision);

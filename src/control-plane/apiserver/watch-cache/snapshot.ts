@@ -34,7 +34,7 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
   const all = new Map<string, StoredVersion>();
   const namespaces: Shelf = new Map();
   const nodes: Shelf = new Map();
-  /** Sorted list of everything, thrown away at each change. */
+  /** The cached list of all objects, sorted by key. Every change discards it. */
   let sorted: StoredVersion[] | undefined;
   let bytes = 0;
   const drop = (key: string): StoredVersion | undefined => {

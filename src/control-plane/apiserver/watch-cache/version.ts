@@ -24,13 +24,15 @@ export function versionOf(key: string, object: KubeObject, revision: number): Ve
   return { key, object, revision, bytes: json.length, json: () => json };
 }
 
-/** The field that indexes pods by node. */
+/** Returns a pod's `spec.nodeName`, or '' if there is none. The cache indexes pods by it. */
 export function nodeNameOf(object: Readonly<KubeObject> | undefined): string {
   const spec = (object as { spec?: { nodeName?: unknown } } | undefined)?.spec;
   return typeof spec?.nodeName === 'string' ? spec.nodeName : '';
 }
 
-/** These kinds are written often and the server doesn't depend on them, so they're decoded lazily. */
+/**
+ * Whether a kind's objects are decoded lazily. Events and Leases are, because they're written often and the server doesn't depend on them.
+ */
 export const isSeldomRead = ({ kind }: Kind): boolean => kind === 'Event' || kind === 'Lease';
 
 export type StoredValue = Pick<etcd.KeyValue, 'key' | 'value' | 'modRevision'>;
@@ -44,10 +46,10 @@ export class StoredVersion implements Version {
   readonly nodeName: string;
   private decoded: KubeObject | undefined;
   private encoded: string | undefined;
-  /** The text has been parsed, and it holds nothing that only other releases write. */
+  /** Whether clients can be sent the stored JSON: it has been parsed, and has no fields that exist only in other Kubernetes releases. */
   private isServable = false;
 
-  /** Throws if the value isn't a valid object. With `isLate`, parsing is deferred if the namespace can be read without it. */
+  /** Wraps an etcd value. Throws if it isn't a valid object. With `isLate`, parsing is deferred if the namespace can be read without it. */
   constructor(
     private readonly kind: Kind,
     kv: StoredValue,

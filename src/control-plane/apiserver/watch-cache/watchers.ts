@@ -13,11 +13,11 @@ export interface WatchScope {
 
 export interface Watcher {
   readonly scope: WatchScope;
-  /** Must not throw. */
+  /** Called for each change in the watcher's scope. It must not throw. */
   onChange(change: Change): void;
   /** Called when there are no further changes up to this revision. */
   onProgress(revision: number): void;
-  /** The cache can no longer serve it (relist, shutdown). */
+  /** Called when the cache closes the watcher, because it has to relist or is shutting down. */
   onEnd(): void;
 }
 

@@ -8,7 +8,7 @@ import { decodeBase64Text } from '#stdlib';
 export interface BootstrapToken {
   readonly id: string;
   readonly secret: string;
-  /** Undefined: never expires. */
+  /** When the token expires, or undefined if it never does. */
   readonly expiresMs: number | undefined;
   readonly signs: boolean;
 }

@@ -2,7 +2,7 @@
 import type { CertificateSigningRequest } from '#api';
 import type { CertificateRequest, CertificateTemplate } from '#host';
 
-/** The default lifetime. Certificates are also backdated to allow for clock skew. */
+/** The default lifetime of an issued certificate. */
 const DURATION_MS = 365 * 24 * 3_600_000;
 const BACKDATE_MS = 5 * 60_000;
 const SHORTEST_MS = 600_000;

@@ -5,7 +5,7 @@ import type { TimeZone } from '#stdlib';
 
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60 * SECOND_MS;
-/** More missed times than this are not counted one by one. */
+/** The most missed schedule times that are counted one by one. */
 const MOST_MISSED = 100;
 
 /** Whether a Job has ended. */
@@ -16,7 +16,10 @@ export const isOver = ({ status }: Job): boolean =>
 export const hasFailed = ({ status }: Job): boolean =>
   (status?.conditions ?? []).some((condition) => condition.type === 'Failed' && condition.status === 'True');
 
-/** The latest time that is due, whether there were too many to count, and when the next one comes. Wall milliseconds. */
+/**
+ * Returns the latest scheduled time that is due, whether too many were missed to count, and the next one. Times are wall-clock
+ * milliseconds.
+ */
 export function dueTime(
   cronJob: CronJob,
   schedule: Schedule,
@@ -41,7 +44,7 @@ export function dueTime(
   return { tooMany: missed > MOST_MISSED, ...(dueMs === undefined ? {} : { dueMs }), ...(nextMs === undefined ? {} : { nextMs }) };
 }
 
-/** The Job's name ends with its scheduled minute, so a retry can't create a duplicate. */
+/** Builds the Job for a scheduled time. Its name ends with that time in minutes, so a retry can't create a duplicate. */
 export function jobOf(cronJob: CronJob, dueMs: number): Job {
   const { jobTemplate } = cronJob.spec!;
   const { labels, annotations } = (jobTemplate.metadata ?? {}) as { labels?: Record<string, string>; annotations?: Record<string, string> };

@@ -1,4 +1,4 @@
-/** Reconciles one CronJob. The controller loads this file for its first CronJob. */
+/** Reconciles one CronJob. The controller only loads this file once a CronJob exists. */
 import { parseSchedule, type CronJob, type Job, type Schedule } from '#api';
 import { asDouble, formatTime, isAlreadyExists, isControlledBy, isNotFound, parseTime, deepEqual } from '#apimachinery';
 import { resources, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
@@ -33,7 +33,7 @@ async function cleanUp(client: RestClient, events: EventRecorder, cronJob: CronJ
 
 type Status = NonNullable<CronJob['status']>;
 
-/** If the schedule or time zone is invalid, this records a warning Event and returns undefined. */
+/** Parses a CronJob's schedule and time zone. If either is invalid, it records a warning Event and returns undefined. */
 function scheduleOf(events: EventRecorder, cronJob: CronJob): { schedule: Schedule; zone: TimeZone | undefined } | undefined {
   const { schedule: text = '', timeZone } = cronJob.spec ?? {};
   const zone = timeZone === undefined ? undefined : timeZoneNamed(timeZone);

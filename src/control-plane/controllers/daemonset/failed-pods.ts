@@ -4,7 +4,7 @@ import type { Clock } from '#host';
 const FIRST_MS = 1_000;
 const MOST_MS = 15 * 60_000;
 
-/** Keyed by DaemonSet, revision and node. */
+/** Tracks the backoff for failed pods, separately for each DaemonSet, revision and node. */
 export interface FailedPods {
   /** Returns the remaining backoff. Returning 0 allows the replacement and doubles the next backoff. */
   waitMs(key: string): number;

@@ -86,11 +86,14 @@ export function byNode(pods: readonly Pod[]): Map<string, Pod[]> {
 export interface DaemonPlan {
   readonly create: readonly string[];
   readonly remove: readonly Pod[];
-  /** Pods of `remove` that have failed, for the event. */
+  /** The pods in `remove` that have failed, so that an Event can report them. */
   readonly failed: readonly Pod[];
 }
 
-/** During a surge update, a pod with the hash `surgingTo` can share its node with one older pod. */
+/**
+ * Plans the pods to create and delete so that each eligible node has one. During a surge update, a pod with the hash `surgingTo` can share
+ * its node with one older pod.
+ */
 export function planDaemons(daemonset: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], surgingTo?: string): DaemonPlan {
   const grouped = byNode(pods);
   const create: string[] = [];
@@ -109,7 +112,7 @@ export function planDaemons(daemonset: DaemonSet, nodes: readonly Node[], pods: 
     }
     if (run && own.length === 0) create.push(node.metadata.name);
     else if (!stay) remove.push(...living);
-    // Two on one node: the older one stays.
+    // If a node has duplicate pods, keep the oldest. During a surge, keep one with the new template and one with an old template.
     else {
       const byAge = living.sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? -1 : 1));
       const isNew = (pod: Pod): boolean => surgingTo !== undefined && pod.metadata.labels?.[REVISION_HASH] === surgingTo;

@@ -1,4 +1,7 @@
-/** The API writes of one pass over a Deployment. Every stage and strategy takes the same steps; `stage.ts` and `status.ts` supply the values. */
+/**
+ * Makes the API writes of one reconcile pass over a Deployment. The steps are the same in every stage and strategy, and `stage.ts` and
+ * `status.ts` compute the values to write.
+ */
 import type { Deployment, ReplicaSet } from '#api';
 import { controllerOf, deepEqual, isAlreadyExists, isNotFound } from '#apimachinery';
 import { resources } from '#client';
@@ -15,7 +18,7 @@ function annotated<T extends Deployment | ReplicaSet>(object: T, added: Annotati
   return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...added } } };
 }
 
-/** Holds the latest version of the Deployment, because each write needs the resourceVersion of the one before. */
+/** One reconcile pass. It tracks the latest version of the Deployment, because each write needs the resourceVersion of the one before. */
 export class DeploymentPass {
   readonly #context: ManagerContext;
   #deployment: Deployment;
@@ -25,7 +28,7 @@ export class DeploymentPass {
     this.#deployment = deployment;
   }
 
-  /** Rejects at the first write that fails. */
+  /** Runs the pass, and rejects at the first write that fails. */
   async run(owned: readonly ReplicaSet[], havePods: (replicasets: readonly ReplicaSet[]) => boolean): Promise<void> {
     let current = findNewReplicaSet(this.#deployment, owned);
     const old = owned.filter((replicaset) => replicaset !== current);
@@ -35,7 +38,7 @@ export class DeploymentPass {
       if (current) current = await this.#refreshCurrent(current, old);
       else if (stage === 'advancing') {
         current = await this.#createCurrent(old);
-        // The count is part of the hash, so the next pass tries another name.
+        // The ReplicaSet's name is taken. Raise collisionCount, which is part of the name's hash, so that the next pass tries another name.
         if (!current) return this.#amendStatus({ collisionCount: (this.#deployment.status?.collisionCount ?? 0) + 1 });
       }
     }
@@ -60,7 +63,7 @@ export class DeploymentPass {
     return current;
   }
 
-  /** Resolves to undefined if an unrelated ReplicaSet has the name. */
+  /** Creates the ReplicaSet for the current template. Resolves to undefined if an unrelated ReplicaSet already has its name. */
   async #createCurrent(old: readonly ReplicaSet[]): Promise<ReplicaSet | undefined> {
     const { client } = this.#context;
     const deployment = this.#deployment;
@@ -68,7 +71,7 @@ export class DeploymentPass {
     const { name, namespace } = draft.metadata;
     const current = await client.create(resources.replicasets, draft).catch(async (error: unknown) => {
       if (!isAlreadyExists(error)) return this.#failCreation(name, error);
-      // The cache may not show yet what an earlier pass created.
+      // Check whether an earlier pass created this ReplicaSet, which the cache may not show yet.
       const existing = await client.get(resources.replicasets, name, namespace);
       return controllerOf(existing)?.uid === deployment.metadata.uid ? findNewReplicaSet(deployment, [existing]) : undefined;
     });
@@ -116,7 +119,7 @@ export class DeploymentPass {
     if (revision !== undefined) await this.#save(annotated(this.#deployment, { [REVISION]: revision }));
   }
 
-  /** Only a Deployment with a deadline tracks its progress. */
+  /** Updates the Progressing condition, but only if the Deployment has progressDeadlineSeconds. */
   async #reportProgress(found: Finding | undefined): Promise<void> {
     if (found && this.#deployment.spec?.progressDeadlineSeconds !== undefined) await this.#report(found);
   }
@@ -129,7 +132,9 @@ export class DeploymentPass {
     return this.#save({ ...this.#deployment, status: { ...this.#deployment.status, ...fields } });
   }
 
-  /** The status subresource also stores annotations, and doesn't raise the generation for them. */
+  /**
+   * Writes the Deployment if it has changed. It uses the status subresource, which also stores annotations without raising the generation.
+   */
   async #save(next: Deployment): Promise<void> {
     if (!deepEqual(next, this.#deployment)) this.#deployment = await this.#context.client.updateStatus(resources.deployments, next);
   }

@@ -22,11 +22,11 @@ export function rolloutRange(deployment: Deployment): { floor: number; ceiling: 
   const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
   const floor = desired - scaledValue((maxUnavailable ?? '25%') as IntOrString, desired, false);
   const ceiling = desired + scaledValue((maxSurge ?? '25%') as IntOrString, desired, true);
-  // If rounding leaves no room in the range, no pod could ever be replaced.
+  // If rounding makes floor and ceiling equal, allow one unavailable pod. Otherwise no pod could ever be replaced.
   return { floor: floor === ceiling ? floor - 1 : Math.max(0, floor), ceiling };
 }
 
-/** The new ReplicaSet's next size. It takes all the room below the ceiling. */
+/** Returns the new ReplicaSet's next size: as close to spec.replicas as maxSurge allows. */
 export function newReplicas(deployment: Deployment, all: readonly ReplicaSet[], current: number): number {
   const room = isRolling(deployment) ? Math.max(0, rolloutRange(deployment).ceiling - totalSize(all)) : Infinity;
   return Math.min(desiredOf(deployment), current + room);
@@ -42,7 +42,7 @@ export function byAge(replicasets: readonly ReplicaSet[]): ReplicaSet[] {
   return [...replicasets].sort(oldestFirst);
 }
 
-/** Serves claims in order from a limited supply, and returns what each one gets. */
+/** Hands out a limited supply in order, and returns what each claim gets. For example, 5 for the claims [3, 4, 1] gives [3, 2, 0]. */
 function ration(supply: number, claims: readonly number[]): number[] {
   return claims.map((claim) => {
     const granted = Math.min(claim, supply);
@@ -52,13 +52,13 @@ function ration(supply: number, claims: readonly number[]): number[] {
 }
 
 /**
- * Returns the old ReplicaSets that shrink in a rolling update. Old pods stay only to fill the gap between the available new pods and
- * the floor. Available pods get those places first, and among equals the younger ReplicaSet does.
+ * Returns the old ReplicaSets that shrink in a rolling update. Only as many old pods stay as are needed, besides the available new pods, to
+ * reach the minimum availability. Available old pods are kept first, and then those of younger ReplicaSets.
  */
 export function planOldReplicas(deployment: Deployment, newest: ReplicaSet, old: readonly ReplicaSet[]): Scaling[] {
   const places = Math.max(0, rolloutRange(deployment).floor - available(newest));
   const sets = byAge(old.filter(sizeOf)).reverse();
-  // Right after a scale-down, the status still counts pods that are being deleted.
+  // Cap the available count at the size, because right after a scale-down the status still counts pods that are being deleted.
   const serving = sets.map((replicaset) => Math.min(available(replicaset), sizeOf(replicaset)));
   const kept = ration(places, [...serving, ...sets.map((replicaset, at) => sizeOf(replicaset) - serving[at]!)]);
   return sets
@@ -73,13 +73,13 @@ const MAX_REPLICAS_ANNOTATION = 'deployment.kubernetes.io/max-replicas';
 export function planProportional(deployment: Deployment, active: readonly ReplicaSet[]): Scaling[] {
   const [from, to] = [totalSize(active), desiredOf(deployment) && rolloutRange(deployment).ceiling];
   const direction = Math.sign(to - from);
-  // The annotation holds the ceiling that a ReplicaSet was last sized for.
+  // Scale by the ratio of the new maximum pod count to the one that the ReplicaSet was last sized for, which its annotation records.
   const idealSize = (replicaset: ReplicaSet): number =>
     Math.round((sizeOf(replicaset) * to) / (Number(replicaset.metadata.annotations?.[MAX_REPLICAS_ANNOTATION]) || from || 1));
   const sets = (direction > 0 ? byAge(active).reverse() : byAge(active)).sort((a, b) => sizeOf(b) - sizeOf(a));
   const distances = sets.map((replicaset) => direction * (idealSize(replicaset) - sizeOf(replicaset)));
   const sizes = ration(Math.abs(to - from), distances).map((distance, at) => sizeOf(sets[at]!) + direction * distance);
-  // The largest one gets whatever the others leave, which absorbs rounding errors.
+  // The largest ReplicaSet gets the remaining replicas, which absorbs rounding errors.
   const remainder = sizes.slice(1).reduce((left, size) => left - size, to);
   return sets.map((replicaset, at) => ({ replicaset, replicas: at === 0 ? Math.max(0, remainder) : sizes[at]! }));
 }

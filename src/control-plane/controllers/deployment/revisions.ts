@@ -8,7 +8,7 @@ export const REVISION = 'deployment.kubernetes.io/revision';
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
 export const DESIRED = 'deployment.kubernetes.io/desired-replicas';
 const MAX = 'deployment.kubernetes.io/max-replicas';
-/** Annotations of the Deployment that its ReplicaSets do not take over. */
+/** The Deployment annotations that aren't copied to its ReplicaSets. */
 const NOT_COPIED: ReadonlySet<string> = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
@@ -18,7 +18,7 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
   'deprecated.deployment.rollback.to',
 ]);
 
-/** Revision number of a ReplicaSet; 0 without. */
+/** Returns a ReplicaSet's revision number, or 0 if it has none. */
 export const revisionOf = (replicaset: ReplicaSet): Int64 => maybeParseInt64(replicaset.metadata.annotations?.[REVISION]) ?? 0;
 
 /** The ReplicaSet with the Deployment's present template, the oldest if several have it. */

@@ -18,13 +18,16 @@ export interface Rollout {
   readonly old: readonly ReplicaSet[];
 }
 
-/** Lists the current ReplicaSet first. */
+/** Returns all ReplicaSets of a rollout, starting with the current one. */
 export const replicaSetsOf = ({ current, old }: Rollout): readonly ReplicaSet[] => (current ? [current, ...old] : old);
 
 /** Whether a ReplicaSet asks for any pods. */
 export const hasReplicas = (replicaset: ReplicaSet): boolean => sizeOf(replicaset) > 0;
 
-/** `isOldInUse` scans pods, so it's called only if the answer matters. */
+/**
+ * Returns the Deployment's stage. `isOldInUse` says whether old pods remain. It's a callback because it scans pods, and only Recreate needs
+ * it.
+ */
 export function stageOf(deployment: Deployment, owned: readonly ReplicaSet[], isOldInUse: () => boolean): Stage {
   if (deployment.metadata.deletionTimestamp) return 'deleting';
   const desired = desiredOf(deployment);

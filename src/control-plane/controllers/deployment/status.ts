@@ -14,7 +14,7 @@ export type Finding = Readonly<Record<'type' | 'status' | 'reason' | 'message', 
 /** With this `progressDeadlineSeconds`, a rollout never times out. */
 export const NO_DEADLINE = 2 ** 31 - 1;
 
-/** Each reason implies the type and the status of its condition. */
+/** The condition type and status that go with each reason. */
 const REASONS = {
   MinimumReplicasAvailable: ['Available', 'True'],
   MinimumReplicasUnavailable: ['Available', 'False'],
@@ -28,20 +28,23 @@ const REASONS = {
   ProgressDeadlineExceeded: ['Progressing', 'False'],
 } as const;
 
-/** Completes a reason and a message with their type and status. */
+/** Builds a condition from a reason and a message, looking up its type and status. */
 export function finding(reason: keyof typeof REASONS, message: string): Finding {
   const [type, status] = REASONS[reason];
   return { type, status, reason, message };
 }
 
-/** Adds a finding to the conditions unless they already have it. An advance of a rollout is always recorded, because the deadline counts from the latest. */
+/**
+ * Sets a condition, unless one with the same type, status and reason exists. ReplicaSetUpdated is always written, because the progress
+ * deadline counts from its latest time.
+ */
 export function withFinding(conditions: Conditions, found: Finding, nowMs: number): Conditions {
   const isAdvance = found.reason === 'ReplicaSetUpdated';
   const isKnown = conditions.some(({ type, status, reason }) => type === found.type && status === found.status && reason === found.reason);
   if (isKnown && !isAdvance) return conditions;
   const now = formatTime(nowMs);
   const updated = setCondition(conditions, { ...found, lastUpdateTime: now }, now);
-  // After an advance, `kubectl describe` lists Progressing last.
+  // When the rollout has progressed, move Progressing to the end, where `kubectl describe` lists it.
   return isAdvance ? updated.sort((a, b) => Number(a.type === found.type) - Number(b.type === found.type)) : updated;
 }
 
@@ -53,7 +56,7 @@ export const isComplete = (deployment: Deployment, status: DeploymentStatus): bo
   (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0) &&
   [status.replicas, status.updatedReplicas, status.availableReplicas].every((count = 0) => count === desiredOf(deployment));
 
-/** Reports a pause or its end. A pause doesn't hide a missed deadline. */
+/** Returns the Progressing condition for a pause or resume, if any. A pause doesn't overwrite ProgressDeadlineExceeded. */
 export function pauseFinding(deployment: Deployment): Finding | undefined {
   const reason = progressOf(deployment)?.reason;
   if (deployment.spec?.paused)
@@ -61,7 +64,7 @@ export function pauseFinding(deployment: Deployment): Finding | undefined {
   return reason === 'DeploymentPaused' ? finding('DeploymentResumed', 'Deployment is resumed') : undefined;
 }
 
-/** A rollout advances when any of these numbers rises. */
+/** Returns the counts that measure a rollout's progress. It has progressed if any of them rises. */
 function measuresOf({ replicas = 0, updatedReplicas = 0, readyReplicas = 0, availableReplicas = 0 }: DeploymentStatus): number[] {
   return [updatedReplicas, readyReplicas, availableReplicas, updatedReplicas - replicas];
 }
@@ -76,7 +79,7 @@ function progressFinding(
   if (deadline === undefined || stage === 'held' || stage === 'deleting') return undefined;
   const { reason, lastUpdateTime } = progressOf(deployment) ?? {};
   const hadFinished = reason === 'NewReplicaSetAvailable';
-  // Pods that fail or recover after a rollout don't reopen it.
+  // Leave the condition alone after a finished rollout, even if pods fail or recover later.
   if (hadFinished && counts.replicas === counts.updatedReplicas) return undefined;
   const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
   if (isComplete(deployment, counts)) return finding('NewReplicaSetAvailable', `${subject} has successfully progressed.`);
@@ -107,7 +110,7 @@ function countsOf(deployment: Deployment, rollout: Rollout, release: Release): D
     unavailableReplicas: totalSize(all) - sum('availableReplicas'),
     collisionCount: deployment.status?.collisionCount ?? 0,
   };
-  // A status that an older release wrote lacks this count, so the sum is unknown.
+  // Report terminatingReplicas only if every ReplicaSet does. A status that an older release wrote lacks that count.
   const knowsTerminating =
     release.has('DeploymentReplicaSetTerminatingReplicas') &&
     all.every(({ status }) => !status?.observedGeneration || status.terminatingReplicas !== undefined);
