@@ -65,12 +65,12 @@ export interface ExitStatus {
   readonly signal?: Signal;
 }
 
-/** The runtime restricts a container's processes in these ways, and /proc shows them. */
+/** The security restrictions on a container's processes, as /proc shows them. */
 interface Confinement {
   appArmorLabel(): string;
   readonly hasSeccompFilter: boolean;
   readonly hasNoNewPrivileges: boolean;
-  /** In a user namespace, this is the machine's ID for the container's root user. */
+  /** In a user namespace, the host UID that the container's root user maps to. */
   readonly firstHostId: number | undefined;
 }
 
@@ -90,11 +90,14 @@ export interface SpawnOptions {
   readonly namespace?: string;
   /** Host name the process and its children see; default the parent's. */
   readonly hostname?: string;
-  /** The name under which this process is a component of its machine (`etcd`, `kubelet` …): shown on the map, reachable by faults. */
+  /**
+   * Marks the process as a component of its machine, such as `etcd` or `kubelet`. The page's cluster map shows components, and faults can
+   * target them.
+   */
   readonly component?: string;
   /** The systemd unit that the child belongs to. Children inherit it, except from a system process. */
   readonly unit?: string;
-  /** The container whose main process this component is. */
+  /** The container's ID, if this component is the main process of a container. */
   readonly containerId?: string;
   /** Pid namespace (a container's id); default the parent's. */
   readonly pidNamespace?: string;
@@ -108,9 +111,9 @@ export interface SpawnOptions {
   readonly umask?: number;
   /** The capabilities of its container, which /proc shows. Children inherit them. The default is all. */
   readonly boundingCapabilities?: readonly string[];
-  /** Children inherit it. */
+  /** The container's security restrictions. Children inherit them. */
   readonly confinement?: Confinement;
-  /** The first word of its command line, if that is a path and not just `name`. */
+  /** argv[0], if it's a path and not just `name`. */
   readonly command?: string;
   /** Whether the child gets `process.kernel`, as containerd, the kubelet, kube-proxy and root shells do. The default is false. */
   readonly privileged?: boolean;
@@ -120,13 +123,14 @@ export interface SpawnOptions {
    */
   readonly isSystem?: boolean;
   /**
-   * Gives the child a checkpoint of its own. Otherwise it shares its parent's, unless the parent is a system process. After a resume,
-   * the first process with this key gets the saved values, the process ID and the start time. It starts frozen if it was frozen.
+   * Gives the child its own checkpoint (the state that it saves in snapshots). Otherwise it shares its parent's, unless the parent is a
+   * system process. After a resume, the first process with this key gets the saved values, PID and start time, and starts frozen if it was
+   * frozen.
    */
   readonly checkpointKey?: string;
-  /** The child shares its parent's checkpoint, and continues the process that had this ID in the snapshot. */
+  /** The PID that this process had in the snapshot, for a resumed child that shares its parent's checkpoint. */
   readonly resumedPid?: number;
-  /** A user has started the child, so what it and its children change counts as the user's change. */
+  /** Whether a user started the child. Changes made by it or its children then count as the user's changes. */
   readonly isUser?: boolean;
   /**
    * The channel for downloads from outside the lab. The workstation's shells have one, and sshd passes on its client's. Children inherit
@@ -135,7 +139,10 @@ export interface SpawnOptions {
   readonly uplink?: downloads.Uplink | undefined;
   /** The processes that the workstation's unprivileged shells can see and signal. Children inherit it. */
   readonly userProcesses?: ProcessView;
-  /** The workstation gives this to its shells if Services answer on `localhost`. Children inherit it. */
+  /**
+   * Where to send connections to `localhost` if nothing listens on the port. The workstation uses it to make Services reachable there.
+   * Children inherit it.
+   */
   readonly loopbackFallback?: LoopbackFallback | undefined;
 }
 
@@ -171,10 +178,10 @@ export interface Child {
 
 /** A program's only interface to its machine. */
 export interface Process {
-  /** Its id in its container, or on the machine outside of containers. */
+  /** The PID: local to the container, or the host PID outside containers. */
   readonly pid: number;
   readonly name: string;
-  /** The machine's host name, e.g. `control-plane-1`; in a pod's sandbox the pod's. */
+  /** The machine's host name, such as `control-plane-1`, or the pod's host name inside a pod. */
   readonly hostname: string;
   /** Arguments, without the program's own name (that is `name`). */
   readonly argv: readonly string[];
@@ -196,7 +203,9 @@ export interface Process {
   readonly diskDevice: DiskDevice;
   /** Its network namespace. */
   readonly network: Network;
-  /** Asks the lab for a file from outside. Pods and services have none. The end of the process withdraws its requests. */
+  /**
+   * Downloads files from outside the lab. It's undefined in pods and system services. Pending requests are canceled when the process ends.
+   */
   readonly uplink: downloads.Uplink | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -213,7 +222,7 @@ export interface Process {
   holdMemory(bytes: number): () => void;
   usage(): ProcessUsage;
   machineUsage(): MachineUsage;
-  /** Without a handler, the signal has its default effect again. */
+  /** Sets a signal's handler. Passing undefined restores the default action. */
   onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
   /** Throws ProcessLimitError at the process limit. */
   spawn(program: Program, options: SpawnOptions): Child;
@@ -226,15 +235,18 @@ export interface Process {
   becomeDaemon(component?: string): Pick<Process, 'files' | 'network' | 'kernel' | 'telemetry' | 'checkpoint' | 'uplink'>;
   /** The systemd unit that it belongs to. */
   readonly unit?: string | undefined;
-  /** The text of the executable file that it was started from, if that is one of the machine's programs. */
+  /** The contents of the executable file that the process was started from, if it's one of the machine's own programs. */
   readonly executable?: string;
   /** The processes of its container; undefined outside of containers. */
   readonly peers: ProcessView | undefined;
-  /** The processes that it can see and signal if it has neither `peers` nor `kernel`. */
+  /** The processes that this one can see and signal if it's neither in a container (`peers`) nor privileged (`kernel`). */
   readonly userProcesses?: ProcessView | undefined;
   /** Yields to the event loop. Interpreters and long encodes or parses call it after every 8 ms of work. */
   yield(): Promise<void>;
-  /** Returns the program for the text of one of the machine's own executables. A container can reach those through chroot. */
+  /**
+   * Returns the program that one of the machine's executable files stands for, given the file's contents. A container needs this after a
+   * chroot to the host.
+   */
   machineProgram(text: string): Program | undefined;
   /** Loads a data file by name, such as `explain`, once per machine. Rejects with an error that names the asset. */
   asset(name: string): Promise<string>;
@@ -250,7 +262,7 @@ export interface SavedLayer {
 
 /** The root file system of a container. */
 export interface Overlay extends Files {
-  /** Gives the space of its writable layer back to the machine. The end of the process that made it does that too. */
+  /** Frees the disk space of the writable layer. This also happens when the process that created the overlay ends. */
   discard(): void;
   /** Empties the writable layer, so that the files are the image's again. */
   clear(): void;
@@ -273,13 +285,13 @@ export interface Kernel {
   /** Starts a program as a child of PID 1, so it outlives the caller, as a container outlives containerd. */
   spawnDetached(program: Program, options: SpawnOptions): Child;
   /**
-   * Lists the checkpoint keys with this prefix whose processes ran in the snapshot and haven't been started again. With `namePrefix`,
-   * only those that have kept something under such a name count.
+   * Lists the checkpoint keys with this prefix whose processes ran in the snapshot and haven't been restarted yet. With `namePrefix`, it
+   * lists only those that saved a value whose name starts with it.
    */
   resumable(prefix: string, namePrefix?: string): string[];
   /** Returns a value from the checkpoint of a process that `resumable` lists. */
   savedValue(key: string, name: string): unknown;
-  /** Counts a change that this process makes on a user's behalf. */
+  /** Records that this process has changed something on a user's behalf. */
   readonly noteChange: () => void;
   /** Subscribes to the events of all components until the machine is powered off. */
   onComponentEvent(listener: ComponentListener): void;

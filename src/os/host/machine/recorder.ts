@@ -22,7 +22,7 @@ export interface RecordedLog {
   readonly level: 'info' | 'warning' | 'error';
   readonly atMs: number;
   readonly message: string;
-  /** These two are set for a line that comes from a systemd unit or is about one. */
+  /** `unit` and `pid` are set for a line that comes from a systemd unit or is about one. */
   readonly unit?: string;
   readonly pid?: number;
   readonly attributes?: Readonly<Record<string, string | number | boolean>>;
@@ -43,28 +43,28 @@ export interface TelemetryRecords {
   readonly dropped: number;
   /** How many changes users have made on this machine since it started. */
   readonly changeCount: number;
-  /** Whether that count has risen since the last `take`. */
+  /** Whether `changeCount` has risen since the last `take`. */
   readonly hasChanged: boolean;
   readonly powerRequest: management.PowerRequest | undefined;
 }
 
-/** Called for each new record. `news` is set only if the record is just a span or just facts. */
+/** Called for each new record. `news` holds the record if it's only a span or only facts, and is otherwise undefined. */
 export type RecordListener = (news?: { readonly span?: RecordedSpan; readonly facts?: ComponentFacts }) => void;
 
 /** The limit on buffered spans, and on buffered log lines, between calls of `take`. */
 const BUFFER_BOUND = 2_000;
 /** Log lines of each component kept for `journalctl` and the inspector. */
 const JOURNAL_BOUND = 500;
-/** Beyond this many components and units, the one that has been silent the longest loses its lines. */
+/** The most journals (one per component or unit) to keep. Beyond that, the one that has been silent the longest is dropped. */
 const JOURNALS_MAX = 256;
 
 export interface Recorder {
   /** The handlers for `lab.machines.inspect`, by component name. */
   readonly inspectors: Map<string, (question: unknown) => unknown>;
   readonly loadHistory: LoadHistory;
-  /** The state machines that run on this machine. Each function describes one. */
+  /** One function for each state machine that runs on this machine, which returns its description. */
   readonly lifecycles: Set<() => unknown>;
-  /** Stores an exited process's lifecycle under `key`, or clears it if undefined. Returns the previous one. */
+  /** Stores the state machine description of an exited process under `key`, or clears it if undefined. Returns the previous one. */
   swapEndedLifecycle(key: string, lifecycle: unknown): unknown;
   readonly emitComponentEvent: ComponentListener;
   onComponentEvent(listener: ComponentListener): void;
@@ -79,7 +79,7 @@ export interface Recorder {
   /** Returns these components' recent log lines, oldest first. */
   journal(...components: readonly string[]): readonly RecordedLog[];
   onRecord(listener: RecordListener): void;
-  /** A user has changed something that a snapshot holds. */
+  /** Records that a user has changed state that belongs in a snapshot. */
   readonly noteChange: () => void;
   readonly changeCount: number;
   /** Asks the lab to switch the machine off or to restart it. */

@@ -25,7 +25,7 @@ export interface RunQueue {
   /** Tasks accumulate until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** A hold pauses the queue too, but `resume` doesn't end it. */
+  /** Pauses or releases the queue independently of `pause` and `resume`. Tasks run only if it's neither held nor paused. */
   setHeld(isHeld: boolean): void;
   readonly isPaused: boolean;
 }

@@ -1,4 +1,4 @@
-/** The kernel of a running machine starts processes and serves the privileged ones. */
+/** A running machine's kernel: it starts processes and implements the `Kernel` API for privileged ones. */
 import { createFileTree } from '../storage/file-tree.ts';
 import { DAEMON_CHECKPOINT, type Kernel, type Child, type ExitStatus, type Program, type SpawnOptions } from './process.ts';
 import type { MachineFacts, ProcessInfo } from './kernel.ts';
@@ -61,7 +61,10 @@ function createKernel(
   };
 }
 
-/** Returns the uptime at which a resumed process starts. Shims don't wait, because they start the components that come first. */
+/**
+ * Returns the uptime at which a process may start after a resume, or 0 for at once. The components in `startFirst` get a head start on
+ * other components and containers. Container shims aren't delayed, because they start those components.
+ */
 function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidNamespace }: SpawnOptions): number {
   const waits = component === undefined ? pidNamespace !== undefined : !startFirst?.components.includes(component);
   return waits && startFirst && resume ? resume.uptimeMs + startFirst.aheadMs : 0;

@@ -79,7 +79,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
     recorder.log({ component: source.component, level: 'error', atMs: timers.nowMs, message });
     const written = options.stderr?.write(`${message}\n`) ?? Promise.resolve();
     written.catch((reason: unknown) => {
-      // Its standard error may be a pipe without a reader, or a file on a full disk.
+      // Ignore expected write errors: stderr may be a pipe without a reader, or a file on a full disk.
       if (!(reason instanceof BrokenPipeError || reason instanceof FileError)) recorder.fault(reason);
     });
     // Use a barrier task, so that none of the program's microtasks is pending.

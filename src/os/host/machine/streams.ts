@@ -27,7 +27,7 @@ export const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
 
 /** The reading end of a stream. */
 export interface ByteReader {
-  /** The next chunk, or undefined at the end of the stream. A read from a terminal takes nothing after `signal` has aborted. */
+  /** Returns the next chunk, or undefined at the end of the stream. Once `signal` aborts, a pending terminal read consumes no input. */
   read(signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Closes the reading end. Later writes reject with BrokenPipeError. */
   cancel(): void;
@@ -54,7 +54,7 @@ export interface TerminalSize {
 }
 
 export interface TerminalAbilities {
-  /** The terminal has asked shells to mark where their commands begin and end. */
+  /** Whether the terminal wants shells to mark where each command begins and ends. */
   readonly wantsMarks?: boolean | undefined;
   /** Sends a request to the page that shows this terminal. It's undefined without a page, and in a container. */
   readonly requestPage?: page.RequestHandler | undefined;
@@ -67,26 +67,29 @@ export type TerminalSignal = 'INT' | 'QUIT' | 'STOP' | 'HUP' | 'TTIN';
 export interface Terminal extends TerminalSize, TerminalAbilities {
   readonly input: ByteReader & { unread(bytes: Uint8Array): void };
   readonly output: ByteWriter;
-  /** Keys have been typed that no program has read yet. */
+  /** Whether there is typed input that no program has read yet. */
   readonly hasInput: boolean;
   /**
-   * The learner typed this job's command, and every key that the job has read. A new job inherits this from the one that creates it.
-   * An interactive shell sets it before it reads a command.
+   * Whether the learner typed this job's command, and all the input that the job has read. A new job inherits the value from the job that
+   * creates it. An interactive shell sets it before it reads a command.
    */
   isTyped: boolean;
   /** The command line that started the job. An interactive shell sets it, and new jobs inherit it. */
   commandLine: downloads.CommandLine | undefined;
-  /** The learner typed the keys that were read last. */
+  /** Whether the learner typed the input that was read last. */
   readonly wasReadTyped: boolean;
   readonly cursorColumn: number;
   readonly mode: TerminalMode;
   /** `read` and `unread` are the text versions of the `input` methods. */
   read(signal?: AbortSignal): Promise<string | undefined>;
   unread(text: string): void;
-  /** Writes a short text without waiting for the screen, as the echo does. */
+  /** Writes a short text without flow control, as the terminal does when it echoes input. */
   print(text: string): void;
   setMode(changes: Partial<TerminalMode>): void;
-  /** Changes the mode until the returned function is called or the process ends. That also leaves an alternate screen entered since. */
+  /**
+   * Changes the terminal mode until the returned function is called or the process ends. Restoring the mode also exits the alternate screen
+   * if it was entered meanwhile.
+   */
   borrow(changes: Partial<TerminalMode>): Stop;
   resize(size: TerminalSize): void;
   onResize(listener: () => void): Stop;
@@ -97,7 +100,7 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
   untilForeground(): Promise<void>;
   /** Does what Ctrl+Z does. */
   stopJob(): void;
-  /** The kernel calls this for each process that inherits the terminal. */
+  /** Returns this terminal, bound to a process's scope. The kernel calls it for each process that inherits the terminal. */
   forProcess(scope: ProcessScope): Terminal;
 }
 
@@ -186,7 +189,7 @@ export const emptyReader: ByteReader = { read: () => Promise.resolve(undefined),
 /** A writer that discards everything, like /dev/null. */
 export const discardWriter: ByteWriter = { write: () => Promise.resolve(), close: () => undefined, path: '/dev/null' };
 
-/** Returns the same stream for a child that must not close it for its parent and siblings. */
+/** Wraps a writer so that `close` does nothing. Use it for a child that shares the stream with its parent and siblings. */
 export const keptOpen = (writer: ByteWriter): ByteWriter => ({
   write: (chunk) => writer.write(chunk),
   close: () => undefined,

@@ -30,7 +30,7 @@ export interface Histogram {
 
 /** The metrics of one process, under the real components' names. */
 export interface Metrics {
-  /** Adds families that are worked out at each scrape. */
+  /** Registers a function that formats additional metric families at each scrape. */
   collect(text: () => string): void;
   counter(name: string, help: string, labelNames?: readonly string[]): Counter;
   gauge(name: string, help: string, labelNames?: readonly string[]): Gauge;
@@ -41,7 +41,7 @@ export interface Metrics {
 
 /** Facts about a component that the map shows live, beside its lifecycle state. */
 export interface ComponentFacts {
-  /** Raft leader, or holder of its lease. */
+  /** Whether the component is the Raft leader, or holds its leader election lease. */
   readonly leader?: boolean;
   readonly raft?: {
     readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';
@@ -63,11 +63,14 @@ export interface Telemetry {
   publishState(component: string, state: string, facts?: ComponentFacts): void;
   /** Passes an event to the components' lifecycle actors. */
   report(event: ComponentReport): void;
-  /** Lists a state machine among the machine's lifecycles until the process exits or the returned function is called. */
+  /** Registers a state machine for the page to inspect, until the process exits or the returned function is called. */
   trackLifecycle(describe: () => unknown): () => void;
-  /** Calls `atExit` after the process has exited. Its result stays among the machine's lifecycles until another process takes it. */
+  /**
+   * Calls `atExit` after the process has exited, and keeps the state machine description that it returns until another process calls
+   * `takeLifecycle`.
+   */
   leaveLifecycle(key: string, atExit: () => unknown): void;
-  /** Removes and returns the lifecycle that an earlier process left under this key. */
+  /** Removes and returns the description that an earlier process stored under this key with `leaveLifecycle`. */
   takeLifecycle(key: string): unknown;
   /** Merges live facts into those of this process's own component. */
   facts(facts: ComponentFacts): void;

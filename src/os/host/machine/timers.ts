@@ -22,7 +22,7 @@ export interface TimerHeap {
   set(delayMs: number, run: () => void, slackMs?: number): Stop;
   /** Returns the next timer's due time, or undefined if there is none. */
   nextAtMs(): number | undefined;
-  /** When the first timer runs out of slack, or Infinity if there is no timer. */
+  /** The latest time for the next wake-up: the earliest due time plus slack of any timer, or Infinity if there are none. */
   deadlineMs(): number;
   /** Moves time forward to `ms` without running anything; never backwards. */
   moveTo(ms: number): void;
@@ -30,7 +30,10 @@ export interface TimerHeap {
   takeDue(untilMs: number): readonly (() => void)[] | undefined;
 }
 
-/** The earliest end of slack in the subtree at `index`, if it's before `boundMs`. Timers that are due after the bound aren't visited. */
+/**
+ * Returns the earliest deadline (due time plus slack) in the subtree at `index`, or `boundMs` if that's earlier. It skips timers that are
+ * due after the bound.
+ */
 function deadlineBelow(heap: readonly Timer[], index: number, boundMs: number): number {
   const timer = heap[index];
   if (!timer || timer.atMs >= boundMs) return boundMs;

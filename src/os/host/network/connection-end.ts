@@ -21,9 +21,9 @@ export interface ConnectionEnd {
   onMessage(message: Message): void;
   onCredit(count: number): void;
   onFin(): void;
-  /** Ends it at once with `reason`, without telling the other side. */
+  /** Ends the connection at once with `reason`, without notifying the peer. */
   fail(reason: NetworkError): void;
-  /** The owner died or exited. */
+  /** Call this when the owning process has ended. */
   abandon(): void;
 }
 

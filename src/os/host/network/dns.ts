@@ -62,7 +62,9 @@ const TIMEOUT_MS = 5_000;
 const ATTEMPTS = 2;
 const MAX_SERVERS = 3;
 
-/** systemd-resolved writes two forms of resolv.conf: one names itself, and the other names the servers behind it. */
+/**
+ * The two resolv.conf files that systemd-resolved writes. `stub` points to its own local resolver, and `upstream` to the real DNS servers.
+ */
 export const RESOLVED_FILES = { stub: '/run/systemd/resolve/stub-resolv.conf', upstream: '/run/systemd/resolve/resolv.conf' } as const;
 
 /** The settings from /etc/resolv.conf. */
@@ -118,7 +120,7 @@ export async function queryServer(
   const socket = await resolver.network.datagram(0);
   let stopTimer: (() => void) | undefined;
   try {
-    // A slow server's answer to an earlier attempt still counts.
+    // Use one `receive` for all attempts, so that a late answer to an earlier attempt still counts.
     const answered = socket.receive();
     for (let attempt = 1; attempt <= attempts; attempt++) {
       const query: DnsQuery = { id: attempt, name: name.toLowerCase().replace(/\.$/, ''), type, ...(count > 1 && { count }) };

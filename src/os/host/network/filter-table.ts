@@ -15,9 +15,9 @@ export interface FilteredPacket {
   readonly state: 'NEW' | 'ESTABLISHED';
   readonly inDevice: string;
   readonly outDevice: string;
-  /** A Service rule has marked it for masquerading. */
+  /** Whether a Service rule has marked the packet for masquerading. */
   readonly isMarked: boolean;
-  /** Undefined for a dry run, which doesn't update the counters. */
+  /** The packet's size for the counters. It's undefined for a dry run, which doesn't update them. */
   readonly bytes: number | undefined;
 }
 
@@ -48,7 +48,7 @@ const MATCHERS = {
 /** An option of iptables, with its value as iptables-save writes it. */
 export type FilterCondition = readonly [option: keyof typeof MATCHERS, value: string, isNegated?: true];
 
-/** The kernel updates these counters in place. */
+/** The packet and byte counters of a rule or chain. The kernel updates them in place. */
 export interface PacketCounters {
   packets?: number;
   bytes?: number;
@@ -60,11 +60,14 @@ export interface FilterRule extends PacketCounters {
   /** A verdict or a chain. It's empty for a rule that only counts. */
   readonly target: string;
   readonly rejectWith?: string | undefined;
-  /** It came from `Firewall.ensure`. While there are only such rules and no policy drops, packets skip the table. */
+  /**
+   * Whether `Firewall.ensure` added the rule. Such rules never block anything, so packets skip the table if it has no other rules and no
+   * DROP policy.
+   */
   readonly isPassive?: boolean;
 }
 
-/** Only the built-in chains have a policy. */
+/** A chain of the filter table. Only the built-in chains have a `policy`. */
 export interface FilterChain extends PacketCounters {
   readonly name: string;
   readonly policy?: 'ACCEPT' | 'DROP';
@@ -80,9 +83,9 @@ export interface Firewall {
   table(): FilterTable;
   /** Whether packets pass through the table and are counted. */
   isActive(): boolean;
-  /** The caller has checked that the jumps form no loop. */
+  /** Replaces the table. The caller must make sure that its jumps don't form a loop. */
   set(table: FilterTable): void;
-  /** Adds the rules that are missing, and their chains. They may only accept or jump. */
+  /** Adds any of these rules that are missing, and creates their chains. The rules may only accept or jump. */
   ensure(rules: readonly FilterRule[], place: 'first' | 'last'): void;
 }
 
@@ -101,7 +104,7 @@ function count(counters: PacketCounters, { bytes }: FilteredPacket): void {
   counters.bytes = (counters.bytes ?? 0) + bytes;
 }
 
-/** Returns undefined if the packet returns from a chain that has no policy. */
+/** Runs a packet through a chain and returns the verdict, or undefined if the packet returns from a user-defined chain. */
 export function traverse(table: FilterTable, name: string, packet: FilteredPacket, depth = 0): FilterVerdict | undefined {
   if (depth > FILTER_JUMPS_MAX) return 'drop';
   for (const rule of table.rules) {

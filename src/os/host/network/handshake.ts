@@ -38,7 +38,7 @@ export function whyUntrusted(
   if (expired) return expired;
   // A certificate that names no usage is good for any.
   if (leaf.usages.length > 0 && !leaf.usages.includes(usage)) return 'x509: certificate specifies an incompatible key usage';
-  // A certificate that is trusted itself needn't be a CA.
+  // Accept a leaf that is itself among the trusted roots, even if it isn't a CA.
   if (roots.some(({ serial, der }) => serial === leaf.serial && der.join() === leaf.der.join())) return undefined;
   let below = leaf;
   for (let depth = 0; depth < 5; depth++) {
@@ -95,7 +95,10 @@ function whyWrongNameForCurl(leaf: Certificate, serverName: string): string | un
 export interface VerifyCache {
   parse(der: Uint8Array): Certificate;
   signed(issuer: Certificate, certificate: Certificate): boolean;
-  /** Digests of the pairs whose signature was good. A snapshot keeps them, because checking signatures is much of a resume's work. */
+  /**
+   * Digests of the issuer and certificate pairs with a valid signature. Snapshots include them, because verifying signatures again would
+   * slow down a resume.
+   */
   readonly verified: Set<string>;
 }
 

@@ -1,9 +1,9 @@
-/** Dialing by a name from /etc/hosts or DNS. A server's certificate then has to be for that name. */
+/** Lets a process connect by host name, resolved through /etc/hosts or DNS. The server's certificate must then be valid for that name. */
 import { isDottedQuad } from '#stdlib';
 import { DnsError, lookUp, type Resolver } from './dns.ts';
 import { NetworkError, type Network } from './network.ts';
 
-/** Returns the process's network, which then accepts names too. */
+/** Wraps the process's network so that `dial` also accepts host names. */
 export function resolvingNetwork(process: Resolver): Network {
   const { network } = process;
   const dialName: Network['dial'] = async (name, port, options) => {

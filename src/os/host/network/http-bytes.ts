@@ -117,7 +117,7 @@ async function* readExactly(input: ByteInput, size: number): AsyncGenerator<Uint
 
 const bytesOf = (chunk: BodyChunk): Uint8Array => (typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
 
-/** A head as bytes; `first` is its request or status line. */
+/** Encodes the start of an HTTP message: `first` (the request or status line) and the headers. */
 export function headBytes(first: string, headers: HeaderPairs): Uint8Array {
   return bytesOf(`${first}\r\n${headers.map(([name, value]) => `${canonicalHeaderName(name)}: ${value}\r\n`).join('')}\r\n`);
 }

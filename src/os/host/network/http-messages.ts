@@ -15,7 +15,10 @@ export interface HttpRequestHead {
 
 /** An outgoing request, with a complete or streaming body. */
 export interface HttpRequest extends HttpRequestHead {
-  /** The client won't read a successful response's body. The server does all of its work, but a whole body isn't copied between machines. */
+  /**
+   * Set this if the client won't read a successful response's body. The server still does all its work, but doesn't send a non-streamed
+   * body.
+   */
   readonly discardsResult?: boolean;
   readonly body?: BodyChunk | AsyncIterable<BodyChunk>;
 }
@@ -62,7 +65,7 @@ export interface HttpResponse {
   cancel(): void;
 }
 
-/** Serves one exchange. A rejection is a bug of the handler: the exchange ends with a reset and the error is given to `onFault`. */
+/** Handles one request. A rejection counts as a bug in the handler: the stream is reset and the error goes to `onFault`. */
 export type HttpHandler = (request: IncomingRequest) => Promise<HttpAnswer>;
 
 /** First value of a header, by lower-case name. */

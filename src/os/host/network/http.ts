@@ -91,7 +91,7 @@ function duplexOf(stream: WireStream): Duplex {
 async function serveExchange(stream: WireStream, connection: Connection, handler: HttpHandler, first?: object): Promise<void> {
   const head = (first ?? (await stream.receive())) as (HttpRequest & { readonly body?: string }) | undefined;
   if (!head) return stream.cancel('no request');
-  // A gRPC client has dialed the wrong port.
+  // Close a stream that isn't an HTTP request, as when a gRPC client has dialed this port by mistake.
   if (head.path === undefined) return stream.end();
   const aborter = new Cancellation();
   stream.onCancel(() => aborter.abort(new NetworkError('ECANCELED', 'the client cancelled the request')));

@@ -1,4 +1,4 @@
-/** A large response body that is made only when it's sent. A client that discards it causes no real work. */
+/** A large response body that is built only when it's sent, so it costs nothing if the client discards it. */
 import type { BodyChunk } from './http-messages.ts';
 
 export class LazyBody implements AsyncIterable<BodyChunk> {

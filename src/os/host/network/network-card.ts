@@ -29,7 +29,9 @@ export interface CardOptions {
   readonly timers: TimerHeap;
   readonly random: Random;
   readonly body: { transmit(address: Address, frame: LinkFrame): boolean; requestLink(address: Address): void };
-  /** Decides when a packet may leave. */
+  /**
+   * Delays outgoing packets: it calls `send` when a packet may leave. The autosave uses it to hold packets until earlier writes are saved.
+   */
   readonly gate?: ((send: () => void) => void) | undefined;
   receive(from: Address, packet: Packet): void;
   onLinkChange(machine: Address, change: LinkChange): void;
@@ -37,14 +39,14 @@ export interface CardOptions {
 
 export interface NetworkCard {
   transmit(machine: Address, packet: Packet): void;
-  /** A frame came in over the link from `machine`. */
+  /** Handles a frame that arrived over the link from `machine`. */
   arrive(machine: Address, frame: LinkFrame): void;
   /** Connects to the given boot of `machine`, and sends the frames that were queued for it. */
   link(machine: Address, incarnation: number): void;
   /** Disconnects from `machine`. Queued frames are lost, and later ones wait for a new link. */
   unlink(machine: Address): void;
   setFault(from: Address, fault: LinkFaultState): void;
-  /** While the card is held, packets wait instead of leaving. */
+  /** Holds or releases outgoing packets. While the card is held, they're queued. */
   setHeld(isHeld: boolean): void;
   /** Whether the link from `machine` to this one is down. */
   isCutFrom(machine: Address): boolean;
@@ -64,7 +66,7 @@ interface LinkState {
   waiting: Packet[];
   requested: boolean;
   fault: LinkFaultState;
-  /** Frames held by a cut, in order. */
+  /** The packets queued while the link is down, in order. */
   held: Packet[];
   sent: number;
   received: number;

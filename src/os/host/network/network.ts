@@ -79,11 +79,14 @@ export interface DialOptions {
   readonly serverName?: string;
   /** TLS without verification of the listener (`--insecure-skip-tls-verify`, `curl -k`). */
   readonly insecureSkipVerify?: boolean;
-  /** The common name counts if the certificate has no alternative names, and a wrong name is reported in curl's words. */
+  /**
+   * Verifies as curl does: it falls back to the common name if the certificate has no alternative names, and uses curl's error message for
+   * a mismatch.
+   */
   readonly verifiesLikeCurl?: boolean;
   /** Accepts the listener's certificate whatever its dates are, as ssh does with a host key. */
   readonly ignoresDates?: boolean;
-  /** Default 30,000. */
+  /** The connect timeout. The default is 30,000. */
   readonly timeoutMs?: number;
   /**
    * Fails the connection with ETIMEDOUT if sent data goes unacknowledged for this long (TCP_USER_TIMEOUT, which gRPC sets to its keep-alive
@@ -126,7 +129,7 @@ export interface ListenOptions {
   readonly clientAuth?: 'require' | 'request';
   /** Accepts a client's certificate whatever its dates are, as sshd does with an authorized key. */
   readonly ignoresDates?: boolean;
-  /** In a pod's own namespace, it also gets the connections to every port without a listener. It never gets those of the host. */
+  /** Makes a pod's listener also accept connections to every port that has no listener. It has no effect in the host namespace. */
   readonly acceptsOtherPorts?: boolean;
   /** Address to bind to; default all of the namespace. */
   readonly address?: Address;
@@ -141,9 +144,9 @@ export interface ListenOptions {
 
 export interface Listener {
   readonly port: number;
-  /** Unbinds; established connections live on. */
+  /** Stops listening. Established connections stay open. */
   close(): void;
-  /** Resets every session handed over to `address` (a backend marked down). */
+  /** Resets all connections that this load balancer passed to the backend at `address`, as when it's marked down. */
   resetHandedOver(address: Address): void;
 }
 
@@ -195,6 +198,9 @@ export interface Network {
   datagram(port: number): Promise<DatagramSocket>;
   /** All sockets of the namespace. */
   sockets(): readonly SocketInfo[];
-  /** Only a user's process has it. A client calls it for a request that may have changed something on the server. */
+  /**
+   * Records that a user has changed the cluster. Clients call it after a request that may have written something. It's set only for a
+   * user's processes.
+   */
   readonly noteChange?: (() => void) | undefined;
 }

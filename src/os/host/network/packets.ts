@@ -37,12 +37,12 @@ export type Packet =
       readonly destination: Endpoint;
       /** The loopback address that was dialed. */
       readonly loopback?: Address;
-      /** The machine of the load balancer that handed it on. Filter rules see that as the source. */
+      /** The address of the load balancer that forwarded the connection. Filter rules treat it as the source. */
       readonly proxy?: Address;
       readonly hello?: ClientHello;
       /** Set on a retry. It names the backend that refused the first attempt. */
       readonly refusedBy?: Address;
-      /** The last machine that handed the connection on. */
+      /** The last machine that forwarded the connection. */
       readonly relay?: Address;
       readonly traceparent?: string;
     }
@@ -64,7 +64,7 @@ export type Packet =
       readonly via?: Address;
       /** From a load balancer: the port that it listens on. */
       readonly port?: number;
-      /** The load balancer wants a `session-end` for this connection. */
+      /** The load balancer's timeouts. If set, the client sends it a `session-end` packet when the connection ends. */
       readonly session?: SessionLimits;
       readonly mask?: Address;
     }
@@ -72,7 +72,7 @@ export type Packet =
   /** A load balancer has no backend for this client. */
   | { readonly t: 'hang-up'; readonly to: EndId }
   | ({ readonly t: 'relay-state' } & RelayState)
-  /** A load balancer ends the connections that its port has handed to one backend, or to any. */
+  /** Sent by a load balancer to reset the connections through one of its ports: all of them, or only those to `backend`. */
   | { readonly t: 'relay-reset'; readonly port: number; readonly backend?: Address }
   | { readonly t: 'data'; readonly to: EndId; readonly from: EndId; readonly message: Message }
   | { readonly t: 'credit'; readonly to: EndId; readonly count: number }
@@ -80,7 +80,10 @@ export type Packet =
   | { readonly t: 'reset'; readonly to: EndId }
   | { readonly t: 'ping'; readonly to: EndId; readonly from: EndId }
   | { readonly t: 'pong'; readonly to: EndId }
-  /** All extra addresses of the sender. It takes the new ones and `claimed` over from other machines, as with gratuitous ARP. */
+  /**
+   * Announces all of the sender's extra addresses. As with gratuitous ARP, the sender takes over newly listed addresses and `claimed` from
+   * any other machine.
+   */
   | { readonly t: 'addresses'; readonly held: readonly Address[]; readonly claimed?: Address }
   | { readonly t: 'datagram'; readonly source: Endpoint; readonly destination: Endpoint; readonly payload: Message };
 

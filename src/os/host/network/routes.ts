@@ -20,7 +20,7 @@ export interface Route {
   readonly metric?: number | undefined;
   readonly protocol?: string | undefined;
   readonly source?: string | undefined;
-  /** The next `Kernel.setRoutes` replaces it. */
+  /** Whether `Kernel.setRoutes` added the route. Its next call replaces all such routes. */
   readonly isManaged?: boolean;
 }
 

@@ -110,7 +110,7 @@ function streamOver(wire: WireStream): RpcStream {
   };
 }
 
-/** Takes a stream that starts with an HTTP request instead of a call. */
+/** Handles a stream that starts with an HTTP request instead of an RPC call. */
 type OnHttp = (wire: WireStream, head: object) => void;
 
 async function serveCall(wire: WireStream, connection: Connection, service: RpcService, onHttp: OnHttp): Promise<void> {
@@ -163,7 +163,7 @@ export interface RpcClient {
   readonly isConnected: boolean;
 }
 
-/** A user's call counts as a change unless its name says that it only reads. */
+/** Matches the names of read-only methods. A user's call to any other method counts as a change to the cluster. */
 const READING_METHOD = /Range$(?<!DeleteRange)|List|Get|Status|Stats|Info|Version|Hash|Alarm|Alive|TimeToLive|Leases|Authenticate/;
 
 export function createRpcClient(network: Network, clock: Clock, address: string, port: number, dialOptions: DialOptions = {}): RpcClient {

@@ -38,7 +38,7 @@ export interface SimulationCounts {
   readonly lostFrames: number;
   readonly instants: number;
   readonly powerCuts: number;
-  /** Power cuts that found a disk in the middle of a write. */
+  /** The number of power cuts that interrupted a disk write. */
   readonly cutWrites: number;
 }
 
@@ -132,7 +132,10 @@ export function createSimulation(options: SimulationOptions): Simulation {
     a.machine?.card.link(b.options.address, b.incarnation);
     b.machine?.card.link(a.options.address, a.incarnation);
   };
-  /** Real I/O, such as lazy imports, runs one at a time when all machines are idle, so its duration can't change the history. */
+  /**
+   * Pending real I/O, such as lazy imports. Each runs alone while all machines are idle, so its duration can't affect the simulation's
+   * outcome.
+   */
   const loads: (() => Promise<void>)[] = [];
 
   const drainAll = async (): Promise<void> => {

@@ -16,9 +16,9 @@ const BUSY_PERIODS_MAX = 8;
 /** Also save periodically, because countdowns, such as to an eviction, advance without reporting a change. */
 const SAVE_EVERY_MS = 30_000;
 const RETRY_AFTER_MS = 5_000;
-/** A large save postpones the next one, so that a growing file doesn't keep the machine busy. */
+/** After a save, the next one is postponed by 1 ms per this many characters saved, so that a growing file doesn't keep the machine busy. */
 const CHARACTERS_PER_MS = 20_000;
-/** Containers' layers and files in memory may hold this much together. */
+/** The size limit for containers' writable layers plus in-memory files. Above it, the machine's memory isn't saved. */
 const MEMORY_BYTES_MAX = 32 * 1024 ** 2;
 
 /** The machine state and services that the autosave uses. */
@@ -29,9 +29,9 @@ export interface SavedMachine {
   clock(): MemoryClock;
   /** Writes the dirty files through this autosave. */
   flush(): Promise<void>;
-  /** A slow disk doesn't delay this, because lab time may be paused. */
+  /** Writes records without the simulated disk latency, which would never elapse while lab time is paused. */
   put(records: RecordChanges): Promise<void>;
-  /** Counts the device's time, so a paused lab is saved too. */
+  /** Sets a timer in real time, so that a paused lab is saved too. */
   after(ms: number, run: () => void): void;
   afterLabTime(ms: number, run: () => void): void;
   nextTurn(): Promise<void>;
@@ -45,7 +45,7 @@ export class Autosave implements FlushCompanion {
   readonly #journal: MemoryJournal;
   readonly #entries: EntryTracker;
   #files: NodeCopies = new Map();
-  /** Once the disk holds saved memory, every file flush must save the memory too. */
+  /** Whether each file flush also saves the machine's memory. That's required once the disk holds saved memory. */
   #includesMemory: boolean;
   #timer: 'off' | 'idle' | 'set' | 'ended' = 'off';
   #delayMs = PERIOD_MS;
@@ -64,7 +64,7 @@ export class Autosave implements FlushCompanion {
     this.#entries = new EntryTracker(new Map(entries?.filter(([key]) => !key.startsWith('/'))));
   }
 
-  /** The machine has put back the files that it had in memory. */
+  /** Call this after a resume has restored the in-memory files. They become the baseline for the next save. */
   onResumed(): void {
     this.#files = this.machine.volatileFiles();
   }
@@ -80,7 +80,7 @@ export class Autosave implements FlushCompanion {
     await this.#save();
   }
 
-  /** The machine's processes are ending, and that must not be saved. */
+  /** Stops saving. Call it before a shutdown ends the processes, so that their exit isn't saved. */
   stop(): void {
     this.#timer = 'ended';
   }
@@ -106,7 +106,7 @@ export class Autosave implements FlushCompanion {
     });
   }
 
-  /** Notes a change that `afterWrites` waits for. */
+  /** Records a write that must be saved before the machine sends anything more (see `afterWrites`). */
   readonly noteWrite = (): void => {
     this.#hasWrite = true;
     this.noteChange();
@@ -131,7 +131,7 @@ export class Autosave implements FlushCompanion {
     else send();
   };
 
-  /** A program's state is consistent only between turns of the event loop. */
+  /** Waits for the next turn of the event loop, because programs' state is consistent only between turns. */
   untilSettled(): Promise<void> {
     return this.machine.nextTurn();
   }
@@ -149,7 +149,7 @@ export class Autosave implements FlushCompanion {
       this.#hasFailed = true;
       this.noteChange();
       if (!(error instanceof DiskError)) this.machine.onFault(error);
-      // The files matter more, and deleting the memory may make room for them.
+      // Save the files without the memory. They matter more, and deleting the saved memory may free enough space for them.
       await this.machine.put(this.#journal.clear('not-saved'));
       await this.#put(files);
     }
@@ -173,7 +173,8 @@ export class Autosave implements FlushCompanion {
       this.#files = new Map();
     }
     const values = machine.values();
-    // An API server's cache is large, and an old one would hide acknowledged writes.
+    // Leave out the state that is kept only for outages, such as an API server's cache. It's large, and a stale copy would hide
+    // acknowledged writes.
     for (const key of values.keys()) if (isForOutages(key)) values.delete(key);
     const changes = [...this.#entries.changesTo(values), ...fileChanges(this.#files, files)];
     this.#files = files;

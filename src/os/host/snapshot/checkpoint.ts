@@ -9,16 +9,19 @@ export interface Checkpoint {
   readonly key: string;
   /** Whether the process continues one that was running when the snapshot was taken. */
   readonly isResumed: boolean;
-  /** Calls `save` at each snapshot. Returns what was saved under this name before the resume, the first time it's asked. */
+  /**
+   * Registers `save`, which is called at each snapshot. After a resume, the first call for a name returns the value that was saved under
+   * it.
+   */
   keep<T>(name: string, save: () => T | undefined): T | undefined;
-  /** As `keep`, for a collection. Its values must never change, because only new ones are copied into the next snapshot. */
+  /** Like `keep`, for a collection. Treat its values as immutable, because a snapshot copies only new objects. */
   keepEach<T>(name: string, list: () => Iterable<readonly [key: string, value: T]>): ReadonlyMap<string, T>;
-  /** Returns a map that is kept as with `keepEach`, and that holds what it held before the resume. */
+  /** Returns a map that is saved in snapshots, as with `keepEach`. After a resume, it has its saved contents. */
   map<T>(name: string): Map<string, T>;
-  /** Returns what `keep` saved under the names with this prefix, as long as no process has asked for it. */
+  /** Returns the saved values whose names have this prefix and that no process has claimed with `keep` yet. */
   unclaimed<T>(prefix: string): ReadonlyMap<string, T>;
   /**
-   * Call this when a kept value holds a write that will be acknowledged. In a stored cluster, the machine saves it before it sends
+   * Call this when a saved value contains a write that will be acknowledged. In a stored cluster, the machine then saves it before it sends
    * anything.
    */
   noteWrite(): void;

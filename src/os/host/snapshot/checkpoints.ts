@@ -26,7 +26,10 @@ type Saved = Map<string, Map<string, string>>;
 /** The checkpoint of one process and its children. */
 export class CheckpointGroup {
   readonly owner: CheckpointOwner | undefined;
-  /** A nested shell uses the same names as its parent. The last process that is still alive counts. */
+  /**
+   * The registered collections by name. Several processes can use one name, as a nested shell and its parent do, and the last one that is
+   * alive is saved.
+   */
   readonly #collections = new Map<string, Collection[]>();
 
   constructor(
@@ -37,7 +40,7 @@ export class CheckpointGroup {
     this.owner = text === undefined ? undefined : (JSON.parse(text) as CheckpointOwner);
   }
 
-  /** Ties the group to the process that it ends with. */
+  /** Makes `process` the group's owner, and saves its PID, start time and frozen state in snapshots. */
   own(process: ProcessScope, startedMs: number): void {
     const save = (): CheckpointOwner => ({ pid: process.owner.pid, startedMs, isStopped: process.state === 'stopped' });
     new ProcessCheckpoint(this, process, '').keep(OWNER, save);
@@ -56,7 +59,7 @@ export class CheckpointGroup {
     for (const name of this.#collections.keys()) {
       const prefix = prefixOf(name);
       const collection = this.#living(name).at(-1);
-      // A name that contains a process ID is never used again.
+      // Forget names whose processes have all ended. Otherwise names that contain a PID would accumulate.
       if (!collection) this.#collections.delete(name);
       for (const [key, value] of collection?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
     }
@@ -137,7 +140,7 @@ export class Checkpoints {
     return text === undefined ? undefined : JSON.parse(text);
   }
 
-  /** Only the first process with a key continues the one in the snapshot. */
+  /** Opens the checkpoint with this key. Only the first call for a key gets the values from the snapshot. */
   open(key: string): CheckpointGroup {
     const group = new CheckpointGroup(key, this.#unclaimed.get(key) ?? new Map());
     this.#unclaimed.delete(key);

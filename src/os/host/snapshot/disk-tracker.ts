@@ -1,10 +1,10 @@
-/** Notes what a machine's processes write to logs and records, so that a snapshot doesn't have to read the whole disk again. */
+/** Records what a machine's processes write to logs and records, so that a snapshot doesn't have to read the whole disk again. */
 import type { Disk } from '../storage/disk.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
 import type { WriteBackDisk } from '../storage/write-back.ts';
 import type { DiskWrite } from './machine-image.ts';
 
-/** Beyond this many characters the notes are dropped, and the next snapshot reads the disk. */
+/** The size limit for the recorded writes, in characters. Beyond it they're dropped, and the next snapshot reads the whole disk. */
 const NOTED_LENGTH_MAX = 4 * 1024 ** 2;
 
 function lengthOf(write: DiskWrite): number {
@@ -14,13 +14,13 @@ function lengthOf(write: DiskWrite): number {
 }
 
 /**
- * A write counts from the moment it's issued. A leader's followers may already have the entries that it's still writing, and it could
- * not be elected again without them. Writes that are in both the disk's image and the notes are harmless, because each can be repeated.
+ * Records each write when it's issued, not when it completes. A Raft leader's followers may already have entries that it's still writing,
+ * and it couldn't be reelected without them. Replaying a write that is also in the disk's image is harmless, because writes are idempotent.
  */
 export class DiskTracker {
   readonly disk: Disk;
   readonly #unfinished = new Set<DiskWrite>();
-  /** It's undefined while the notes are incomplete. */
+  /** The writes since the last snapshot, or undefined if they aren't all known. */
   #noted: DiskWrite[] | undefined;
   #length = 0;
 
@@ -67,7 +67,7 @@ export class DiskTracker {
     this.#unfinished.add(write);
     if (this.#noted && (this.#length += lengthOf(write)) > NOTED_LENGTH_MAX) this.forget();
     this.#noted?.push(write);
-    // The caller gets the error. The write never reached the disk, so the notes are wrong.
+    // If the write fails, discard the recorded writes, because they no longer match the disk. The caller handles the error itself.
     done.then(
       () => this.#unfinished.delete(write),
       () => {

@@ -1,4 +1,4 @@
-/** A snapshot holds a machine's memory as texts by key. This file finds the ones that have changed since the last snapshot. */
+/** Finds the entries that have changed since the last snapshot. A snapshot stores a machine's memory as key-value entries of text. */
 
 /** A key with its new text. Without a text, the key is gone. */
 export type EntryChange = readonly [key: string, text?: string];
@@ -23,7 +23,7 @@ export class EntryTracker {
     this.#known = new Map();
   }
 
-  /** A value that is the same object as last time isn't serialized again. */
+  /** Returns the entries that changed since the last call. A value that is the same object as before isn't serialized again. */
   changesTo(values: Values): EntryChange[] {
     const changes: EntryChange[] = [];
     for (const [key, value] of values) {

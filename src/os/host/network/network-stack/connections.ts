@@ -18,12 +18,12 @@ const KEEP_ALIVE_IDLE_MS = 30_000;
 /** How long the answer may take before the connection ends with ETIMEDOUT. */
 const KEEP_ALIVE_TIMEOUT_MS = 15_000;
 const KEEP_ALIVE_SWEEP_MS = 5_000;
-/** The sweep runs more often while any connection has a user timeout. */
+/** How often connections are checked for timeouts while any of them has a TCP user timeout. */
 const USER_TIMEOUT_SWEEP_MS = 1_000;
 /** How long a closed connection still retransmits. */
 const ORPHAN_MS = 120_000;
 
-/** The relay that a connection passes through (see relays.ts). `backend` is the server that a load balancer chose. */
+/** The intermediate machine that a connection passes through (see relays.ts). `backend` is the server that a load balancer chose. */
 export interface Relayed {
   readonly gate: Gate;
   readonly backend?: Address;
@@ -77,11 +77,11 @@ export interface Connections {
   establish(connection: NewConnection): ConnectionEnd;
   /** Delivers a packet, or returns false if it matches no connection with that machine. */
   deliver(machine: Address | undefined, packet: ConnectionPacket): boolean;
-  /** Rules, routes or addresses have changed, so stalled packets get another try. */
+  /** Resends the stalled packets. Call it when rules, routes or addresses have changed. */
   retransmit(): void;
   /** Resets every connection of a namespace. */
   resetAll(namespace: string): void;
-  /** Resets both sides of the connections through a relay: all, or those that it led to `backend`. */
+  /** Resets both ends of the connections through a relay: all of them, or only those to `backend`. */
   resetThrough(gate: Gate, backend?: Address): void;
   /** This machine's ends of all connections, in the order they were begun. */
   list(): readonly EstablishedConnection[];
@@ -121,7 +121,7 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
   let remoteEnds = 0;
   let endsWithUserTimeout = 0;
   let sweeping = false;
-  /** Packets that their senders keep retransmitting. A connection's credit bounds them. */
+  /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
   const stalled = new Map<Held, Record<Direction, ConnectionPacket[]>>();
   const passes = (held: Held, direction: Direction, packet: ConnectionPacket): boolean => {
     if (stalled.size === 0 && held.path.holder === undefined && !filter.isActive() && !routing.isEdited()) return true;
@@ -134,7 +134,10 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     }
     return false;
   };
-  /** The stream has lost a packet, so this end fails too. A remote peer finds out when it next sends. */
+  /**
+   * Handles a packet that was rejected with a TCP reset: it fails this end, and resets the sender. For an outgoing packet, a remote peer
+   * finds out only when it next sends.
+   */
   const resetSender = ({ end, machine, remoteId }: Held, direction: Direction): void => {
     if (direction === 'in' || machine === undefined) transmit(machine, { t: 'reset', to: remoteId });
     end.fail(connectionReset());
@@ -157,7 +160,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     for (const held of ends.values()) {
       const { end, machine, remoteId, userTimeoutMs, relay, path } = held;
       if (machine === undefined && !relay && !path.holder) continue;
-      // A connection that has just become due for a keep-alive gets it first, because a sweep can be seconds late.
+      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, wait until a keep-alive was sent, because this
+      // check can run seconds late.
       const silentMs = timers.nowMs - end.lastReceivedMs;
       if (
         relay?.session &&

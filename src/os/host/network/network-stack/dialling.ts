@@ -32,7 +32,7 @@ interface Dialling {
   relay: Relayed | undefined;
   /** Whether the load balancer has already been asked for a second backend. */
   isRetried: boolean;
-  /** The first packet and where it went, once it has left. */
+  /** The SYN packet and its route, once it has been sent. */
   sent?: { readonly machine: Address | undefined; readonly syn: Answer<'syn'>; readonly path: Path };
   readonly settle: (outcome: ConnectionEnd | NetworkError) => void;
 }
@@ -80,7 +80,10 @@ function resolveDestination(
 
 const tracing = ({ traceparent }: DialOptions): { traceparent?: string } => (traceparent ? { traceparent } : {});
 
-/** The bridge plugin's `ipMasq` hides a pod behind its node when its traffic leaves the machine. */
+/**
+ * Returns the source address after masquerading, if any. It comes from a Service rule, or is the node's address if the bridge plugin's
+ * `ipMasq` is on and a pod's traffic leaves the machine.
+ */
 const maskOf = ({ podLinks, address }: StackParts, client: Address, { target, machine }: Destination): Address | undefined =>
   target.mask ?? (machine !== undefined && client !== address && podLinks.bridge()?.masquerades ? address : undefined);
 
@@ -190,7 +193,7 @@ export function createDiallers(parts: StackParts): Diallers {
       if (!parts.traffic.allows('egress', own, by.target.address, by.target.port, 'TCP')) return false;
       const loopback = !staysHere ? undefined : isLoopback(requested.address) ? requested.address : LOOPBACK;
       const { address, port } = by.target;
-      // A pod's loopback isn't the machine's.
+      // Only the host's own loopback traffic gets loopback addresses in the filter rules. A pod's loopback is in a separate namespace.
       const ends =
         loopback && space.name === 'host'
           ? { local, remote: { address: loopback, port } }
@@ -207,7 +210,7 @@ export function createDiallers(parts: StackParts): Diallers {
     };
     if (send(way)) return;
     if (way !== 'drop') parts.traffic.recordRefusal('egress', own, way.target.address, way.target.port, options.traceparent);
-    // A pod may start before kube-proxy has written the rule that it needs.
+    // Try again whenever the rules change, because a pod may start before kube-proxy has written the rule that it needs.
     parts.traffic.repeat(() => dialling.get(id) !== dial || send(way === 'drop' ? resolveDestination(parts, requested, own) : way));
   };
   return {

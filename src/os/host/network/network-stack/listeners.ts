@@ -34,7 +34,7 @@ export interface Listeners {
   forget(id: EndId): void;
 }
 
-/** The connection as this machine's filter rules and routes see it. */
+/** Describes an incoming connection with the addresses that this machine's filter rules and routes apply to. */
 function pathOf(parts: StackParts, syn: Syn): Path {
   const { source, destination, loopback, proxy, relay, mask } = syn;
   const isHost = parts.namespaces.isHost(destination.address);
@@ -47,7 +47,10 @@ function pathOf(parts: StackParts, syn: Syn): Path {
   };
 }
 
-/** Runs `pass` as soon as the filter rules and the route back allow it, or sends the client a rule's rejection. */
+/**
+ * Calls `pass` as soon as the filter rules and the return route allow the connection. If a rule rejects it, the client gets that rejection
+ * instead.
+ */
 function whenAllowed(parts: StackParts, machine: Address | undefined, syn: Syn, pass: () => void): void {
   const path = pathOf(parts, syn);
   const attempt = (): boolean => {
@@ -60,7 +63,7 @@ function whenAllowed(parts: StackParts, machine: Address | undefined, syn: Syn, 
   if (!attempt()) parts.traffic.repeat(attempt);
 }
 
-/** Forwards a connection. Its client dials the next machine itself, because bytes don't pass through this one. */
+/** Forwards a connection by telling the client to dial the next machine directly. The data never passes through this machine. */
 function forward(parts: StackParts, machine: Address | undefined, syn: Syn): void {
   const { routing, relaying, transmit, address } = parts;
   const { from, destination, mask, relay } = syn;
@@ -233,7 +236,7 @@ export function createListeners(parts: StackParts): Listeners {
     const rewritten = rules.rewrite(destination, 'TCP', source.address, packet.traceparent);
     if (rewritten === 'drop') return;
     if (rewritten === 'reject') return transmit(machine, { t: 'refused', to: from });
-    // A machine routes only what comes straight from a client, so routes that form a loop end at the second machine.
+    // Forward only packets that come directly from a client, so that a routing loop ends at the second machine.
     const isInTransit = !namespaces.at(destination.address) && relay === undefined && parts.podLinks.forwarding().isOn;
     if (rewritten === destination) return isInTransit ? forward(parts, machine, packet) : admit(machine, packet);
     if (!parts.podLinks.forwarding().isOn && rewritten.address !== parts.address) return;

@@ -8,7 +8,9 @@ import type { ServerSession } from './tls-sessions.ts';
 
 export const LOOPBACK = '127.0.0.1';
 export const isLoopback = (address: Address): boolean => address.startsWith('127.');
-/** Multicast counts too, because every machine is in every group. */
+/**
+ * Whether an address is a broadcast or multicast address. The two are equivalent here, because every machine is in every multicast group.
+ */
 export const isBroadcast = (address: Address): boolean => cidrContains('224.0.0.0/3', address);
 /** Linux's default `net.ipv4.ip_local_port_range`, 32768 to 60999. */
 const FIRST_EPHEMERAL_PORT = 32_768;
@@ -29,7 +31,7 @@ export interface BoundListener {
   readonly accept: (connection: Connection) => void;
   /** Sessions that may be resumed, by ticket; they end with the listening process. */
   readonly sessions: Map<string, ServerSession>;
-  /** Only a load balancer's listener hands connections over. */
+  /** For a load balancer's listener, the connections that it has passed to backends. */
   readonly handedOver: HandedOver | undefined;
 }
 
@@ -49,7 +51,7 @@ export interface Namespaces {
   list(): readonly { readonly name: string; readonly addresses: readonly Address[] }[];
   /** Returns an unused port from the ephemeral range. */
   ephemeralPort(space: Namespace): number;
-  /** `loopback` is the loopback address that was dialed, if any. */
+  /** Returns the listener for a destination. `loopback` is the loopback address that was dialed, if any. */
   listenerAt(destination: Endpoint, loopback: Address | undefined): BoundListener | undefined;
   /** Whether the machine itself has the address. */
   isHost(address: Address): boolean;
@@ -111,9 +113,9 @@ function fallbackListeners({ name, listeners }: Namespace): BoundListener[] {
   return name === 'host' ? [] : [...listeners.values()].flat().filter(({ options }) => options.acceptsOtherPorts);
 }
 
-/** The connections that one listening port has handed on. */
+/** The connections that a load balancer's port has passed to backends. */
 export interface HandedOver {
   add(client: Address | undefined, backend: Address, flow: Flow): void;
-  /** Resets those that lead to a backend. */
+  /** Resets the connections to this backend. */
   reset(backend: Address): void;
 }

@@ -17,13 +17,13 @@ import { isBroadcast, isLoopback, type Namespaces } from './namespaces.ts';
 const DATAGRAM_FLOWS_MAX = 1_024;
 const HEADER_BYTES = 52;
 const SYN_BYTES = 60;
-/** A message that is an object never becomes bytes, so it has a nominal size. */
+/** The size that the counters assume for an object message, which is never serialized. */
 const OBJECT_BYTES = 200;
 
 export type Direction = 'in' | 'out';
 
 export interface PacketFilter extends Firewall {
-  /** Judges the first packet of a connection, which travels in `direction`, and the reply to it. */
+  /** Returns the verdict for a connection's first packet, which travels in `direction`, together with its reply. */
   opening(flow: Flow, direction: Direction): FilterVerdict;
   segment(flow: Flow, direction: Direction, message: Message): FilterVerdict;
   datagram(flow: Flow, direction: Direction, payload: Message): FilterVerdict;
@@ -82,7 +82,7 @@ export function createPacketFilter(namespaces: Namespaces, links: PodLinks, onCh
       if (!isActive) return 'accept';
       const protocol = (direction === 'in' ? flow.local : flow.remote).port === ECHO_PORT ? 'icmp' : 'tcp';
       const verdict = judge(flow, direction, protocol, 'NEW', SYN_BYTES);
-      // ping would take a refusal as a reply.
+      // Report a rejected ping as `unreachable`, because the lab's ping treats a refused connection as a reply.
       if (verdict !== 'accept') return protocol === 'icmp' && verdict !== 'drop' ? 'unreachable' : verdict;
       return judge(flow, direction === 'in' ? 'out' : 'in', protocol, 'ESTABLISHED', SYN_BYTES) === 'accept' ? 'accept' : 'drop';
     },

@@ -7,9 +7,12 @@ import type { Routing } from './routing.ts';
 
 /** The addresses and routing state that a connection end depends on. */
 export interface Path extends Flow {
-  /** The machine that had the remote address when it was dialed, if that's an extra address. */
+  /** If the remote address is an extra address, such as a virtual IP, the machine that had it when the connection was opened. */
   readonly holder?: Address | undefined;
-  /** False where the remote end may be a pod that this machine has no route to. A real pod's node would have masqueraded it. */
+  /**
+   * Whether the connection needs a route to the remote address. It's false if the peer may be a pod without a route from here, because in a
+   * real cluster its node would have masqueraded it.
+   */
   readonly needsRoute: boolean;
 }
 
@@ -19,11 +22,14 @@ export const hasRoute = (routing: Routing, { remote: { address }, needsRoute }: 
   routing.routeTo(address) !== 'none' ||
   (!needsRoute && !routing.errorFor(address));
 
-/** Whether another machine has the remote address now. It doesn't know the connection, so it replies with a reset. */
+/** Whether the remote address has moved to another machine. That machine doesn't know the connection, so it replies with a reset. */
 export const hasMoved = (routing: Routing, { holder, remote }: Path): boolean =>
   holder !== undefined && (routing.holderOf(remote.address) ?? holder) !== holder;
 
-/** `reset` goes to the packet's sender. TCP retransmits after an ICMP error, so any other REJECT stalls an open connection as DROP does. */
+/**
+ * Decides whether a packet of an open connection passes, stalls, or causes a reset to its sender. Only a REJECT with a TCP reset does the
+ * latter. After an ICMP error, TCP just retransmits, as with DROP.
+ */
 export function fateOf(
   routing: Routing,
   filter: PacketFilter,

@@ -1,4 +1,7 @@
-/** The bridge and the forwarding settings of a machine, and which packets of its pods they drop. Open connections aren't affected. */
+/**
+ * Tracks a machine's bridge and forwarding settings, and decides which pod packets are dropped because of them. Open connections aren't
+ * affected.
+ */
 import type { Bridge, Forwarding, PodLinks } from '../../machine/kernel.ts';
 import type { Address } from '../network.ts';
 import type { Namespaces } from './namespaces.ts';
@@ -15,7 +18,10 @@ export interface SavedPodLinks {
 export interface PodLinkFilter extends PodLinks {
   /** Whether packets between `local`, an address of this machine, and `remote` are lost. */
   drops(local: Address, remote: Address): boolean;
-  /** Whether the backend's reply would cross the bridge with its own source address, so that the Service's client wouldn't recognize it. */
+  /**
+   * Whether a Service's reply would be lost: it would cross the bridge with the backend's own source address, which the client doesn't
+   * expect.
+   */
   missesAnswer(client: Address, requested: Address, backend: { readonly address: Address; readonly mask?: Address }): boolean;
   /** Attaches a new namespace. */
   attach(address: Address): void;

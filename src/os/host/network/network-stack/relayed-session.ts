@@ -1,4 +1,7 @@
-/** A connection's bytes don't pass through its load balancer, so the client's kernel keeps its timeouts and reports its end. */
+/**
+ * Enforces a load balancer's timeouts on the client's machine, and reports the connection's end to the load balancer, which doesn't see the
+ * data itself.
+ */
 import type { Stop } from '../../machine/clock.ts';
 import type { RunQueue } from '../../machine/run-queue.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
@@ -8,7 +11,7 @@ export interface RelayedSession {
   readonly idleMs: number;
   /** Call it when the backend has answered. */
   readonly stopConnectTimer: Stop;
-  /** Only the first call is reported. */
+  /** Tells the load balancer how the connection ended. Later calls do nothing. */
   end(how: SessionEnd): void;
 }
 

@@ -14,14 +14,17 @@ type Neighbor = Address | undefined;
 
 /** The relay in one machine's kernel. */
 export interface Relaying {
-  /** A connection between two machines now depends on this one. */
+  /** Registers a connection between two machines that passes through this one. */
   add(from: Neighbor, to: Neighbor): void;
-  /** For the port of a load balancer: its connections stall while its process is frozen, and are reset when it ends. */
+  /**
+   * Returns the connection tracker for a load balancer's port. Its connections stall while its process is frozen, and are reset when it
+   * ends.
+   */
   forPort(scope: ProcessScope, port: number): HandedOver;
   /** Calls `onEnd` when the client reports the end of its connection, or loses power. */
   watchSession(client: Neighbor, id: EndId, onEnd: (how: SessionEnd) => void): void;
   endSession(client: Neighbor, id: EndId, how: SessionEnd): void;
-  /** Call it when the filter table has changed. */
+  /** Sends the current forwarding state to all endpoints. Call it when the filter table has changed. */
   reportToAll(): void;
   /** Call it before the machine freezes, and when it thaws. */
   setFrozen(isFrozen: boolean): void;
@@ -31,10 +34,13 @@ export interface Relaying {
 const keyOf = ({ isBlocked, frozenPorts }: RelayState): string => `${isBlocked} ${frozenPorts.join()}`;
 
 export function createRelaying(transmit: Transmit, isCutFrom: (machine: Address) => boolean, filter: PacketFilter): Relaying {
-  /** The machines at the ends of its connections, with the state that each has last been sent. */
+  /** The forwarding state that was last sent to each endpoint machine. */
   const reported = new Map<Neighbor, string>();
   const frozenPorts = new Set<number>();
-  /** Each machine's latest connection to each port. The filter's verdict on it stands for all of them. */
+  /**
+   * The latest connection from each machine to each port. The filter's verdict on it is applied to all connections from that machine to
+   * that port.
+   */
   const flows = new Map<Neighbor, Map<number, Flow>>();
   const sessions = new Map<Neighbor, Map<EndId, (how: SessionEnd) => void>>();
   const endSession: Relaying['endSession'] = (client, id, how) => {

@@ -15,13 +15,13 @@ export type LinkChange = 'gone' | 'linked' | 'fault';
 /** A path through a relay: either a load balancer's port or the kernel's forwarding. Packets wait while it's closed. */
 export interface Gate {
   readonly isOpen: boolean;
-  /** Runs `pass` when the gate opens again, unless the relay has lost its connections by then. */
+  /** Runs `pass` when the relay forwards again, unless its connections have been reset by then. */
   hold(pass: () => void): void;
 }
 
 /** The relays that this machine's connections depend on. An undefined `machine` means this machine. */
 export interface Relays {
-  /** The same object for the same machine and port. */
+  /** Returns the path through a relay. The same machine and port always give the same object. */
   gate(machine: Address | undefined, port?: number): Gate;
   onState(machine: Address | undefined, state: RelayState): void;
   /** A load balancer has ended its connections to one backend, or (without a backend) its process has ended. */
@@ -32,7 +32,7 @@ export interface Relays {
 export interface RelaysOptions {
   readonly queue: RunQueue;
   readonly isCutFrom: (machine: Address) => boolean;
-  /** Resets the connections through a gate: all, or those to one backend. */
+  /** Resets the connections that use this path through a relay: all of them, or only those to `backend`. */
   readonly resetThrough: (gate: Gate, backend?: Address) => void;
 }
 
@@ -94,7 +94,7 @@ export function createRelays({ queue, isCutFrom, resetThrough }: RelaysOptions):
       if (change !== 'fault') relay.isOff = change === 'gone';
       if (relay.gates.size === 0) return;
       queue.enqueue(() => {
-        // The new kernel knows none of the old connections, and answers their next segment with a reset.
+        // Reset all connections through a rebooted relay, as its new kernel would on their next packet.
         if (hasRebooted) for (const gate of relay.gates.values()) reset(gate);
         update(relay);
       });

@@ -5,7 +5,7 @@
 import type { TimerHeap } from '../../machine/timers.ts';
 import type { Endpoint } from '../packets.ts';
 
-/** A port is given up if its program hasn't bound it after this long, unless the program is frozen. */
+/** How long a port stays reserved for its program to bind it again. The limit doesn't apply while the program is frozen. */
 const RESERVED_MS = 5_000;
 const HELD_MAX = 256;
 

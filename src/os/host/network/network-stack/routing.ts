@@ -41,7 +41,7 @@ export function createRouting(own: Address, namespaces: Namespaces, card: StackC
   const gateway = table[0]!.via;
   let isEdited = false;
   let extras: readonly ExtraAddress[] = [];
-  /** The newest claim comes first. */
+  /** Which machine has announced which extra address, newest first. */
   let claims: readonly { readonly address: Address; readonly machine: Address }[] = [];
   const has = (address: Address): boolean => address !== own && namespaces.isHost(address);
   const announceTo = (machine: Address, claimed?: Address): void =>
@@ -98,7 +98,7 @@ export function createRouting(own: Address, namespaces: Namespaces, card: StackC
     },
     errorFor(address) {
       const route = bestRoute(table, address);
-      // Text that isn't an IPv4 address matches no route, not even the default one.
+      // Fall back to the default route if nothing matched, because a string that isn't an IPv4 address matches no route at all.
       if ((route ?? bestRoute(table, '0.0.0.0'))?.via === gateway) return undefined;
       return new NetworkError('EHOSTUNREACH', `connect: ${route ? ROUTE_ERRORS[route.type ?? 'unreachable'] : 'network is unreachable'}`);
     },

@@ -24,7 +24,7 @@ export interface SavedNetwork {
   readonly verified: readonly string[];
 }
 
-/** The counters change in place, so a snapshot can't share them. */
+/** Copies a filter table for a snapshot, because its counters are updated in place. */
 const copyOf = ({ chains, rules }: FilterTable): FilterTable => ({
   chains: chains.map((chain) => ({ ...chain })),
   rules: rules.map((rule) => ({ ...rule })),

@@ -18,7 +18,7 @@ export interface ServerSession {
   readonly clientCas?: readonly Certificate[] | undefined;
 }
 
-/** The end of its signature identifies a certificate. Its serial number doesn't, because users can choose that. */
+/** Identifies a certificate by the last bytes of its signature. The serial number isn't unique, because users can choose it. */
 const idOf = (certificate: Certificate | undefined): string => certificate?.der.subarray(-12).join('.') ?? '';
 
 /** A session is resumed only with the same server, server name, client certificate and trusted CAs. */
