@@ -61,12 +61,12 @@
       faultOf,
     }),
   );
-  /** Links cut by a partition get no label, because the machine's header already shows the partition. */
+  /** The faulty links that get a label. Links cut by a partition get none, because the machine's header already shows the partition. */
   const labeledFaults = $derived(
     paths.filter(({ a, b, fault, isCut }) => fault !== '' && !(isCut && groupOf(a).length + groupOf(b).length > 0)),
   );
   const balancerBox = $derived(boxes.boxes.get('/endpoint'));
-  /** Busy links whose labels have the same position show their combined rate. */
+  /** The busy links, which are labeled with their message rate. Labels at the same position show the combined rate. */
   const dense = $derived(paths.filter(({ key, fault }) => key in messages.dense && fault === ''));
   const rateAt = ({ x, y }: Point): number =>
     dense.reduce((sum, { key, at }) => sum + (at.x === x && at.y === y ? messages.dense[key]! : 0), 0);

@@ -29,7 +29,7 @@
     layout: MapLayout;
     rowLayout: RowLayout;
     hasNotes: boolean;
-    /** The row wraps, so the card takes only the lines that its own pods need. */
+    /** Whether the row wraps onto several lines. The card then takes only the lines that its own pods need. */
     wraps: boolean;
   }
   const { machine, boxes, groups, apart, layout, rowLayout, hasNotes, wraps }: Props = $props();

@@ -11,7 +11,7 @@
   const { machine, tag, isNarrow }: { machine: MachineInfo; tag: MachineTag; isNarrow: boolean } = $props();
   const { router } = getViews();
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
-  /** If the name is truncated, its trailing number stays visible. */
+  /** The name without its trailing number. Only this part is truncated, so the number stays visible. */
   const { stem } = $derived(countedName(machine.name));
 </script>
 

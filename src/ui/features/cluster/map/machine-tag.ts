@@ -18,14 +18,20 @@ export interface MachineTag {
   readonly tone: 'fault' | 'state' | 'note' | 'plain';
 }
 
-/** CoreDNS exits whenever its pod moves to another node. If it crashes, its pod shows that. */
+/**
+ * Whether a component has failed, is frozen or is off. An exited CoreDNS doesn't count: it exits whenever its pod moves to another node,
+ * and a crash shows on its pod.
+ */
 const isUnhealthy = ({ name, state }: ComponentInfo): boolean =>
   !(name === 'coredns' && state === 'exited') && ['failed', 'frozen', 'off'].includes(stateStyle(state).tone);
 
-/** Urgent tags are shown even on narrow cards. */
+/** Whether a tag is important enough to be shown even on a narrow card. */
 export const isUrgent = ({ tone }: MachineTag): boolean => tone === 'fault' || tone === 'state';
 
-/** With `isBrief`, the machine's components aren't drawn, so an unhealthy one takes priority over the Node's status. */
+/**
+ * Returns a machine's tag. With `isBrief`, the card doesn't draw the components, so an unhealthy component takes priority over the Node's
+ * status.
+ */
 export function machineTag(
   machine: MachineInfo,
   node: NodeObject | undefined,
@@ -51,7 +57,7 @@ export function machineTag(
   if (label.includes('NotReady')) return fault('X', 'NotReady', isSilent ? tags.silent : '');
   const pressure = label.find((word) => word.endsWith('Pressure'));
   if (pressure) return fault('TriangleAlert', pressure);
-  // The count comes first, because the names may not fit and the components have their own marks.
+  // Put the number of unhealthy components before their names, which may not fit. Each component also shows its own state.
   if (ill) {
     const names = [ill, ...others.filter((other) => other.label === ill.label)].map(({ name }) => name);
     return fault(ill.mark, `${names.length} ${ill.label}`, `: ${names.join(', ')}`);

@@ -45,14 +45,14 @@
   const subjects = $derived.by(steady(() => [...(learning.lesson?.lesson.about ?? []), ...(router.scene.pod ? [router.scene.pod] : [])]));
   const machines = $derived([...lab.drawn.machines.values()]);
   const endpoint = $derived(apiEndpoint(machines));
-  /** The lab's load balancer gets a card once another endpoint has taken its place. */
+  /** Whether this is the lab's load balancer but no longer the cluster's API endpoint. It's then drawn as an ordinary machine. */
   const isDisplaced = (machine: MachineInfo): boolean => machine.roles.includes('load-balancer') && endpoint?.address !== machine.address;
   const rows = $derived(
     machineRows(machines.map((machine) => (isDisplaced(machine) ? { ...machine, roles: ['load-balancer', 'host'] } : machine))),
   );
   const station = $derived(machineOfRole(machines, 'workstation'));
   const { pods, groups } = $derived(placed);
-  /** Groups of machines that reach each other, the largest first. */
+  /** The network partitions: groups of machines that can reach each other, the largest first. */
   const apart = $derived.by(steady(() => partitionGroups([...lab.drawn.machines.keys()], lab.drawn.faults)));
   const groupOf = (name: string): readonly string[] => apart.slice(1).find((group) => group.includes(name)) ?? [];
   const tagOf = (machine: MachineInfo): MachineTag =>

@@ -13,18 +13,18 @@
   const { paths }: { paths: readonly LinkPath[] } = $props();
   const { lab, messages } = getViews();
   const linkOf = $derived(new Map(paths.map((link) => [link.key, link])));
-  /** Enough keyframes to follow a path's bends. */
+  /** The number of keyframes per animation, which is enough to follow a path's bends. */
   const STEPS = 14;
   /** The number of animation frames per mark. The browser composites the whole map for each. */
   const ANIMATION_FRAMES = 8;
   const isPaused = $derived(lab.clock.status.rate === 0);
-  /** The size grows logarithmically with the number of network frames, up to a limit. */
+  /** Returns a mark's size in pixels. It grows logarithmically with the number of network frames, up to a limit. */
   const size = (frames: number): number => Math.round(6 + Math.min(8, Math.log2(frames + 1)));
   /** With reduced motion, a mark stays at this keyframe. It's off center, so that a message and its reply don't overlap. */
   const STILL_STEP = 5;
   const reducedMotion = new MediaQuery('(prefers-reduced-motion: reduce)');
 
-  /** A message on a cut link is sent but never arrives. */
+  /** Whether the link is cut in the message's direction, so that the message never arrives. */
   function isLost({ a, b }: LinkPath, isBack: boolean): boolean {
     const [from, to] = isBack ? [b, a] : [a, b];
     return lab.faults.some((each) => each.kind === 'link' && each.from === from && each.to === to && each.fault.down);
@@ -39,7 +39,10 @@
     return places.slice(0, STEPS / 2).map((place, at, { length }) => (at === length - 1 ? { ...place, opacity: 0 } : place));
   }
 
-  /** The keyframe in the middle of the current path segment, so that a message and its reply never stop at the same place. */
+  /**
+   * Returns the keyframe at which a slow mark rests for its current stop. It's offset by half a stop, so that a message and its reply never
+   * overlap.
+   */
   const stopIn = ({ length }: readonly unknown[]): number => Math.round(((messages.stop + 0.5) / SLOW_STOPS) * (length - 1));
 
   function travel(path: string, mark: Mark) {

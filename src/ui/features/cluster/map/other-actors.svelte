@@ -1,4 +1,7 @@
-<!-- Shows the clients on the bridge, and who holds the Leases that no machine of the cluster holds. Without any, it takes no room. -->
+<!--
+  Shows clients outside the cluster: those connected through the bridge, and Lease holders that aren't one of its machines. Without any, it
+  takes no room.
+-->
 <script lang="ts">
   import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
   import { clientOf } from '../../../model/trace/clients.ts';

@@ -67,7 +67,7 @@
     padding: 0;
     border-radius: 3px;
     line-height: 10px;
-    /* Clipping hundreds of pods would be slow to paint. */
+    /* Don't clip, because clipping hundreds of pods would be slow to paint. */
     overflow: visible;
   }
   .ready {

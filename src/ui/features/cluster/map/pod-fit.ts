@@ -35,18 +35,18 @@ const LETTER_PX = 7;
 const FRAME_PX = 17;
 const SQUARE_PX = 18;
 const GROUP_GAP_PX = 10;
-/** A group that is only counted still shows this many pods, those that need attention first. */
+/** In the `count` form, a group still shows this many pods as squares, preferring those that need attention. */
 const COUNTED_SQUARES = 2;
 const URGENCY: readonly PodTone[] = ['bad', 'waiting', 'ready', 'done'];
 
-/** A pod without an owner shows its own name instead of a group label. */
+/** Whether the group is a single pod without an owner. It shows its own name instead of a group label. */
 const isAlone = ({ name, pods }: PodOwner): boolean => pods.length === 1 && name === podEnd(pods[0]!);
 
 /** Whether a run's pods show their names. */
 export const isNamed = ({ group, form }: Pick<PodRun, 'group' | 'form'>): boolean =>
   form === 'images' || form === 'names' || isAlone(group);
 
-/** A failing pod and a simulated pod each have a mark before their name. */
+/** The width of a pod's chip with its name. It includes the marks that precede the name of a failing or simulated pod. */
 const namePx = (pod: PodObject): number =>
   (podEnd(pod).length + (podTone(pod) === 'bad' ? 2 : 0) + (podSimulation(pod) ? 1 : 0)) * LETTER_PX + FRAME_PX;
 const countPx = (count: number): number => (2 * String(count).length + 1) * LETTER_PX + 4;
@@ -64,7 +64,10 @@ function widthOf(group: PodGroup, form: Form): number {
   return shownPods(group, form).reduce((sum, pod) => sum + podPx(pod), labelPxOf(group, form));
 }
 
-/** A group shares a line only if all of it fits there. One that is wider than a line continues on the next ones. */
+/**
+ * Wraps groups of pods into lines. A group joins the current line only if it fits entirely. A group wider than a line continues on the next
+ * ones.
+ */
 function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
   const lines: PodRun[][] = [];
   let usedPx = Infinity;
@@ -99,7 +102,7 @@ export function linesNeeded(groups: readonly PodGroup[], linePx: number, { syste
 /** Counts the lines of a node's pods. */
 export type LineCounter = (node: string, linePx: number, detail: Detail) => number;
 
-/** The counter is memoized, because the layout calls it for each level of detail, and again whenever a machine changes. */
+/** Creates a memoized line counter. The layout calls it for each level of detail, and again whenever a machine changes. */
 export function createLineCounter(groups: ReadonlyMap<string, readonly PodGroup[]>): LineCounter {
   const known = new Map<string, number>();
   return (node, linePx, detail) => {
@@ -121,14 +124,17 @@ function narrowWidest(forms: Map<PodGroup, Form>): boolean {
   return widest !== undefined;
 }
 
-/** Fits the learner's pods into `most` lines. System pods, and then the images of a rollout, get the room that is left. */
+/**
+ * Fits a machine's pods into at most `most` lines. The learner's pods come first. Any room left goes to system pods, and then to a
+ * rollout's image names.
+ */
 export function fitPods(groups: readonly PodGroup[], linePx: number, most: number): PodLines {
   const own = groups.filter(({ isSystem }) => !isSystem);
   const forms = new Map(own.map((group): [PodGroup, Form] => [group, 'names']));
   const fits = (lines = most): boolean => flow(forms, linePx).length <= lines;
   while (!fits() && narrowWidest(forms));
   const kept = [...own];
-  // The count of the omitted pods takes the last line.
+  // If the groups still don't fit, drop some from the end, and leave the last line for the count of omitted pods.
   if (!fits()) while (kept.length > 0 && !fits(most - 1)) forms.delete(kept.pop()!);
   const omitted = own.slice(kept.length).flatMap(({ pods }) => pods);
   if (omitted.length > 0) return { lines: flow(forms, linePx), omitted };

@@ -13,7 +13,10 @@ export function versionText({ version, pods }: PodOwner, hasImage: boolean): str
   return version && ` ${mapTexts().pods.versions[version]}${hasImage ? ` ${image}` : ''}`;
 }
 
-/** A system pod counts as the learner's own if its name starts with one of `subjects`, which are what the lesson is about. */
+/**
+ * Turns owners into measured groups. A system pod counts as the learner's own if its name starts with one of `subjects`, the names that the
+ * lesson is about.
+ */
 export function podGroups(owners: readonly PodOwner[], subjects: readonly string[], textWidth: (text: string) => number): PodGroup[] {
   const groups = owners.map((owner): PodGroup => {
     const px = (hasImage: boolean): number => Math.ceil(textWidth(owner.name + versionText(owner, hasImage))) + 1;

@@ -12,7 +12,7 @@
     machine: string;
     lines: number;
     linePx: number;
-    /** The machine isn't running, so these are only the pods that the API still lists there. */
+    /** Whether the machine isn't running. Its pods are then only what the API still lists there. */
     isStale: boolean;
   }
   const { groups, machine, lines, linePx, isStale }: Props = $props();
@@ -84,7 +84,7 @@
     gap: 10px;
     overflow: hidden;
   }
-  /* Each line of a block is as high as a row of the grid with its gap. */
+  /* Give each wrapped line the height of a grid row plus its gap, so that it lines up with the other lines. */
   .joined .owner {
     display: block;
     font-size: 0;

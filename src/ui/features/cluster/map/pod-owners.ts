@@ -12,7 +12,7 @@ export interface PodOwner {
   readonly pods: readonly PodObject[];
 }
 
-/** kube-proxy is drawn with the node's agents instead. */
+/** Whether this is a kube-proxy pod. It's drawn with the node's agents and not among the pods. */
 const isProxy = ({ metadata }: PodObject): boolean => metadata.labels?.['k8s-app'] === 'kube-proxy';
 
 /**

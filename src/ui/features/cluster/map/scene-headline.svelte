@@ -6,7 +6,7 @@
   import { namedCause, type Diagnosis } from '../../../model/failures/diagnosis.ts';
   import WhyLink from '../../inspect/dashboard/why-link.svelte';
 
-  /** A diagnosis takes the place of `now`. */
+  /** If `diagnosis` is set, it's shown instead of `now`. */
   const { now, neutral, diagnosis }: { now: string; neutral: string; diagnosis?: Diagnosis | undefined } = $props();
   const { learning } = getViews();
   const text = $derived(diagnosis ? namedCause(diagnosis) : hasNeutralHeadline(learning) ? neutral : now);
@@ -44,7 +44,7 @@
       font-size: var(--text-small);
     }
   }
-  /* A cause is never cut off, even if the scene has to move. */
+  /* Let a diagnosis wrap rather than be cut off, even if that pushes the scene down. */
   h2.scene-headline.diagnosis {
     flex-wrap: wrap;
     gap: var(--s1) var(--s2);

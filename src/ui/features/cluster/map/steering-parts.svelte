@@ -20,7 +20,7 @@
   }
   const { machine, names, boxes, layout, width, hasNotes, isHeadFree }: Props = $props();
   const { isSlim, hasLongNames } = $derived(layout);
-  /** In a narrower card, the machine's name would overlap a line through the header's middle. */
+  /** The minimum card width for a line through the header's middle. In a narrower card, it would cross the machine's name. */
   const PASSABLE_PX = 244;
   const LOOPS = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
   const loops = $derived(machine.roles.includes('control-plane') ? LOOPS.filter((name) => names.includes(name)) : []);

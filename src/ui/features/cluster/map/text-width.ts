@@ -2,7 +2,7 @@
 
 const TEXT_SMALL = '12px';
 
-/** Uses a canvas, which doesn't force a reflow. */
+/** Creates a function that measures text. It uses a canvas, which doesn't force a reflow. */
 export function createTextWidth(): (text: string) => number {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('this browser measures no text');

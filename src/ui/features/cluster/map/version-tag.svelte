@@ -1,4 +1,4 @@
-<!-- A component's version. It's shown only while the cluster's components differ. -->
+<!-- A component's version. It's shown only while the cluster's components have different versions. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
 

@@ -58,7 +58,7 @@
   const facts = $derived([
     [words.facts.state, component ? componentLabel(component) : words.component.notStarted(look.label)],
     [words.facts.since, since === undefined ? undefined : `${clockText(since)} (${ageText(lab.nowMs - since)})`],
-    // etcd's own details name its version.
+    // Leave out etcd's version, which etcd-facts.svelte already shows.
     [words.facts.version, name === 'etcd' ? undefined : component?.facts?.version?.toString()],
     [words.facts.role, raft ? roleLabel(raft.role) : undefined],
     [words.facts.term, raft?.term],

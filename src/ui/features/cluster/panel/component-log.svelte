@@ -13,7 +13,10 @@
   const { lab } = getViews();
   const words = $derived(panelTexts().component);
   const read = async (): Promise<readonly string[]> => (await lab.lab?.machines.logs(machine.name, name, LINES)) ?? [];
-  /** systemd units report new log lines. Container logs go to a file without an event, so they're polled every second while open. */
+  /**
+   * A counter that triggers a reload of the log. For a systemd unit, it counts new lines. A container's log has no such event, so the
+   * counter ticks every second.
+   */
   const grown = $derived(lab.logs.counts.get(`${machine.name}/${name}`) ?? Math.floor(lab.nowMs / 1_000));
   const line = $derived.by(() => {
     const pod = `${name}-${machine.name}`;

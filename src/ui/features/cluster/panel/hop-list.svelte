@@ -6,7 +6,7 @@
 
   const { followed }: { followed: FollowedRequest } = $props();
   const words = $derived(panelTexts().requests);
-  /** Anything shorter would be shown as 0.0 ms. */
+  /** The shortest duration to show. Anything shorter would round to 0.0 ms. */
   const SHORTEST_MS = 0.05;
   const timeText = ({ afterMs = 0, tookMs = 0 }: Pick<Hop, 'afterMs' | 'tookMs'>): string =>
     [afterMs >= SHORTEST_MS ? words.after(tookText(afterMs)) : '', tookMs >= SHORTEST_MS ? words.took(tookText(tookMs)) : '']

@@ -18,7 +18,7 @@
   const { lab, router, addressBar, learning } = getViews();
   const words = $derived(panelTexts().newCluster);
   const course = learning.session ? undefined : pageCourse();
-  /** A course may have changed its spec since the present cluster was stored. */
+  /** The course's current cluster spec, which may have changed since the running cluster was stored. */
   const ofCourse = course && completeSpec(withCourseVersion(course.cluster, course));
   // svelte-ignore state_referenced_locally (the form begins with the present cluster, and is made anew for another)
   const { seed: firstSeed, ...first } = ofCourse ?? present;
@@ -31,7 +31,7 @@
     proxyMode: first.proxyMode,
     cloudProvider: first.cloudProvider,
   });
-  /** A custom seed forces a cold boot, so the field is empty unless the learner chose one. */
+  /** The seed field. It's empty unless the learner chose a seed, because a custom seed forces a cold boot. */
   let seed = $state(firstSeed === DEFAULT_SPEC.seed ? null : firstSeed);
   let hostNames = $state(first.hosts?.join(', ') ?? '');
   const hosts = $derived(hostNames.split(/[\s,]+/).filter((name) => name !== ''));
@@ -39,7 +39,7 @@
   const even = $derived(isBlank ? undefined : evenNotice(wanted));
   const costs = $derived(machineCosts({ ...wanted, hosts }));
   let isConfirming = $state(false);
-  /** The top of the page says why a new cluster isn't ready. This task only reports why it couldn't be started. */
+  /** Reports only why a new cluster couldn't be started. If it starts but doesn't become ready, the top of the page says why. */
   const task = new Task();
 
   function confirm(event: SubmitEvent): void {
@@ -58,7 +58,7 @@
       ...(seed === null ? {} : { seed }),
     };
     const [problem] = whySpecInvalid(completeSpec(shape));
-    // The URL must not change, and the form has to stay open.
+    // Report an invalid spec before anything changes, so that the URL stays the same and the form stays open.
     if (problem) return void (await task.run(() => Promise.reject(new Error(problem))));
     const keepsRemoved = first.keepsRemoved === true && first.kubernetesVersion === shape.kubernetesVersion;
     await task.run(() =>

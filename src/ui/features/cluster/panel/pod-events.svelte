@@ -15,7 +15,10 @@
   const words = $derived(panelTexts().pod);
   let events = $state.raw<readonly EventObject[]>([]);
   let problem = $state('');
-  /** A failed mount or probe records an event without changing the pod. */
+  /**
+   * A counter that reloads the events periodically while the pod is waiting. A failed mount or probe records an event without changing the
+   * pod.
+   */
   const refreshes = $derived(podTone(pod) === 'waiting' ? Math.floor(lab.nowMs / REFRESH_MS) : 0);
 
   async function read(): Promise<void> {

@@ -20,7 +20,7 @@
   const words = $derived(panelTexts().pod);
   const owner = $derived(pod.metadata.ownerReferences?.[0]);
   const { namespace = 'default' } = $derived(pod.metadata);
-  /** The Deployment controller adds this label, so the pods of a standalone ReplicaSet don't have it. */
+  /** Whether the pod belongs to a Deployment. Only the Deployment controller adds this label, so a standalone ReplicaSet's pods lack it. */
   const isDeployments = $derived(pod.metadata.labels?.['pod-template-hash'] !== undefined);
   const plural = $derived(owner?.kind === 'ReplicaSet' && !isDeployments ? 'replicasets' : PLURALS[owner?.kind ?? '']);
   const name = $derived(tileName(pod));

@@ -1,4 +1,7 @@
-<!-- Most clusters resume from a prepared snapshot. This boots one from cold instead, and asks first only if that couldn't be undone. -->
+<!--
+  A button that reboots the cluster from scratch instead of resuming a prepared snapshot, so that the learner can watch. It asks first only
+  if that can't be undone.
+-->
 <script lang="ts">
   import type { Lab } from '#lab';
   import { getViews } from '../../../state/context.ts';
@@ -16,10 +19,10 @@
 
   async function boot(lab: Lab): Promise<void> {
     router.go('map');
-    // The Details panel lists the boot's steps.
+    // Open the Details panel with nothing selected, where it lists the boot's steps.
     if (layout.hasRoomForPanel) router.adjust({ panel: 'selected', selection: undefined });
     await lab.reset({ seed: lab.spec.seed }).catch((error: unknown) => {
-      // Undo interrupts the boot on purpose.
+      // Ignore the error if Undo or a restore interrupted the boot on purpose.
       if (!view.isRestoring && !view.undo.restoring) throw error;
     });
   }

@@ -10,7 +10,7 @@ const FIRST_ARROW_Y = 23;
 const ARROW_GAP = 6;
 /** Marks that would overlap are staggered by this much. */
 const MARK_GAP = 26;
-/** A lost message stops this far from its lane. */
+/** The arrow of a lost message ends this far short of the receiver's lane. */
 const LOST_SHORT = 16;
 /** Bold text is this much wider. */
 const BOLD = 1.14;
@@ -42,7 +42,10 @@ export interface Row {
   readonly marks: readonly (Label & { readonly y: number; readonly isFault: boolean })[];
 }
 
-/** If the lanes don't all fit, the diagram shows only the current phase and its lanes. If those don't fit either, it scrolls sideways. */
+/**
+ * Lays out the diagram. If the lanes don't all fit, it shows only the current phase and its lanes. If those don't fit either, it scrolls
+ * sideways.
+ */
 export function layOutDiagram({ lanes, steps }: Recording, index: number, available: number): Diagram {
   const hasTimes = available >= WIDE_FROM;
   const gutter = hasTimes ? GUTTER.numberAndTime : GUTTER.number;
@@ -55,7 +58,7 @@ export function layOutDiagram({ lanes, steps }: Recording, index: number, availa
   return { width: Math.floor(gutter + shown.length * laneWidth), gutter, hasTimes, laneWidth, lanes: placed, indexes };
 }
 
-/** `lostText` labels an arrow that didn't arrive. */
+/** Lays out one step's arrows and labels. `lostText` labels an arrow that didn't arrive. */
 export function layOutRow(step: Step, { lanes, gutter, width }: Diagram, lostText: string, measure: (text: string) => number): Row {
   const xOf = (lane: string): number => lanes.find(({ id }) => id === lane)!.x;
   const place = (text: string, x: number, padding = 4): Label => {

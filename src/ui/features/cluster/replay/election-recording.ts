@@ -10,11 +10,11 @@ import type { Arrow, LaneState, Place, Recording, Step } from './recording.ts';
 
 /** The number of consecutive undelivered pre-vote rounds to show. One more row summarizes the rest. */
 const LOST_ROUNDS_SHOWN = 2;
-/** A member sends the copies of one message within this time. */
+/** Identical messages that a member sends within this time count as one broadcast. */
 const SAME_BATCH_MS = 5;
 const CLIENT_LANE = ' client';
 
-/** The names that etcd's logs and source use. */
+/** Maps message types to the names that etcd's logs and source use. */
 const MESSAGE_NAMES: Readonly<Record<string, string>> = {
   preVote: 'MsgPreVote',
   preVoteReply: 'MsgPreVoteResp',
@@ -35,7 +35,7 @@ export interface ElectionContext {
   readonly machineAt: (address: string) => string | undefined;
 }
 
-/** A step that still has its wall clock time, and the roles after it. */
+/** A step under construction, with its wall clock time and the members' roles after it. */
 interface Draft extends StepText, Partial<Pick<Step, 'arrows' | 'marks' | 'raw'>> {
   readonly wallMs: number;
   readonly roles?: ReadonlyMap<string, Role>;
@@ -65,7 +65,7 @@ function broadcastsOf(events: readonly Span[]): Span[][] {
   return groups;
 }
 
-/** The last heartbeat, and the silence after it. */
+/** Returns the steps for the old leader's last heartbeat and the silence after it. */
 function silenceDrafts({ heartbeats, events }: Election, { story }: ElectionContext, roles: Map<string, Role>): Draft[] {
   const [first] = heartbeats;
   if (!first) return [];
@@ -81,7 +81,8 @@ function silenceDrafts({ heartbeats, events }: Election, { story }: ElectionCont
     ...(role === 'leader' ? [] : [{ at: member(leader), text: texts.roles[role], isFault: true }]),
   ];
   const words = texts.silence(leader, role, count(first, 'election.timeout_ms'));
-  // The page notices a loss a moment after it happens.
+  // Keep the time of the leader's loss between the last heartbeat and the election's first event, because the page notices a loss slightly
+  // late.
   const wallMs = Math.min(Math.max(known?.lostAtMs ?? lastMs, lastMs), events[0]!.wallMs);
   return [
     { phase: 'silence', wallMs: lastMs, roles: before, ...last },
@@ -113,7 +114,9 @@ function messageDrafts(election: Election, narrator: ElectionNarrator): Draft[] 
   return drafts;
 }
 
-/** Adds the client's request and the response. A write that waited for the election goes where it was sent. */
+/**
+ * Inserts the first write's request and response. If the write had to wait for the election, its request is placed at the time it was sent.
+ */
 function withFirstWrite(drafts: readonly Draft[], write: Span, client: Place, win: Span): Draft[] {
   const texts = replayTexts().election;
   const server = member(senderOf(write));
@@ -122,7 +125,7 @@ function withFirstWrite(drafts: readonly Draft[], write: Span, client: Place, wi
   const lastBefore = (wallMs: number): number => drafts.findLastIndex((draft) => draft.wallMs < wallMs) + 1;
   const firstOfWrite = drafts.findIndex(({ phase }) => phase === 'write');
   const requestAt = hasWaited || firstOfWrite < 0 ? lastBefore(sentMs) : firstOfWrite;
-  // Whatever the clocks say, the response comes after a follower's acknowledgment.
+  // Place the response after a follower's acknowledgment, even if the machines' clocks suggest otherwise.
   const storedAt = drafts.findIndex(({ raw }) => raw?.name === 'MsgAppResp' && Number(raw.fields['index']) >= count(write, 'raft.index'));
   const responseAt = Math.max(requestAt, storedAt + 1, drafts.findLastIndex((draft) => draft.wallMs <= write.wallMs) + 1);
   const request = { ...texts.write(client.part, server.machine, hasWaited), wallMs: sentMs, arrows: [{ from: client, to: server }] };
@@ -141,7 +144,7 @@ function statesOf(roles: ReadonlyMap<string, Role>): Record<string, LaneState> {
 
 function clientOf(write: Span, { machineAt }: ElectionContext): Place {
   const { apiServer, client } = replayTexts().lanes;
-  // A client on the member's own machine connects through the loopback address.
+  // A loopback address maps to no machine. It means that the client runs on the member's own machine.
   const machine = machineAt(text(write, 'client.address')) ?? write.machine;
   return { lane: CLIENT_LANE, machine, part: text(write, 'tls.client.subject').startsWith('kube-apiserver') ? apiServer : client };
 }
@@ -169,7 +172,7 @@ export function electionRecording(election: Election, context: ElectionContext):
   const steps = drafts.map(({ label, title, caption, note, raw, arrows = [], marks = [], ...draft }): Step => {
     phase = draft.phase ?? phase;
     roles = draft.roles ?? roles;
-    // A reply can't be older than its request, although another machine's clock may say so.
+    // Never let time go backward. Another machine's clock can make a reply look older than its request.
     atMs = Math.max(atMs, draft.wallMs - wallMs);
     return { phase: texts.phases[phase], atMs, label, title, caption, note, raw, arrows, marks, states: statesOf(roles) };
   });

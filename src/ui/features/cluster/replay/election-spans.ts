@@ -9,7 +9,7 @@ const QUIET_TIMEOUTS = 3;
 /** How long to wait for the first write after an election, and how many election timeouts to wait for an undecided campaign. */
 const FIRST_WRITE_WAIT_MS = 4_000;
 const CAMPAIGN_TIMEOUTS = 4;
-/** The members report separately, so the last replies can reach the page a little after the first write. */
+/** How long to keep waiting after the first write. The members report separately, so the last replies can reach the page a little later. */
 const REPORT_DELAY_MS = 300;
 
 export interface Election {
@@ -27,13 +27,16 @@ export interface Election {
 /** The type of a recorded message, as the Raft core names it. */
 export const typeOf = (span: Span): string => text(span, 'raft.type');
 export const termOf = (span: Span): number => count(span, 'raft.term');
-/** When a follower received its last heartbeat. It records that only later. */
+/** When a follower received its last heartbeat. The span is recorded later, so this subtracts the heartbeat's age. */
 export const receivedMs = (span: Span): number => span.wallMs - count(span, 'election.age_ms');
 
 const isSent = (span: Span, ...types: string[]): boolean => span.name === 'election.send' && types.includes(typeOf(span));
 const latest = (spans: readonly Span[], timeOf = (span: Span): number => span.wallMs): number => Math.max(...spans.map(timeOf));
 
-/** Merges the members' records. Each keeps its own order, and a message arrives only after it was sent, whatever the clocks say. */
+/**
+ * Merges the members' spans in causal order: each member's own order is kept, and a message is received only after it was sent, whatever
+ * the clocks say.
+ */
 function inCausalOrder(spans: readonly Span[]): Span[] {
   const queues = [...new Set(spans.map(({ machine }) => machine))].map((name) => spans.filter(({ machine }) => machine === name));
   const unsent = new Set<string | undefined>(spans.map(({ spanId }) => spanId));
@@ -53,7 +56,7 @@ function winsIn(spans: readonly Span[]): Span[] {
   return appends.filter((span) => appends.find((each) => termOf(each) === termOf(span)) === span).sort((a, b) => termOf(a) - termOf(b));
 }
 
-/** The new term's first messages. A forwarded write counts only if it became the first write. */
+/** Whether a span is one of the new term's first messages. A forwarded proposal counts only if it became the term's first write. */
 function followsWin(span: Span, win: Span, firstWrite: Span | undefined): boolean {
   if (isSent(span, 'append', 'heartbeat')) return termOf(span) === termOf(win);
   return isSent(span, 'propose') && firstWrite !== undefined && text(span, 'etcd.request.id') === text(firstWrite, 'etcd.request.id');
@@ -76,7 +79,7 @@ function electionBetween(spans: readonly Span[], previous: Span | undefined, win
   if (!campaign.some((span) => isSent(span, 'preVote', 'vote'))) return undefined;
   const firstWrite = win && spans.find((span) => span.name === 'election.first_write' && termOf(span) === termOf(win));
   const requests = [...campaign, ...(win ? spans.filter((span) => followsWin(span, win, firstWrite)) : [])];
-  // A reply has its request's trace.
+  // Find the replies by trace ID, which a reply shares with its request.
   const traces = new Set(requests.map(({ traceId }) => traceId));
   const own = inCausalOrder(spans.filter(({ traceId }) => traces.has(traceId)));
   const isRecent = (span: Span): boolean => receivedMs(span) > lastHeardMs - count(span, 'election.timeout_ms');

@@ -29,7 +29,7 @@ export class ElectionNarrator {
     this.#election = election;
   }
 
-  /** `copies` are the same message to one or more members. */
+  /** Returns the texts for one step. `copies` is the same message, sent to one or more members. */
   describe(copies: readonly Span[]): StepText {
     const span = copies[0]!;
     const from = senderOf(span);

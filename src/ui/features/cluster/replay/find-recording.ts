@@ -11,7 +11,7 @@ import { commandToReplay, isRequestSettled, replayableCommands } from './request
 
 type Sources = Pick<Views, 'lab' | 'trace'>;
 
-/** A recording as it is at one moment. */
+/** A recording that was found, built from the spans that have arrived so far. */
 export interface Found {
   /** Builds the recording in the current language. Spans that arrive later don't change it. */
   readonly recording: () => Recording;
@@ -33,7 +33,7 @@ function findRequest({ traceId }: ReplayChoice, { lab, trace }: Sources, mustCha
   const commands = replayableCommands(spans, lab.traffic?.fetches.roots ?? []);
   const root = traceId === undefined ? commandToReplay(commands, spans, mustChange) : commands.find((each) => each.traceId === traceId);
   if (!root) return undefined;
-  // curl may have asked an API server directly.
+  // Assume the load balancer only for kubectl, because curl may have called an API server directly.
   const balancer = root.name === 'kubectl' ? balancerName(lab.machines.values()) : undefined;
   const follow = (): ReturnType<typeof followRequest> => followRequest(spans, root, balancer);
   return { recording: () => requestRecording(follow()), isSettled: isRequestSettled(follow(), root, lab.clock.exactMs) };

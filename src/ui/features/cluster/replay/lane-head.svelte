@@ -10,7 +10,7 @@
 
   const { recording, lane, index, width }: { recording: Recording; lane: Lane; index: number; width: number } = $props();
   const laneState = $derived(recording.steps[index]!.states?.[lane.id]);
-  /** A request can reach several API servers, so this shows the one that was involved last. */
+  /** The machine to show for this lane. A request can reach several API servers, so it's the one that was involved most recently. */
   const machine = $derived.by(() => {
     const byStep = recording.steps.map((step) => placesOf(step).flatMap((place) => (place.lane === lane.id ? [place.machine] : [])));
     const isUsed = (machines: string[]): boolean => machines.length > 0;

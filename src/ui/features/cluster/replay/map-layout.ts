@@ -39,7 +39,7 @@ const partsOn = (machine: string, places: readonly Place[]): Place[] =>
       places.findIndex((each) => each.machine === machine && each.part === place.part) === at,
   );
 
-/** Each role gets its own rows. Uninvolved machines appear only to fill a row. */
+/** Groups machines into rows by role. Machines that aren't involved appear only to fill a row. */
 function rowsOf(machines: readonly Pick<MachineInfo, 'name' | 'roles'>[], involved: ReadonlySet<string>): string[][] {
   const rankOf = ({ roles }: Pick<MachineInfo, 'roles'>): number =>
     Math.max(
@@ -59,7 +59,10 @@ function rowsOf(machines: readonly Pick<MachineInfo, 'name' | 'roles'>[], involv
   });
 }
 
-/** A machine shows the components of the current phase, and all that have a role. Its size is the same in every phase. */
+/**
+ * Lays out the map for the step at `index`. A machine shows the components involved in the current phase, or all of them in an election.
+ * Its size is the same in every phase.
+ */
 export function layOutMap({ steps }: Recording, index: number, machines: readonly Pick<MachineInfo, 'name' | 'roles'>[]): MapLayout {
   const everywhere = steps.flatMap(placesOf);
   const hasRoles = steps.some(({ states }) => states);

@@ -16,7 +16,8 @@ export function pauseCluster(lab: Lab, { lab: view, learning }: Pick<Views, 'lab
   return () => {
     const present = learning.course?.present?.session;
     if (present === session) return resume();
-    // A lesson's cluster is discarded with its lesson. The learner's own cluster comes back still paused, so resume it then.
+    // If a lesson was closed, its cluster is gone and there's nothing to resume. If one was opened, resume the learner's own cluster when
+    // it comes back.
     if (session) return;
     const unsubscribe = lab.on('cluster', () => {
       if (learning.course?.present) return;

@@ -13,7 +13,7 @@
   const texts = $derived(replayTexts().player);
   let next = $state<HTMLElement>();
 
-  // In a lesson, the replay opens by itself, and Continue keeps the focus.
+  // Focus Next, but not if a lesson opened the replay by itself: its Continue button then keeps the focus.
   onMount(() => {
     if (!learning.lesson || document.activeElement === document.body) next?.focus({ preventScroll: true });
   });

@@ -24,7 +24,7 @@
     const target = event.target as Element;
     if (event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented || target.closest('select')) return;
     if (event.key === 'Escape') return router.closeReplay();
-    // Elsewhere, Space presses whatever has the focus.
+    // Space toggles playback only on the player, its footer or the diagram. Elsewhere it activates the focused control.
     if (event.key === ' ' && !target.closest('footer') && !target.closest('.diagram') && target !== event.currentTarget) return;
     if (playback.press(event.key)) event.preventDefault();
   }

@@ -34,7 +34,7 @@ export class ReplaySearch {
   problem = $state<string>();
   readonly #choice: ReplayChoice;
   readonly #views: Views;
-  /** Until this time on the lab's wall clock, a recording that doesn't exist yet may still come. */
+  /** The lab wall clock time until which to keep waiting for a recording that doesn't exist yet. */
   #expectedUntilMs = 0;
 
   constructor(choice: ReplayChoice, views: Views) {
@@ -43,7 +43,7 @@ export class ReplaySearch {
     if (choice.mayRunExample && this.canRunExample && !findRecording(choice, views, true)) void this.runExample();
   }
 
-  /** An example would disturb a lesson's cluster. */
+  /** Whether the replay may run an example request. It may not during a lesson, whose cluster the example would disturb. */
   get canRunExample(): boolean {
     const { lab, learning, parameters } = this.#views;
     return this.#choice.of === 'request' && !parameters.readonly && !learning.session && lab.phase === 'ready';

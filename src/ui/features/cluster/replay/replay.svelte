@@ -25,7 +25,7 @@
     if (asked) search = untrack(() => new ReplaySearch(asked, views));
   });
   $effect(() => (search?.status === 'waiting' ? untrack(() => search?.watch()) : undefined));
-  // On a phone, the terminal takes the replay's place.
+  // Close the replay when a phone switches to the terminal, which takes its place.
   $effect(() => {
     if (layout.isTerminalShown) dropReplay();
   });
@@ -33,7 +33,7 @@
   onMount(() => () => {
     dropReplay();
     const isFocusLost = document.activeElement === document.body;
-    // The opener may be in a panel that is hidden until the page has been laid out again.
+    // Wait a tick before restoring the focus. The opener may be in a panel that stays hidden until the page is laid out again.
     if (isFocusLost && opener instanceof HTMLElement) void tick().then(() => opener.focus());
   });
 </script>

@@ -66,7 +66,9 @@ class RequestSteps {
   addConsequences(): void {
     const texts = this.#texts;
     const hops = this.#followed.hops.slice(this.#followed.ownHops).filter((hop): hop is TracedHop => hop.span !== undefined);
-    /** A watch has no span. Its events come from the API server that the watcher writes to next. */
+    /**
+     * Returns the API server that delivered a watch event. A watch has no span, so this assumes the server that the watcher writes to next.
+     */
     const serverAfter = (at: number): Place => {
       const { span } = hops.slice(at).find((hop) => hop.span.component === 'kube-apiserver') ?? this.#find('apiserver')!;
       return placeOf('apiServer', span.machine);
@@ -103,7 +105,7 @@ class RequestSteps {
   #addStorage(server: Place): Phase | undefined {
     const texts = this.#texts;
     const [read, leader, forward, commit] = [this.#find('read'), this.#find('leader'), this.#find('forward'), this.#find('commit')];
-    // The span of a read is the API server's, so it doesn't say which member responded.
+    // A read's span comes from the API server, so it doesn't say which etcd member responded.
     if (read)
       this.#add('etcd', read.span, read.span.wallMs, { ...texts.read, caption: read.did }, server, placeOf('etcd', read.at.split('/')[0]!));
     if (!leader) return read && 'etcd';
@@ -116,7 +118,7 @@ class RequestSteps {
     const followers = this.#hops.filter(({ kind, span: each }) => kind === 'follower' && count(each, 'raft.index') === index);
     const places = followers.map((hop) => placeOf('followers', hop.span.machine));
     this.#add('etcd', leader.span, leader.span.wallMs, { ...texts.append(index), caption: leader.did }, head, ...places);
-    // The commit needs only the fastest followers.
+    // Time this step by the first follower that stored the entry, because the commit doesn't wait for the slower ones.
     const [stored] = followers.map((hop) => hop.span).sort((a, b) => endMsOf(a) - endMsOf(b));
     if (stored) {
       this.#add('etcd', stored, endMsOf(stored), texts.stored(places.map(({ machine }) => machine)), head);
@@ -134,12 +136,12 @@ class RequestSteps {
     return 'etcd';
   }
 
-  /** A write that conflicts is tried again, so the last hop of a kind is the one that counts. */
+  /** Returns the last hop of a kind. A conflicting write is retried, so only the last attempt counts. */
   #find(kind: Hop['kind']): TracedHop | undefined {
     return this.#hops.findLast((hop) => hop.kind === kind);
   }
 
-  /** Without a receiver, the step happens inside `from`. */
+  /** Adds a step with an arrow to each of `to`. Without a receiver, the step happens inside `from`. */
   #add(phase: Phase, span: Span, wallMs: number, words: Words, from: Place, ...to: (Place | undefined)[]): void {
     const arrows = to.flatMap((place) => (place ? [{ from, to: place }] : []));
     this.steps.push({

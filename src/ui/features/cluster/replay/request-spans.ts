@@ -1,4 +1,4 @@
-/** Chooses the command to replay, and decides when its consequences have played out. It's pure. */
+/** Chooses the command to replay, and decides when the cluster has finished reacting to it. It's pure. */
 import type { FollowedRequest, Hop, Span } from '../../../model/trace/followed-request.ts';
 import { commandOf, commandsIn } from '../../../model/trace/hops.ts';
 import { count, endMsOf, text } from '../../../model/trace/span-fields.ts';

@@ -15,7 +15,7 @@
   let scroller: HTMLElement;
   const diagram = $derived(layOutDiagram(recording, playback.index, available - 8));
 
-  // scrollIntoView would also scroll the lesson around the player.
+  // Scroll the current row into view manually, because scrollIntoView would also scroll the lesson around the player.
   $effect(() => {
     void diagram;
     const button = scroller.querySelector<HTMLElement>('[aria-current]');

@@ -1,4 +1,4 @@
-<!-- Stands in for a scene that draws API objects, until there is a cluster. -->
+<!-- A placeholder for a scene that draws API objects, shown while there is no cluster. -->
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { getViews } from '../../../state/context.ts';

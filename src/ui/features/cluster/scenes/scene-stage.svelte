@@ -25,7 +25,7 @@
   const texts = $derived(mapTexts().scenes);
   const shown = $derived(router.scene.show);
   const listsAll = $derived(!learning.session && !parameters.embed);
-  /** The last scene stays in the switch, so that one click returns to it from the cluster. */
+  /** The recently shown scenes. The last one stays in the scene switcher, so that one click returns to it from the Cluster scene. */
   let recent = $state.raw<Scene['show'][]>([]);
   $effect.pre(() => {
     if (shown !== 'cluster') recent = [shown];

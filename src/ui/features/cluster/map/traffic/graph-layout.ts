@@ -2,7 +2,7 @@
 import type { Edge } from '../../../../state/lab/call-book.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
 
-/** A graph with more edges is unreadable. */
+/** The most edges to draw. A graph with more is unreadable. */
 const EDGES_MAX = 48;
 /** The height of a workload's box. */
 export const PART_PX = 38;
@@ -60,7 +60,7 @@ function columnsOf(edges: readonly Edge[]): Map<string, number> {
   return columns;
 }
 
-/** Moves each slot towards those it is joined with, so that few lines cross. */
+/** Moves each slot toward its connected neighbors, so that few lines cross. */
 function arrange(columns: readonly Slot[][], height: number): void {
   for (let sweep = 0; sweep <= SWEEPS; sweep++) {
     const side = sweep % 2 === 0 ? -1 : 1;

@@ -24,7 +24,7 @@
     }),
   );
 
-  /** One pod represents its workload: the selected one, or else the first visible one. */
+  /** Returns the box of the pod that represents a workload: the selected pod, or else the first visible one. */
   function boxOf(part: string, taken?: Box): Box | undefined {
     const selected = part === chosen && router.selection?.kind === 'pod' ? [router.selection.key] : [];
     return [...selected, ...traffic.directory.podsOf(part).map(keyOf)].map((key) => chips[key]).find((box) => box && box !== taken);

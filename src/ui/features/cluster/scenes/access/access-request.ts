@@ -59,7 +59,10 @@ export function bindingToBlame({ authorization }: AccessRequest): string | undef
   return hasRole ? undefined : authorization?.dangling[0]?.key;
 }
 
-/** etcd only stores keys. It's the API server that turns etcd's answer into a status. */
+/**
+ * Describes what etcd itself answered, such as "no such key". etcd knows only keys, and the API server turns its answer into an HTTP
+ * status.
+ */
 function etcdAnswerOf(span: Span, { stages, message = '' }: decisions.Access): string | undefined {
   const { etcd } = controlPlaneSceneTexts().access;
   if (!stages.at(-1)?.startsWith('etcd ')) return undefined;

@@ -1,4 +1,6 @@
-<!-- The Access scene shows the learner's last request, or the permissions that it has changed. It watches RBAC only while it draws them. -->
+<!--
+  The Access scene: the learner's last request, or the RBAC objects that it changed. It watches RBAC objects only while it draws them.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import ToggleGroup from '../../../../components/toggle-group.svelte';
@@ -29,7 +31,7 @@
 
   const { lab, trace, router, learning } = getViews();
   const texts = $derived(controlPlaneSceneTexts());
-  /** The spans aren't reactive, so that they cost nothing while no scene is open. */
+  /** The latest span, which is polled. The span list isn't reactive, so that it costs nothing while no scene is open. */
   let newest = $state.raw<Span | undefined>(trace.spans.at(-1));
   $effect(() => startTicker(new UpdateScheduler(), () => (newest = trace.spans.at(-1)), LOOK_MS));
   let chosen = $state.raw<ApiCall>();
@@ -41,7 +43,7 @@
     // List only commands that reached the API server, and failed kubectl commands. Others sent nothing, or called an application.
     return listedCalls(all.filter(({ root, request }) => request || (root.name === 'kubectl' && text(root, 'process.exit.code') !== '0')));
   });
-  /** A client's repeated request keeps its place in the list. */
+  /** Returns a call's list key. Other clients' calls are keyed by label, so that a repeated request keeps its place in the list. */
   const keyOf = ({ isOwn, root, label }: ApiCall): string => (isOwn ? root.traceId + root.spanId : label);
   const latest = $derived(calls.find(({ isOwn }) => isOwn));
   const call = $derived(chosen ?? latest ?? (learning.session ? undefined : calls[0]));
@@ -54,7 +56,7 @@
     chosenView = next;
     if (router.scene.binding) router.adjust({ scene: { show: 'access' } });
   }
-  /** Each new command from the learner resets the choice of view. */
+  /** The learner's latest command that the scene has shown. A new command resets the choice of view. */
   let followed = untrack(() => latest?.root);
   $effect(() => {
     if (latest?.root === followed) return;

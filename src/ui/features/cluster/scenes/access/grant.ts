@@ -40,12 +40,12 @@ export interface Focus {
 }
 
 export interface Grant {
-  /** Empty for a cluster-wide grant. */
+  /** The namespace in which the permissions apply. Empty if they're cluster-wide. */
   readonly namespace: string;
   readonly subjects: readonly (Subject & { readonly isMissing: boolean })[];
   readonly binding?: Binding;
   readonly role?: Role | undefined;
-  /** This role has the name that the binding refers to, but another namespace or kind. */
+  /** A role with the name that the binding refers to, but in another namespace or of another kind. */
   readonly namesake?: { readonly role: Role; readonly isBound: boolean } | undefined;
 }
 
@@ -56,7 +56,7 @@ const roleKeyOf = ({ metadata, roleRef }: Binding): string => `${roleRef.kind ==
 const subjectsOf = ({ metadata, subjects = [] }: Binding): Subject[] =>
   subjects.map(({ kind, name, namespace = metadata.namespace }) => ({ kind, name, ...(kind === 'ServiceAccount' && { namespace }) }));
 
-/** Leaves out what Kubernetes, kubeadm and the cluster's add-ons have created. The latest change comes first. */
+/** Returns the RBAC objects that weren't created by Kubernetes, kubeadm or an add-on, most recently changed first. */
 export function ownObjects<T extends KubeObject>(objects: readonly T[]): T[] {
   return objects
     .filter(
@@ -75,7 +75,7 @@ export function writtenFocus({ span, decision }: AccessRequest): Focus | undefin
   return resource.endsWith('bindings') ? { binding: `${namespace}/${name}` } : { role: `${namespace}/${name}` };
 }
 
-/** Returns the binding that matters most to a request, or else its user. The administrator's own binding is of no interest. */
+/** Returns the binding most relevant to a request, or else the request's user. For `kubernetes-admin`, it returns neither. */
 export function userFocus({ authorization }: AccessRequest): Focus {
   if (!authorization || authorization.user === 'kubernetes-admin') return {};
   const { user, dangling, rules, isAllowed } = authorization;
@@ -85,7 +85,10 @@ export function userFocus({ authorization }: AccessRequest): Focus {
   return { subject: name ? { kind: 'ServiceAccount', name, namespace } : { kind: 'User', name: user } };
 }
 
-/** If the focus doesn't exist, this takes the latest binding or role. It's undefined if there's none. */
+/**
+ * Returns the subjects, binding and role around `focus`. If that object doesn't exist, it uses the latest binding or role, or returns
+ * undefined if there's none.
+ */
 export function grantOf(focus: Focus, { bindings, roles, accounts }: RbacObjects): Grant | undefined {
   const roleAt = new Map(roles.map((role) => [rbacKey(role), role]));
   const accountKeys = new Set(accounts.map(rbacKey));
@@ -118,7 +121,7 @@ export function grantOf(focus: Focus, { bindings, roles, accounts }: RbacObjects
   };
 }
 
-/** Returns the pods that a grant's rules cover. */
+/** Returns the pods that the role's rules give access to. */
 export function coveredPods<Pod extends KubeObject>({ namespace, role, namesake }: Grant, pods: readonly Pod[]): Pod[] {
   const has = (list: readonly string[] = [], value: string): boolean => list.includes(value) || list.includes('*');
   const rules = ((role ?? namesake?.role)?.rules ?? []).filter(({ apiGroups, resources }) => has(apiGroups, '') && has(resources, 'pods'));

@@ -1,4 +1,4 @@
-<!-- Shows the RBAC rule that allowed a request, or the user's rules with the nearest miss first. -->
+<!-- Shows the RBAC rule that allowed a request. For a denied request, it lists the user's rules, with the closest match first. -->
 <script lang="ts">
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import Outcome from '../parts/outcome.svelte';
@@ -15,7 +15,7 @@
   const { user, asked, isAllowed, rules, dangling }: decisions.Authorization = $props();
   const { layout, router } = getViews();
   const texts = $derived(controlPlaneSceneTexts().access);
-  /** A built-in role has dozens of rules, so only its nearest one is shown. */
+  /** Whether to list a rule. A built-in role has dozens of rules, so only its closest match is listed. */
   const isRelevant = (rule: decisions.ConsideredRule): boolean =>
     isAllowed || (!rule.isDefault && (!rule.isBuiltIn || rules.find(({ key }) => key === rule.key) === rule));
   const shown = $derived(rules.filter(isRelevant).slice(0, layout.isShort ? 1 : RULES_SHOWN));

@@ -17,7 +17,7 @@ const GROUPS = [
   ['anonymous', /^system:anonymous$/],
 ] as const;
 
-/** A user, or a group of the cluster's own users, at one level. The counts are per second. */
+/** A user, or a group of built-in users, at one priority level. The counts are per second. */
 export interface Client extends load.ClientLoad {
   readonly name: string;
   readonly isBuiltIn: boolean;
@@ -32,13 +32,13 @@ export interface LevelRow extends load.RequestCounts {
   readonly waiting: number;
   /** How full each queue in use is, from 0 to 1, fullest first. */
   readonly queues: readonly number[];
-  /** The busiest comes first. */
+  /** The level's clients, busiest first. */
   readonly clients: readonly Client[];
   readonly isCongested: boolean;
   readonly isIdle: boolean;
 }
 
-/** A client in a pod is never one of the built-in controllers, whatever its name. */
+/** Returns the group of built-in clients that a user belongs to. A client in a pod belongs to none, whatever its name. */
 const groupOf = ({ user, pods }: load.ClientLoad) => (pods.length > 0 ? undefined : GROUPS.find(([, pattern]) => pattern.test(user))?.[0]);
 
 /** Estimates the load that a client causes. Each request adds a small amount, so that rejected ones count too. */
@@ -57,7 +57,7 @@ function mergedClients(all: readonly load.ClientLoad[]): Client[] {
     return {
       ...first,
       ...addedRates(members),
-      // Every namespace has a ServiceAccount named default.
+      // Shorten a ServiceAccount to its name, but keep the namespace for `default`, which exists in every namespace.
       name: group ? loadSceneTexts().clients.groups[group] : first.user.replace(/^system:serviceaccount:([^:]+:(?!default$))?/, ''),
       isBuiltIn: group !== undefined,
       pods: [...new Set(members.flatMap(({ pods }) => pods))],
@@ -66,7 +66,10 @@ function mergedClients(all: readonly load.ClientLoad[]): Client[] {
   return clients.sort((a, b) => demandOf(b) - demandOf(a));
 }
 
-/** Congested levels come first. Levels with little traffic are in the order of their names, so that they don't swap places all the time. */
+/**
+ * Returns one row per priority level, congested levels first. Levels with little traffic are sorted by name, so that they don't keep
+ * swapping places.
+ */
 export function levelRows(servers: readonly ServerRates[]): LevelRow[] {
   const [levels, clients] = [servers.flatMap((server) => server.levels), servers.flatMap((server) => server.clients)];
   const names = new Set([...levels.map(({ name }) => name), ...clients.filter(({ requests }) => requests > 0).map(({ level }) => level)]);
@@ -92,7 +95,10 @@ export function levelRows(servers: readonly ServerRates[]): LevelRow[] {
   return rows.sort((a, b) => Number(b.isCongested) - Number(a.isCongested) || rank(b) - rank(a));
 }
 
-/** A client keeps one connection, so a flood often hits a single API server. The sum would hide that its seats are all taken. */
+/**
+ * Returns the overloaded API server, if there's exactly one. A client keeps one connection, so a flood often hits a single server, which
+ * the sum over all servers would hide.
+ */
 export function onlyTroubled(servers: readonly ServerRates[]): ServerRates | undefined {
   const troubled = servers.filter((server) => server.isStarved || levelRows([server])[0]?.isCongested);
   return troubled.length === 1 ? troubled[0] : undefined;

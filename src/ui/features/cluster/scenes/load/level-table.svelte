@@ -4,7 +4,7 @@
   import type { LevelRow } from './level-rows.ts';
   import { rateText } from './number-texts.ts';
 
-  /** More seats are drawn as a bar. */
+  /** Up to this many seats are drawn individually. More are drawn as a bar. */
   const SEATS_MAX = 30;
   const QUEUES_MAX = 6;
 

@@ -7,11 +7,14 @@ import { UpdateScheduler } from '../../../../state/updates/update-scheduler.ts';
 import { PLOT_MS } from './plot-series.ts';
 import type { Track } from './rates.ts';
 
-/** In real time, not lab time. */
+/** The polling interval, in real time and not lab time. */
 const POLL_MS = 1_000;
 const SAMPLES_MAX = 64;
 
-/** Asks only for the samples that are new. If the machine doesn't have the last known one, it has restarted, and a new track begins. */
+/**
+ * Fetches a machine's new samples and appends them to its track. If the machine lacks the last known sample, it has restarted, and a new
+ * track begins.
+ */
 async function extended(lab: Lab, machine: string, old: Track | undefined): Promise<Track[]> {
   const read = (sinceMs = 0): Promise<management.LoadSample[]> =>
     lab.machines.inspect(machine, 'load', sinceMs) as Promise<management.LoadSample[]>;
@@ -24,7 +27,7 @@ async function extended(lab: Lab, machine: string, old: Track | undefined): Prom
 }
 
 export class LoadFeed {
-  /** Undefined until the machines have responded. Each machine's latest track comes last. */
+  /** The machines' sample histories, or undefined until they have responded. Each machine's latest track comes last. */
   tracks = $state.raw<readonly Track[]>();
   nowMs = $state(0);
   failures = $state.raw<readonly { readonly machine: string; readonly error: unknown }[]>([]);

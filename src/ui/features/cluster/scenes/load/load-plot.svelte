@@ -1,4 +1,4 @@
-<!-- One value over the last five minutes, from zero. -->
+<!-- Plots one metric over the last five minutes, on an axis that starts at zero. -->
 <script lang="ts">
   import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
   import { numberText, timeText } from './number-texts.ts';

@@ -28,7 +28,7 @@
   /** A machine's name, or empty for all API servers. */
   let picked = $state<string>();
 
-  // The machines' states change more often than the feed, and each change would redraw the scene.
+  // Read the machines untracked. They change more often than the feed, and each change would redraw the scene.
   const cluster = $derived(currentRates(feed.tracks ?? [], (machine, name) => untrack(() => isRunning(lab.machines.get(machine), name))));
   const chosen = $derived(
     (picked === undefined ? onlyTroubled(cluster.servers) : cluster.servers.find(({ machine }) => machine === picked))?.machine,

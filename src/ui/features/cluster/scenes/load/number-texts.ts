@@ -3,7 +3,7 @@ import { activeLanguage } from '../../../../i18n/active-language.svelte.ts';
 
 const formats = new Map<string, Intl.NumberFormat>();
 
-/** Smaller numbers get more decimals. */
+/** Formats a number. Smaller numbers get more decimals. */
 export function numberText(value: number): string {
   const language = activeLanguage();
   // eslint-disable-next-line no-restricted-globals -- the number is for the reader, and no cluster depends on it

@@ -20,7 +20,7 @@ export interface Marker {
 export const pastRates = (tracks: readonly Track[], nowMs: number): Rates[] =>
   Array.from({ length: STEPS }, (_, at) => ratesAt(tracks, nowMs - (nowMs % STEP_MS) - (STEPS - at) * STEP_MS));
 
-/** The `wait` series shows the priority level with the highest queueing time in the plotted period. */
+/** Returns the four plots' series. `wait` shows the priority level with the highest queueing time in the plotted period. */
 export function plotSeries(history: readonly Rates[]): Record<'requests' | 'wait' | 'rejected' | 'disk', Series> & { level?: string } {
   const queued = history.flatMap(({ servers }) => servers.flatMap(({ levels }) => levels)).filter(({ waitedMs }) => waitedMs > 0);
   const level = queued.sort((a, b) => b.waitedMs - a.waitedMs)[0]?.name;

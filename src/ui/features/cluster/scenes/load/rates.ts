@@ -24,12 +24,12 @@ interface ProcessRates {
   readonly isStarved: boolean;
 }
 
-/** All counts are per second. */
+/** One API server's rates. All counts are per second. */
 export type ServerRates = ProcessRates & Pick<load.ApiLoad, 'clients' | 'levels'>;
 
 export interface MemberRates extends ProcessRates {
   readonly writes: number;
-  /** The mean time of an fsync, or that of a slow one which is still running. */
+  /** The mean fsync duration, or the duration so far of a slow fsync that is still running. */
   readonly diskMs: number;
 }
 
@@ -75,13 +75,13 @@ function perSecond<T extends load.RequestCounts>(
   const earlier = new Map(before.map((item) => [keyOf(item), item]));
   return now.map((item) => {
     const old = earlier.get(keyOf(item));
-    // An entry that was dropped and has come back counts from zero again.
+    // If the counter went down, the entry was dropped and recreated, so count from zero.
     const base = old && old.requests <= item.requests ? old : undefined;
     return { ...item, ...countsFrom((key) => Math.max(0, item[key] - (base?.[key] ?? 0)) / seconds) };
   });
 }
 
-/** A process that has started within the interval has no earlier counters. */
+/** Returns a process's CPU rates and its counters at both ends of an interval. `before` is undefined if it started within the interval. */
 function change<Load>(
   { machine, from, to }: Interval,
   component: string,
@@ -116,7 +116,9 @@ function memberRates(interval: Interval): MemberRates[] {
   return [{ ...process, writes: added('writes') / seconds, diskMs: Math.max(stalledMs, added('fsyncMs') / (added('fsyncs') || 1)) }];
 }
 
-/** `isRunning` leaves out frozen components, whose counters can still be read. */
+/**
+ * Returns the current rates of the components for which `isRunning` is true. That excludes frozen ones, whose counters can still be read.
+ */
 export function currentRates(tracks: readonly Track[], isRunning: (machine: string, component: string) => boolean): Rates {
   const intervals = tracks.flatMap(({ machine, samples, isLive }) => {
     const to = samples.at(-1)!;

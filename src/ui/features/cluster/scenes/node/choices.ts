@@ -5,7 +5,10 @@ import { keyOf, type PodObject } from '../../../../model/objects.ts';
 import type { Scene } from '../../../../state/router/route.ts';
 import type { PodView } from './node-pods.ts';
 
-/** `wanted` is `namespace/name`, a name, or the start of a name. An exact match wins, and then a pod that isn't being deleted. */
+/**
+ * Finds the pod that `wanted` names: `namespace/name`, a name, or a name prefix. It prefers an exact match, and then a pod that isn't being
+ * deleted.
+ */
 function findNamed<Pod>(
   pods: readonly Pod[],
   wanted: string,
@@ -29,7 +32,10 @@ export function chooseNode({ node, pod }: Scene, machines: readonly MachineInfo[
   return candidates[0] ?? machines.find(({ roles }) => roles.includes('worker')) ?? machines[0];
 }
 
-/** Defaults to the first pod. Returns undefined if the named pod doesn't exist, so that the scene can report that. */
+/**
+ * Returns the pod that the scene names, or the first pod if it names none. Returns undefined if the named pod doesn't exist, so that the
+ * scene can say so.
+ */
 export function choosePod({ pod }: Scene, pods: readonly PodView[]): PodView | undefined {
   return pod === undefined ? pods[0] : findNamed(pods, pod, ({ key, stage }) => [key, stage === 'terminating']);
 }

@@ -1,4 +1,4 @@
-/** The headline of the Node scene: the most important thing that is true on the node, or of the pod that is shown. */
+/** The headline of the Node scene: the most important fact about the node, or about the pod that is shown. */
 import type { MachineInfo } from '#lab';
 import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
 import { componentDisplay } from '../../map/component-display.ts';
@@ -21,7 +21,7 @@ function podHeadline({ name, containers, sandbox, stage }: PodView): string {
   return sandbox && containers.every(isDone) ? headline.completed(name) : headline.notStarted(name);
 }
 
-/** Undefined if there is nothing to say beyond the node's name. */
+/** Returns the headline, or undefined if there's nothing to say beyond the node's name. */
 export function nodeHeadline(machine: MachineInfo, pods: readonly PodView[], shown: PodView | undefined): string | undefined {
   const { headline } = nodeSceneTexts();
   if (machine.state !== 'running') return illText({ machine });

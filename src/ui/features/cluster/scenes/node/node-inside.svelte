@@ -1,4 +1,4 @@
-<!-- One node. It's read twice a second while it can be seen, and redrawn only when something has changed. -->
+<!-- The inside of one node. It polls the node twice a second while visible, and redraws only when something has changed. -->
 <script lang="ts">
   import './node-scene.css';
   import { untrack } from 'svelte';
@@ -41,7 +41,7 @@
   const pod = $derived(choosePod(router.scene, pods));
   const diagnoses = followDiagnoses(getViews());
   const diagnosis = $derived.by(() => {
-    // The scene has its own headlines for a machine, a kubelet or a runtime that is down.
+    // Skip the diagnosis if the machine, the kubelet or the runtime is down. The scene has its own headlines for those cases.
     if (nodeHeadline(machine, pods, undefined)) return undefined;
     const shown = lab.pods.items.get(pod?.key ?? router.scene.pod ?? '');
     if (shown && isTroubled(shown)) return diagnoses.from((facts) => diagnosePod(shown, facts)[0]);

@@ -33,7 +33,7 @@ export interface ContainerView {
 /** A volume, and where containers mount it. */
 export interface VolumeView {
   readonly name: string;
-  /** The field of its source, such as `emptyDir`. */
+  /** The volume's type, as the name of its source field, such as `emptyDir`. */
   readonly source: string;
   readonly mounts: readonly { readonly container: string; readonly path: string }[];
 }
@@ -57,7 +57,7 @@ interface PodSources {
   readonly key: string;
   readonly reading: NodeReading;
   readonly isKubeletWorking: boolean;
-  /** The pod is being deleted or has succeeded, so a container that had to be killed hasn't failed. */
+  /** Whether the pod is being deleted or has succeeded. A container that was killed then doesn't count as failed. */
   readonly isOver: boolean;
   readonly attempts: readonly nodeInside.Container[];
   /** The kubelet's own statuses. Those in the API may be out of date. */
@@ -87,7 +87,7 @@ function containerOf(spec: ContainerSpec, isInit: boolean, sources: PodSources):
   const { key, reading, attempts, statuses, isKubeletWorking } = sources;
   const latest = attempts.findLast((each) => each.name === name);
   const lifecycle = reading.lifecycles.findLast((each) => each.kind === 'container' && each.name === `${key}/${name}`);
-  // The kubelet backs off for a while before the pod's status says so.
+  // Take CrashLoopBackOff from the kubelet's state machine, because the pod's status reports it only a while later.
   const reason = lifecycle?.state === 'back-off' ? 'CrashLoopBackOff' : statuses.find((each) => each.name === name)?.state?.waiting?.reason;
   const waitsFor = isKubeletWorking ? reason : undefined;
   const state = stateOf(latest, waitsFor);
@@ -125,7 +125,7 @@ function podOf(key: string, reading: NodeReading, inApi: SpecifiedPod | undefine
   const pod = own ?? inApi;
   const sandboxes = reading.sandboxes.filter((each) => each.namespace === namespace && each.name === name);
   const sandbox = sandboxes.at(-1);
-  // A frozen machine's process table still lists its containers as running.
+  // On a frozen machine, show running containers as frozen. Its process table still lists them as running.
   const attempts = sandboxes
     .flatMap(({ containers }) => containers)
     .map((each) => (machine.state === 'frozen' && each.state === 'running' ? { ...each, state: machine.state } : each));

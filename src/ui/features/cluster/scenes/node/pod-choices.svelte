@@ -10,7 +10,7 @@
   const { node, pods, shown }: { node: string; pods: readonly PodView[]; shown: PodView | undefined } = $props();
   const { router } = getViews();
   const texts = $derived(nodeSceneTexts().pods);
-  /** The kubelet appends the node's name to that of a static pod. */
+  /** Strips the node's name, which the kubelet appends to a static pod's name. */
   const shortName = ({ name, isStatic }: PodView): string =>
     isStatic && name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : name;
 </script>

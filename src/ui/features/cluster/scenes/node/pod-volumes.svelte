@@ -8,7 +8,7 @@
     secret: 'Secret',
     persistentVolumeClaim: 'PersistentVolumeClaim',
   };
-  /** The API server adds a volume with such a name to nearly every pod. */
+  /** Matches the ServiceAccount token volume, which the API server adds to nearly every pod. */
   const TOKEN = /^kube-api-access-/;
   /** With more volumes than this, the paths are only in the tooltips. */
   const PATHS_SHOWN_MAX = 3;

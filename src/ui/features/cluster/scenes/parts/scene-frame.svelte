@@ -15,7 +15,7 @@
     options: readonly (readonly [string, string])[];
     /** The selected subject's key. If it's undefined, the scene follows the latest subject. */
     chosen: string | undefined;
-    /** The route names this subject, but it doesn't exist. */
+    /** A subject that the URL names but that doesn't exist. */
     missing?: string | undefined;
     onChoose: (key: string) => void;
     /** Extra controls next to the subject picker. */

@@ -32,7 +32,7 @@ export function filterTableOf({ filters, rejected, scores = [], nodes: seen }: d
   };
 }
 
-/** A plugin that gave every node the same score made no difference, so it counts among the `other` scores. */
+/** Builds the score table. Plugins that gave every node the same score made no difference, so they're summed in `other`. */
 export function scoreTableOf({ node, scores = [] }: decisions.Scheduling): {
   columns: string[];
   rows: { name: string; points: number[]; other: number; total: number }[];

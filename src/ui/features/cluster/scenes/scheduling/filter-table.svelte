@@ -19,7 +19,7 @@
   const labelKeys = $derived(labelKeysOf(pod));
   const refusals = $derived<Record<string, string>>({ TaintToleration: texts.notTolerated, NodeAffinity: texts.noMatch });
 
-  /** Returns what a filter saw on a node. */
+  /** Returns the node's properties that a filter plugin checked. */
   function factsOf(plugin: string, name: string): string[] {
     const { taints = [], labels, allocatable, requested } = decision.nodes[name]!;
     if (plugin === 'NodeResourcesFit')

@@ -86,6 +86,9 @@ export function labelKeysOf(pod: PodObject): Readonly<Record<string, readonly st
   };
 }
 
-/** A Binding sets `spec.nodeName` without a field manager, so a manager means that the pod was created with it. */
+/**
+ * Whether the pod was created with `spec.nodeName` already set. A Binding sets that field without a field manager, so this looks for a
+ * manager.
+ */
 export const isPreassigned = ({ metadata }: PodObject): boolean =>
   'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');

@@ -50,7 +50,7 @@
   const binding = $derived(lab.work.bindings.get(pod?.metadata.uid ?? ''));
   const span = $derived(spanOf(pod));
   const recorded = $derived(verdictOf(span));
-  /** Another client may have bound the pod since the scheduler's decision. */
+  /** The scheduler's decision. It's ignored if another client has since bound the pod to a different node. */
   const decision = $derived(pod?.spec.nodeName && pod.spec.nodeName !== recorded?.node ? undefined : recorded);
   const options = $derived(
     [...(chosen ? [chosen] : []), ...pods.filter((each) => each !== chosen).slice(0, OPTIONS_MAX)].map(

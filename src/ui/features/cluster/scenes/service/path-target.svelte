@@ -11,7 +11,7 @@
   const { pod, status, address } = $derived(path);
   const owner = $derived([...lab.machines.values()].find((machine) => machine.address === address)?.name);
   const name = $derived(path.name ?? owner ?? (status === 'deleted' ? texts.unknownPod : address));
-  /** A generated name ends in five random characters, which tell the replicas apart. */
+  /** The random five-character suffix of a generated name, which tells the replicas apart. Other names are kept whole. */
   const shortName = $derived(path.name?.match(/-([a-z0-9]{5})$/)?.[1] ?? name);
   const elsewhere = $derived(pod?.spec.nodeName === node ? undefined : pod?.spec.nodeName);
 </script>

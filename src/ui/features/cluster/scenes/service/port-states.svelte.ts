@@ -1,4 +1,4 @@
-/** Asks the kernels of a Service's pods, once a second, whether a connection would arrive. */
+/** Polls the nodes' kernels once a second for whether each of a Service's pods would accept a connection. */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { decisions } from '#lab';

@@ -11,10 +11,10 @@
   import type { ServiceFacts, ServicePaths } from './service-paths.ts';
   import Icon from '../../../../components/icon.svelte';
 
-  /** The height of everything but the rows, and of one row in the rules and in the EndpointSlice together. */
+  /** The drawing's height without its rows, and the height that each endpoint adds to the rules and the EndpointSlice combined. */
   const FIXED_PX = 275;
   const ROW_PX = 58;
-  /** Below this height, as in an embedded lab, the path of an update is drawn shorter. */
+  /** Below this height, as in an embedded lab, the part from the EndpointSlice to kube-proxy is drawn shorter. */
   const LOW_PX = 400;
   const ROWS = { min: 4, max: 10, stacked: 6 };
 

@@ -17,16 +17,16 @@ import type { EndpointSlice, KernelRule, Service } from './service-objects.ts';
 const POLL_MS = 500;
 const FORMER_PODS_MAX = 500;
 
-/** Its effects last as long as the component that creates it. */
+/** Watches Services and EndpointSlices, and polls one node's rules. Its effects last as long as the component that creates it. */
 export class ServiceFeed {
   readonly services: WatchedList<Service>;
   readonly slices: WatchedList<EndpointSlice>;
-  /** The rules are undefined while the node is down and before the first reading. */
+  /** The node's Service rules. Undefined while the node is down and before the first reading. */
   rules = $state.raw<readonly KernelRule[]>();
   /** Why the last reading failed. */
   error = $state.raw<unknown>();
   readonly #view: LabView;
-  /** The last pod at each IP address. */
+  /** The name of the pod that last had each IP address. */
   readonly #podNames = new KeyedBuffer<string>();
 
   constructor(view: LabView, node: () => string | undefined, isVisible: () => boolean) {
@@ -58,7 +58,7 @@ export class ServiceFeed {
     return this.#podNames.get(address);
   }
 
-  /** Only a change of the rules redraws the scene. */
+  /** Polls the node's rules until the returned function is called. It assigns them only when they've changed, to avoid redraws. */
   #pollRules(lab: Lab, node: string, isVisible: () => boolean): () => void {
     let isWaiting = false;
     let isStopped = false;

@@ -53,7 +53,10 @@ export interface ServicePaths {
 const numberOf = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 const byAddress = (a: { address: string }, b: { address: string }): number => numberOf(a.address) - numberOf(b.address);
 
-/** It matches by name, not by address, so that it also finds what's left of a Service that was deleted or recreated. */
+/**
+ * Finds the Service's kernel rule. It matches by name and not by address, so it also finds the stale rule of a deleted or recreated
+ * Service.
+ */
 function ruleFor({ key, service, entry, rules = [] }: ServiceFacts): KernelRule | undefined {
   const own = rules.filter(({ comment }) => comment.split(':')[0] === key);
   if (!service || !entry) return own[0];
@@ -82,7 +85,7 @@ function endpointsOf({ key, service, entry, slices, node }: ServiceFacts): Endpo
   return [...new Map(all.map((endpoint) => [endpoint.address, endpoint])).values()].sort(byAddress);
 }
 
-/** Before its Service exists, the scene shows the pods that `kubectl expose` would select. */
+/** Returns the pods that the Service selects. If it doesn't exist yet, these are the pods that `kubectl expose` would select. */
 function selectedPods({ key, service, pods }: ServiceFacts): PodObject[] {
   const selector = Object.entries(service ? (service.spec?.selector ?? {}) : { app: nameOf(key) });
   if (selector.length === 0) return [];
@@ -118,7 +121,7 @@ export function servicePaths(facts: ServiceFacts): ServicePaths {
   const pathTo = (address: string, port?: number, known?: PodObject): Path => {
     const endpoint = endpoints.find((each) => each.address === address);
     const named = (each: PodObject): boolean => keyOf(each) === `${namespaceOf(key)}/${endpoint?.podName}`;
-    // Pods on a node's network share its address, so the address alone is the last resort.
+    // Match by the endpoint's pod name if there is one. The address can be ambiguous, because `hostNetwork` pods share their node's.
     const pod = known ?? pods.find(endpoint ? named : (each) => each.status?.podIP === address);
     const isStale = !isCurrent || !endpoint || endpoint.rule === 'unwanted' || endpoint.port !== port;
     const status = statusOf(pod, endpoint, port === undefined && entry !== undefined && facts.rules !== undefined, facts);
@@ -147,7 +150,7 @@ export function servicePaths(facts: ServiceFacts): ServicePaths {
   };
 }
 
-/** Returns at most `max` items in their order. It leaves out the ordinary ones first. */
+/** Returns at most `max` items, keeping their order. Items for which `isOrdinary` is true are dropped first. */
 export function mostRelevant<T>(items: readonly T[], max: number, isOrdinary: (item: T) => boolean): T[] {
   const kept = new Set(items.toSorted((a, b) => Number(isOrdinary(a)) - Number(isOrdinary(b))).slice(0, max));
   return items.filter((item) => kept.has(item));

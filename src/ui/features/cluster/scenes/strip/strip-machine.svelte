@@ -19,7 +19,7 @@
   interface Props {
     machine: MachineInfo;
     owners: readonly PodOwner[];
-    /** These machines are cut off together with this one. */
+    /** The machines that a network partition has cut off together with this one. */
     apart: readonly string[];
     hasCpu: boolean;
     isLine: boolean;
@@ -47,7 +47,7 @@
     isHost(machine) && !node ? machine.components.filter((each) => !each.raft && isServing(machine, each.name)) : [],
   );
   const summary = $derived([...addresses, ...running.map((each) => shortName(each.name))].join(', '));
-  /** Below its name, a card has two rows for these notes and for pods. */
+  /** The notes to show. Below its name, a card has only two rows for notes and pods. */
   const notes = $derived(
     [hasTag && 'tag', versioned.length > 0 && 'versions', raft && 'raft', summary && 'summary', !isLine && taints.length > 0 && 'taints']
       .filter(Boolean)

@@ -1,4 +1,4 @@
-/** Chooses the diagnosis that the strip shows: that of the step's object, or the learner's latest problem if it names none. Pure. */
+/** Chooses the diagnosis that the strip shows: that of the object that the step names, or else the learner's latest problem. Pure. */
 import { firstProblem, latestProblem, type KindedObject } from '../../../../model/failures/diagnose.ts';
 import type { Diagnosis, Facts, Kind } from '../../../../model/failures/diagnosis.ts';
 import { keyOf, type KubeObject } from '../../../../model/objects.ts';
@@ -28,6 +28,6 @@ export function stripDiagnosis({ pod, service, workload, binding, node }: Scene,
     ...objectsNamed('RoleBinding', binding, facts),
     ...objectsNamed('Node', node, facts),
   ];
-  // Another object's problem may belong to a later step.
+  // If the step names an object, diagnose only that one. Another object's problem may belong to a later step.
   return pod || service || workload || binding || node ? firstProblem(named, facts) : latestProblem(facts);
 }

@@ -54,7 +54,10 @@ function usedBy({ volumeMounts = [], envFrom = [], env = [] }: Container, { volu
   ];
 }
 
-/** A StatefulSet keeps the claims of the pods that it no longer has. */
+/**
+ * Whether a claim was created from one of a StatefulSet's templates. It matches by name, to also find the claims of pods that no longer
+ * exist.
+ */
 export function isClaimOf({ metadata, spec }: Workload, claim: KubeObject): boolean {
   const stem = claim.metadata.name.replace(/\d+$/, '');
   return (

@@ -1,4 +1,7 @@
-<!-- Before the first workload exists, this shows what's there to run one. It doesn't say who creates what, because lessons ask that. -->
+<!--
+  Before the first workload exists, this shows the components and nodes that would run one. It doesn't say who creates what, because lessons
+  ask that.
+-->
 <script lang="ts">
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import Outcome from '../parts/outcome.svelte';

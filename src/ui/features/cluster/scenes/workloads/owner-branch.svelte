@@ -12,7 +12,7 @@
   import { eventText, fieldsOf, selectorOf } from './workload-facts.ts';
   import Outcome from '../parts/outcome.svelte';
 
-  /** The latest two children are always drawn, and older ones only while they have pods. */
+  /** Limits on the children drawn per owner. The latest `min` are always drawn, and older ones only while they have pods. */
   const CHILDREN = { min: 2, max: 4, ofCustom: 8 };
   const FIELDS_MAX = 6;
 
