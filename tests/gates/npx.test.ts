@@ -10,7 +10,7 @@ const unsafeIn = (text: string): string[] => (text.match(RUNNER) ?? []).filter((
 
 test('the manual, the examples and the help run only the installed command', () => {
   const folders = ['docs', 'examples', 'scripts', '.github', 'src/authoring', 'src/ui/i18n'];
-  const paths = ['README.md', 'CHANGELOG.md', ...folders.flatMap((folder) => listFiles(folder))].filter(
+  const paths = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', ...folders.flatMap((folder) => listFiles(folder))].filter(
     (path) => !/node_modules|\.png$/.test(path),
   );
   expect(paths.flatMap((path) => unsafeIn(readText(path)).map((command) => `${path}: ${command}`))).toEqual([]);
@@ -23,5 +23,5 @@ test.each([
   ['npx --no NAME --help', 1],
   ['npx --no -- NAME --help', 0],
   ['npx --no NAME build --out lab', 0],
-  ['npm install NAME-0.3.0.tgz', 0],
+  ['npm install NAME-0.4.0.tgz', 0],
 ])('"%s" has %i problems', (line, count) => expect(unsafeIn(line.replace('NAME', 'tabernetes'))).toHaveLength(count));

@@ -32,7 +32,16 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 }))
 
 test('it brings no other package, no sources, and the licence of each library in it', () => {
   expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['tabernetes']);
-  expect(readdirSync(installed('')).sort()).toEqual(['CHANGELOG.md', 'LICENSE', 'README.md', 'docs', 'examples', 'lib', 'package.json']);
+  expect(readdirSync(installed('')).sort()).toEqual([
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'LICENSE',
+    'README.md',
+    'docs',
+    'examples',
+    'lib',
+    'package.json',
+  ]);
   const licences = readFileSync(installed('lib/THIRD-PARTY-LICENSES.md'), 'utf8');
   expect(packages.filter(({ name, types }) => !types && name !== 'node:' && !licences.includes(`## ${name} `))).toEqual([]);
 });

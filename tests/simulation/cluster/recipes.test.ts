@@ -1,5 +1,5 @@
 /**
- * This test follows the recipes for a kind and a controller in docs/contribute/CONTRIBUTING.md. It applies their code blocks to a copy of the
+ * This test follows the recipes for a kind and a controller in CONTRIBUTING.md. It applies their code blocks to a copy of the
  * sources, compiles the copy, boots a cluster from it and types the recipes' commands.
  */
 import { spawnSync } from 'node:child_process';
@@ -27,7 +27,7 @@ interface Block {
 }
 
 function blocksUnder(heading: string): Block[] {
-  const sections = readFileSync(join(root, 'docs/contribute/CONTRIBUTING.md'), 'utf8').split(/^#+ /m);
+  const sections = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8').split(/^#+ /m);
   const section = sections.find((text) => text.startsWith(`${heading}\n`));
   if (!section) throw new Error(`CONTRIBUTING.md has no section "${heading}"`);
   return [...section.matchAll(/^(.*)\n\n```(\w+)\n([^]*?)^```$/gm)].map(([, above = '', language = '', text = '']) => ({

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { listFiles, readText, root } from '../../gates/source.ts';
 
 const { scripts } = JSON.parse(readText('package.json')) as { scripts: Record<string, string> };
-const pages = ['README.md', 'CHANGELOG.md', 'examples/README.md', ...listFiles('docs').filter((path) => path.endsWith('.md'))];
+const pages = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'examples/README.md', ...listFiles('docs').filter((path) => path.endsWith('.md'))];
 
 /** A path with one of these words stands for a file that the reader creates. */
 const PLACEHOLDER = /\b(?:NAME|KIND|ID|my-lesson|fr|demo|greeting)\b|[*<{…]/;
