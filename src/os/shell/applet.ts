@@ -14,7 +14,10 @@ export { MisuseError, readOptions, UsageError, type GivenOptions };
 /** A generic program's process. When it runs as a BusyBox applet, its messages and exit codes differ. */
 export interface Tool extends Process {
   readonly isBusybox?: boolean;
-  /** A stand-in image has BusyBox, but the real image may have GNU's tools, so their options work too. */
+  /**
+   * Whether this BusyBox is a substitute for an image that the lab doesn't know. The real image may have GNU's tools, so their options are
+   * accepted too.
+   */
   readonly mayBeGnu?: boolean;
 }
 
@@ -43,7 +46,10 @@ export async function tolerate({ name, isBusybox, installation, stderr }: Tool, 
   return true;
 }
 
-/** A command line that is meant for another system's program still works in a stand-in image, and where the cluster tolerates mistakes. */
+/**
+ * Parses the options and runs the program. After a usage error, it tries again with GNU's options if `mayBeGnu` is set. Otherwise it
+ * accepts other systems' options with a warning, if the cluster tolerates mistakes.
+ */
 async function runTolerantly(process: Tool, spec: OptionSpec, run: Run): Promise<number> {
   const { argv, isBusybox, mayBeGnu } = process;
   let options: GivenOptions | undefined;
@@ -76,7 +82,7 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
     for (const name of spec.ignored ?? '')
       if (options.has(name))
         await process.stderr.write(`${process.name}: warning: the lab ignores the option ${name.length > 1 ? '--' : '-'}${name}\n`);
-    // Operands are read as streams, but the file of an option such as `-f` is read whole.
+    // Read standard input ahead if an option's value names it, as in `-f /dev/stdin`. Unlike operands, such files are read synchronously.
     const values = options.sequence.flatMap(({ name, value }) => (name === undefined ? [] : [value]));
     return run(await bufferStdin({ ...process, stdin }, values), options);
   };

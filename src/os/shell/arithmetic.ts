@@ -76,7 +76,7 @@ const DASH_NUMBER = /^[-+]?(0[0-7]*|[1-9]\d*|0x[\da-f]+)$/i;
 const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
 
 class Evaluation {
-  /** The token to read next, which is "" at the end. There, `start` stays at the last token. */
+  /** The next token, or "" at the end of the text. At the end, `start` still points to the last token. */
   private token = '';
   private start = 0;
   private end = 0;
@@ -107,7 +107,7 @@ class Evaluation {
     });
   }
 
-  /** Moves to the next token, and returns the one that it leaves. */
+  /** Moves to the next token, and returns the previous one. */
   private advance(): string {
     const { text, token: previous } = this;
     const pattern = this.scope.dialect === 'dash' ? DASH_TOKEN : TOKEN;
@@ -117,7 +117,7 @@ class Evaluation {
     if (token !== '') this.start = this.end - token.length;
     if (this.scope.dialect !== 'dash' && /^[^-+*/%&|^<>=!~?:,()\w]/.test(token))
       this.fail(/^(\w|\+\+|--)/.test(previous) ? 'operator' : 'operand');
-    // Without a variable beside them, `++` and `--` are two signs.
+    // Read `++` or `--` as two separate signs unless it's next to a variable.
     if ((token === '++' || token === '--') && !NAME.test(previous) && !NAME.test(text.slice(this.end))) this.end--;
     if (text[this.end] === '[' && NAME.test(token) && this.scope.dialect === 'bash') this.skipSubscript();
     this.token = token && text.slice(this.start, this.end);
@@ -160,7 +160,7 @@ class Evaluation {
       if (ASSIGNMENT.test(this.token)) {
         const reference = this.referenceOf(token);
         const operator = this.advance().slice(0, -1);
-        // Only bash reads the variable before the right side, which may change it.
+        // In `x += …`, bash reads `x` before it evaluates the right side, which may change `x`. The other shells read it afterward.
         const early = operator && this.scope.dialect === 'bash' ? this.load(reference) : undefined;
         const right = this.assignment();
         return this.store(reference, operator ? this.compute(operator, early ?? this.load(reference), right) : right);
@@ -250,7 +250,7 @@ class Evaluation {
     const open = token.indexOf('[');
     if (open < 0 || this.isSkipping) return { name: token };
     const name = token.slice(0, open);
-    // The subscript of `let 'a[$i]++'` hasn't been expanded yet.
+    // Expand variables in the subscript, because a quoted one, as in `let 'a[$i]++'`, hasn't been expanded yet.
     const subscript = token.slice(open + 1, -1).replace(/\$\{?(\w+)\}?/g, (_, inner: string) => this.scope.get({ name: inner }));
     if (this.scope.isAssociative(name)) return { name, key: subscript.replace(/^'(.*)'$/, '$1') };
     try {

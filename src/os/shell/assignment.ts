@@ -1,4 +1,4 @@
-/** Assignments to variables and arrays, on their own or as the arguments of `declare` and its relatives. */
+/** Assignments to variables and arrays, on their own or as arguments of `declare`, `local` and similar builtins. */
 import type { Assignment, Word } from 'unbash';
 import { changeType, declaredVariable } from './builtins/declare.ts';
 import { AssignmentError } from './control-flow.ts';
@@ -46,7 +46,10 @@ async function assignArray({ name, append }: Assignment, elements: readonly Elem
   await shell.host.pace.spend(unitsOf(array.size * 8));
 }
 
-/** Assigns an array among the arguments of `declare` or a relative, before that builtin runs. `args` are the arguments in front of it. */
+/**
+ * Performs an array assignment that is an argument of `declare`, `local` or a similar builtin, before that builtin runs. `args` are the
+ * preceding arguments.
+ */
 export async function declareArray(command: string, args: readonly string[], node: Assignment, shell: RunningShell): Promise<void> {
   const elements = await expandElements(node.value.type === 'ArrayValue' ? node.value.elements : [], shell);
   const on = args.filter((arg) => arg.startsWith('-')).join('');

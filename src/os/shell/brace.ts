@@ -58,7 +58,7 @@ function readBrace(text: string, open: number): { pieces: string[]; end: number 
 /** The maximum number of words that brace expansion produces from one word. */
 const WORDS_MAX = 1_000_000;
 
-/** Throws before too many words, or too long ones, are built. */
+/** Throws if an expansion would produce too many words or too much text. Call it before building them. */
 function demandWords(count: number, length = 0): void {
   if (count > WORDS_MAX || length > TEXT_LENGTH_MAX)
     throw new ShellError(`brace expansion: failed to allocate memory for ${count} elements`);

@@ -23,7 +23,10 @@ export const COMMAND_MARKS: CommandMarks = {
   end: (exitCode) => osc(`D;${exitCode}`),
 };
 
-/** The marks of a shell that a command has opened, as `ssh worker-1` does. They differ, because that command is still running. */
+/**
+ * The marks for a nested shell, such as the one that `ssh worker-1` opens. They differ from the outer shell's, whose command is still
+ * running.
+ */
 export const LOGIN_MARKS: CommandMarks = {
   prompt: '',
   edited: () => '',

@@ -8,7 +8,7 @@ export function lineOf({ script, position }: ShellState): number {
   return line;
 }
 
-/** The name that bash gives to the text that is running. */
+/** Returns bash's name for the source of the running code: a file, the script's name, `environment` or `main`. */
 export function bashSourceOf({ script, scriptName, mode, calls }: ShellState): string {
   if (script.file !== undefined) return script.file;
   return calls.length === 0 || mode === 'script' ? scriptName : mode === 'argument' ? 'environment' : 'main';

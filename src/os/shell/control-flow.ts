@@ -34,11 +34,14 @@ type Extent = 'line' | 'outer-line' | 'input';
 
 /** How bash treats an error. dash and ash always end their input with status 2. */
 export interface ErrorOptions {
-  /** The default is `line`. `shell` ends a script, but only a line in an interactive shell. */
+  /**
+   * How much of the script the error aborts. The default is `line`. `shell` ends a script, but only the current line in an interactive
+   * shell.
+   */
   readonly ends?: Extent | 'shell';
-  /** The default is 1. */
+  /** The exit status. The default is 1. */
   readonly status?: number;
-  /** The name before the message. */
+  /** The command name to print before the message. */
   readonly command?: string;
 }
 

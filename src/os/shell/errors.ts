@@ -13,7 +13,10 @@ const SPECIAL_BUILTINS: ReadonlySet<string> = new Set(
 export const isSpecialBuiltin = (state: ShellState, name: string): boolean =>
   state.dialect !== 'bash' && !state.isLenient && SPECIAL_BUILTINS.has(name);
 
-/** Prints a shell error, and returns what to throw in its place. It returns anything else unchanged. `builtin` is the one that failed. */
+/**
+ * Prints a shell error, and returns the exception to throw in its place. Other errors are returned unchanged. `builtin` names the builtin
+ * that failed.
+ */
 export async function reportError(shell: RunningShell, thrown: unknown, builtin?: string): Promise<unknown> {
   chargeExhaustion(shell.host.process, thrown);
   const error = asShellError(thrown);

@@ -4,11 +4,11 @@ import type { Node } from '../storage/file-tree.ts';
 import { nodesOf, storedOf, type Change } from '../storage/stored-files.ts';
 import type { EntryChange } from './entries.ts';
 
-/** In characters or bytes. It's a multiple of three, so that the base64 of the pieces can be joined. */
+/** The length of one piece, in characters or bytes. It's a multiple of three, so that the pieces' base64 encodings can be concatenated. */
 const PIECE_LENGTH = 9_000;
 const SEPARATOR = '\0';
 
-/** Nodes by path, as they are at one instant. A file's content is replaced and never changed, so the copies share it. */
+/** A copy of a file tree's nodes by path, taken at one instant. File contents are immutable, so the copy shares them with the tree. */
 export type NodeCopies = ReadonlyMap<string, Node>;
 
 /** Copies the nodes below `root`. */

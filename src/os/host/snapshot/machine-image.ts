@@ -20,7 +20,7 @@ export interface MachineMemory {
 export interface DiskContents {
   readonly disk: DiskImage;
   readonly files: Entries;
-  /** A stored cluster's disk also holds what its machine resumes from. */
+  /** The saved memory that the machine resumes from. Only the disks of a stored cluster have it. */
   readonly memory?: MachineMemory | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * A machine's side of a snapshot. The lab holds every machine, which records its state (the "cut") and then neither runs nor sends until
- * it's released. No machine's state can therefore include anything that another did after its cut. Serializing the changes is slow, so it
- * happens after the release.
+ * A machine's side of taking a snapshot. The lab suspends every machine. Each one records its state (the "cut") and then neither runs nor
+ * sends until it's released, so no machine's state can reflect anything that another did after its cut. Serializing the changes is slow, so
+ * it happens after the release.
  */
 import type { Recorder, RecordedLog, ComponentRecord } from '../machine/recorder.ts';
 import type { TimerHeap } from '../machine/timers.ts';
@@ -55,7 +55,10 @@ export class MachineSnapshots {
     this.#parts = parts;
   }
 
-  /** Puts back what was in memory. The durable files have been loaded, and no process has started. The journal keeps its dates over `pausedMs`. */
+  /**
+   * Restores the in-memory state. Call it after the durable files are loaded and before any process starts. Log times are shifted back by
+   * `pausedMs`, so that they keep their wall clock dates.
+   */
   resume(entries: ReadonlyMap<string, string>, pausedMs: number): void {
     const { files, recorder, stack } = this.#parts;
     for (const file of filesIn(entries)) replay(files, file);
@@ -73,7 +76,10 @@ export class MachineSnapshots {
     this.#nodes = this.#copyNodes();
   }
 
-  /** Notes the state at this instant. With `isWhole`, the lab has no earlier snapshot to apply changes to. */
+  /**
+   * Records the machine's state at this instant. With `isWhole`, it records everything, because the lab has no earlier snapshot to apply
+   * changes to.
+   */
   cut(isWhole: boolean): void {
     const { timers, disk: tracker } = this.#parts;
     if (isWhole) {
@@ -82,7 +88,7 @@ export class MachineSnapshots {
       tracker.forget();
     }
     const [uptimeMs, values, nodes, { disk, writes }] = [Math.ceil(timers.nowMs), this.values(), this.#copyNodes(), tracker.cut()];
-    // The lab may not collect this cut. If it does, it gets the error.
+    // Avoid an unhandled rejection if the lab never calls `collect`. If it does, `collect` rejects with the error.
     disk?.catch(() => undefined);
     this.#collect = async () => {
       const files = fileChanges(this.#nodes, nodes);
@@ -93,7 +99,7 @@ export class MachineSnapshots {
     };
   }
 
-  /** Returns what had changed at the last cut. */
+  /** Returns the changes that the last call of `cut` recorded. */
   async collect(): Promise<MachineChanges> {
     const collect = this.#collect;
     if (!collect) throw new Error('the machine was not held for a snapshot');

@@ -1,6 +1,6 @@
 /**
- * How a machine of a stored cluster keeps its memory on its own disk: a head, and a journal of the entries that a snapshot would hold.
- * These records share their set with the files, so one transaction writes both, and they always describe the same instant.
+ * Stores a machine's memory on its own disk, as a header record and a journal of snapshot entries. These records are in the same record set
+ * as the files, so one transaction writes both, and they always describe the same instant.
  */
 import type { management } from '#contracts';
 import type { Disk, Records } from '../storage/disk.ts';
@@ -19,7 +19,7 @@ export interface MemoryClock {
   readonly isFrozen?: boolean;
 }
 
-/** `length` adds up the journal's records, so that a missing one is noticed. */
+/** The header record. `length` is the total length of the journal's records, so that a missing one is detected. */
 type Head = (MemoryClock & { readonly length: number; readonly rewriteAt: number }) | { readonly problem: management.BootReason };
 
 export type StoredMemory = MemoryClock & management.MachineMemory;
@@ -29,7 +29,7 @@ const keyOf = (number: number): string => `${MEMORY}-${String(number).padStart(1
 
 /** Turns changes into records. The caller writes them. */
 export class MemoryJournal {
-  /** All of the memory's records that may be on the disk. */
+  /** The keys of all memory records that may be on the disk. */
   #keys = new Set<string>();
   #count = 0;
   #length = 0;
@@ -66,7 +66,7 @@ export class MemoryJournal {
       [this.#count, this.#length, this.#rewriteAt] = [found.size, length, head.rewriteAt];
       return { ...head, entries: [...entries] };
     } catch {
-      // The lab tells the user, and the machine boots from its files.
+      // Treat any parse error as damage. The lab then tells the user, and the machine boots from its files instead of resuming.
       return 'damaged';
     }
   }
@@ -83,7 +83,10 @@ export class MemoryJournal {
     return { ...records, [MEMORY]: JSON.stringify({ ...clock, length: this.#length, rewriteAt: this.#rewriteAt } satisfies Head) };
   }
 
-  /** Deletes the memory. With a `problem`, the next visit learns why. */
+  /**
+   * Returns the changes that delete the saved memory. `problem` is stored in its place, so that the next start can report why it couldn't
+   * resume.
+   */
   clear(problem?: management.BootReason): RecordChanges {
     this.#count = this.#length = this.#rewriteAt = 0;
     const deleted = Object.fromEntries([...this.#keys].map((key) => [key, undefined]));

@@ -1,10 +1,13 @@
-/** Decides which of a session's writes to files have to be saved before its machine sends anything more. */
+/** Decides which file writes must be saved before the machine sends its next packet. */
 import type { Disk } from '../storage/disk.ts';
 import type { Files } from '../storage/files.ts';
 import type { Autosave } from './autosave.ts';
 import { FILE_CHANGES, INCIDENTAL } from './user-changes.ts';
 
-/** A file of bytes is stored whole each time. Appends to a larger one count when their process exits, so a long copy stays linear. */
+/**
+ * After an append to a file larger than this, the save is forced only when the process exits. A binary file is rewritten whole on each
+ * save, so a long copy would otherwise take quadratic time.
+ */
 const APPENDED_BYTES_MAX = 1024 ** 2;
 
 interface Writer {
@@ -15,8 +18,8 @@ interface Writer {
 }
 
 /**
- * Returns the same files. A user's writes count everywhere. A container's writes to its own layer are saved a moment later, because nearly
- * every image makes some when it starts.
+ * Wraps `files` so that writes are saved before the machine sends anything more. The exception is a non-user process writing to its
+ * container's own layer, which is saved a moment later, because nearly every image does that at startup.
  */
 export function savingWrites(files: Files, autosave: Autosave, { isUser, exit, changeCount }: Writer): Files {
   let countsAtExit = false;

@@ -5,7 +5,10 @@
 import type { Kernel, ProcessView } from '../machine/process.ts';
 import type { Files } from '../storage/files.ts';
 
-/** Commands that only read still write to devices, process substitutions, the shell's history and kubectl's cache. */
+/**
+ * Paths whose writes don't count as a change, because even read-only commands write there: devices, process substitutions, the shell's
+ * history and kubectl's cache.
+ */
 export const INCIDENTAL = /^\/dev\/|^\/tmp\/sh-np-|\/\.bash_history$|\/\.kube\/cache(?:\/|$)/;
 
 export const FILE_CHANGES = [

@@ -1,6 +1,7 @@
 /**
- * Files whose content is in a store, so that a database can write with one transaction and still have ordinary files. Reading one gives
- * the store as text, and writing to one turns it into a plain file. Like an inode, a store is freed once no file and no process has it.
+ * Files whose content is kept in a store (a log plus a record set), so that a database such as etcd can write transactionally and still
+ * have ordinary files. Reading such a file returns the store as text, and writing to it turns it into a plain file. Like an inode, a store
+ * is freed once no file refers to it and no process has it open.
  */
 import { DiskError, type Disk, type Durability, type Log, type Records } from './disk.ts';
 import { FileStore } from './file-store.ts';
@@ -12,13 +13,16 @@ import { nodesOf } from './stored-files.ts';
 
 /** This record set lists the stores that may be freed. A store is listed before its first write, so a power cut can't leak it. */
 const STORES = 'file-stores';
-/** Resumed processes get this long to open their deleted files again. A disk that refuses a removal is asked again after the same time. */
+/** How long resumed processes have to reopen stores whose files were deleted. It's also the retry delay after a failed removal. */
 const SWEEP_LATER_MS = 10_000;
 
 /** A store that one process has locked, until it closes it or ends. */
 export interface OpenStore {
   readonly name: string;
-  /** An earlier release wrote it. Any number of directories and archives may point to it, so it's never freed. */
+  /**
+   * Whether an earlier release of the lab wrote the store. Any number of directories and archives may point to such a store, so it's never
+   * freed.
+   */
   readonly isShared: boolean;
   readonly records: Records;
   log(durability: Durability): Log;
@@ -26,10 +30,13 @@ export interface OpenStore {
   load(): Promise<void>;
   contents(): StoreContents;
   hasFiles(): boolean;
-  /** A power cut may lose a new store until its owner has synced its files and called `markSynced`. */
+  /** Whether a power cut could still lose this new store. That's the case until its owner has synced its files and called `markSynced`. */
   isUnsynced(): boolean;
   markSynced(): void;
-  /** Empties a store that never had files. Unlike freeing it, this needs no room for other files first. */
+  /**
+   * Empties a store that no file has ever referred to. Unlike freeing a store, it doesn't flush the file tree first, so it works on a full
+   * disk.
+   */
   discard(): Promise<void>;
   /** Calls `listener` when one of its files is overwritten in place. */
   onOverwrite(listener: (backing: Backing) => void): void;
@@ -38,7 +45,7 @@ export interface OpenStore {
 
 export interface FileStores {
   createStore(prefix: string): Promise<OpenStore>;
-  /** Returns undefined while another process has the store. One that doesn't exist is empty. */
+  /** Opens and locks a store. Returns undefined if another process has it open. A store that doesn't exist opens as empty. */
   openStore(name: string): OpenStore | undefined;
 }
 
@@ -73,12 +80,12 @@ export class BackedFiles implements BackingSource {
   readonly #locks = new Map<string, { onOverwrite?: (backing: Backing) => void }>();
   readonly #measured = new WeakMap<object, number>();
   #listed = new Set<string>();
-  /** These had no files when the machine started, but a resumed process may still open them. */
+  /** The stores that no file referred to at startup. They aren't freed yet, because a resumed process may still open them. */
   #reserved: readonly string[] = [];
 
   constructor(private readonly machine: Surroundings) {}
 
-  /** Reads the stores of all files once the tree is there. The files of a store that can't be read give EIO. */
+  /** Loads the stores that files refer to, once `treeLoaded` resolves. If a store can't be read, reading its files fails with EIO. */
   async load(treeLoaded: Promise<void>): Promise<void> {
     const [listed] = await Promise.all([this.machine.disk.records(STORES).keys(''), treeLoaded]);
     this.#listed = new Set(listed);
@@ -95,7 +102,7 @@ export class BackedFiles implements BackingSource {
     });
   }
 
-  /** A process that was resumed from a snapshot may draw the same random name again. */
+  /** Appends `+` to a name until it's unused. Names can collide because a resumed process may draw the same random name again. */
   unusedName(prefix: string): string {
     return this.#listed.has(prefix) || this.#stores.has(prefix) ? this.unusedName(`${prefix}+`) : prefix;
   }
@@ -174,7 +181,7 @@ export class BackedFiles implements BackingSource {
   async #sweep(): Promise<void> {
     const used = new Set([...storesBelow(this.machine.tree().root), ...this.#locks.keys(), ...this.#reserved]);
     for (const name of [...this.#listed].filter((each) => !used.has(each))) {
-      // The deletion of the files has to be durable first, or a power cut would bring them back without their data.
+      // Flush the files' deletion first, or a power cut would bring the files back without their data.
       await this.machine.flush();
       if (this.#locks.has(name)) continue;
       await this.#store(name).remove();

@@ -1,6 +1,6 @@
 /**
- * How long a machine's synced writes take in lab time. They pass through one queue at the disk's throughput, so a small write waits for
- * the large ones before it. Each then takes the disk's latency. Reads, the background write-back and the lab's own saves take no part.
+ * Models how long a machine's synced writes take in lab time. They pass through one queue at the disk's throughput, so a small write waits
+ * for the large ones before it, and then for the disk's latency. Reads, the background write-back and the lab's own saves bypass the queue.
  */
 import type { Stop } from '../machine/clock.ts';
 import type { Disk } from './disk.ts';
@@ -8,7 +8,7 @@ import { WRITE_BACK_MS } from './file-persistence.ts';
 
 /** 25 MiB/s, like a small cloud disk. */
 const BYTES_PER_MS = (25 * 1024 ** 2) / 1_000;
-/** An idle disk can absorb this much time's worth of throughput at once. */
+/** The burst allowance: an idle disk instantly accepts as many bytes as it could transfer in this time. */
 const BURST_MS = 1_000;
 
 /** The totals since the machine started or resumed. */
@@ -34,7 +34,7 @@ export class DiskQueue {
   readonly #waiting: QueuedWrite[] = [];
   readonly #totals;
   #latencyMs = 0;
-  /** When all bytes so far have been transferred. A time in the past is credit for a burst. */
+  /** The time at which all submitted bytes will have been transferred. If it's in the past, the difference is available as a burst. */
   #transferredMs = -Infinity;
   #busySinceMs = 0;
   #stopTimer: Stop | undefined;
@@ -56,7 +56,7 @@ export class DiskQueue {
     return { ...this.#totals, busyMs: this.#totals.busyMs + (this.isBusy ? this.nowMs() - this.#busySinceMs : 0) };
   }
 
-  /** It also applies to the writes that are waiting, so a repair takes effect at once. */
+  /** Sets the latency, also for the writes that are already waiting, so that repairing a slow disk takes effect at once. */
   setLatency(ms: number): void {
     this.#latencyMs = ms;
     this.#schedule();
@@ -104,7 +104,7 @@ export class DiskQueue {
   }
 
   #finish(write: QueuedWrite): void {
-    // A change of the latency can set a second timer for a write whose first one has just fired.
+    // Ignore a duplicate call. Changing the latency can set a second timer for a write whose first timer has just fired.
     if (this.#waiting[0] !== write) return;
     this.#waiting.shift();
     this.#count(write.bytes, this.nowMs() - write.issuedMs);

@@ -33,7 +33,7 @@ export interface Log {
    * transaction's complete event. Appends may be issued without waiting; they complete in order.
    */
   append(firstIndex: number, entries: readonly string[], meta: string): Promise<void>;
-  /** Drops whole batches that lie below `index`. */
+  /** Deletes the batches whose entries are all below `index`. */
   compactTo(index: number): Promise<void>;
   /** Returns all batches in write order. Rejects with `corrupt` on a checksum mismatch. */
   read(): Promise<LogBatch[]>;
@@ -65,7 +65,7 @@ export interface Disk {
   remove(name: string): Promise<void>;
 }
 
-/** A disk doesn't report its free space, so this tries a write to `probe`. Rejects if the disk has another fault. */
+/** Tests for free space by writing to `probe`, because a disk doesn't report it. Rejects if the write fails for another reason. */
 export async function hasFreeSpace(probe: Records): Promise<boolean> {
   try {
     await probe.put({ room: '' });

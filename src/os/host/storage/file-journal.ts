@@ -12,14 +12,14 @@ const weightOfNode = (node: Node): number => WEIGHT.path + (node.kind === 'file'
 const weightOf = (changes: readonly Change[]): number =>
   changes.reduce<number>((sum, [, node]) => sum + WEIGHT.path + (node?.c ?? node?.a ?? node?.b ?? '').length, WEIGHT.record);
 
-/** One write at a time, and none before `load` has resolved. */
+/** The journal of one file tree. Wait for `load` before the first write, and for each write before the next. */
 export class FileJournal {
   /** The keys of all records that may be on the disk. */
   private keys: string[] = [];
   private number = 0;
   /** The journal's estimated size. Infinity forces the next write to replace everything. */
   private weight = 0;
-  /** Measuring the tree is expensive, so it waits until the journal reaches this size. The threshold drops when the tree shrinks. */
+  /** The journal size at which the tree is next measured, which is expensive. It's lowered when the tree shrinks. */
   private weighAt: number = WEIGHT.slack;
   private readonly longTexts = new Map<string, string>();
 
@@ -41,7 +41,7 @@ export class FileJournal {
     }
   }
 
-  /** The tree has lost this many bytes. */
+  /** Records that the tree has shrunk by this many bytes, so that the journal is compacted sooner. */
   shrink(bytes: number): void {
     this.weighAt = Math.max(WEIGHT.slack, this.weighAt - 2 * bytes);
   }
@@ -72,7 +72,7 @@ export class FileJournal {
     if (isWhole) this.keys = keys;
   }
 
-  /** Returns the tree's nodes if the journal is too long for them. */
+  /** Measures the tree. Returns all its nodes if the journal has outgrown it and should be rewritten. */
   private weigh(): ReturnType<typeof nodesOf> | undefined {
     const nodes = nodesOf(this.tree.root, this.isVolatile);
     this.weighAt = WEIGHT.slack + 2 * nodes.reduce((sum, [, node]) => sum + weightOfNode(node), 0);

@@ -8,7 +8,7 @@ import { FILES, recordsOf } from './stored-files.ts';
 /** How long a change may stay in memory only, as Linux' dirty_writeback_centisecs. */
 export const WRITE_BACK_MS = 5_000;
 
-/** Every start creates those that are missing, so a stored machine has them too. */
+/** Directories that every start creates if they're missing, so that machines stored by older releases have them too. */
 const STANDARD_DIRECTORIES: readonly string[] = [
   ...'/etc /home /media /mnt /opt /root /srv /usr/bin /usr/lib /usr/share /var /var/backups /var/cache /var/lib /var/log /var/tmp'.split(
     ' ',
@@ -32,7 +32,7 @@ export interface DurableFiles {
   /** `addVolatile` puts back the volatile files of a snapshot. */
   load(addVolatile?: () => void): Promise<void>;
   flush(): Promise<void>;
-  /** The tree as it would be saved, dirty or not. */
+  /** Returns the current tree as disk records, including unsaved changes. */
   asRecords(): DiskImage['records'];
   readonly isDirty: boolean;
   /** How often any path has changed. */
@@ -48,7 +48,7 @@ function addStandardDirectories(files: FileTree, modifiedMs: number): void {
   }
 }
 
-/** Adds records of its own to each flush. */
+/** A hook that adds its own records to each flush. The autosave uses it to save memory together with the files. */
 export interface FlushCompanion {
   readonly hasChanges: boolean;
   noteChange(): void;
@@ -68,7 +68,7 @@ export function createDurableFiles(
   let dirty = new Set<string>();
   /** Directories deleted since the last flush. Their stored contents must be dropped, even if the path was recreated. */
   let gone = new Set<string>();
-  /** The newest flush hasn't read the tree yet, so it covers further calls too. */
+  /** Whether a flush is queued that hasn't read the tree yet. Further calls can share it. */
   let isQueued = false;
   let flushing: Promise<void> = Promise.resolve();
   let [usedBytes, changeCount] = [0, 0];
@@ -101,7 +101,7 @@ export function createDurableFiles(
     if (isQueued) return flushing;
     isQueued = true;
     flushing = flushing
-      // The previous flush's caller already got its error, and its paths are dirty again.
+      // Ignore the previous flush's failure. Its caller already got the error, and its paths were marked dirty again.
       .catch(() => undefined)
       .then(async () => {
         if (companion) await companion.untilSettled();

@@ -1,6 +1,7 @@
 /**
- * How much a machine's files may hold. They live in the tab's memory, so the limit is far below the disk that the node reports to
- * Kubernetes, and the kubelet goes by the share that is in use. It works like a quota: shells and containers get ENOSPC, and the machine's own services keep writing, as root does on ext4.
+ * Limits the total size of a machine's files. They live in the tab's memory, so the limit is far below the disk size that the node reports
+ * to Kubernetes, and the kubelet uses the fraction that is full. It works like a quota: shells and containers get ENOSPC, but the machine's
+ * own services keep writing, as root does on ext4.
  */
 import { byteLength } from '#stdlib';
 import { ENTRY_BYTES } from './file-tree.ts';
@@ -63,7 +64,7 @@ export function demandSpace(files: Files, space: FileSpace, path: string, sizeBy
   if (sizeBytes - (stat ? stat.sizeBytes : -ENTRY_BYTES) > space.availableBytes) throw new FileError('ENOSPC', path);
 }
 
-/** As demandSpace, but a new file that doesn't fit first takes all that is left, as it does on a real disk. */
+/** Like `demandSpace`, but a new file that doesn't fit fills the remaining space before it fails, as on a real disk. */
 export function demandOrFillSpace(files: Files, space: FileSpace, path: string, sizeBytes: number): void {
   const leftBytes = space.availableBytes - ENTRY_BYTES;
   if (files.stat(path) || leftBytes <= 0 || sizeBytes <= leftBytes) return demandSpace(files, space, path, sizeBytes);
@@ -73,7 +74,7 @@ export function demandOrFillSpace(files: Files, space: FileSpace, path: string, 
 
 /** Files that refuse to grow beyond the space. Removing, shrinking and renaming always work. */
 export function withSpaceLimit(files: Files, measure: () => FileSpace): Files {
-  /** Looks the path up only when space is short. */
+  /** Throws unless `bytes` fit at `path`. For speed, it looks up the existing file's size only when space is short. */
   const demand = (path: string, bytes: number, isAppended = false): void => {
     if (path.length > PATH_LENGTH_MAX) throw new FileError('ENAMETOOLONG', path);
     const space = measure();

@@ -1,4 +1,7 @@
-/** A store is a log and a set of records on the disk. Files are read synchronously, so it also keeps in memory what it has written. */
+/**
+ * A store: a log and a record set on the disk, which hold the content of a database's files. It keeps a copy in memory, because files are
+ * read synchronously.
+ */
 import { ignoreFailure } from '#stdlib';
 import type { Disk, Durability, Log, LogBatch, Records } from './disk.ts';
 import type { StoreContents } from './store-text.ts';
@@ -60,7 +63,7 @@ export class FileStore {
       entries: (prefix) => Promise.resolve(new Map([...this.#records].filter(([key]) => key.startsWith(prefix)))),
       put: (entries) =>
         this.#after(records.put(entries), () => {
-          // The old map's size may have been cached.
+          // Copy the map before changing it, because its size in bytes is cached by identity.
           this.#records = new Map(this.#records);
           for (const [key, value] of Object.entries(entries))
             if (value === undefined) this.#records.delete(key);
@@ -69,7 +72,10 @@ export class FileStore {
     };
   }
 
-  /** The disk applies writes in order, but their promises may settle out of order. */
+  /**
+   * Applies `change` to the in-memory copy once the write has succeeded. Changes are chained, because the writes' promises may settle out
+   * of order.
+   */
   #after(written: Promise<void>, change: () => void): Promise<void> {
     return (this.#lastChange = Promise.allSettled([this.#lastChange, written]).then(async () => {
       await written;

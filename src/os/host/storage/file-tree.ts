@@ -17,7 +17,7 @@ export type Node = { mode: number; modifiedMs: number } & FileOwner &
 
 type Directory = Extract<Node, { kind: 'directory' }>;
 
-/** Text with raw bytes is stored as bytes, because a saved file is UTF-8 and would lose them. */
+/** Converts text that isn't valid Unicode to bytes. Text is saved as UTF-8, which would lose its raw bytes. */
 const storable = (content: string | Uint8Array): string | Uint8Array =>
   typeof content === 'string' && hasRawBytes(content) ? bytesOf(content) : content;
 
@@ -62,12 +62,12 @@ export interface BackingSource {
   text(backing: Backing, path: string): string;
   sizeBytes(backing: Backing): number;
   modifiedMs(backing: Backing): number;
-  /** A node is leaving the tree, with everything below it. */
+  /** Called when a node is removed from the tree, with everything below it. */
   onUnlink(node: Node): void;
   onOverwrite(backing: Backing): void;
 }
 
-/** The size is computed lazily. */
+/** Returns the `stat` of a file whose content is in a store. The size is computed lazily. */
 const backedStat = (stat: FileStat, backing: Backing, source: BackingSource): FileStat => ({
   ...stat,
   backing,

@@ -56,7 +56,9 @@ export interface FileOwner {
   readonly gid: number;
 }
 
-/** The store that holds a file's content (`backed-files.ts`). The file shows its log, and maybe its records too. */
+/**
+ * The store that holds a file's content (see `backed-files.ts`). The file contains the store's log, and with `hasRecords` its records too.
+ */
 export interface Backing {
   readonly store: string;
   readonly hasRecords: boolean;
@@ -89,10 +91,13 @@ export interface Files {
   stat(path: string, options?: { follow?: boolean }): FileStat | undefined;
   /** Returns the stream that a path names, if any. Only a process's view of a tree has streams. */
   streamAt?(path: string): StreamFile | undefined;
-  /** This is for parsers: decoding drops a byte order mark and replaces invalid bytes. `textOf(readBytes(path))` loses nothing. */
+  /** Reads a file for parsing: it drops a byte order mark and replaces invalid bytes. Use `textOf(readBytes(path))` to keep every byte. */
   readText(path: string): string;
   readBytes(path: string): Uint8Array;
-  /** Creates or replaces a file; missing parents are an ENOENT. Only a machine's own tree supports `backedBy`, and `stat` shows whether it did. */
+  /**
+   * Creates or replaces a file. Throws ENOENT if a parent is missing. Only a machine's own tree supports `backedBy`, so check
+   * `stat().backing` afterward.
+   */
   write(path: string, content: string | Uint8Array, options?: { mode?: number; owner?: FileOwner; backedBy?: Backing }): void;
   /** `owner` applies only if the call creates the file. */
   append(path: string, content: string | Uint8Array, options?: { owner?: FileOwner }): void;

@@ -1,11 +1,17 @@
-/** A link that a container creates is stored in its writable layer, but it can lead to the image's files or into a mount. */
+/**
+ * Resolves the symbolic links that a container creates. They're stored in its writable layer, but can point to the image's files or into a
+ * mount.
+ */
 import { cleanPath, MAX_LINKS, type FileTree } from './file-tree.ts';
 import { FileError, type Files } from './files.ts';
 
-/** Only a process can open these. Following a link to one would create an ordinary file in its place. */
+/**
+ * Link targets that aren't followed here. These devices exist only in a process's view of the files, so a write would create an ordinary
+ * file in their place.
+ */
 const DEVICE = /^\/dev\/(null|zero|std(in|out|err))$/;
 
-/** Returns the path after its first link in the layer, or undefined if it has none. */
+/** Resolves the first symbolic link along `path` that is in the layer. Returns the resulting path, or undefined if there's no such link. */
 function afterLink(layer: FileTree, path: string, followsLast: boolean): string | undefined {
   for (let parent = layer.root, start = 1; start < path.length;) {
     const slash = path.indexOf('/', start);

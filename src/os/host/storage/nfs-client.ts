@@ -1,6 +1,6 @@
 /**
- * The kernel's NFS client. A file operation cannot wait here, so each mount keeps its whole share in memory, and a process of its own
- * sends what was written and fetches what others wrote. Only `sync` waits for the server. There are no locks.
+ * The kernel's NFS client. File operations are synchronous in the lab, so each mount caches its whole share in memory, and a background
+ * process uploads local writes and downloads other clients' writes. Only `sync` waits for the server. There are no locks.
  */
 import { byteLength, decodeBase64, encodeBase64 } from '#stdlib';
 import type { NetworkMount } from '../machine/kernel.ts';
@@ -67,7 +67,7 @@ class NfsMount implements NetworkMount {
   sizeBytes: number | undefined;
   readonly #directory: string;
   readonly #cache: Files;
-  /** The server tells clients apart by it, because a resumed client numbers its batches from 1 again. */
+  /** The start time, which is part of this client's ID. It changes on a resume, when the batch numbers restart from 1. */
   readonly #startedWallMs: number;
   #since: NfsVersion | undefined;
   #pending: NfsEntry[] = [];
@@ -163,7 +163,7 @@ class NfsMount implements NetworkMount {
     const { hostname } = this.kernel.facts;
     if (this.#pending.length > 0 && !this.#batch) {
       this.#batch = { client: `${hostname}/${this.#startedWallMs}/${this.process.pid}`, number, changes: this.#pending.splice(0) };
-      // The server may have the batch when this client resumes, and recognizes it by its number.
+      // Save the batch before sending it. After a resume it's sent again under the same number, which lets the server detect the duplicate.
       this.process.checkpoint.noteWrite();
     }
     const covered = this.#pending.length > 0 ? 0 : this.#syncs.length;
@@ -257,7 +257,7 @@ class NfsMount implements NetworkMount {
 
 const connect = ({ network, clock }: Process, address: string): RpcClient => createRpcClient(network, clock, address, NFS_PORT);
 
-/** Without `given`, the daemon continues the mount in its checkpoint. */
+/** Starts the background process for a mount. Without `given`, it resumes the mount that is saved in its checkpoint. */
 function startDaemon(kernel: Kernel, target: string, given?: SavedMount): void {
   const daemon = (own: Process): Promise<number> => {
     const kept: { save?: () => SavedMount | undefined } = {};

@@ -59,7 +59,7 @@ export function createOverlay(
     return false;
   };
   const inBase = (path: string): FileStat | undefined => (isHidden(path) ? undefined : base.stat(path));
-  /** A link counts even if its target isn't in the base. */
+  /** Whether the image has this path and it hasn't been deleted. A dangling symbolic link counts too. */
   const isInBase = (path: string): boolean => !isHidden(path) && base.stat(path, { follow: false }) !== undefined;
   /** Names of mount points directly below `path`. */
   const mountNames = (given: string): string[] => {
@@ -74,7 +74,7 @@ export function createOverlay(
     if (!layer && mountNames(path).length === 0) throw new FileError('ENOENT', path);
     return { ...place, files: layer ?? upper };
   };
-  /** Makes the parents of `path` in the upper layer where the base has them. */
+  /** Prepares a write: throws if the path is read-only, and copies its parent directories from the image into the writable layer. */
   const prepare = (path: string): Place => {
     const place = placeOf(path);
     if (place.readOnly) throw new FileError('EROFS', path);

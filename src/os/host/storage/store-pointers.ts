@@ -1,4 +1,7 @@
-/** Up to stored format 6, etcd's data directory had a single file, which held only the name of a store. */
+/**
+ * Migrates etcd data directories from stored format 6 and earlier. They had a single "pointer" file, which held only the name of the store
+ * with the data.
+ */
 import type { Files } from './files.ts';
 
 const POINTER_PATH = '/wal/0000000000000000-0000000000000000.wal';
@@ -15,11 +18,11 @@ export function pointerAt(files: Files, path: string): Pointer | undefined {
   return store === undefined ? undefined : { path, store };
 }
 
-/** Replaces a pointer with files that show its store. No data is copied, so this needs no room. */
+/** Replaces a pointer file with files that are backed by its store. No data is copied, so this needs no free space. */
 export function convertPointer(files: Files, { path, store }: Pointer): void {
   const [owner, snap] = [files.stat(path)!, `${path.slice(0, -POINTER_PATH.length)}/snap`];
   if (!files.stat(snap, { follow: false })) files.makeDirectory(snap, { mode: 0o700, owner });
-  // If the user has put something there, the pointer stays, and etcd follows it when it starts.
+  // If the user has created something at these paths, keep the pointer file. etcd follows it when it starts.
   if (files.stat(snap)?.kind !== 'directory' || files.stat(`${snap}/db`, { follow: false })) return;
   files.write(`${snap}/db`, '', { mode: 0o600, owner, backedBy: { store, hasRecords: true } });
   files.write(path, '', { backedBy: { store, hasRecords: false } });

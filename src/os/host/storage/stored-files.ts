@@ -39,7 +39,7 @@ interface StoredNode {
 /** A path's new state. Without a node, the path and everything below it were deleted. */
 export type Change = readonly [path: string, node?: StoredNode];
 
-/** JSON takes six characters for a control character, and a JavaScript string holds only about 500 million. */
+/** Whether a text could exceed JavaScript's string limit (about 500 million characters) as JSON, where each control character takes six. */
 const growsTooLongAsJson = (text: string): boolean => text.length > 32 * 1024 ** 2 && /(?![\t\n\r])\p{Cc}/u.test(text);
 
 /** `before` is the file's previously stored text, so that an append can be stored as a delta. */
@@ -109,7 +109,7 @@ export function replay(tree: FileTree, [path, stored]: Change): void {
 export const recordsOf = (root: Node, isLeftOut: (path: string) => boolean): DiskImage['records'] =>
   nodesOf(root, isLeftOut).map(([key, node]) => ({ set: FILES, key, value: JSON.stringify(storedOf(node)) }));
 
-/** A disk as a saved cluster holds it: its files in format 1. */
+/** Converts a disk image to the form used in saved clusters, with one record per path (format 1) instead of a journal. */
 export function withoutJournal({ batches, records }: DiskImage): DiskImage {
   const tree = createFileTree({ nowMs: () => 0 });
   const ofFiles = records

@@ -69,7 +69,7 @@ export function withWriteBack(disk: Disk, after: (ms: number, run: () => void) =
     async remove(name) {
       const cached = cache.get(name);
       cache.delete(name);
-      // A later write-back would create the log again.
+      // Drop the unwritten batches, or a later write-back would recreate the log.
       cached?.waiting.splice(0);
       if (cached?.underWay.length) await cached.writing;
       await disk.remove(name);

@@ -1,4 +1,4 @@
-/** A cursor follows a terminal's output, so that a prompt knows its column without asking the terminal emulator. */
+/** Tracks the cursor position from a terminal's output, so that a prompt knows its column without asking the terminal emulator. */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import { characterWidth } from '#stdlib';
 

@@ -23,13 +23,16 @@ const WORD_CHARACTER = /[\p{L}\p{N}_]/u;
 // eslint-disable-next-line no-control-regex -- control characters are the language of a terminal
 const PASTE_BRACKET = /^\x1b\[20[01]~/;
 
-/** A line that is being typed remembers how many cells each character's echo took. */
+/** The line being typed: each character, and how many screen cells its echo took. */
 type Line = { readonly character: string; readonly width: number }[];
 
 const textOf = (line: Line): string => line.map(({ character }) => character).join('');
 
 export class LineDiscipline {
-  /** These four hold the input, oldest first: what a reader gave back, unedited keys, finished lines, and the line being typed. */
+  /**
+   * The next four fields hold the pending input, oldest first: text that a reader put back, unedited keys, finished lines, and the line
+   * being typed.
+   */
   #returned = '';
   #unedited = '';
   #lines: string[] = [];
@@ -93,7 +96,7 @@ export class LineDiscipline {
     else this.#unedited = text + this.#unedited;
   }
 
-  /** Acts on a Ctrl+C that came in the same batch as the command that it's meant for. */
+  /** Sends the signal for a Ctrl+C that arrived in the same batch of keys as the command that it should interrupt. */
   signalEarlyInterrupt(): void {
     const { intr } = this.host.mode();
     const keys = this.#unedited;

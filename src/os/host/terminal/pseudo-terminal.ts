@@ -42,7 +42,7 @@ function withCarriageReturns(chunk: Uint8Array | string): Uint8Array | string {
 class Device {
   size = DEFAULT_SIZE;
   isInputEnded = false;
-  /** All the input that waits to be read has come from the learner's keyboard. */
+  /** Whether all pending input came from the learner's keyboard. */
   isInputTyped = false;
   wasReadTyped = false;
   onStarved: (() => void) | undefined;
@@ -64,7 +64,9 @@ class Device {
     private job: Job,
   ) {}
 
-  /** If a shell was killed before it could hand the terminal back, fall back to its own job. */
+  /**
+   * The foreground job. If the shell that created it was killed before it could take the terminal back, that shell's own job takes over.
+   */
   get foreground(): Job {
     while (this.job.creator?.scope?.state === 'dead') this.job = this.job.creator.job;
     return this.job;
@@ -86,7 +88,7 @@ class Device {
     return this.screen.write(this.#process(chunk));
   }
 
-  /** The echo of a batch of keys is collected, so that a paste is one write. */
+  /** Buffers echoed text, so that a batch of keys, such as a paste, is echoed in one write. */
   echo(text: string): void {
     this.#echoed += this.#process(text) as string;
   }
@@ -194,7 +196,7 @@ class OpenTerminal implements Terminal {
     return this.scope?.guard(promise) ?? promise;
   }
 
-  /** Returns a function that calls `release`. The end of the process calls it otherwise. */
+  /** Registers `release` to run when the process ends. The returned function runs it early instead. */
   #hold(release: () => void): Stop {
     const letGo = this.scope?.hold('terminal', release);
     return () => {
@@ -226,7 +228,7 @@ class OpenTerminal implements Terminal {
   borrow(changes: Partial<TerminalMode>): Stop {
     const { mode, device } = this;
     const wasFullScreen = device.cursor.isOnAlternateScreen;
-    // Two programs of a pipeline can borrow at once, so each undoes only what it has changed.
+    // Remember only the settings that this call changes, because two programs in a pipeline can change the mode at the same time.
     const replaced = Object.entries(mode).filter(([name, value]) => (changes[name as keyof TerminalMode] ?? value) !== value);
     this.setMode(changes);
     return this.#hold(() => {
@@ -306,10 +308,10 @@ export interface PseudoTerminal {
 
 export interface PseudoTerminalOptions extends TerminalAbilities {
   readonly size?: TerminalSize;
-  /** The learner typed the first job's command. */
+  /** Whether the learner typed the first job's command. */
   readonly isTyped?: boolean | undefined;
   readonly commandLine?: Terminal['commandLine'];
-  /** It signals the first process and its children, unless a shell has put another job in the foreground. */
+  /** Delivers a signal to the first process and its children. It isn't called while a shell has put another job in the foreground. */
   readonly onSignal?: (signal: 'INT' | 'QUIT' | 'HUP') => void;
 }
 

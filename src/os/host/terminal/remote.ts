@@ -1,4 +1,4 @@
-/** ssh, kubectl and crictl connect their input to a command on another machine with this function. */
+/** Forwards local input to a command on another machine, for ssh, kubectl and crictl. */
 import type { Stop } from '../machine/clock.ts';
 import type { Process } from '../machine/process.ts';
 import type { TerminalSize } from '../machine/streams.ts';

@@ -25,7 +25,7 @@ const simple: Readonly<Record<string, Compute>> = {
   atan2: (y, x) => Math.atan2(numberOf(y), numberOf(x)),
 };
 
-/** In mawk and BusyBox, a start before the first character doesn't shorten the result. */
+/** Implements `substr`. As in mawk and BusyBox, a start position below 1 counts as 1, and doesn't reduce the length. */
 function substring(text: string, [from, count = Infinity]: readonly number[]): string {
   const start = Math.max(0, Math.trunc(from!) - 1);
   return text.slice(start, start + Math.max(0, Math.trunc(count)));
@@ -99,7 +99,7 @@ export async function callBuiltin(run: RunningAwk, name: string, args: readonly 
       return world.close(textOf(first));
     case 'system':
       return world.runCommand(textOf(first));
-    // Output is never held back.
+    // Output isn't buffered, so there's nothing to flush.
     case 'fflush':
       return 0;
     case 'systime':

@@ -128,7 +128,7 @@ export class ExpressionParser {
   private get startsOperand(): boolean {
     const { kind } = this.token;
     if (['number', 'string', 'regex', 'name', 'function'].includes(kind)) return true;
-    // A sign is an operator here: `a -1` subtracts.
+    // `+` and `-` don't start a concatenated operand, because `a -1` is a subtraction.
     return this.is('$', '!', '(', '++', '--');
   }
 

@@ -14,7 +14,7 @@ const MAWK_REASONS: readonly (readonly [glibc: RegExp, mawk: string])[] = [
   [/^Unmatched \[|^Invalid (regular|character class|collation)/, 'bad class -- [], [^] or ['],
 ];
 
-/** Returns a function that compiles a pattern. `where` is the place in mawk's message. It throws UsageError. */
+/** Returns a function that compiles a pattern, or throws UsageError. `where` is the location for mawk's error message, such as `line 3`. */
 export function awkCompiler(regexps: Regexps, isBusybox: boolean): (source: string, where?: string) => Pattern {
   const kept = new Map<string, Pattern>();
   return (source, where = 'run time error') => {

@@ -9,7 +9,9 @@ export interface RunningAwk {
   readonly state: AwkState;
   readonly world: AwkWorld;
   value(expression: Expression): Promise<Value>;
-  /** Evaluates the index or the subscripts of a target, so that reading and then writing it has their side effects once. */
+  /**
+   * Evaluates an assignment target's field index or subscripts in advance, so that their side effects happen only once in `a[i++] += 1`.
+   */
   locate(target: Expression): Promise<Expression>;
   assign(target: Expression, value: Value): Promise<void>;
   /** An expression as a regular expression. */

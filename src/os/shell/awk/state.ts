@@ -11,7 +11,7 @@ type Slot = Value | Map<string, Value>;
 
 /** How deep functions may call each other. */
 const CALL_DEPTH_MAX = 20_000;
-/** The most that the arrays of a program hold together, in UTF-16 units. Each element also counts `ELEMENT_LENGTH`. */
+/** The size limit for all of a program's arrays together, in UTF-16 units. Each element adds an overhead of `ELEMENT_LENGTH`. */
 const ARRAYS_LENGTH_MAX = 128 * 1024 ** 2;
 const ELEMENT_LENGTH = 128;
 
@@ -35,7 +35,7 @@ export class AwkState {
   private readonly frames: Map<string, Slot>[] = [];
   private record = '';
   private fields: string[] = [];
-  /** In BusyBox, a field that no record has had yet is unset, and so also equals 0. */
+  /** The most fields that any record has had so far. In BusyBox, a field beyond that is unset, so it equals both "" and 0. */
   private mostFields = 0;
   /** How much was put into arrays since they were last measured. */
   private storedLength = 0;

@@ -4,7 +4,7 @@ import { formatWithoutEscapes } from '../printf.ts';
 /** Text from a field or from `getline`. It compares as a number if it looks like one. */
 export class InputText {
   readonly isNumber: boolean;
-  /** To mawk, a number with a carriage return after it is text. */
+  /** `allowsReturn` is whether a number may be followed by a carriage return. mawk treats that as text. */
   constructor(
     readonly text: string,
     allowsReturn: boolean,
@@ -22,7 +22,9 @@ export function numberOf(value: Value): number {
   return Number(/^\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?/.exec(text)?.[0] ?? 0);
 }
 
-/** printf reads numbers more precisely than awk holds them, so it needs enough digits to round 2.675 as the stored value. */
+/**
+ * Formats a number with 40 digits for printf, which parses it again. With fewer, 2.675 (stored as 2.67499…) would be rounded the wrong way.
+ */
 export const exactDigits = (value: number): string => (Object.is(value, -0) ? '-0' : value.toPrecision(40));
 
 export const NUMBER_FORMAT = '%.6g';

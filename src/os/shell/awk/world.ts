@@ -16,7 +16,7 @@ import { AwkError } from './syntax.ts';
 import { unescaped } from './tokens.ts';
 import { numberOf, textOf } from './values.ts';
 
-/** A file or a pipe stays open under its name. Closing a pipe returns its command's exit code. */
+/** An open file or pipe, which awk refers to by name. A pipe's `close` returns its command's exit code. */
 interface Stream<End> {
   readonly end: End;
   readonly close?: () => Promise<number>;
@@ -77,12 +77,12 @@ export class AwkWorld {
   }
 
   async runCommand(command: string, streams: ChildOptions = {}): Promise<number> {
-    // One process is the shell, and the other is its command.
+    // Charge the time for starting two processes: the shell and its command.
     await this.pace.spend(2 * UNITS_PER_PROCESS);
     return runProgram(this.process, this.programs, ['sh', '-c', fromByteString(command)], { ...streams, isOneOfMany: true });
   }
 
-  /** RS is one byte, a regular expression, or empty for paragraphs. */
+  /** Reads one record. The separator RS is one byte, a regular expression, or empty for paragraphs. */
   private async readRecord(records: RecordReader): Promise<string | undefined> {
     const separator = textOf(this.state.get('RS'));
     if (separator.length === 1) return (await records.read(separator))?.text;

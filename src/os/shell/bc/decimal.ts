@@ -78,7 +78,7 @@ export function squareRoot(value: Decimal, wantedScale: number): Decimal {
   const scale = Math.max(wantedScale, value.scale);
   const square = digitsAt(value, 2 * scale);
   if (square === 0n) return wholeDecimal(0);
-  // Newton's method descends to the root from any start above it.
+  // Newton's method, starting above the root so that each step decreases until it's reached.
   let root = tenTo(Math.ceil(String(square).length / 2));
   for (let next = (root + square / root) / 2n; next < root; next = (root + square / root) / 2n) root = next;
   return { digits: root, scale };

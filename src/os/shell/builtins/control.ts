@@ -76,7 +76,10 @@ async function refuseSource(name: string, path: string, { code }: FileError, she
   );
 }
 
-/** A name without a slash is looked up in PATH first. The lab's programs have no text to read. */
+/**
+ * Resolves the file for `source`. A name without a slash is looked up in PATH first, skipping the lab's built-in programs, whose files
+ * contain no script.
+ */
 function findSourced(name: string, { state, place: { files, cwd, path = '' } }: RunningShell): string {
   const candidates =
     name.includes('/') || !isShoptOn(state, 'sourcepath', true)
@@ -96,7 +99,8 @@ async function source(name: string, args: readonly string[], shell: RunningShell
   const hasArguments = state.positional === rest;
   state.sources++;
   try {
-    // A well-known image's own scripts are programs in the lab, so there is nothing to read.
+    // Sourcing one of an image's own scripts succeeds without doing anything, because the lab implements them as programs with no script
+    // text.
     const isProgram = (): boolean => executableKey(shell.host.process.files.readText(path)) !== undefined;
     if (shell.host.programs.unknownCommand && SCRIPT_LIBRARY.test(path) && path.startsWith('/') && isProgram()) return 0;
     const reader = descriptorOfPath(path) === 0 ? readerOf(shell.io, 0) : openForReading(shell.files, findSourced(path, shell));

@@ -34,7 +34,7 @@ export async function printFunction(name: string, shell: RunningShell): Promise<
 const sortedVariables = ({ variables }: ShellState): [string, Variable][] =>
   [...variables].filter(([name]) => isName(name)).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** `export` and `readonly` never make a variable local. */
+/** Whether a builtin makes its variables local inside a function. `export` and `readonly` don't. */
 const isScoped = (command: string): boolean => command !== 'export' && command !== 'readonly';
 
 /** Implements `set` or `declare` without arguments. */
@@ -84,7 +84,7 @@ function declareFunctions({ command, on, off }: Declaration, words: readonly str
   });
 }
 
-/** Gives a variable the attributes that decide how values are stored in it. It returns the error, if there is one. */
+/** Sets the variable's type attributes in `on` and clears those in `off`. Returns an error message if the change isn't allowed. */
 export function changeType(variable: Variable, on: string, off = ''): string | undefined {
   const { value, isAssociative } = variable;
   if (value instanceof Map) {
@@ -103,7 +103,7 @@ export function changeType(variable: Variable, on: string, off = ''): string | u
   return undefined;
 }
 
-/** Returns the variable that a declaration means, and creates it if necessary. */
+/** Returns the variable that a declaration refers to, and creates it if necessary. */
 export function declaredVariable(state: ShellState, { command, on, off }: Declaration, name: string): Variable {
   if (isScoped(command) && !on.includes('g')) makeLocal(state, name);
   const target = (on + off).includes('n') ? name : targetOf(state, name);

@@ -18,7 +18,7 @@ const printStack = (shell: RunningShell): Promise<number> =>
       .join(' '),
   ]);
 
-/** Calls `use` with the place in the stack that `+N` or `-N` names. */
+/** Calls `use` with the stack index that `+N` or `-N` refers to. */
 function withIndex(shell: RunningShell, command: string, word: string, use: (index: number) => Promise<number>): Promise<number> {
   if (!/^[-+]\d+$/.test(word))
     return refuseUsage(shell, command, `${word}: invalid ${/^[-+]/.test(word) ? 'number' : command === 'dirs' ? 'option' : 'argument'}`);

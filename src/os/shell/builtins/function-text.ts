@@ -46,7 +46,7 @@ function commandText(node: PipelineNode | AndOr | CompoundList, source: string, 
 
 export function functionText({ name, node, body, script }: ShellFunction): string {
   const { pos, end } = node;
-  // The text of a here-document lies outside of its command, and only the parser's own printer finds it.
+  // Use the parser's own printer for a function with a here-document, whose text lies outside its command's source range.
   if (/[^<]<<[^<]/.test(script.text.slice(pos, end)))
     return print({
       type: 'Script',

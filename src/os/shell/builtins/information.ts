@@ -25,7 +25,7 @@ export const help: BuiltinBody = (options, shell) => {
   );
 };
 
-/** Builtins can't be disabled here, so all of them are enabled already. */
+/** The `enable` builtin. Builtins can't be disabled here, so all are always enabled. */
 export const enable: BuiltinBody = ({ operands, has }, shell) =>
   operands.length === 0 || has('p')
     ? printLines(
@@ -34,7 +34,7 @@ export const enable: BuiltinBody = ({ operands, has }, shell) =>
       )
     : forEachOperand(operands, (name) => (shell.host.builtins.has(name) ? 0 : refuse(shell, 'enable', `${name}: not a shell builtin`)));
 
-/** The shell searches PATH for every command, so its table is always empty. */
+/** The `hash` builtin. This shell doesn't cache command locations, so the table is always empty. */
 export const hash: BuiltinBody = ({ operands, sequence, has }, shell) => {
   const { dialect, functions, options } = shell.state;
   if (options['hashall'] === false) return refuse(shell, 'hash', 'hashing disabled');

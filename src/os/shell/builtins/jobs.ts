@@ -105,7 +105,7 @@ function refuseWait(shell: RunningShell, word: string): Promise<number> | number
   return fail(shell, 'wait', { bash: `\`${word}': not a pid or valid job spec`, dash: `Illegal number: ${word}` });
 }
 
-/** Always waits until the job exits, so `-f` changes nothing. */
+/** The `wait` builtin. It always waits until the job exits, so `-f` has no effect. */
 const wait: BuiltinBody = async ({ has, value, operands }, shell) => {
   const { jobs, variables } = shell.state;
   const pidVariable = value('p');
@@ -128,7 +128,7 @@ const wait: BuiltinBody = async ({ has, value, operands }, shell) => {
   return typeof result === 'string' ? 128 + SIGNAL_NUMBERS[result]! : result;
 };
 
-/** ash doesn't name the builtin in these messages. */
+/** Prints an error of `kill` and returns its status. ash omits the builtin's name from the message. */
 async function refuseKill(shell: RunningShell, words: DialectMessage, dashStatus = 2): Promise<number> {
   const { dialect } = shell.state;
   await shell.complain(words, dialect === 'ash' ? undefined : 'kill');
@@ -190,7 +190,7 @@ async function kill(args: readonly string[], shell: RunningShell): Promise<numbe
   return refuseKill(shell, { bash, dash: `Illegal number: ${invalid}`, ash: `invalid number '${invalid}'` });
 }
 
-/** With `-h`, a job stays listed. The shell never sends HUP to a running job. */
+/** The `disown` builtin. With `-h`, the job stays listed and nothing else changes, because this shell never sends HUP to a running job. */
 const disown: BuiltinBody = ({ has, operands }, shell) => {
   const all = shell.state.jobs.filter(({ state }) => !has('r') || state === 'running').map(({ id }) => `%${id}`);
   return forEachOperand(operands.length > 0 ? operands : has('a') || has('r') ? all : ['%'], (word) => {

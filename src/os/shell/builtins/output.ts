@@ -11,7 +11,7 @@ import { invalidName, loadPart, refuse, refuseUsage, withOptions, type BuiltinBo
 
 const importDate = () => import('../date/format.ts');
 
-/** As a time, -1 means now, and -2 the start of the shell. */
+/** Returns the formatter for printf's `%(…)T`, where the time -1 means now, and -2 the shell's start. */
 async function timeFormatter(shell: RunningShell): Promise<(seconds: number, format: string) => string> {
   const { formatDate } = await loadPart(shell, importDate);
   const { clock } = shell.host.process;
@@ -20,7 +20,7 @@ async function timeFormatter(shell: RunningShell): Promise<(seconds: number, for
     formatDate(seconds === -1 ? clock.wallMs() : seconds === -2 ? startMs : new Date(seconds * 1000).getTime() || 0, format);
 }
 
-/** The parts of a format that only bash understands. */
+/** For each dialect, the printf directives and escapes that bash supports but that dialect doesn't. */
 const FOREIGN_FORMATS = { bash: undefined, dash: /%[-\d]*q|%l+[diux]|\\[xuU](?=\p{AHex})/u, ash: /%[-\d]*q|%[-\d]+b|\\[uU](?=\p{AHex})/u };
 
 const printf: BuiltinBody = async ({ values, operands }, shell) => {
@@ -44,7 +44,10 @@ const printf: BuiltinBody = async ({ values, operands }, shell) => {
 
 const strictPrintf = withOptions('printf', { bash: 'v:', dash: '', ash: '*' }, printf);
 
-/** bash and dash parse a format such as `--- %s` as an option. */
+/**
+ * Runs printf. A format that starts with `-`, such as `--- %s`, is an invalid option in bash and dash, unless the cluster tolerates
+ * mistakes.
+ */
 async function runPrintf(args: readonly string[], shell: RunningShell): Promise<number> {
   const looksLikeOption = /^-(?!v|-?$|-help$)/.test(args[0] ?? '');
   const isFormat = looksLikeOption && (shell.state.dialect === 'ash' || (await shell.tolerate('a printf format that starts with "-"')));
@@ -52,7 +55,7 @@ async function runPrintf(args: readonly string[], shell: RunningShell): Promise<
 }
 
 async function test(name: 'test' | '[', args: readonly string[], shell: RunningShell): Promise<number> {
-  // ash names neither the script nor the builtin here.
+  // ash prints this error without the script's or the builtin's name.
   const fail = async (words: DialectMessage): Promise<number> => {
     if (shell.state.dialect === 'ash') await shell.writer(2).write(`${shell.host.process.name}: ${messageFor(words, 'ash')}\n`);
     else await shell.complain(words, name);

@@ -34,7 +34,7 @@ interface RecordFormat {
 
 const isContinuationByte = (byte = 0): boolean => (byte & 0xc0) === 0x80;
 
-/** Adds bytes up to the delimiter or the count, and gives the rest back. It returns 1 at the end of the input. */
+/** Appends input to `bytes` up to the delimiter or the count, and pushes the rest back to the reader. Returns 1 at the end of the input. */
 export async function readInto(bytes: number[], reader: SharedReader, format: RecordFormat, signal?: AbortSignal): Promise<number> {
   let [left, total, isEscaped] = [format.count ?? Infinity, 0, false];
   while (left > 0) {
@@ -121,7 +121,7 @@ function splitRecord(text: string, ifs: string, count: number, isRaw: boolean): 
     const start = at;
     while (at < text.length && !ifs.includes(text[at]!)) at += text[at] === '\\' && !isRaw ? 2 : 1;
     let end = at;
-    // Blanks around another separator belong to it.
+    // Skip one separator: at most one non-blank IFS character, plus the IFS whitespace around it.
     skipBlanks();
     if (at < text.length && ifs.includes(text[at]!)) at++;
     skipBlanks();

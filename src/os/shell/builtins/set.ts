@@ -5,7 +5,10 @@ import type { ShellState } from '../state.ts';
 import { invalidOption, printLines, refuse, refuseUsage, warnOfNoEffect } from './builtin.ts';
 import { listVariables } from './declare.ts';
 
-/** Changing one of these prints a warning. An error would end a script that the real shell runs. */
+/**
+ * Options that the lab doesn't implement. Changing one only prints a warning, because an error would end a script that works in a real
+ * shell.
+ */
 const WITHOUT_EFFECT = /^(debug|emacs|ignoreeof|interactive.*|keyword|nolog|notify|onecmd|posix|privileged|stdin|vi)$/;
 
 export async function changeOption(shell: RunningShell, name: string, isOn: boolean): Promise<void> {

@@ -8,14 +8,14 @@ const words = (text: string): string[] => text.split(/\s+/);
 
 const ON_BY_DEFAULT = words(`checkwinsize cmdhist complete_fullquote extquote force_fignore globasciiranges globskipdots hostcomplete
   interactive_comments patsub_replacement progcomp promptvars sourcepath`);
-/** The lab honors these options. Each of the others behaves either as if it were always on, or always off. */
+/** The `shopt` options that the lab implements. All others behave as if they were always on or always off. */
 export const EFFECTIVE_SHOPTS = words(`dotglob expand_aliases failglob globstar inherit_errexit lastpipe nocaseglob nocasematch nullglob
   patsub_replacement shift_verbose sourcepath xpg_echo`);
 const ALWAYS_ON = [...ON_BY_DEFAULT, 'checkhash', 'extglob', 'histappend'];
 const ALWAYS_OFF = words(`assoc_expand_once cdable_vars cdspell checkjobs compat31 compat32 compat40 compat41 compat42 compat43 compat44
   direxpand dirspell execfail extdebug gnu_errfmt histreedit histverify huponexit lithist localvar_inherit localvar_unset login_shell
   mailwarn no_empty_cmd_completion noexpand_translation progcomp_alias restricted_shell varredir_close`);
-/** bash lists `autocd` out of order. */
+/** All `shopt` options in bash's order, which is alphabetical except that `autocd` comes first. */
 const SHOPTS = ['autocd', ...new Set([...EFFECTIVE_SHOPTS, ...ALWAYS_ON, ...ALWAYS_OFF].sort())];
 
 async function changeShopt(shell: RunningShell, name: string, isOn: boolean): Promise<void> {
@@ -82,7 +82,7 @@ export const umask: BuiltinBody = async ({ has, operands: [mode] }, shell) => {
   ]);
 };
 
-/** The limits of a container, by bash's letters. */
+/** A container's resource limits, by their option letter in bash's `ulimit`. */
 const LIMITS = new Map<string, readonly [about: string, unit: string, soft?: number, hard?: number]>([
   ['c', ['core file size', 'blocks']],
   ['d', ['data seg size', 'kbytes']],

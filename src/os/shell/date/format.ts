@@ -30,7 +30,7 @@ const SHORTHANDS: Readonly<Record<string, string>> = {
   X: '%T',
 };
 
-/** A number comes with its usual width and filler. */
+/** The value of one conversion: text, or a number with its default width and padding character. */
 type Field = string | undefined | readonly [value: number, width: number, filler?: string];
 
 const dayOfYear = (date: Date): number => Math.round((date.getTime() - new Date(date).setUTCMonth(0, 1)) / DAY_MS);
@@ -81,7 +81,7 @@ function fieldsOf(ms: number): Readonly<Record<string, Field>> {
   };
 }
 
-/** An unknown conversion is printed as it stands. */
+/** Formats a time like strftime. An unknown conversion is printed unchanged. */
 export function formatDate(ms: number, format: string): string {
   const fields = fieldsOf(ms);
   let length = 0;

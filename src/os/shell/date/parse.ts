@@ -69,7 +69,10 @@ function offsetOf([number = '1', unit = '', ago]: readonly (string | undefined)[
   return seconds ? { offsetMs: count * seconds * 1000 } : { offsetMonths: unit === 'year' ? 12 * count : count };
 }
 
-/** The first form that matches and makes sense is taken. As in GNU date, a signed number right after a time is its zone. */
+/**
+ * The patterns for the parts of a date. The first one that matches and gives a valid value is used. As in GNU date, a signed number right
+ * after a time is its zone.
+ */
 const FORMS: readonly (readonly [RegExp, (groups: readonly (string | undefined)[], known: Parts) => Parts | undefined])[] = [
   [/^(\d+)-(\d\d?)-(\d+)(?:t(?=\d))?/, ([year, month, day]) => dayOf(year, Number(month), day)],
   [/^(\d{4})\/(\d\d?)\/(\d+)/, ([year, month, day]) => dayOf(year, Number(month), day)],
@@ -122,7 +125,7 @@ function parseDate(text: string, nowMs: number): number {
   return date.setUTCMonth(date.getUTCMonth() + offsetMonths) + (offsetMs ?? 0) - zoneMs;
 }
 
-/** Text in parentheses is a comment. */
+/** Lowercases a date, collapses its whitespace and removes comments, which are in parentheses. */
 const simplified = (text: string): string =>
   text
     .toLowerCase()
