@@ -132,7 +132,7 @@ export const daemonsetController: ManagerController = defineController({
         const status = daemonsetStatus(daemonset, nodes.lister.list(), owned, hash, now);
         if (!deepEqual(status, daemonset.status ?? {})) {
           await client.updateStatus(resources.daemonsets, { ...daemonset, status }).catch((error: unknown) => {
-            // After a conflict, the watch delivers the newer version and triggers another sync.
+            // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
             if (!isConflict(error) && !isNotFound(error)) throw error;
           });
         }

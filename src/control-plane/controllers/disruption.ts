@@ -68,7 +68,7 @@ class Counting {
     return waitMs === undefined ? undefined : { requeueAfterMs: waitMs + 1 };
   }
 
-  /** If the expected pod count is unknown, no disruptions are allowed. */
+  /** Allows no disruptions and records a warning, for a budget whose expected pod count can't be computed. */
   private async giveUp(budget: PodDisruptionBudget, message: string): Promise<undefined> {
     const { clock, events } = this.context;
     const why = `Failed to calculate the number of expected pods: ${message}`;
@@ -91,7 +91,9 @@ class Counting {
   }
 }
 
-/** A key names a budget or, with the prefix `pod:`, a pod whose DisruptionTarget condition may be stale. */
+/**
+ * The disruption controller. A queue key names a budget or, with the prefix `pod:`, a pod whose DisruptionTarget condition may be stale.
+ */
 export const disruptionController: ManagerController = defineController({
   name: 'disruption-controller',
   eventSource: 'controllermanager',
@@ -106,7 +108,7 @@ export const disruptionController: ManagerController = defineController({
       const stale = untilStaleMs(pod, clock.wallMs()) === undefined ? [] : [`${POD}${objectKey(pod)}`];
       return [...found.map(objectKey), ...stale];
     };
-    /** Scaling an owner changes a budget's expected pod count. */
+    /** Returns the budgets to recompute when a workload is scaled, because that changes their expected pod count. */
     const concernedBySize = (owner: KubeObject & { spec?: { replicas?: number } }, old?: typeof owner): string[] =>
       old && old.spec?.replicas === owner.spec?.replicas
         ? []

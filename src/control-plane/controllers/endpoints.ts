@@ -24,7 +24,7 @@ function addressOf(pod: Pod, service: Service): Address {
   };
 }
 
-/** The subsets of a Service: pods with the same ports together, ready and not ready apart. */
+/** Builds a Service's Endpoints subsets. Pods with the same ports share a subset, which lists ready and unready addresses separately. */
 function planSubsets(service: Service, pods: readonly Pod[]): Subset[] {
   const subsets = new Map<string, { ports: Subset['ports']; addresses: Address[]; notReadyAddresses: Address[] }>();
   for (const pod of pods.slice(0, MAX_ADDRESSES)) {
@@ -35,7 +35,7 @@ function planSubsets(service: Service, pods: readonly Pod[]): Subset[] {
       protocol,
       ...(appProtocol ? { appProtocol } : {}),
     }));
-    // A headless Service without ports has endpoints all the same.
+    // Skip a pod that has none of the Service's ports, unless the Service is headless and declares no ports.
     if (!ports.length && (service.spec?.ports?.length || service.spec?.clusterIP !== 'None')) continue;
     const key = JSON.stringify(ports);
     const subset = subsets.get(key) ?? { ports, addresses: [], notReadyAddresses: [] };

@@ -77,7 +77,7 @@ export function mirroredSlices(endpoints: Endpoints, existing: readonly Endpoint
   });
 }
 
-/** A key names both an Endpoints object and its Service. */
+/** The mirroring controller. A queue key is the `namespace/name` that an Endpoints object and its Service share. */
 export const endpointSliceMirroringController: ManagerController = defineController({
   name: 'endpointslice-mirroring-controller',
   account: 'endpointslicemirroring-controller',

@@ -20,7 +20,7 @@ const SERVICE_NAME = 'kubernetes.io/service-name';
 const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 const CONTROLLER = 'endpointslice-controller.k8s.io';
 const MAX_ENDPOINTS = 100;
-/** Pod changes are batched for this long, so that a rollout doesn't cause one slice update per pod. */
+/** How long pod changes are batched, so that a rollout doesn't cause one slice update per pod. */
 const BATCH_MS = 20;
 
 function endpointOf(pod: Pod, service: Service, node: Node | undefined, hints?: Hints): Endpoint {
@@ -47,7 +47,7 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined, hints?: 
   } as Endpoint;
 }
 
-/** `remove` has slice names. */
+/** The slices to create and update, and the names of those to delete. */
 export interface SlicePlan {
   readonly create: readonly EndpointSlice[];
   readonly update: readonly EndpointSlice[];
@@ -87,7 +87,10 @@ const portsKey = (slice: EndpointSlice): string =>
   );
 const addressOf = (endpoint: Endpoint): string => endpoint.addresses[0] ?? '';
 
-/** Minimizes writes: endpoints stay in their slice, and existing slices are filled before new ones are created. */
+/**
+ * Plans a Service's slices with as few writes as possible: endpoints stay in their slice, and existing slices are filled before new ones
+ * are created.
+ */
 export function planSlices(
   service: Service,
   pods: readonly Pod[],
@@ -96,7 +99,7 @@ export function planSlices(
   hints?: Hints,
 ): SlicePlan {
   const groups = groupByPorts(service, pods, nodeOf, hints);
-  // A Service without pods keeps one empty slice, so that its watchers know that it has none.
+  // Keep one empty slice for a Service without pods, so that watchers can tell that it has no endpoints.
   if (!groups.size) groups.set('[]', { ports: [], endpoints: [] });
   const create: EndpointSlice[] = [];
   const update: EndpointSlice[] = [];
@@ -129,7 +132,7 @@ export function planSlices(
     for (; rest.length; rest.splice(0, MAX_ENDPOINTS)) create.push(sliceOf(service, ports, rest.slice(0, MAX_ENDPOINTS)));
     if (isOnlyEmpty && !contents.length) create.push(sliceOf(service, ports, []));
   }
-  // A slice that is no longer needed takes the place of a new one, so that watchers see the change in one step.
+  // Reuse an obsolete slice instead of deleting it and creating another, so that watchers see the change in one update.
   const remove: string[] = [];
   for (const { metadata, addressType } of existing.filter((slice) => !kept.has(slice.metadata.name))) {
     const isOwn = metadata.ownerReferences?.some(({ uid }) => uid === service.metadata.uid);
@@ -233,7 +236,7 @@ export const endpointSliceController: ManagerController = defineController({
       ],
       async reconcile(key) {
         const service = services.lister.get(key);
-        // The garbage collector removes a deleted Service's slices.
+        // For a deleted Service, only forget the local state. The garbage collector removes its slices.
         if (!service) triggerTimes.forget(key);
         if (!service || !isTopologyAware(service)) said.delete(key);
         if (!service || service.metadata.deletionTimestamp || !hasSelector(service)) return undefined;

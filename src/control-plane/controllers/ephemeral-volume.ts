@@ -5,7 +5,7 @@ import { defineController, resources, watchObjects } from '#client';
 import { errorMessage } from '#stdlib';
 import type { ManagerController } from './manager/settings.ts';
 
-/** Returns pairs of volume name and claim. */
+/** Builds the claims for a pod's generic ephemeral volumes, as pairs of volume name and claim. */
 export function ephemeralClaims(pod: Pod): [string, PersistentVolumeClaim][] {
   return (pod.spec?.volumes ?? []).flatMap(({ name, ephemeral }) => {
     const template = ephemeral?.volumeClaimTemplate;
@@ -25,7 +25,7 @@ export function ephemeralClaims(pod: Pod): [string, PersistentVolumeClaim][] {
 
 const hasEphemeral = (pod: Pod): boolean => !pod.metadata.deletionTimestamp && ephemeralClaims(pod).length > 0;
 
-/** The queue holds pod keys. */
+/** The ephemeral volume controller. Its queue holds pod keys. */
 export const ephemeralVolumeController: ManagerController = defineController({
   name: 'ephemeral-volume-controller',
   eventSource: 'ephemeral_volume',

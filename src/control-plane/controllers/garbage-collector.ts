@@ -31,7 +31,7 @@ const monitorKey = ({ group, plural }: { group: string; plural: string }): strin
 /** Manages the informers for all monitored resources, and looks up owners and dependents across them. */
 function monitors(context: ManagerContext) {
   const monitored = new Map<string, Monitored>();
-  /** The same entries by `group/kind`, for resolving owner references. */
+  /** The monitored resources by `group/kind`, for resolving owner references. */
   const byKind = new Map<string, Monitored>();
   const keyOf = (resource: Resource<KubeObject>, object: KubeObject): string => `${monitorKey(resource)} ${objectKey(object)}`;
   const dependentsOf = (uid: string): { resource: Resource<KubeObject>; object: KubeObject }[] =>
@@ -39,7 +39,7 @@ function monitors(context: ManagerContext) {
       informer.lister.byIndex(OWNER_INDEX, uid).map((object) => ({ resource, object })),
     );
   const watch = (resource: Resource<KubeObject>, queue: WorkQueue, isNewKind: boolean): void => {
-    // An owner of a new kind may have been deleted before discovery found that kind.
+    // Recheck the objects whose owner is of the new kind, because that owner may have been deleted before discovery found the kind.
     if (isNewKind)
       for (const each of monitored.values())
         for (const object of each.informer.lister.list())
@@ -65,7 +65,7 @@ function monitors(context: ManagerContext) {
       },
       deleted(object) {
         for (const dependent of dependentsOf(object.metadata.uid ?? '')) queue.add(keyOf(dependent.resource, dependent.object));
-        // An owner in foreground deletion may have been waiting for this dependent.
+        // Queue the owners that are in foreground deletion, because they may have been waiting for this dependent.
         for (const owner of object.metadata.ownerReferences ?? []) {
           const found = ownerOf(owner, object.metadata.namespace);
           if (found?.object && isDeletingDependents(found.object)) queue.add(keyOf(found.monitor.resource, found.object));
@@ -160,7 +160,10 @@ class Collector {
         if (!dependent.object.metadata.deletionTimestamp) queue?.add(this.graph.keyOf(dependent.resource, dependent.object));
   }
 
-  /** Returns true if the object must be requeued, because the deletion of an uncached owner could be missed. */
+  /**
+   * Deletes, unlinks or finalizes one object as its owners require. Returns true if it must be requeued, because the deletion of an
+   * uncached owner could be missed.
+   */
   async collect(resource: Resource<KubeObject>, object: KubeObject, queue: WorkQueue | undefined): Promise<boolean> {
     if (isOrphaning(object) || isDeletingDependents(object)) {
       await (isOrphaning(object) ? this.orphanDependents(resource, object) : this.finishForeground(resource, object, queue));
@@ -186,7 +189,7 @@ class Collector {
   }
 }
 
-/** Keys are `group/plural namespace/name`. The special key `resources` refreshes discovery. */
+/** The garbage collector. Queue keys are `group/plural namespace/name`, and the special key `resources` refreshes discovery. */
 export const garbageCollectorController: ManagerController = defineController({
   name: 'garbage-collector-controller',
   account: 'generic-garbage-collector',
@@ -200,7 +203,7 @@ export const garbageCollectorController: ManagerController = defineController({
       const { resources: served, failures } = await preferredResources(client);
       const hasDiscovered = graph.monitored.size > 0;
       const isServed = (key: string): boolean => served.some((resource) => monitorKey(resource) === key);
-      // A group that did not answer may still be there.
+      // Only stop monitoring missing resources if discovery was complete, because a group that didn't respond may still exist.
       if (failures.length === 0) for (const [key, { resource }] of graph.monitored) if (!isServed(key)) graph.unwatch(resource);
       for (const resource of served) {
         const isCollected =

@@ -1,6 +1,6 @@
 /**
- * The provisioner of the class `standard` (rancher.io/local-path): a directory on the node the scheduler chose, for each claim. A real
- * cluster of this kind runs it as a Deployment; here it is a part of kube-controller-manager, under the binder's account.
+ * The provisioner for the StorageClass `standard` (rancher.io/local-path). It gives each claim a directory on the node that the scheduler
+ * chose. Real clusters run it as a Deployment, but here it's part of kube-controller-manager and uses the volume binder's service account.
  */
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '#api';
 import { isAlreadyExists, isNotFound } from '#apimachinery';
@@ -17,14 +17,14 @@ import {
 import { mistakeWarning } from '#releases';
 import type { ManagerController } from './manager/settings.ts';
 
-/** The provisioner's name, and where its directories are. */
+/** The provisioner's name in StorageClasses. */
 const LOCAL_PATH = 'rancher.io/local-path';
 const ROOT = '/var/local-path-provisioner';
 /** The host path provisioners of other local clusters. They don't need a selected node. */
 const HOST_PATH: readonly string[] = ['k8s.io/minikube-hostpath', 'docker.io/hostpath', 'microk8s.io/hostpath'];
 const isOurs = (provisioner = ''): boolean => provisioner === LOCAL_PATH || HOST_PATH.includes(provisioner);
 
-/** Without a node, the volume is a separate directory on each node, as in a multi-node minikube. */
+/** Builds the volume for a claim. Without a `node`, the volume is a separate directory on each node, as in a multi-node minikube. */
 function localVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, node: string | undefined): PersistentVolume {
   const { name, namespace = '', uid = '' } = claim.metadata;
   const hostPath = { path: `${ROOT}/pvc-${uid}_${namespace}_${name}`, type: 'DirectoryOrCreate' } as const;
@@ -34,7 +34,7 @@ function localVolume(claim: PersistentVolumeClaim, storageClass: StorageClass, n
   return provisionedVolume(claim, storageClass, { hostPath, nodeAffinity }, { 'local.path.provisioner/selected-node': node });
 }
 
-/** The lab's own class also stands in for minikube's, which has the same name and accepts ReadWriteMany. */
+/** The lab's own StorageClass. It accepts ReadWriteMany, like minikube's class of the same name. */
 const LAB_CLASS = 'standard';
 const NO_BLOCK = `${LOCAL_PATH} does not support block volume provisioning`;
 

@@ -22,7 +22,7 @@ import {
 import { nodeReference } from './node-lifecycle/reference.ts';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 
-/** Pods of a node that is no longer Ready are not Ready either: Services stop sending to them. */
+/** Marks the pods of an unready node as not Ready, so that Services stop routing traffic to them. */
 async function markPodsNotReady({ client, clock, events }: ManagerContext, pods: readonly Pod[]): Promise<void> {
   for (const pod of pods) {
     const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
@@ -47,7 +47,7 @@ async function markPodsNotReady({ client, clock, events }: ManagerContext, pods:
 /** Tracks node and zone health between passes, and updates node conditions and taints. */
 class NodeMonitor {
   private readonly health: Map<string, NodeHealth>;
-  /** Ready status seen last, to notice transitions. */
+  /** Each node's last seen Ready status, for detecting transitions. */
   private readonly ready: Map<string, string>;
   private readonly known: Map<string, Node>;
   private readonly zoneStates: Map<string, ZoneState>;
@@ -134,7 +134,7 @@ class NodeMonitor {
   /** Whether the zone's rate lets one more node be tainted NoExecute now. */
   private mayEvict(node: Node): boolean {
     const zones = this.zones();
-    // If every zone looks down, it's more likely that the control plane is partitioned.
+    // Evict nothing if every zone looks down, because it's more likely that the control plane is partitioned.
     if ([...zones.values()].every((members) => zoneStateOf(members) === 'FullDisruption')) return false;
     const zone = zoneOf(node);
     const members = zones.get(zone) ?? [];

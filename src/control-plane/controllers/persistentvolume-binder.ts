@@ -1,4 +1,7 @@
-/** persistentvolume-binder-controller: binds claims to volumes, releases the volumes of claims that are gone, asks provisioners for more. */
+/**
+ * persistentvolume-binder-controller: binds claims to volumes, releases the volumes of deleted claims, and asks provisioners for new
+ * volumes.
+ */
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type StorageClass } from '#api';
 import { isConflict, isNotFound, objectKey } from '#apimachinery';
 import type { ManagerController } from './manager/settings.ts';
@@ -35,7 +38,7 @@ async function ignoreStaleWrite(write: Promise<unknown>): Promise<void> {
   try {
     await write;
   } catch (error) {
-    // After a conflict, the watch delivers the newer version and triggers another sync.
+    // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
     if (!isConflict(error) && !isNotFound(error)) throw error;
   }
 }
@@ -58,7 +61,7 @@ async function bind(client: RestClient, volume: PersistentVolume, claim: Persist
     await ignoreStaleWrite(client.updateStatus(resources.persistentvolumeclaims, { ...named, status: boundStatus(volume) }));
 }
 
-/** The lab's drivers can neither create a volume with attributes nor modify them, so a claim that expects this gets a warning. */
+/** Warns about a bound claim's VolumeAttributesClass, which has no effect because none of the lab's storage drivers supports it. */
 function warnOfUnappliedAttributes(events: EventRecorder, claim: PersistentVolumeClaim): void {
   const name = claim.spec?.volumeAttributesClassName;
   if (!name || claim.status?.phase !== 'Bound' || name === claim.status.currentVolumeAttributesClassName) return;
@@ -125,7 +128,10 @@ function watchClaimsOf(claims: Informer<PersistentVolumeClaim>): Watch {
   };
 }
 
-/** Replaces the expand controller. Since only CSI drivers expand volumes, it just records an ExternalExpanding Event. */
+/**
+ * Records an ExternalExpanding Event when a claim requests more storage. That's all that the real expand controller would do here, because
+ * only CSI drivers expand volumes.
+ */
 function watchGrowth(claims: Informer<PersistentVolumeClaim>, { client, clock, telemetry }: ControllerContext): Watch {
   let events: EventRecorder | undefined;
   return watchObjects(claims, (claim, old = claim) => {

@@ -6,7 +6,7 @@ import { setFinalizer } from './persistentvolume-protection/finalizer.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
 
-/** A pod keeps its claims until it has ended. */
+/** Whether a pod still uses the named claim, which it does until it has succeeded or failed. */
 const uses = (pod: Pod, name: string): boolean =>
   pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed' && claimNamesOf(pod).includes(name);
 

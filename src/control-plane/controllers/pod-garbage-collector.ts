@@ -5,16 +5,16 @@ import { defineController, observedGenerationOf, resources, watchObjects } from 
 import type { ManagerController } from './manager/settings.ts';
 
 const PERIOD_MS = 20_000;
-/** How long a node must be missing before its pods go. */
+/** How long a node must be missing before its pods are deleted. */
 const QUARANTINE_MS = 40_000;
 
-/** With a `message`, an unfinished pod is marked Failed before it's deleted. */
+/** A pod to delete. If there's a `message`, an unfinished pod is marked Failed first. */
 export interface Removal {
   readonly pod: Pod;
   readonly message?: string;
 }
 
-/** `missingNodes` have been missing for at least QUARANTINE_MS. */
+/** Returns the pods to delete. `missingNodes` are the nodes that have been missing for at least QUARANTINE_MS. */
 export function planRemovals(pods: readonly Pod[], missingNodes: ReadonlySet<string>, threshold: number): Removal[] {
   const removals: Removal[] = [];
   const ended = pods.filter(({ status }) => status?.phase === 'Succeeded' || status?.phase === 'Failed');

@@ -41,7 +41,7 @@ export const resourceClaimController: ManagerController = defineController({
     const templates = informers.informer(resources.resourceclaimtemplates);
     const provide = async (pod: Pod, name: string, templateName: string): Promise<ResourceClaim> => {
       const { namespace = '' } = pod.metadata;
-      // An earlier pass may have created the claim, and a cache might not show it yet.
+      // List the claims from the API server, because an earlier pass may have created one that a cache doesn't show yet.
       const { items } = await client.list(resources.resourceclaims, { namespace });
       const known = items.find((claim) => isControlledBy(claim, pod) && claim.metadata.annotations?.[POD_CLAIM_NAME] === name);
       if (known) return known;

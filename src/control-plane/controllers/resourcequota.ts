@@ -1,7 +1,9 @@
 /**
- * resourcequota-controller: counts what each namespace uses under its quotas. Admission charges an object in the transaction that stores
- * it. So a count is safe to write if it was listed after the quota was read, and the quota hasn't changed since. A count from the
- * informers may be older than the quota, and only decides whether to list.
+ * resourcequota-controller: counts each namespace's usage and writes it to the status of its quotas.
+ *
+ * Admission adds an object's usage in the transaction that stores the object. So a count is safe to write if the objects were listed after
+ * the quota was read, and the quota hasn't changed since. A count from the informers may be older than the quota, so it's only used to
+ * decide whether to list.
  */
 import { addUsage, hasSchema, isInScope, kinds, usageOf, usageUnder, type ResourceQuota, type Usage } from '#api';
 import { canonicalQuantity, deepEqual, formatQuantity, isConflict, isNotFound, objectKey, type KubeObject } from '#apimachinery';
@@ -12,9 +14,11 @@ import type { ManagerContext, ManagerController } from './manager/settings.ts';
 const SYNC_MS = 300_000;
 /** How often a quota is recounted while it counts objects that no informer follows. */
 const POLL_MS = 10_000;
-/** How long a count waits after a charge or a conflict, so that a burst of new objects causes few counts. */
+/**
+ * The delay before a recount after admission has added usage or a write has conflicted, so that a burst of new objects causes few recounts.
+ */
 const SETTLE_MS = 1_000;
-/** Other controllers have informers for these resources anyway. */
+/** The resources that are counted through informers, which other controllers run anyway. */
 const followed = [
   resources.pods,
   resources.services,
@@ -38,7 +42,7 @@ interface Counted {
 }
 type ListObjects = (resource: Counted) => Promise<readonly KubeObject[]> | readonly KubeObject[];
 
-/** The resource whose objects use up an entry of `hard`. */
+/** Returns the resource whose objects count against an entry of `spec.hard`, such as `count/jobs.batch`. */
 function resourceOf(name: string): Counted {
   const [, plural, group = ''] = /^count\/([^.]+)(?:\.(.+))?$/.exec(name) ?? [];
   if (plural) return { group, plural };
@@ -119,7 +123,7 @@ export const resourceQuotaController: ManagerController = defineController({
       caches.find(({ resource }) => resource.group === group && resource.plural === plural)?.informer;
     const isPolled = ({ status }: ResourceQuota): boolean =>
       Object.entries(status?.used ?? {}).some(([name, amount]) => amount !== '0' && !informerOf(resourceOf(name)));
-    /** A charge changes only `status.used`, and its recount can wait. */
+    /** Whether a quota needs an immediate recount, because it's new or its limits changed. A change to only `status.used` can wait. */
     const isUrgent = (quota: ResourceQuota, old?: ResourceQuota): boolean =>
       !old || !deepEqual(quota.spec, old.spec) || !deepEqual(hardOf(quota), quota.status?.hard ?? {});
 

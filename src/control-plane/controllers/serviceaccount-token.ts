@@ -31,7 +31,7 @@ export function filledSecret(secret: Secret, account: ServiceAccount, rootCa: st
   return { ...secret, metadata: { ...secret.metadata, annotations: { ...secret.metadata.annotations, [UID]: uid } }, data: wanted };
 }
 
-/** The queue holds Secret keys. */
+/** The token controller. Its queue holds Secret keys. */
 export const serviceAccountTokenController: ManagerController = defineController({
   name: 'serviceaccount-token-controller',
   account: '',

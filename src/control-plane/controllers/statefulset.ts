@@ -51,7 +51,10 @@ async function deletePod(client: RestClient, events: EventRecorder, set: Statefu
   }
 }
 
-/** Returns the first error instead of throwing, so that the caller still writes the status. */
+/**
+ * Carries out a plan's pod creations and deletions. Returns the first error instead of throwing, so that the caller still writes the
+ * status.
+ */
 async function act(control: ClaimControl, set: StatefulSet, plan: StatefulSetPlan, revisions: Revisions): Promise<unknown> {
   const error = await createInWaves(plan.create.length, (at) => createPod(control, set, plan.create[at]!, revisions));
   if (error !== undefined) return error;
@@ -59,7 +62,7 @@ async function act(control: ClaimControl, set: StatefulSet, plan: StatefulSetPla
   return removed.find((result) => result.status === 'rejected')?.reason;
 }
 
-/** This controller needs no expectations, because fixed pod names prevent duplicates. */
+/** The StatefulSet controller. It doesn't track pending creations ("expectations"), because fixed pod names already prevent duplicates. */
 export const statefulsetController: ManagerController = defineController({
   name: 'statefulset-controller',
   workers: 5,
@@ -99,7 +102,7 @@ export const statefulsetController: ManagerController = defineController({
         const status = statusOf(set, owned, known, nowMs);
         if (!deepEqual(status, set.status ?? {})) {
           await client.updateStatus(resources.statefulsets, { ...set, status }).catch((failure: unknown) => {
-            // After a conflict, the watch delivers the newer version and triggers another sync.
+            // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
             if (!isConflict(failure) && !isNotFound(failure)) throw failure;
           });
         }

@@ -18,7 +18,7 @@ export function tolerationMs(pod: Pod, taints: readonly Taint[]): number | undef
   return leastMs;
 }
 
-/** The queue holds pod keys. */
+/** The taint eviction controller. Its queue holds pod keys. */
 export const taintEvictionController: ManagerController = defineController({
   name: 'taint-eviction-controller',
   account: 'node-controller',

@@ -26,7 +26,7 @@ export const ttlAfterFinishedController: ManagerController = defineController({
         if (!job || due === undefined) return undefined;
         if (due > clock.wallMs()) return { requeueAfterMs: due - clock.wallMs() };
         try {
-          // The ttl may have been raised meanwhile: only the newest version counts.
+          // Read the Job again before deleting it, because its TTL may have been raised since it was cached.
           const fresh = await client.get(resources.jobs, job.metadata.name, job.metadata.namespace);
           const freshDue = dueMs(fresh);
           if (freshDue === undefined || freshDue > clock.wallMs()) return undefined;

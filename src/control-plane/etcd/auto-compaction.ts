@@ -22,7 +22,7 @@ function compact(member: EtcdMember, revision: number): void {
   );
 }
 
-/** Every member runs the timer, but only the leader proposes compactions. */
+/** Starts the auto-compaction timer. Every member runs it, but only the leader proposes compactions. */
 export function startAutoCompaction(member: EtcdMember, { mode, retention }: EtcdConfig['autoCompaction']): void {
   if (retention <= 0) return;
   if (mode === 'revision') {

@@ -33,7 +33,7 @@ export interface Bootstrap {
   readonly identity: WalIdentity;
   readonly snapshot: Snapshot | undefined;
   readonly hardState: PersistentState;
-  /** Index of the newest received snapshot that the log follows. */
+  /** The index of the last snapshot received from a leader, after which the log continues. */
   readonly base: number;
   /** The log entries after the snapshot. */
   readonly entries: readonly Entry[];
@@ -43,7 +43,7 @@ export interface Bootstrap {
   readonly firstEntries: readonly Entry[];
   /** The peers to contact until the log provides the membership. */
   readonly peers: readonly etcd.Member[];
-  /** Whether the member was added as a learner. This applies until its log catches up. */
+  /** Whether the member was added as a learner. It's only used until the member's log has caught up and provides the membership. */
   readonly isLearner: boolean;
 }
 
@@ -100,7 +100,8 @@ async function bootstrapNew(config: EtcdConfig, parts: BootstrapParts): Promise<
     parts,
     others.map(({ peerUrls }) => peerUrls[0]!),
   )) {
-    // A member that lost its data could vote twice in one term, so it must be removed and added again with a new ID.
+    // Refuse to start afresh under an ID that has run before. A member that lost its data could vote twice in one term, so it must be
+    // removed and added again with a new ID.
     const known = answer.members.find(({ id }) => id === memberId);
     if (answer.clusterId === clusterId && known && known.clientUrls.length > 0)
       throw new Error(`member ${memberId} has already been bootstrapped`);
@@ -148,7 +149,10 @@ async function bootstrapExisting(config: EtcdConfig, parts: BootstrapParts): Pro
   };
 }
 
-/** Throws WalCorruptError, SnapshotCorruptError, or an Error with etcd's message. */
+/**
+ * Works out a member's initial state from its data directory or its peers. Throws WalCorruptError, SnapshotCorruptError, or an Error with
+ * etcd's message.
+ */
 export async function bootstrap(
   config: EtcdConfig,
   directory: { readonly log: Log; readonly snapshots: Records },
@@ -160,7 +164,7 @@ export async function bootstrap(
   return { ...log, identity: wal.identity, isFirst: false, firstEntries: [], peers: [], isLearner: false };
 }
 
-/** Joins a snapshot and the log that continues it. */
+/** Combines the stored snapshot with the WAL entries that follow it. */
 export function logAfter(
   stored: StoredSnapshot | undefined,
   wal: WalContent,
@@ -172,7 +176,7 @@ export function logAfter(
   const entries = isReplaced ? [] : wal.entries.filter(({ index }) => index > (snapshot?.index ?? 0));
   if (entries.length > 0 && entries[0]!.index !== (snapshot?.index ?? 0) + 1) throw new WalCorruptError('wal: slice bounds out of range');
   if (snapshot) {
-    // After a power loss, the snapshot can be newer than the WAL's hard state.
+    // Bring the hard state (term, vote and commit index) up to the snapshot, which can be newer after a power loss.
     const isAhead = snapshot.term > hardState.term;
     hardState = {
       term: Math.max(hardState.term, snapshot.term),

@@ -11,7 +11,7 @@ export interface ClusterVersionImage {
   readonly published: readonly (readonly [memberId: string, minor: string])[];
 }
 
-/** Part of the replicated state. */
+/** Tracks each member's version and the cluster version that they agree on. It's part of the replicated state. */
 export class ClusterVersion {
   readonly #membership: Membership;
   #published = new Map<string, string>();
@@ -21,7 +21,7 @@ export class ClusterVersion {
     this.#membership = membership;
   }
 
-  /** The database records this version, such as `3.6.0`. It records none while the cluster still has etcd 3.5's format. */
+  /** The version that the database records, such as `3.6.0`. It's undefined while the cluster still uses etcd 3.5's format. */
   get stored(): string | undefined {
     return this.#agreed && `${this.#agreed}.0`;
   }

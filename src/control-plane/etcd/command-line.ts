@@ -5,7 +5,7 @@ import { ADDED_FLAGS, ETCD_FLAGS, V2_FLAGS } from './flag-types.ts';
 
 const EXPERIMENTAL = 'experimental-';
 
-/** A feature gate replaces each of these flags. */
+/** The experimental flags that became feature gates, each with its gate's name. */
 const GATES_BY_FLAG: Readonly<Record<string, string>> = {
   'experimental-compact-hash-check-enabled': 'CompactHashCheck',
   'experimental-enable-lease-checkpoint': 'LeaseCheckpoint',
@@ -16,7 +16,7 @@ const GATES_BY_FLAG: Readonly<Record<string, string>> = {
 };
 const GATES = [...Object.values(GATES_BY_FLAG), 'SetMemberLocalAddr', 'AllAlpha', 'AllBeta'];
 
-/** etcd 3.6 accepts these deprecated flags without a warning. */
+/** The deprecated flags that etcd 3.6 accepts without a warning. */
 const QUIETLY_DEPRECATED = /lease-checkpoint|initial-corrupt-check|stop-grpc-service|san-verification/;
 
 const isV2Flag = (name: string): boolean => declareFlags(V2_FLAGS).some((flag) => flag.name === name);
@@ -68,7 +68,10 @@ export function flagSpecsOf(release: Release): FlagSpec[] {
   return specs;
 }
 
-/** The command line may begin with the program's name, as a container's `args` do. Throws FlagError, or Error for flags that conflict. */
+/**
+ * Parses etcd's command line, which may begin with the program's name, as a container's `args` do. Throws FlagError, or Error for
+ * conflicting flags.
+ */
 export function parseEtcdFlags(argv: readonly string[], release: Release): Flags {
   const flags = parseFlags(argv[0]?.split('/').at(-1) === 'etcd' ? argv.slice(1) : argv, flagSpecsOf(release), { dialect: 'go' });
   checkConflicts(flags);

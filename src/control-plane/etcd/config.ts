@@ -17,7 +17,7 @@ export interface EtcdConfig {
   readonly release: Release;
   readonly name: string;
   readonly dataDir: string;
-  /** Empty if the WAL is in the data directory. */
+  /** The path in `--wal-dir`, or '' if the WAL is in the data directory. */
   readonly walDir: string;
   readonly selfSignedYears: number;
   readonly listenPeerUrls: readonly string[];
@@ -47,7 +47,10 @@ export interface EtcdConfig {
   /** With `--unsafe-no-fsync`, writes are acknowledged before they're durable, so a power cut loses the last few seconds. */
   readonly isFsyncOff: boolean;
   readonly watchProgressNotifyMs: number;
-  /** Auto-compaction; 0 is off. Periodic: milliseconds; revision: revisions kept. */
+  /**
+   * The auto-compaction settings. `retention` is milliseconds in periodic mode and a number of revisions in revision mode, and 0 turns it
+   * off.
+   */
   readonly autoCompaction: { readonly mode: 'periodic' | 'revision'; readonly retention: number };
   readonly warnings: readonly string[];
   /** Flags that were given and have no effect here. */
@@ -114,7 +117,7 @@ function urls(flags: Flags, name: string, fallback: string): readonly string[] {
 function autoCompaction(flags: Flags): EtcdConfig['autoCompaction'] {
   const mode = flags.get('auto-compaction-mode') ?? 'periodic';
   const retention = flags.get('auto-compaction-retention') ?? '0';
-  // Like etcd, this interprets a duration's nanoseconds as a number of revisions.
+  // In revision mode, a duration such as `1s` counts as its nanoseconds in revisions, as in etcd.
   if (mode === 'revision')
     return { mode, retention: /^\d+$/.test(retention) ? Number(retention) : Math.round(parseDuration(retention) * 1e6) };
   if (mode !== 'periodic') throw new Error(`unknown auto-compaction-mode "${mode}"`);
@@ -130,10 +133,10 @@ const tlsFiles = (flags: Flags, prefix: '' | 'peer-'): TlsFiles => ({
   clientCertAuth: flags.on(`${prefix}client-cert-auth`, false),
 });
 
-/** Returns the name under which a formerly experimental flag was given. */
+/** Returns `name` if that flag was given, and otherwise its older name, `experimental-<name>`. */
 const givenName = (flags: Flags, name: string): string => (flags.given(name) ? name : `experimental-${name}`);
 
-/** The configuration that the flags describe. Throws an Error with etcd's text for one that cannot work. */
+/** Builds the configuration from the flags. Throws an Error with etcd's message if it's invalid. */
 export function configOf(flags: Flags, release: Release): EtcdConfig {
   if (flags.args.length > 0) throw new Error(`'${flags.args[0]}' is not a valid flag`);
   if ((flags.get('logger') ?? 'zap') !== 'zap') throw new Error(`unknown logger option "${flags.text('logger')}"`);

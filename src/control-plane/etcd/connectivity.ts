@@ -38,7 +38,8 @@ export function timeoutCause(
   const electedAfterMs = leaderElectedMs - sinceMs;
   if (electedAfterMs > 0 && electedAfterMs < 2 * member.settings.electionMs) return 'timeoutLeaderFail';
   const { leader } = member.raft;
-  // A leader sends a proposal to the voters, and a follower sends it to the leader. Either needs most of its recipients.
+  // Blame the connection if this member can't reach a majority of the proposal's recipients: the voters for a leader, and the leader for a
+  // follower.
   const recipients = leader === raftIdOf(member.settings.memberId) ? raftIdsOf(member.state.membership.voters()) : [leader];
   return leader === NONE || isMajority(countConnected(member, recipients, sinceMs), recipients.length)
     ? 'timeout'
@@ -51,14 +52,15 @@ export function checkKeepsQuorum(member: Connected, change: 'add' | 'promote' | 
   const after = before.filter(({ id }) => id !== target.id);
   if (change === 'promote' || (change === 'add' && !target.isLearner)) after.push(target);
 
-  // A member publishes its name when it starts. A second voter can't start before it's added, so there the first is enough.
+  // A majority of the new voters must have started, which shows in their having a name. The exception is growing from one voter to two,
+  // because the second can't start before it's added.
   const started = after.filter(({ name }) => name !== '').length;
   const isFirstJoin = change === 'add' && before.length === 1;
   if (after.length !== before.length && !isMajority(started, isFirstJoin ? 1 : after.length)) throw etcdError('notEnoughStarted');
 
   const stable = countConnected(member, raftIdsOf(before), nowMs - STABLE_MS);
   const addsDuringOutage = change === 'add' && before.length > 1 && stable < before.length;
-  // Removing a voter that's down can't make things worse.
+  // Only check the removal of a voter that's connected, because removing one that's down can't cost the quorum.
   const losesVote = after.length < before.length && connectedAtMs(member, raftIdOf(target.id)) < Infinity;
   if (addsDuringOutage || (losesVote && !isMajority(stable - 1, after.length))) throw etcdError('unhealthy');
 }

@@ -15,7 +15,10 @@ interface PeerHash {
   readonly compactRevision: number;
 }
 
-/** Answers a peer's check. A member that is starting itself doesn't answer, so members that boot together hash nothing. */
+/**
+ * Returns this member's hash for a peer's corruption check. It refuses while it's still starting, so members that boot together skip the
+ * hashing.
+ */
 export function hashForPeer({ settings, state: { store }, hasStarted }: EtcdMember, { clusterId, revision }: HashRequest): PeerHash {
   if (clusterId !== settings.clusterId) throw etcdError('clusterIdMismatch');
   if (!hasStarted) throw new RpcError('Unavailable', 'etcdserver: server has not started yet');
@@ -48,7 +51,7 @@ export async function checkCorruption({ network, clock }: Process, member: EtcdM
 
   let ownHash: PeerHash | undefined;
   const compare = (peerId: string, theirs: PeerHash | undefined): void => {
-    // The member keeps running during the check, so it may have compacted the revision by now.
+    // Skip the comparison if the peer gave no hash, or this member has since stopped or compacted the revision.
     if (!theirs || member.hasEnded || store.compactRevision > revision) return;
     ownHash ??= { hash: store.hashAt(revision), compactRevision: store.compactRevision };
     if (theirs.hash === ownHash.hash) return;

@@ -40,7 +40,7 @@ export class MemberCosts {
     return this.#capacity.spendCpu(PROPOSE_MS);
   }
 
-  /** The response holds memory until its CPU time is spent, even if the client has disconnected. */
+  /** Charges for a read. Its response holds memory until its CPU time is spent, even if the client has disconnected. */
   read(kvs: readonly etcd.KeyValue[]): Promise<void> | undefined {
     let bytes = 0;
     for (const { key, value } of kvs) bytes += key.length + value.length;

@@ -1,6 +1,8 @@
 /**
- * The data directory. Its WAL and its database are backed by one store on the machine's disk. Files that were copied or changed are read
- * into a new store, which replaces them only when it's complete, so an interruption or a full disk leaves them as they were.
+ * Opens and creates a member's data directory. Its WAL file and its database file are both views of one log store on the simulated disk.
+ *
+ * If the files were copied or edited, their contents are loaded into a new store. That store only replaces them once it's complete, so an
+ * interruption or a full disk leaves the files as they were.
  */
 import { batchText, cleanPath, DiskError, parentOf, pointerAt, randomUid, storeText } from '#host';
 import type { Durability, Log, OpenStore, Process, Records, StoreContents } from '#host';
@@ -55,7 +57,10 @@ async function load(store: OpenStore): Promise<void> {
   }
 }
 
-/** Only a machine's own file system has backed files. On NFS and in a container's layer, each write goes to plain files too. */
+/**
+ * Whether the data files can be views of the store, which only works on a machine's own file system. On NFS and in a container's layer,
+ * each write has to go to plain files too.
+ */
 function supportsBacking({ files }: Process, paths: DataPaths, store: OpenStore): boolean {
   return [paths.wal, paths.database].every((path) => {
     const probe = `${parentOf(path)}/0.tmp`;
@@ -66,7 +71,7 @@ function supportsBacking({ files }: Process, paths: DataPaths, store: OpenStore)
   });
 }
 
-/** Makes the directory's files show the store, and returns the log that keeps them current. */
+/** Writes the WAL and database files from the store. Returns a log whose appends keep those files up to date. */
 async function publish(process: Process, paths: DataPaths, store: OpenStore, durability: Durability): Promise<Log> {
   const { files } = process;
   for (const path of [paths.wal, paths.database]) files.makeDirectory(parentOf(path), { recursive: true, mode: 0o700 });
@@ -90,7 +95,7 @@ async function publish(process: Process, paths: DataPaths, store: OpenStore, dur
       const isConsecutive = firstIndex === end;
       end = firstIndex + entries.length;
       await log.append(firstIndex, entries, meta);
-      // A gap follows a leader's snapshot, which the database needs too.
+      // Entries only skip indexes after a snapshot from the leader. Rewrite both files then, so that the database gets that snapshot too.
       if (!isConsecutive) return writeFiles();
       for (const path of [paths.wal, paths.database]) files.append(path, batchText({ firstIndex, entries, meta }));
       await files.sync();
@@ -137,7 +142,7 @@ export interface KeptStore {
   readonly isBacked: boolean;
 }
 
-/** Opens the store that a resumed member had open, whatever has happened to its files since. */
+/** Reopens the store that a member had open when the lab's snapshot was taken, even if its files have changed since. */
 export async function reopenDataDirectory(
   process: Process,
   paths: DataPaths,
@@ -156,7 +161,7 @@ export async function reopenDataDirectory(
 export async function openDataDirectory(process: Process, paths: DataPaths, durability: Durability = 'strict'): Promise<DataDirectory> {
   const { files, telemetry } = process;
   const read = (path: string) => ({ path, text: files.stat(path) ? files.readText(path) : '' });
-  // Only a user who may write the files gets their store.
+  // Append nothing to each file as a permission check, so that only a user who may write the files can open their store.
   for (const path of [paths.database, paths.wal]) if (files.stat(path)) files.append(path, '');
   const old = await lock(process, paths);
   const [wal, database, pointer] = [files.stat(paths.wal), files.stat(paths.database), pointerAt(files, paths.wal)];
@@ -172,7 +177,8 @@ export async function openDataDirectory(process: Process, paths: DataPaths, dura
     throw new StartError('fatal', 'the data directory holds no data', { path: paths.wal, error });
   }
   const intact = pointer || (database?.backing?.hasRecords && database.backing.store === old?.name) ? old : undefined;
-  // The last process ended before its files were durable, so a power cut would bring back the ones that they replaced.
+  // Sync the files now if the previous process ended before doing so. Otherwise, a power cut would bring back the older files that they
+  // replaced.
   if (intact?.isUnsynced()) await files.sync().then(intact.markSynced);
   if (intact && !intact.isShared) return inPlace(intact, durability);
   let store: OpenStore;

@@ -1,6 +1,7 @@
 /**
- * Reads `member/wal` and `member/snap/db` as plain files, which they are once they have been copied or changed. The database holds the
- * newest snapshot and the entries after it, so it's as current as bbolt's file without a second write. Damage gives etcd's messages.
+ * Parses `member/wal` and `member/snap/db` from their text, which is necessary once they have been copied or edited. The database file
+ * holds the newest snapshot and the log entries after it, so it's as current as real etcd's without a second write. Damaged files cause
+ * etcd's error messages.
  */
 import { parseStore, type LogBatch, type StoreContents, type Telemetry } from '#host';
 import { logAfter } from './bootstrap.ts';
@@ -13,8 +14,11 @@ import type { StateMachine } from './state-machine.ts';
 import { WalCorruptError, walOf } from './wal.ts';
 
 /**
- * Applies a stopped member's log. The log learns of a commit only with its next write, so `committed` may lack acknowledged
- * writes. `applied` has them, and stops where the member was waiting for a commit. A single voter has committed whatever it has written.
+ * Rebuilds a stopped member's state from its log.
+ *
+ * With `committed`, it stops at the stored commit index. That may omit acknowledged writes, because the index is only stored with the next
+ * write. With `applied`, it includes them, and stops where the member was waiting for a commit. A single voter's log is always applied in
+ * full.
  */
 export function replay({ batches, records }: StoreContents, extent: 'applied' | 'committed'): EntryApplier {
   const { snapshot, entries, hardState } = logAfter(snapshotIn(records), walOf(batches));
@@ -39,7 +43,7 @@ export function stateInFile(text: string, checksHash = true): StateMachine {
   return replay(parsed, 'applied').state;
 }
 
-/** A missing file has no text. */
+/** A data file's path and content. `text` is '' if the file is missing. */
 interface DataFile {
   readonly path: string;
   readonly text: string;
@@ -58,7 +62,7 @@ export function openDatabase({ path, text }: DataFile): StateMachine {
 
 const endOf = (batches: readonly LogBatch[]): number => (batches.at(-1)?.firstIndex ?? 0) + (batches.at(-1)?.entries.length ?? 0);
 
-/** Returns what a member can start with. The two files may be from different moments. */
+/** Returns the log and snapshot that a member can start with, given a WAL file and a database file that may date from different moments. */
 export function recoverContents(walFile: DataFile, databaseFile: DataFile, telemetry: Telemetry): StoreContents {
   const [wal, database] = [parseStore(walFile.text), parseStore(databaseFile.text)];
   if (database.damage && databaseFile.text !== '') {

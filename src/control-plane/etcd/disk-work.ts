@@ -8,13 +8,16 @@ import type { Entry } from '#raft';
 import type { MemberCore } from './member-core.ts';
 import { slowWorkWarning } from './slow-work.ts';
 
-/** etcd allows a second. The lab warns earlier, so that its default slow disk shows in a single member's log. */
+/**
+ * The WAL sync duration above which a warning is logged. Real etcd allows a second, but the lab warns earlier so that its default slow disk
+ * shows up in a single member's log.
+ */
 const SYNC_EXPECTED_MS = 200;
 
 export type MemberDisk = Pick<Process['diskDevice'], 'isBusy' | 'writeThrough'>;
 
 export class DiskWork {
-  /** It's set while a commit of the database waits for the disk. */
+  /** The database commit that is waiting for the disk, if any. */
   committing: Promise<void> | undefined;
   readonly #counts;
   readonly #warnOfSync;
@@ -58,13 +61,16 @@ export class DiskWork {
     this.#uncommittedBytes += entry.data.length;
   }
 
-  /** Commits what has been applied, with one sync for the data and one for the page that points to it. Returns a promise if that waits. */
+  /**
+   * Commits the applied changes to the database, with one sync for the data and one for the page that points to it. Returns a promise if it
+   * has to wait for the disk.
+   */
   commit(): Promise<void> | undefined {
     if (this.committing || this.#uncommittedBytes === 0) return undefined;
     const { clock, metrics, settings } = this.member;
     const data = settings.isFsyncOff ? undefined : this.disk.writeThrough(this.#uncommittedBytes);
     this.#uncommittedBytes = 0;
-    // A disk that keeps up takes no lab time, so the WAL's last sync stands in for the two.
+    // A fast disk takes no lab time, so estimate the metric as twice the duration of the last WAL sync.
     if (!data) return void metrics.backendCommit.observe((2 * this.#lastSyncMs) / 1_000);
     const startedMs = clock.monotonicMs();
     return (this.committing = data.then(async () => {

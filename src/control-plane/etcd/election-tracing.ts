@@ -1,7 +1,7 @@
 /**
- * Records a leader election as spans, from the last heartbeat to the first write of the new term. Real etcd only logs some of this.
- * A recorded message carries its span's traceparent, and its receiver adds a child span, so a message without one was never delivered.
- * Between elections, a message costs a few comparisons and no span.
+ * Records a leader election as spans, from the old leader's last heartbeat to the first write of the new term. Real etcd only logs some of
+ * this. A recorded message carries its span's traceparent, and its receiver adds a child span, so a span without a child shows a lost
+ * message. Between elections, a message costs a few comparisons and no span.
  */
 import type { Attributes, Peer } from '#host';
 import type { Message, RaftId } from '#raft';
@@ -19,16 +19,16 @@ interface OpenRequest {
   readonly trace: string;
 }
 
-/** The term that a member leads. It's 0 if the member isn't the leader. */
+/** The state of the term in which this member is the leader. `term` is 0 if it isn't the leader. */
 interface LedTerm {
   readonly term: number;
-  /** The peers that it hasn't sent this term's first heartbeat to. */
+  /** The peers that haven't been sent this term's first heartbeat yet. */
   readonly awaitingHeartbeat: Set<RaftId>;
   /** The index of the empty entry that began the term. */
   firstIndex?: number | undefined;
 }
 
-/** Raft ignores some requests, so the oldest ones are forgotten. */
+/** The most unanswered requests to remember. Raft never replies to some, so the oldest are forgotten. */
 const OPEN_REQUESTS_MAX = 16;
 const REQUEST_TYPES: readonly string[] = ['preVote', 'vote', 'append', 'heartbeat'];
 
@@ -86,7 +86,7 @@ export class ElectionTracing {
     this.#openRequests = [...this.#openRequests.slice(1 - OPEN_REQUESTS_MAX), { from, replyType: `${type}Reply`, lastIndex, trace }];
   }
 
-  /** A leader that loses its role without learning of a newer term has lost its quorum. */
+  /** Records a step-down span if the leader loses its role within the same term, which means that it has lost its quorum. */
   roleChanged(): void {
     const { role, term, configuration } = this.#member.raft;
     if (role !== 'leader' && term === this.#led.term) this.#record('election.step_down', { 'raft.term': term });
@@ -95,7 +95,10 @@ export class ElectionTracing {
       this.#led = { term, awaitingHeartbeat: new Set([...configuration.voters, ...configuration.learners]) };
   }
 
-  /** The applier is still at the previous entry, which for a term's first request is the term's empty entry. */
+  /**
+   * Call this before applying a request, to note the first write of each term. The applier is still at the previous entry, which for that
+   * write is the empty entry that began the term.
+   */
   applying(id: string): void {
     const { appliedTerm, appliedIndex } = this.#member.applier;
     if (appliedTerm === this.#terms.applied) return;
@@ -103,7 +106,7 @@ export class ElectionTracing {
     this.#firstWrite = { id, index: appliedIndex + 1 };
   }
 
-  /** This member is responding to a client's write, which it has held since `startedMs`. */
+  /** Call this when responding to a client's write that arrived at `startedMs`. It records a span if that's the term's first write. */
   responding(id: string, startedMs: number, client: Peer | undefined): void {
     if (id !== this.#firstWrite?.id || !client) return;
     this.#record('election.first_write', {
@@ -120,7 +123,7 @@ export class ElectionTracing {
     if (message.type === 'heartbeat') return this.#led.awaitingHeartbeat.delete(message.to);
     if (message.type === 'append') {
       const first = (this.#led.firstIndex ??= message.entries.find(({ term }) => term === this.#led.term)?.index);
-      // The empty entry and the write after it are recorded until that write is committed.
+      // Record the appends that carry the term's empty entry or the write after it, until that write is committed.
       return first !== undefined && message.commit <= first && message.index <= first && message.entries.length > 0;
     }
     if (message.type === 'propose') {
@@ -161,7 +164,7 @@ export class ElectionTracing {
     return this.#record(name, { ...fieldsOf(message), ...ends, ...cluster, ...more }, parent);
   }
 
-  /** Returns the span's traceparent. */
+  /** Records a span, and returns its traceparent. */
   #record(name: string, attributes: Attributes, parent?: string): string {
     const span = this.#member.telemetry.span(name, { 'etcd.member.name': this.#member.settings.name, ...attributes }, parent);
     span.end();

@@ -12,15 +12,15 @@ import { decodeState, encodeState, encodeStateAtLeisure } from './state-image.ts
 import { StateMachine } from './state-machine.ts';
 
 export interface ApplyListener {
-  /** A request is applied; `events` are the changes of one revision, or none. */
+  /** Called after a request is applied. `events` are the changes of its revision, if it made any. */
   requestApplied(
     request: LogRequest,
     outcome: { readonly response?: unknown; readonly error?: Error },
     events: readonly StoreEvent[],
   ): void;
-  /** A membership change is applied, or refused with `error`. */
+  /** Called after a membership change is applied, or refused with `error`. */
   changeApplied(change: ChangeContext, error: Error | undefined): void;
-  /** The whole state was replaced by a leader's snapshot. */
+  /** Called after a leader's snapshot has replaced the whole state. */
   stateReplaced(): void;
 }
 

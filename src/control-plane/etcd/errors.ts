@@ -65,7 +65,7 @@ export function etcdError(name: EtcdErrorName): RpcError {
   return new RpcError(code, text);
 }
 
-/** Compares messages, so it also recognizes an error that arrived over RPC. */
+/** Whether an error is the named etcd error. It compares messages, so it also recognizes an error that arrived over RPC. */
 export function isEtcdError(error: unknown, name: EtcdErrorName): boolean {
   return error instanceof Error && error.message === ERRORS[name][1];
 }

@@ -137,7 +137,7 @@ const FLAG_HELP: Readonly<Record<string, string>> = {
   'snapshot restore': RESTORE_FLAGS,
 };
 
-/** Help on a command or a group; '' for all. */
+/** Returns the help text of a command or a group of commands. The name '' gives the top-level help. */
 function helpOf(commands: Readonly<Record<string, string>>, name: string): string {
   const below = Object.entries(commands).filter(([command]) => command.slice(0, Math.max(0, command.lastIndexOf(' '))) === name);
   const own = name === '' ? '' : ` ${name}`;

@@ -18,7 +18,10 @@ export const ownersOf = (informers: InformerFactory): Owners => ({
   replicationControllers: informers.informer(resources.replicationcontrollers).lister,
 });
 
-/** Returns a pod's controller or, for a ReplicaSet that has its own controller, that one. */
+/**
+ * Returns the workload that controls a pod. For a ReplicaSet's pod, that's the ReplicaSet's own controller, such as a Deployment, if it has
+ * one.
+ */
 export function topOwner({ replicasets }: Owners, pod: Pod): OwnerReference | undefined {
   const owner = controllerOf(pod);
   const replicaset = owner?.kind === 'ReplicaSet' ? replicasets.get(`${pod.metadata.namespace ?? ''}/${owner.name}`) : undefined;

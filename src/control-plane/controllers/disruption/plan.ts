@@ -3,14 +3,14 @@ import { withDisruptionAllowed, type DisruptionStatus, type Pod, type PodDisrupt
 import { maybeParseTime, parseTime, scaledValue, type IntOrString, type LabelSelector } from '#apimachinery';
 import { isPodReady } from '../services/service-endpoints.ts';
 
-/** An evicted pod counts as disrupted for this long. If it still exists afterward, its deletion is assumed to have failed. */
+/** How long an evicted pod counts as disrupted. If it still exists afterward, its deletion is assumed to have failed. */
 const DELETION_TIMEOUT_MS = 120_000;
 
-/** An integer minAvailable doesn't depend on the owners' replica counts. */
+/** Whether the budget depends on the replica counts of its pods' owners. Only a budget with an integer minAvailable doesn't. */
 export const needsScale = ({ spec }: PodDisruptionBudget): boolean =>
   spec?.maxUnavailable !== undefined || typeof spec?.minAvailable === 'string';
 
-/** How many pods there should be, and how many of them healthy. `scale` is the sum over the pods' owners. */
+/** Returns how many pods are expected, and how many of them must be healthy. `scale` is the total replica count of the pods' owners. */
 export function expectedPods({ spec }: PodDisruptionBudget, pods: number, scale: number): { expected: number; desired: number } {
   if (spec?.maxUnavailable !== undefined)
     return { expected: scale, desired: Math.max(0, scale - scaledValue(spec.maxUnavailable as IntOrString, scale, true)) };
@@ -57,7 +57,7 @@ export function disruptionStatus(
     currentHealthy,
     desiredHealthy: desired,
     ...(Object.keys(disrupted).length ? { disruptedPods: { ...disrupted } } : {}),
-    // A budget without pods allows nothing, so that its first pods are safe before they are counted.
+    // Allow no disruptions while no pods are expected, so that a budget's first pods can't be evicted before they're counted.
     disruptionsAllowed: expected > 0 ? Math.max(0, currentHealthy - desired) : 0,
     expectedPods: expected,
     observedGeneration: budget.metadata.generation ?? 0,

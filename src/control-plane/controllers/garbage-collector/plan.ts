@@ -6,7 +6,7 @@ export type OwnerState = 'solid' | 'waiting' | 'absent';
 
 export type Collection =
   | { readonly action: 'keep' }
-  /** Some owners stay: the references to the others are removed. */
+  /** At least one owner remains, so only the references to the gone or deleting owners (`uids`) are removed. */
   | { readonly action: 'unlink'; readonly uids: readonly string[] }
   | { readonly action: 'delete'; readonly propagationPolicy: 'Orphan' | 'Foreground' | 'Background' };
 

@@ -22,7 +22,7 @@ export interface Memory {
 
 /** --horizontal-pod-autoscaler-downscale-stabilization. */
 const STABILIZATION_SECONDS = 300;
-/** The longest window that a behavior may have. */
+/** How long recommendations and scaling events are remembered: the longest window that `spec.behavior` may set. */
 const REMEMBERED_MS = 3_600_000;
 
 const READY: ConditionReason = ['ReadyForNewScale', 'recommended size matches current size'];
@@ -41,7 +41,7 @@ function boundOf(rules: Rules | undefined, sign: 1 | -1, replicas: number, { cha
     if (type === 'Pods') return start + sign * value;
     return sign > 0 ? Math.ceil(start * (1 + value / 100)) : Math.floor(start * (1 - value / 100));
   });
-  // "Max" is the policy of the largest change.
+  // selectPolicy Max, the default, picks the policy that allows the largest change.
   const isLargest = rules?.selectPolicy !== 'Min';
   const bound = sign > 0 === isLargest ? Math.max(...bounds) : Math.min(...bounds);
   return sign > 0 ? Math.max(replicas, bound) : Math.min(replicas, bound);

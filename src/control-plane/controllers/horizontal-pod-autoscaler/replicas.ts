@@ -16,11 +16,11 @@ export type Behavior = NonNullable<HorizontalPodAutoscaler['spec']>['behavior'];
 export interface ResourceTarget {
   readonly name: string;
   readonly container?: string;
-  /** Percent of what is requested. */
+  /** The target as a percentage of the pods' requests. */
   readonly averageUtilization?: number;
-  /** An amount for each pod. */
+  /** The target as an absolute amount per pod. */
   readonly averageValue?: string;
-  /** Its tolerances replace the default one. */
+  /** The autoscaler's `spec.behavior`, whose tolerances replace the default tolerance. */
   readonly behavior?: Behavior;
 }
 
@@ -30,9 +30,9 @@ export interface Proposal {
   readonly current: { readonly averageUtilization?: number; readonly averageValue: string };
 }
 
-/** Smaller deviations from the target are ignored (--horizontal-pod-autoscaler-tolerance). */
+/** The relative deviation from the target below which nothing is scaled (--horizontal-pod-autoscaler-tolerance). */
 const TOLERANCE = 0.1;
-/** A starting pod's CPU usage is misleading (--horizontal-pod-autoscaler-cpu-initialization-period and -initial-readiness-delay). */
+/** How long after its start a pod's CPU usage may be ignored as misleading (--horizontal-pod-autoscaler-cpu-initialization-period). */
 const INITIALIZATION_MS = 300_000;
 const READINESS_DELAY_MS = 30_000;
 const NANOS_PER_MILLI = 1_000_000n;
@@ -57,7 +57,7 @@ function isStarting(pod: Pod, metrics: PodMetrics, nowMs: number): boolean {
 }
 
 interface Groups {
-  /** Milli-units used by pods that count. */
+  /** The usage in milli-units of each pod that counts toward the metric. */
   readonly used: Map<string, number>;
   readonly starting: readonly string[];
   readonly missing: readonly string[];

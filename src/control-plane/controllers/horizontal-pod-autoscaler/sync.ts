@@ -1,4 +1,4 @@
-/** Reconciles one autoscaler. The controller loads this file for its first one. */
+/** Reconciles one autoscaler. The controller only loads this file once an autoscaler exists. */
 import type { HorizontalPodAutoscaler, Pod } from '#api';
 import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondition, type Condition } from '#apimachinery';
 import { podKnownTo, resources } from '#client';
@@ -14,7 +14,7 @@ interface Scale {
   readonly status?: { readonly replicas?: number; readonly selector?: string };
 }
 
-/** Returns undefined unless the target is a built-in kind. */
+/** Returns the path of the target's scale subresource, or undefined if the target isn't a built-in kind. */
 function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
   const { apiVersion = 'v1', kind, name } = autoscaler.spec!.scaleTargetRef;
   const group = apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
@@ -49,7 +49,10 @@ class Pass {
     return this.autoscaler.spec!;
   }
 
-  /** Reports whether other autoscalers control some of the pods too. If they do, none of them may scale. */
+  /**
+   * Returns true, and reports the problem, if other autoscalers select some of the same pods. In that case no autoscaler involved may
+   * scale.
+   */
   private reportAmbiguity(selector: string, pods: readonly Pod[]): boolean {
     const { informers, events } = this.context;
     const { namespace = '' } = this.autoscaler.metadata;
@@ -118,7 +121,8 @@ class Pass {
     const scale = await client.json<Scale>({ method: 'GET', path });
     this.reportCondition('AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
     const current = scale.spec.replicas ?? 0;
-    // A new autoscaler or leader doesn't scale down until a full stabilization window has passed.
+    // Start the history with the current count, so that a new autoscaler or leader doesn't scale down until a full stabilization window has
+    // passed.
     if (this.memory.recommendations.length === 0) this.memory.recommendations.push({ atMs: nowMs, replicas: current });
     if (current === 0 && minReplicas !== 0) {
       this.reportCondition(
@@ -210,7 +214,7 @@ export async function syncAutoscaler(
   const status = statusOf(autoscaler, found, conditions, now);
   if (deepEqual(status, autoscaler.status)) return;
   await client.updateStatus(resources.horizontalpodautoscalers, { ...autoscaler, status } as never).catch((failure: unknown) => {
-    // After a conflict, the watch delivers the newer version and triggers another sync.
+    // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
     if (!isConflict(failure) && !isNotFound(failure)) throw failure;
   });
 }

@@ -13,14 +13,14 @@ export const INDEX_FAILURES = 'batch.kubernetes.io/job-index-failure-count';
 
 type JobStatus = NonNullable<Job['status']>;
 
-/** Ended pods that are counted, or are being counted. */
+/** The tally of a Job's finished pods, including those that are still being counted. */
 export interface Accounting {
   readonly succeeded: number;
   readonly failed: number;
   /** UIDs of finished pods, which are written to the status before their finalizers are removed. */
   readonly uncountedSucceeded: readonly string[];
   readonly uncountedFailed: readonly string[];
-  /** Includes the indexes of succeeded pods that still have a finalizer. */
+  /** The indexes that have succeeded, including those whose pods still have the tracking finalizer. */
   readonly succeededIndexes: ReadonlySet<number>;
   /** Indexes that won't be retried. */
   readonly failedIndexes: ReadonlySet<number>;
@@ -32,10 +32,10 @@ export interface Accounting {
 
 const hasFinalizer = (pod: Pod): boolean => (pod.metadata.finalizers ?? []).includes(TRACKING);
 
-/** If true, a terminating pod isn't replaced until it has actually failed. */
+/** Whether a terminating pod is only replaced once it has actually failed. */
 export const replacesOnlyFailed = (job: Job): boolean => job.spec?.podReplacementPolicy === 'Failed';
 
-/** A pod that is deleted before it succeeds also counts as failed, unless podReplacementPolicy is Failed. */
+/** Whether a pod counts as failed. That includes a pod that is deleted before it succeeds, unless podReplacementPolicy is Failed. */
 export const isFailed = (pod: Pod, job?: Job): boolean =>
   pod.status?.phase === 'Failed' ||
   Boolean(pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && !(job && replacesOnlyFailed(job)));
@@ -65,7 +65,7 @@ function countIndexes(job: Job, pods: readonly Pod[]): IndexCount {
     if (index !== undefined && index < completions && pod.status?.phase === 'Succeeded' && hasFinalizer(pod)) succeeded.add(index);
   }
   if (perIndex === undefined) return { succeeded, failed, toReplace };
-  // The API server refuses an index that is in both lists.
+  // An index that succeeded no longer counts as failed, because the API server refuses an index that is in both lists.
   for (const index of succeeded) failed.delete(index);
   const replaced = new Set(pods.filter((pod) => !isFailed(pod, job)).map(indexOf));
   for (const pod of pods) {
@@ -117,7 +117,7 @@ export function account(job: Job, pods: readonly Pod[]): Accounting {
   };
 }
 
-/** Includes the uncounted pods. */
+/** Returns the totals of succeeded and failed pods, including those that are still in the uncounted lists. */
 export const totalOf = (accounting: Pick<Accounting, 'succeeded' | 'failed' | 'uncountedSucceeded' | 'uncountedFailed'>) => ({
   succeeded: accounting.succeeded + accounting.uncountedSucceeded.length,
   failed: accounting.failed + accounting.uncountedFailed.length,

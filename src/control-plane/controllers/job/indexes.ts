@@ -1,4 +1,7 @@
-/** Completion indexes of Indexed jobs: sets of them as text (`0-3,5`), which pod has which, and which are to run next. Pure. */
+/**
+ * Pure functions for an Indexed Job's completion indexes. They parse and format sets such as `0-3,5`, read a pod's index, and pick the next
+ * to run.
+ */
 import type { Job, Pod } from '#api';
 import { maybeParseTime } from '#apimachinery';
 
@@ -21,7 +24,7 @@ export function parseIndexes(text: string | undefined, below: number): Set<numbe
   return indexes;
 }
 
-/** Writes a set: runs of three and more as a range. */
+/** Formats indexes as text such as `0-3,5,6`. Runs of three or more become a range. */
 export function formatIndexes(indexes: ReadonlySet<number>): string {
   const ranges: { first: number; last: number }[] = [];
   for (const index of [...indexes].sort((a, b) => a - b)) {

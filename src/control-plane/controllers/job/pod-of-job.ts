@@ -18,7 +18,7 @@ function addVariable(container: Container): void {
   container.env = [...(container.env ?? []), { name: VARIABLE, valueFrom: { fieldRef: { fieldPath } } }];
 }
 
-/** `replaced` is the previous, failed pod with the same index. */
+/** Builds a Job's pod. `replaced` is the previous, failed pod with the same index. */
 export function podOf(job: Job, index: number | undefined, replaced: Pod | undefined): Pod {
   const pod = podFromTemplate(job.spec!.template as PodTemplateSpec, job);
   pod.metadata.finalizers = [...(pod.metadata.finalizers ?? []), TRACKING];

@@ -4,7 +4,7 @@ import { parseRanges } from './indexes.ts';
 
 type FailureRule = NonNullable<NonNullable<Job['spec']>['podFailurePolicy']>['rules'][number];
 
-/** `message` is reported if the action fails the Job. */
+/** The action of a matching podFailurePolicy rule. `message` is reported if the action fails the Job. */
 export interface FailureDecision {
   readonly action: FailureRule['action'];
   readonly message: string;
@@ -42,7 +42,7 @@ export function failureDecision(job: Job, pod: Pod): FailureDecision | undefined
   return undefined;
 }
 
-/** The number of the first rule that is met by the indexes that succeeded. */
+/** Returns the position of the first successPolicy rule that the succeeded indexes meet, if any. */
 export function metSuccessRule(job: Job, succeeded: ReadonlySet<number>): number | undefined {
   const completions = job.spec?.completions ?? 0;
   const met = (job.spec?.successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {

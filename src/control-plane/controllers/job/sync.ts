@@ -1,4 +1,4 @@
-/** Reconciles one Job. The controller loads this file for its first Job. */
+/** Reconciles one Job. The controller only loads this file once a Job exists. */
 import type { Job, Pod } from '#api';
 import { asDouble, type Condition, deepEqual, formatTime, isNotFound, parseTime, setCondition } from '#apimachinery';
 import { resources, type ReconcileResult } from '#client';
@@ -13,7 +13,7 @@ type JobStatus = NonNullable<Job['status']>;
 export const isFinished = (job: Job): boolean =>
   Boolean(job.status?.conditions?.some(({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True'));
 
-/** Complete or Failed is only set once every pod has terminated and been counted. */
+/** Computes a Job's status. It only sets Complete or Failed once every pod has terminated and been counted. */
 function jobStatus(job: Job, accounting: Accounting, pods: readonly Pod[], verdict: Verdict, nowMs: number): JobStatus {
   const now = formatTime(nowMs);
   const active = pods.filter(isPodActive);

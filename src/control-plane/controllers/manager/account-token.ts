@@ -8,7 +8,7 @@ const TOKEN_SECONDS = 3600;
 const TOKEN_RENEW_SHARE = 0.8;
 const RETRY_MS = 1_000;
 
-/** Returns the accounts that an earlier leader has created. */
+/** Returns the names of the service accounts in kube-system, which an earlier leader may have created. */
 export async function existingAccounts({ client, signal }: LeadingContext): Promise<string[]> {
   const listing = client.list(resources.serviceaccounts, { namespace: 'kube-system', resourceVersion: '0', signal });
   const accounts = await ignoreFailure(listing, 'each account is then created, which logs a failure');
@@ -29,7 +29,7 @@ export class AccountToken {
     private readonly account: string,
   ) {
     const { checkpoint } = process;
-    // A prepared cluster leaves the tokens out, because they expire an hour after the build.
+    // Save the token under FOR_OUTAGES, which prebuilt clusters omit, because it would expire an hour after the build.
     const save = (): readonly [token: string, renewWallMs: number] => [this.#token, this.#renewWallMs];
     [this.#token, this.#renewWallMs] = checkpoint.within(FOR_OUTAGES).keep(`token/${account}`, save) ?? ['', 0];
     this.#hasAccount = checkpoint.keep(`account/${account}`, () => this.#hasAccount || this.#token !== '') ?? false;

@@ -1,7 +1,7 @@
 /** The flags of kube-controller-manager, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
-/** The flags that it does not share with other components. */
+/** The flags that kube-controller-manager doesn't share with other components. */
 export const CONTROLLER_MANAGER_FLAGS: FlagNames = Object.freeze({
   bool: `allocate-node-cidrs configure-cloud-routes disable-attach-detach-reconcile-sync disable-force-detach-on-timeout
     enable-dynamic-provisioning enable-garbage-collector enable-hostpath-provisioner enable-leader-migration

@@ -1,4 +1,7 @@
-/** kube-controller-manager: reads its flags, leads by Lease, and starts the controllers, each with the credentials of its own service account. */
+/**
+ * The kube-controller-manager program. It reads its flags, wins the leader election, and starts each controller with its own service
+ * account.
+ */
 import {
   eventRecorder,
   informerFactory,
@@ -21,7 +24,7 @@ import { CONTROLLER_MANAGER_FLAGS } from './flag-types.ts';
 import type { ControllerSettings, ManagerController } from './settings.ts';
 import { AccountToken, existingAccounts } from './account-token.ts';
 
-/** Settings of the controllers from flags. Throws FileError's text for a missing root CA. */
+/** Reads the controllers' settings from the flags. Throws if the root CA file is missing. */
 function settingsOf(flags: Flags, process: Process, { release, client }: LeadingContext): ControllerSettings {
   const rootCaFile = flags.get('root-ca-file');
   return {
@@ -150,9 +153,9 @@ async function startAll(process: Process, flags: Flags, leading: LeadingContext,
 }
 
 /**
- * The program over a list of controllers. Flags: `--kubeconfig`, `--authentication-kubeconfig`, `--authorization-kubeconfig`,
- * `--bind-address`, `--secure-port` (10257), `--leader-elect` …, `--controllers`, `--root-ca-file`, `--cluster-cidr`,
- * `--allocate-node-cidrs`, `--node-cidr-mask-size`, `--node-monitor-period`, `--node-monitor-grace-period`,
+ * Builds the kube-controller-manager program for a list of controllers. Flags: `--kubeconfig`, `--authentication-kubeconfig`,
+ * `--authorization-kubeconfig`, `--bind-address`, `--secure-port` (10257), `--leader-elect` …, `--controllers`, `--root-ca-file`,
+ * `--cluster-cidr`, `--allocate-node-cidrs`, `--node-cidr-mask-size`, `--node-monitor-period`, `--node-monitor-grace-period`,
  * `--terminated-pod-gc-threshold`, `--use-service-account-credentials`, `--cluster-signing-cert-file`, `--cluster-signing-key-file`.
  */
 export function controllerManager(controllers: readonly ManagerController[]): Program {

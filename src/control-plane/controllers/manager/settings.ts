@@ -15,11 +15,11 @@ export interface ControllerSettings {
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeStartupGracePeriodMs: number;
   readonly terminatedPodThreshold: number;
-  /** File names of `--cluster-signing-cert-file` and `--cluster-signing-key-file`; '' without. */
+  /** The paths in `--cluster-signing-cert-file` and `--cluster-signing-key-file`, or '' if they aren't set. */
   readonly clusterSigningCertFile: string;
   readonly clusterSigningKeyFile: string;
   readonly clusterSigningDurationMs: number | undefined;
-  /** File name of `--service-account-private-key-file`; '' without. */
+  /** The path in `--service-account-private-key-file`, or '' if it isn't set. */
   readonly serviceAccountKeyFile: string;
 }
 

@@ -1,4 +1,7 @@
-/** The decisions of the node lifecycle controller as pure functions: when a node counts as silent, its conditions, its taints, its zone's state. */
+/**
+ * The node lifecycle controller's decisions as pure functions. They track heartbeats, and compute a node's conditions and taints and a
+ * zone's state.
+ */
 import type { Lease, Node, NodeCondition, Taint } from '#api';
 import { quoteGo } from '#stdlib';
 
@@ -83,7 +86,7 @@ export function noExecuteKeyOf(ready: string): string | undefined {
   return TAINT_OF_CONDITION['Ready']![ready];
 }
 
-/** The NoSchedule taints a node's conditions and spec.unschedulable ask for. */
+/** Returns the keys of the NoSchedule taints that a node should have, given its conditions and spec.unschedulable. */
 function conditionTaints(node: Node): string[] {
   const keys: string[] = [];
   for (const { type, status } of node.status?.conditions ?? []) {
@@ -150,7 +153,10 @@ type ZoneStates = ReadonlyMap<string, ZoneState>;
 
 const isAllDown = (zones: ZoneStates): boolean => zones.size > 0 && [...zones.values()].every((state) => state === 'FullDisruption');
 
-/** Returns the log's lines for a change in the zones' states. One line stands for all zones when the whole cluster goes down or returns. */
+/**
+ * Returns the log lines for a change in the zones' states. If the whole cluster goes down or recovers, there is one line instead of one per
+ * zone.
+ */
 export function zoneChangeLines(before: ZoneStates, now: ZoneStates): string[] {
   const line = (what: string): string => `"Controller detected that ${what}" logger="node-lifecycle-controller"`;
   if (now.size === 0) return [];

@@ -15,7 +15,7 @@ export async function setFinalizer<T extends KubeObject>(
   try {
     await client.update(resource, { ...object, metadata: { ...object.metadata, finalizers: changed } });
   } catch (error) {
-    // After a conflict, the watch delivers the newer version and triggers another sync.
+    // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
     if (!isConflict(error) && !isNotFound(error)) throw error;
   }
 }

@@ -2,10 +2,10 @@
 import type { Pod } from '#api';
 import { readySince } from '../workloads/pod-control.ts';
 
-/** An older time gives a higher number. A missing one counts as the oldest. */
+/** Converts a timestamp to a sort key that is higher for older times. A missing time counts as the oldest. */
 const seniority = (time: unknown): number => (typeof time === 'string' ? -Date.parse(time) : Infinity);
 
-/** Returns the reasons to keep a pod, the most important first. A higher value is a better reason. */
+/** Returns a pod's sort keys, the most important first. Pods with lower values are deleted first. */
 function worthOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | string)[] {
   const { metadata, spec, status } = pod;
   const ready = readySince(pod);
@@ -22,7 +22,10 @@ function worthOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | s
   ];
 }
 
-/** `related` has the pods of all ReplicaSets with the same owner. Nodes that run many of them lose theirs first. */
+/**
+ * Sorts pods so that the best to delete come first. `related` has the pods of all ReplicaSets with the same owner, and pods on nodes that
+ * run many of those are deleted earlier.
+ */
 export function inDeletionOrder(pods: readonly Pod[], related: readonly Pod[]): Pod[] {
   const podsOnNode = new Map<string, number>();
   for (const { spec } of related) if (spec?.nodeName) podsOnNode.set(spec.nodeName, (podsOnNode.get(spec.nodeName) ?? 0) + 1);

@@ -59,7 +59,7 @@ export function keepReplicas<T extends Replicated>(
       const written = await client.updateStatus(resource, { ...owner, status });
       if (written.metadata.resourceVersion !== owner.metadata.resourceVersion) outdated.add(owner);
     } catch (error) {
-      // After a conflict, the watch delivers the newer version and triggers another sync.
+      // Ignore a conflict, because the watch will deliver the newer version and trigger another sync.
       if (!isConflict(error) && !isNotFound(error)) throw error;
     }
   };

@@ -8,7 +8,10 @@ import { inDeletionOrder } from './deletion-order.ts';
 export type Replicated = ReplicaSet | ReplicationController;
 type ReplicaStatus = NonNullable<ReplicaSet['status']>;
 
-/** `related` returns the pods of sibling ReplicaSets too. It's lazy because only a scale-down needs it. */
+/**
+ * Plans the pods to create or delete. `related` returns the pods of sibling ReplicaSets too, and is a callback because only a scale-down
+ * needs it.
+ */
 export function planReplicas(
   owner: Replicated,
   active: readonly Pod[],
@@ -19,7 +22,7 @@ export function planReplicas(
   return { create: 0, remove: inDeletionOrder(active, related()).slice(0, Math.min(difference, BURST_REPLICAS)) };
 }
 
-/** The status from the pods. `failure` is what went wrong in this pass. */
+/** Computes the owner's status from its pods. `failure` is the error of this reconcile, if there was one. */
 export function replicaStatus(
   owner: Replicated,
   active: readonly Pod[],

@@ -30,7 +30,7 @@ function findPort(pod: Pod, servicePort: ServicePort): number | undefined {
   return undefined;
 }
 
-/** Omits named ports that the pod lacks. A headless Service may have no ports at all. */
+/** Resolves a Service's ports for one pod, omitting named ports that the pod lacks. A headless Service may have no ports at all. */
 export function resolvePorts(service: Service, pod: Pod): ResolvedPort[] {
   return (service.spec?.ports ?? []).flatMap((servicePort) => {
     const port = findPort(pod, servicePort as ServicePort);

@@ -50,7 +50,7 @@ function sharesOf(nodes: readonly Node[], count: number): Map<string, number> | 
     : shares;
 }
 
-/** Only ready endpoints get hints. */
+/** Computes the zone hints for a Service's endpoints. Only ready endpoints get one. */
 export function planHints(service: Service, endpoints: readonly Endpoint[], nodes: readonly Node[], release: Release): Hints {
   const ready = endpoints.filter(({ conditions }) => conditions?.ready);
   const zones = new Map(ready.flatMap(({ addresses, zone }) => (zone ? [[addresses[0]!, zone] as const] : [])).sort());

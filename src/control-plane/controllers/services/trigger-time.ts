@@ -35,7 +35,7 @@ export function createTriggerTimes(): TriggerTimes {
   };
 }
 
-/** Annotations with the time set, or cleared where there is no new one. */
+/** Returns the annotations with the last-change-trigger-time set to `time`, or removed if `time` is undefined. */
 export function withTriggerTime(
   annotations: Readonly<Record<string, string>> | undefined,
   time: string | undefined,

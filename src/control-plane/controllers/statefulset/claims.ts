@@ -24,7 +24,7 @@ export interface ClaimControl {
   readonly claims: Lister<PersistentVolumeClaim>;
 }
 
-/** Records a FailedCreate Event and rejects if a claim can't be created. */
+/** Creates a pod's missing claims. If one can't be created, it records a FailedCreate Event and rejects. */
 export async function createMissingClaims({ client, events, claims }: ClaimControl, set: StatefulSet, pod: string): Promise<void> {
   for (const wanted of claimsOf(set, pod)) {
     const { name, namespace = '' } = wanted.metadata;

@@ -39,7 +39,7 @@ function situationOf(set: StatefulSet, pods: readonly Pod[]): Situation {
 
 const wait = (ms: number | undefined): StatefulSetPlan => ({ create: [], remove: [], ...(ms ? { waitMs: ms } : {}) });
 
-/** With OrderedReady, the first missing or unavailable pod blocks all later ones. */
+/** Plans the next step for podManagementPolicy OrderedReady, where the first missing or unavailable pod blocks all later ones. */
 function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Situation, nowMs: number): StatefulSetPlan | undefined {
   const minReadySeconds = set.spec?.minReadySeconds ?? 0;
   for (let ordinal = start; ordinal < end; ordinal++) {
@@ -53,12 +53,12 @@ function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Sit
   const last = condemned[0];
   if (!last) return undefined;
   const isWell = (pod: Pod): boolean => isRunningAndReady(pod) && untilAvailableMs(pod, minReadySeconds, nowMs) === 0;
-  // An unhealthy pod can only be deleted if no lower condemned pod is unhealthy too.
+  // When scaling down, an unhealthy pod is only deleted if no other surplus pod with a lower ordinal is unhealthy too.
   const lowestUnwell = [...condemned].reverse().find((pod) => !isWell(pod));
   return isTerminating(last) || (!isWell(last) && last !== lowestUnwell) ? wait(undefined) : { create: [], remove: [last] };
 }
 
-/** The steps of Parallel: no pod waits for another. */
+/** Plans the next steps for podManagementPolicy Parallel, where no pod waits for another. */
 function planInParallel({ byOrdinal, condemned, start, end }: Situation): StatefulSetPlan | undefined {
   const create: number[] = [];
   for (let ordinal = start; ordinal < end && create.length < BURST_REPLICAS; ordinal++) if (!byOrdinal.has(ordinal)) create.push(ordinal);

@@ -5,10 +5,13 @@ import { resources, type Informer, type RestClient } from '#client';
 import { planHistory, writeHistory } from '../workloads/revision-history.ts';
 import { podTemplateHash } from '../workloads/pod-template-hash.ts';
 
-/** The label a StatefulSet's revisions carry their hash in; its pods carry the revision's name in controller-revision-hash. */
+/**
+ * The label with a ControllerRevision's hash. A StatefulSet's pods use a different one, controller-revision-hash, which holds the
+ * revision's name.
+ */
 const HASH = 'controller.kubernetes.io/hash';
 
-/** A rollout moves pods from `current` to `update`. */
+/** The two revisions of a StatefulSet. A rollout moves its pods from `current` to `update`. */
 export interface Revisions {
   readonly currentName: string;
   readonly current: PodTemplateSpec;

@@ -4,7 +4,7 @@
  */
 import type { Clock } from '#host';
 
-/** Expectations expire, in case a watch event was missed. */
+/** How long expectations last, so that a missed watch event doesn't block the controller forever. */
 const EXPIRE_MS = 300_000;
 
 /** Expectations by the key of the owner. */

@@ -60,8 +60,8 @@ async function deletePod(control: PodControl, owner: KubeObject, pod: Pod): Prom
 }
 
 /**
- * Larger batches, plus the resulting bindings and token requests, would exceed the API server's in-flight write limit. Each rejection costs
- * a second.
+ * The most pods that are created concurrently. More, together with the resulting bindings and token requests, would exceed the API server's
+ * in-flight write limit, and each rejected request waits a second.
  */
 const BATCH_MAX = 64;
 
@@ -74,7 +74,7 @@ export async function createInWaves(count: number, create: (index: number) => Pr
   for (let index = 0; index < count; index++) {
     const succeeded = index - wave.length;
     wave.push(create(index));
-    // A wave may risk one more request than have succeeded so far.
+    // Keep filling the wave until it has one more request than all earlier waves together, or reaches BATCH_MAX.
     if (wave.length <= succeeded && wave.length < BATCH_MAX && index < count - 1) continue;
     for (const result of await Promise.allSettled(wave)) if (result.status === 'rejected') return result.reason;
     wave = [];
@@ -211,7 +211,9 @@ export function readySince(pod: Pod): unknown {
   return ready?.status === 'True' && ready.lastTransitionTime;
 }
 
-/** Milliseconds until a ready pod has been ready for `minReadySeconds`; 0 available now, undefined not ready. */
+/**
+ * Returns the milliseconds until a pod has been ready for `minReadySeconds`: 0 if it's already available, and undefined if it isn't ready.
+ */
 export function untilAvailableMs(pod: Pod, minReadySeconds: number, nowMs: number): number | undefined {
   const ready = readyCondition(pod);
   if (ready?.status !== 'True') return undefined;

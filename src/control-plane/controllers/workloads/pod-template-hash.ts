@@ -4,7 +4,7 @@ import { normalizedTemplate, type PodTemplateSpec } from '#api';
 import { NAME_ALPHABET } from '#host';
 import { releaseNamed, type Release } from '#releases';
 
-/** JSON with sorted fields and without empty ones, so that equal templates have equal texts. */
+/** Returns a value with sorted keys and without empty fields, so that equal templates serialize to the same JSON. */
 function canonical(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(canonical);
   if (typeof value !== 'object' || value === null) return value;

@@ -23,7 +23,7 @@ export interface Revised {
   readonly hashLabel: string;
 }
 
-/** `inUse` has the hashes of existing pods, whose revisions are never pruned. */
+/** Plans the changes to a workload's ControllerRevisions. `inUse` has the hashes of existing pods, whose revisions are never pruned. */
 export function planHistory(
   { owner, template, limit, hash, hashLabel }: Revised,
   revisions: readonly ControllerRevision[],
@@ -60,7 +60,7 @@ export async function writeHistory(client: RestClient, plan: HistoryPlan): Promi
   try {
     if (plan.create) await client.create(resources.controllerrevisions, plan.create);
   } catch (error) {
-    // The cache does not show it yet.
+    // AlreadyExists is fine: an earlier pass created the revision, and the cache doesn't show it yet.
     if (!isAlreadyExists(error)) throw error;
   }
   if (plan.renumber) await client.update(resources.controllerrevisions, plan.renumber);

@@ -15,7 +15,9 @@ export interface Scale {
   readonly status?: { readonly replicas?: number };
 }
 
-/** Returns undefined if the kind isn't served. Custom kinds are looked up through discovery. */
+/**
+ * Returns the path of a workload's scale subresource, or undefined if its kind isn't served. Custom kinds are looked up through discovery.
+ */
 export async function scalePath(client: RestClient, target: ScaleTarget, namespace: string): Promise<string | undefined> {
   const { apiVersion = 'v1', kind, name } = target;
   const group = apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
@@ -27,7 +29,7 @@ export async function scalePath(client: RestClient, target: ScaleTarget, namespa
   return `${root}/namespaces/${namespace}/${known.plural}/${name}/scale`;
 }
 
-/** Returns undefined on NotFound. */
+/** Fetches a Scale, or returns undefined if it doesn't exist. */
 export async function readScale(client: RestClient, path: string): Promise<Scale | undefined> {
   try {
     return await client.json<Scale>({ method: 'GET', path });

@@ -13,7 +13,7 @@ export interface AuthInfo {
   readonly revision: number;
 }
 
-/** A change of the auth store, or (`authenticate`) a token that every member has to know. */
+/** A change to the auth store. The exception is `authenticate`, which replicates a new login token to every member. */
 export type AuthChange =
   | { readonly enable: Record<string, never> }
   | { readonly disable: Record<string, never> }

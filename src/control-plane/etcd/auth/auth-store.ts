@@ -4,14 +4,14 @@ import { etcdError } from '../errors.ts';
 import type { AuthChange, AuthInfo, Secret } from './auth-requests.ts';
 import { isCovered, isSameRange, isValidRange, permissionOrder } from './permissions.ts';
 
-/** The user and the role that may do everything. */
+/** The name of both the root user and the root role, which may do everything. */
 export const ROOT = 'root';
 
 interface User {
   readonly name: string;
-  /** A user without a password can only authenticate with a certificate. */
+  /** The password hash. A user without one can only authenticate with a certificate. */
   readonly password: Secret | undefined;
-  /** Sorted. */
+  /** The names of the user's roles, sorted. */
   readonly roles: readonly string[];
 }
 
@@ -46,7 +46,7 @@ export class AuthStore {
     return sorted(this.#roles.keys());
   }
 
-  /** Returns undefined if the store is still in its initial state. */
+  /** Returns the store's contents for a snapshot, or undefined if it's still in its initial state. */
   image(): AuthImage | undefined {
     if (this.#revision === FIRST_REVISION) return undefined;
     return {
@@ -63,7 +63,7 @@ export class AuthStore {
     for (const [name, permissions] of roles) this.#roles.set(name, permissions);
   }
 
-  /** Throws `userNotFound`. */
+  /** Returns a user, or throws `userNotFound`. */
   user(name: string): User {
     const user = this.#users.get(name);
     if (!user) throw etcdError('userNotFound');
@@ -78,7 +78,7 @@ export class AuthStore {
   hasRole(user: string, role: string): boolean {
     return this.#users.get(user)?.roles.includes(role) ?? false;
   }
-  /** The password to compare with, undefined where there is no such user or it has none. Throws `authNotEnabled`. */
+  /** Returns a user's password hash, or undefined if the user doesn't exist or has no password. Throws `authNotEnabled`. */
   secretOf(name: string): Secret | undefined {
     if (!this.#isEnabled) throw etcdError('authNotEnabled');
     return this.#users.get(name)?.password;
@@ -112,7 +112,7 @@ export class AuthStore {
 
   // Changes
 
-  /** If this throws, the store is unchanged. */
+  /** Applies one change. If it throws, the store is unchanged. */
   apply(change: AuthChange): void {
     if ('enable' in change) return this.#enable();
     if ('disable' in change) return this.#disable();
@@ -163,7 +163,7 @@ export class AuthStore {
     this.#users.delete(name);
   }
 
-  /** Returns false if the user already has the role. */
+  /** Gives a user a role. Returns false if the user already has it. */
   #grantRole(name: string, role: string): boolean {
     const user = this.user(name);
     if (role !== ROOT) this.role(role);

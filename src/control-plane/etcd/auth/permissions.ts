@@ -4,7 +4,7 @@ import type { etcd } from '#contracts';
 type Permission = etcd.Permission;
 type Access = 'READ' | 'WRITE';
 
-/** Order in which a role's permissions are kept. */
+/** Sorts permissions by key, and then by range end. */
 export const permissionOrder = (one: Permission, other: Permission): number => {
   const [a, b] = [`${one.key}\0${one.rangeEnd ?? ''}`, `${other.key}\0${other.rangeEnd ?? ''}`];
   return a < b ? -1 : a > b ? 1 : 0;
@@ -13,7 +13,7 @@ export const permissionOrder = (one: Permission, other: Permission): number => {
 export const isSameRange = (one: Pick<Permission, 'key' | 'rangeEnd'>, other: Pick<Permission, 'key' | 'rangeEnd'>): boolean =>
   one.key === other.key && (one.rangeEnd ?? '') === (other.rangeEnd ?? '');
 
-/** A permission needs a key, and a range that is not empty. */
+/** Whether a permission has a key, and a range that isn't empty. */
 export function isValidRange({ key, rangeEnd = '' }: Pick<Permission, 'key' | 'rangeEnd'>): boolean {
   return key !== '' && (rangeEnd === '' || rangeEnd === '\0' || key < rangeEnd);
 }

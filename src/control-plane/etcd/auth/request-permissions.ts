@@ -10,7 +10,7 @@ interface Guarded {
   readonly lessor: Lessor;
 }
 
-/** Using or revoking a lease requires write access to all of its keys. */
+/** Checks for write access to all of a lease's keys, which is required to use or revoke the lease. */
 function checkLease({ auth, lessor }: Guarded, caller: AuthInfo | undefined, lease: string | undefined): void {
   const keys = lease === undefined ? undefined : lessor.get(lease)?.keys;
   for (const key of keys ?? []) auth.check(caller, 'WRITE', key);

@@ -30,7 +30,7 @@ export interface EndpointSettings {
   readonly identity?: Identity;
   readonly rootCas?: readonly Certificate[];
   readonly insecureSkipVerify?: boolean;
-  /** Default 20,000. */
+  /** The timeout for connecting. Default 20,000. */
   readonly dialTimeoutMs?: number;
   /** The ping interval while calls are in flight. Default 30,000. */
   readonly keepAliveMs?: number;
@@ -91,7 +91,10 @@ export class Endpoint {
   get isConnected(): boolean {
     return this.client.isConnected;
   }
-  /** Concurrent calls share one dial. On failure, this starts the backoff and resolves to the error instead of rejecting. */
+  /**
+   * Connects to the server, sharing one dial among concurrent calls. On failure, it starts the backoff and resolves to the error instead of
+   * rejecting.
+   */
   connect(): Promise<this | Error> {
     this.#dialling ??= this.client.connect().then(
       () => {
@@ -116,7 +119,7 @@ export class Endpoint {
     this.#backOffUntilMs = 0;
   }
 
-  /** Sends keepalive pings until the returned function is called. */
+  /** Marks a call as in flight until the returned function is called. Keepalive pings are sent while any call is in flight. */
   waits(): () => void {
     if (++this.#waiting === 1) this.#stopKeepAlive = this.settings.clock.every(this.settings.keepAliveMs ?? 30_000, () => this.#ping());
     let isDone = false;
@@ -133,7 +136,7 @@ export class Endpoint {
     this.client.call('Maintenance/Status', {}, { timeoutMs: this.settings.keepAliveTimeoutMs ?? 10_000 }).then(
       () => this.worked(),
       (error: unknown) => {
-        // Any other error shows that the server is alive.
+        // Only a timeout or Unavailable counts as a failed ping. Any other RPC error shows that the server is alive.
         if (error instanceof RpcError && error.code !== 'DeadlineExceeded' && error.code !== 'Unavailable') return;
         this.failed();
         this.client.close();
@@ -164,7 +167,7 @@ export class Endpoints {
   readonly #clock: Clock;
   #next: number;
 
-  /** `first` is the starting index, which spreads clients over the servers. */
+  /** `first` is the index of the endpoint to try first, which spreads clients over the servers. */
   constructor(settings: EndpointSettings, first: number) {
     this.#endpoints = settings.endpoints.map((url) => new Endpoint(url, settings));
     if (this.#endpoints.length === 0) throw new Error('etcdclient: no available endpoints');
@@ -183,7 +186,7 @@ export class Endpoints {
   pick(): Endpoint | Promise<Endpoint> {
     const nowMs = this.#clock.monotonicMs();
     const awake = this.#endpoints.filter((endpoint) => !endpoint.isResting(nowMs));
-    // A failed dial starts a backoff, after which a later call dials again.
+    // Dial the disconnected endpoints in the background. One that fails goes into backoff, and a later call dials it again.
     const dials = awake.filter(({ isConnected }) => !isConnected).map((endpoint) => endpoint.connect());
     for (let tried = 0; tried < this.#endpoints.length; tried++) {
       const endpoint = this.#endpoints[(this.#next + tried) % this.#endpoints.length]!;

@@ -10,7 +10,7 @@ export interface EtcdClientOptions extends EndpointSettings {
   readonly random: Random;
   /** How long a call may take, fail-over included; default 10,000 (etcd itself gives up after 7,000). */
   readonly timeoutMs?: number;
-  /** The client logs in before its first call, and again if its token is rejected. */
+  /** The user name and password. The client logs in before its first call, and again if its token is rejected. */
   readonly user?: Credentials;
 }
 
@@ -36,7 +36,7 @@ export interface EtcdClient {
   readonly leaseRevoke: Call<{ readonly id: string }, Header>;
   readonly leaseTimeToLive: Call<etcd.LeaseTimeToLiveRequest, etcd.LeaseTimeToLiveResponse>;
   readonly leases: Call<Record<string, never>, Header & { readonly leases: readonly { readonly id: string }[] }>;
-  /** A TTL of 0 in the response means that the lease is gone. */
+  /** Renews a lease once. A TTL of 0 in the response means that the lease is gone. */
   readonly leaseKeepAliveOnce: Call<{ readonly id: string }, etcd.LeaseKeepAliveResponse>;
   /** Keeps a lease alive every third of its TTL until stopped. */
   keepLease(id: string, ttlSeconds: number): LeaseKeeper;
@@ -48,7 +48,7 @@ export interface EtcdClient {
   readonly memberPromote: Call<{ readonly id: string }, etcd.MemberListResponse>;
   readonly memberRemove: Call<{ readonly id: string }, etcd.MemberListResponse>;
   readonly memberUpdate: Call<{ readonly id: string; readonly peerUrls: readonly string[] }, etcd.MemberListResponse>;
-  /** Any endpoint may respond. To query a specific member, create a client with only that endpoint. */
+  /** Gets the status of whichever member responds. To query a specific member, create a client with only that endpoint. */
   readonly status: Call<Record<string, never>, etcd.StatusResponse>;
   readonly alarm: Call<
     { readonly action: 'GET' | 'ACTIVATE' | 'DEACTIVATE'; readonly memberId?: string; readonly alarm?: 'NONE' | 'NOSPACE' | 'CORRUPT' },
@@ -69,10 +69,10 @@ const RETRY_PAUSE_MS = 25;
 const RETRIES_MAX = 100;
 
 const isUnavailable = (error: unknown): error is RpcError => error instanceof RpcError && error.code === 'Unavailable';
-/** A server-side timeout isn't retried, because that would only double the wait. */
+/** Whether etcd itself timed out. Such a call isn't retried, because that would only double the wait. */
 const isEtcdTimeout = (error: RpcError): boolean => error.message.startsWith('etcdserver: request timed out');
 
-/** A learner refuses most calls, so clientv3 tries its next endpoint. */
+/** Whether a learner refused the call, as it does with most. Like clientv3, the client then tries the next endpoint. */
 const isFromLearner = (error: unknown): boolean => error instanceof RpcError && error.message.endsWith('not supported for learner');
 
 class Caller {
@@ -84,7 +84,7 @@ class Caller {
     private readonly login: Login,
   ) {}
 
-  /** If the auth token is rejected, this logs in again and retries once. */
+  /** Makes a call. If its auth token is rejected, it logs in again and retries once. */
   async call<Response>(method: string, isRead: boolean, request: unknown, options: EtcdCallOptions = {}): Promise<Response> {
     if (this.login === noLogin) return this.#callOne<Response>(method, isRead, request, options);
     const metadata = await this.login.metadata();
@@ -120,7 +120,7 @@ class Caller {
         return response;
       } catch (error) {
         if (endpoint) this.#note(endpoint, error);
-        // As in gRPC, a deadline that passes during another dial doesn't hide why the last one failed.
+        // If the deadline passes while dialing again, report the previous dial's error instead, as gRPC does.
         if (!endpoint && lastDialError && error instanceof RpcError && error.code === 'DeadlineExceeded') throw lastDialError;
         lastDialError = error instanceof NotSentError ? error : undefined;
         const mayRetry =

@@ -3,9 +3,9 @@ import type { etcd } from '#contracts';
 import { RpcError, type Clock, type RpcStream } from '#host';
 
 export interface WatchOptions {
-  /** End the watch when its server has been without a leader for long (clientv3's WithRequireLeader). */
+  /** Whether to end the watch if its server has had no leader for a while (clientv3's WithRequireLeader). */
   readonly requireLeader?: boolean;
-  /** How long the confirmation may take. */
+  /** How long to wait for the server to confirm the watch. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
 }
@@ -16,9 +16,11 @@ export interface EtcdWatch {
   /** The store's revision when the watch began. */
   readonly startedAtRevision: number;
   /**
-   * The next response: events (all of a revision together), or progress (no events; everything up to `header.revision` was sent).
-   * Undefined once cancelled here. Throws RpcError: `OutOfRange` with etcd's compaction text if the start was compacted
-   * (see `compactRevision`), `Canceled` if the server cancelled it, `Unavailable` if the server is gone.
+   * Returns the next response. It has either events, with each revision complete, or none, which means that everything up to
+   * `header.revision` has been sent. Returns undefined once the client has cancelled the watch.
+   *
+   * Throws RpcError: `OutOfRange` if the start revision was compacted (see `compactRevision`), `Canceled` if the server cancelled the
+   * watch, and `Unavailable` if the server is gone.
    */
   receive(): Promise<etcd.WatchResponse | undefined>;
   /** Asks for a progress response. */
