@@ -1,4 +1,4 @@
-<!-- The arrows of a state chart. Their width and dashes show the emphasis, and color only adds to that. -->
+<!-- The arrows of a state chart. Line width and dashes show an arrow's emphasis, so it doesn't depend on color alone. -->
 <script lang="ts">
   import type { Arrow, Emphasis } from './layout.ts';
 

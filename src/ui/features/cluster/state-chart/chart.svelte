@@ -17,7 +17,7 @@
   const DIAGRAM_PX = 420;
   const WIDE_PX = 680;
 
-  /** In a scene, which is one tab stop, the chart has no controls. */
+  /** `hasControls` is false inside a scene, because a whole scene is a single tab stop. */
   const { lifecycle, widthPx, hasControls }: { lifecycle: Lifecycle; widthPx: number; hasControls: boolean } = $props();
   const texts = $derived(chartTexts());
   const isWide = $derived(widthPx >= WIDE_PX);

@@ -1,4 +1,4 @@
-<!-- The delay that a state is waiting for, in lab time. -->
+<!-- A countdown, in lab time, of the delay that the current state is waiting for. -->
 <script lang="ts">
   import type { Lifecycle } from '#lab';
   import { backOffStepsMs } from '#lifecycle';
@@ -10,7 +10,8 @@
   const { lifecycle, delay }: { lifecycle: Lifecycle; delay: NonNullable<Lifecycle['delay']> } = $props();
   const texts = $derived(chartTexts().countdown);
   const title = $derived((texts.titles as Readonly<Record<string, typeof texts.other>>)[lifecycle.state] ?? texts.other);
-  // A back-off counts from the exit, which the kubelet notices a moment later, so the timer is shorter than the whole delay.
+  // Prefer the back-off's full delay to the timer's. The back-off counts from the container's exit, but the kubelet starts the timer a
+  // moment later.
   const totalMs = $derived(Math.max(delay.ms, Number(lifecycle.transitions.at(-1)?.detail?.['delayMs'] ?? 0)));
   const progress = $derived(texts.progress(Math.floor((totalMs - delay.remainingMs) / 1_000), Math.ceil(totalMs / 1_000)));
   const step = $derived(BACK_OFFS_MS.find((ms) => ms >= totalMs));

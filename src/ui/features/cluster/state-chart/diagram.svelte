@@ -16,7 +16,7 @@
   const texts = $derived(chartTexts());
   const columns = $derived(widthPx >= THREE_COLUMNS_PX ? 3 : 2);
   const layout = $derived(layOut(graph, columns));
-  // These are derived one by one, so that a poll that changes none of them doesn't route the arrows again.
+  // Derive each value separately, so that a poll that changes none of them doesn't route the arrows again.
   const current = $derived(lifecycle.state);
   const previous = $derived(lifecycle.transitions.at(-1)?.from);
   const hasDelay = $derived(hasCountdown(graph, lifecycle));

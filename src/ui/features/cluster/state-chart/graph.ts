@@ -50,13 +50,18 @@ const childrenOf = (node: StateNode): StateNode[] => Object.values(node.states).
 const withDescendants = (node: StateNode): StateNode[] => [node, ...childrenOf(node).flatMap(withDescendants)];
 const isLeaf = (node: StateNode): boolean => childrenOf(node).length === 0;
 
-/** Only leaves and top-level states have a box, so any other state stands for the boxes directly inside it. */
+/**
+ * Returns the boxes that represent a state. Only leaves and top-level states have a box, so any other state is represented by the boxes
+ * inside it.
+ */
 function boxesOf(node: StateNode): string[] {
   if (isHidden(node)) return node.path.length > 1 ? [node.path[0]!] : [];
   return isLeaf(node) || node.path.length === 1 ? [nameOf(node)] : childrenOf(node).flatMap(boxesOf);
 }
 
-/** Transitions that stay in their state are left out, as they are in a lifecycle's history. */
+/**
+ * Extracts a machine's states and transitions. Transitions that stay in the same state are left out, as they are in a lifecycle's history.
+ */
 export function readGraph({ root }: MachineDefinition): StateGraph {
   const nodes = withDescendants(root);
   const edges = new Map<string, Edge>();

@@ -27,7 +27,7 @@ export interface Layout extends Placement {
 /** `possible` leaves the current state, `next` is taken when the delay ends, and `last` led to the current state. */
 export type Emphasis = 'plain' | 'possible' | 'next' | 'last';
 
-/** A state with this many sources is marked. */
+/** A state with transitions from this many states gets a mark instead of all their arrows. */
 const MANY_SOURCES = 4;
 /** Transitions from one state to this many children of a parent become one arrow to its frame. */
 const MANY_CHILDREN = 3;
@@ -41,7 +41,7 @@ function bundle(edges: readonly Edge[]): Edge[] {
   });
 }
 
-/** Two opposite transitions share one line, with an arrowhead at each end. */
+/** Routes an arrow and adds it. Two opposite transitions share one line, with an arrowhead at each end. */
 function addArrow(arrows: Arrow[], router: Router, from: string, to: string): void {
   const opposite = arrows.find((arrow) => arrow.from === to && arrow.to === from);
   arrows.push({ from, to, path: opposite ? [...opposite.path].reverse() : router.route(from, to) });
@@ -53,7 +53,7 @@ export function layOut(graph: StateGraph, columns: number): Layout {
   const box = (name: string) => placement.boxes.get(name)!;
   const length = ({ from, to }: Edge): number => distance(box(from), box(to));
   const all = bundle(graph.edges).sort((a, b) => length(a) - length(b));
-  // A transition from a parent to its own child starts at any sibling, so it has no single arrow.
+  // Skip transitions between a parent and its own child. They can start at any sibling, so no single arrow fits.
   const edges = all.filter(({ from, to }) => !isWithin(to, from) && !isWithin(from, to));
   const drawn = edges.filter((edge) => {
     const sources = edges.filter(({ to }) => to === edge.to);

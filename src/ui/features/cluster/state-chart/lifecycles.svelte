@@ -14,7 +14,7 @@
   const { lab } = getViews();
   const feed = new MachineFeed(({ machines }, name) => machines.lifecycles(name));
   const idOf = ({ kind, name }: Lifecycle): string => `${kind}/${name}`;
-  /** A closed panel stays mounted, but has no width. */
+  /** The available width. It's 0 in a closed panel, which stays mounted. */
   let widthPx = $state(0);
   let picked = $state<string>();
   let failed = $state<string>();

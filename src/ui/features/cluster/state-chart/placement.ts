@@ -21,13 +21,13 @@ export interface Placement {
 
 const BOX = { width: 16, height: 6 };
 const TITLE = { width: 14, height: 3 };
-/** Arrows run in the gaps and margins. */
+/** The gap between boxes, in which the arrows run. */
 const GAP = 4;
 const MARGIN = 3;
 /** A frame leaves this much room around its boxes. */
 const PADDING = 1;
 
-/** Consecutive states with the same parent share a block of rows. */
+/** Splits the states into blocks of rows. Consecutive states with the same parent share a block. */
 function blocksOf(states: readonly string[], columns: number): (string | undefined)[][] {
   const blocks: string[][] = [];
   states.forEach((state, index) => {
@@ -71,7 +71,7 @@ export function distance(a: Rect, b: Rect): number {
 /** Returns whether only one gap separates two rectangles. */
 export const areNeighbors = (a: Rect, b: Rect): boolean => distance(a, b) <= GAP;
 
-/** States keep the order of the definition, and each row of a block is mirrored if that shortens the arrows. */
+/** Places the states in the order of their definition, and mirrors a row if that shortens the arrows. */
 export function placeStates({ states, parents, edges }: StateGraph, columns: number): Placement {
   const margin = MARGIN + (parents.length > 0 ? PADDING : 0);
   const blocks = blocksOf(states, columns);
@@ -80,7 +80,7 @@ export function placeStates({ states, parents, edges }: StateGraph, columns: num
     return edges.reduce((sum, { from, to }) => sum + distance(boxes.get(from)!, boxes.get(to)!), 0);
   };
   for (const block of blocks)
-    // The first state stays at the top left.
+    // Never mirror the first row, so that the first state stays at the top left.
     for (let start = block === blocks[0] ? columns : 0; start < block.length; start += columns) {
       const mirror = (): unknown => block.splice(start, columns, ...block.slice(start, start + columns).reverse());
       const before = totalLength();

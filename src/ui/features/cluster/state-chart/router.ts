@@ -5,7 +5,7 @@ import type { Placement, Rect } from './placement.ts';
 /** A grid point. */
 export type Point = readonly [x: number, y: number];
 
-/** An even index is a horizontal direction. */
+/** The four directions. Even indexes are horizontal. */
 const DIRECTIONS: readonly Point[] = [
   [1, 0],
   [0, 1],
@@ -18,7 +18,10 @@ const contains = ({ x, y, width, height }: Rect, [px, py]: Point, inset = 0): bo
   px >= x + inset && px <= x + width - inset && py >= y + inset && py <= y + height - inset;
 const isOnEdge = (rect: Rect, point: Point): boolean => contains(rect, point) && !contains(rect, point, 1);
 
-/** Arrows prefer the middle of a side. The cost is undefined for a corner and for a point that isn't on the edge. */
+/**
+ * The cost of attaching an arrow to a box at `point`, lowest in the middle of a side. Undefined for a corner or a point that isn't on the
+ * edge.
+ */
 function portCost(rect: Rect, point: Point): number | undefined {
   if (!isOnEdge(rect, point)) return undefined;
   const dx = Math.abs(point[0] - rect.x - rect.width / 2);
@@ -73,7 +76,7 @@ export class Router {
     throw new Error(`The chart has no room for an arrow from ${from} to ${to}.`);
   }
 
-  /** Returns the first steps of an arrow, by their cost. */
+  /** Returns an arrow's possible first steps out of `source`, indexed by cost. */
   #ports(source: Rect): (Step[] | undefined)[] {
     const queue: Step[][] = [];
     for (let x = source.x; x <= source.x + source.width; x++)

@@ -15,7 +15,7 @@ export type Subject =
 /** Why a chart is missing or may be out of date. */
 export type Caveat = 'unscheduled' | 'noMachine' | 'off' | 'booting' | 'stuck' | 'frozen' | 'kubeletDown' | 'kubeletFrozen';
 
-/** The pods with these labels run a component that has a lifecycle of its own. */
+/** Maps a pod's app label to the component that it runs, for components that have their own lifecycle. */
 const COMPONENT_BY_APP: Readonly<Record<string, string>> = { 'kube-dns': 'coredns', 'kube-proxy': 'kube-proxy' };
 
 /** Returns the machine that runs the subject. An unscheduled pod has none. */
@@ -55,7 +55,10 @@ export function isFailing(lifecycle: Lifecycle): boolean {
   return kind === 'container' && (state.endsWith('back-off') || (lastExitCode(lifecycle) ?? 0) !== 0);
 }
 
-/** A machine's own lifecycle is always current, because the lab runs it. Everything else depends on the machine, and pods on the kubelet. */
+/**
+ * Returns why a chart is missing or stale. A machine's own chart is always current. Other charts need a running machine, and a pod's also
+ * needs the kubelet.
+ */
 export function caveatOf(subject: Subject, machine: MachineInfo | undefined): Caveat | undefined {
   if (machineOf(subject) === undefined) return 'unscheduled';
   if (!machine) return 'noMachine';

@@ -14,7 +14,7 @@
   const step = $derived(recording.shown && undo.loaded?.stepAt(recording.shown));
   const at = $derived(recording.moments.findIndex((moment) => moment === recording.shown));
 
-  /** These buttons are about to be removed, so the focus moves to the time bar. */
+  /** Returns to the present, and moves the focus to the time bar because these buttons are about to be removed. */
   function comeBack(): void {
     now?.closest('section')?.focus();
     recording.show(undefined);

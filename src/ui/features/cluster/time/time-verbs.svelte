@@ -20,7 +20,7 @@
   const choices = $derived(SPEEDS.includes(lab.clock.chosenRate) ? SPEEDS : [...SPEEDS, lab.clock.chosenRate].sort((a, b) => a - b));
 
   async function step(ms: number): Promise<void> {
-    // The button stays enabled during a step, so that it keeps the focus.
+    // Ignore clicks during a step instead of disabling the button, which would lose the focus.
     if (isStepping) return;
     isStepping = true;
     lab.clock.until.forgetReached();

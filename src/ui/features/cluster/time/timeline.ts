@@ -17,7 +17,7 @@ interface Placed<T> {
   readonly mark: T;
   leftPx: number;
   widthPx: number;
-  /** A label is shown in full or not at all. */
+  /** Whether the label fits. It's shown in full or not at all. */
   hasLabel: boolean;
 }
 

@@ -8,7 +8,7 @@
   import Icon from '../../../components/icon.svelte';
   import { isWelcoming } from '../../../state/welcome.ts';
 
-  /** In real time. */
+  /** How long a message stays on screen, in real time. */
   const SHOWN_MS = { result: 5_000, warning: 12_000 };
 
   const views = getViews();
@@ -31,7 +31,7 @@
 </script>
 
 {#if last || undone || undo?.isBusy}
-  <!-- The buttons are never disabled outright, or they would lose the focus. -->
+  <!-- Use `aria-disabled` and not `disabled`, so that the buttons keep the focus. -->
   <Button variant="quiet" aria-label={texts.undo} title={undoName} aria-disabled={!last || undo?.isBusy} onclick={() => undo?.goBack()}>
     <Icon name="Undo" />
     <span class="word">{texts.undo}</span>
@@ -41,7 +41,9 @@
     {#if undone}<span class="word">{texts.redo}</span>{/if}
   </Button>
 {/if}
-<!-- The learner's own cluster may have named snapshots from an earlier visit. -->
+<!--
+  Outside a lesson or task, offer History even with nothing to undo, because the cluster may have named snapshots from an earlier session.
+-->
 {#if last || undone || !(views.learning.session || isWelcoming(views))}<HistoryMenu />{/if}
 <div role="status">
   {#if message}<p class="breakable" class:warning={undo?.outcome?.isWarning}>{message}</p>{/if}

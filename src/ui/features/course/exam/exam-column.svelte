@@ -18,7 +18,7 @@
   const texts = $derived(examTexts().sitting);
   const record = $derived(view.running);
   const isReady = $derived(view.exam.clusters.readyAt === record?.at);
-  /** For a moment after a move, the open task is still the previous one. */
+  /** Returns the open task only if it's the exam's current item. Right after moving to another item, the previous task is still open. */
   const taskOf = ({ items, at }: ExamRecord, open: OpenTask | undefined) => (open?.task.id === items[at]!.id ? open.task : undefined);
   const at = $derived(record?.at);
 
@@ -66,7 +66,7 @@
     margin-top: auto;
     padding-top: var(--s4);
   }
-  /* A fixed header and footer would leave the task only a few lines. */
+  /* On a small page, the header and footer scroll with the task. Fixed ones would leave it only a few lines. */
   @container page (max-width: 899.98px) or (max-height: 479.98px) {
     .lesson-column {
       position: relative;

@@ -1,4 +1,4 @@
-<!-- Shows how far the grading has come, and offers a way past a task that can't be graded. -->
+<!-- Shows the grading's progress, and offers to skip a task that can't be graded. -->
 <script lang="ts">
   import { deadlineOf, type ExamRecord } from '#lessons';
   import { getViews } from '../../../state/context.ts';

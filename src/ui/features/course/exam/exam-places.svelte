@@ -1,4 +1,4 @@
-<!-- Where the learner is in the exam: the flag, and a button for each task or question. -->
+<!-- The exam's navigation: a button to flag the current item, and a button for each task or question. -->
 <script lang="ts">
   import type { ExamRecord } from '#lessons';
   import { getViews } from '../../../state/context.ts';

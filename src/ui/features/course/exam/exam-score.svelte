@@ -19,7 +19,7 @@
   const { percent, isPassed, groups } = $derived(examScore(record));
   const weakest = $derived(groups.filter(({ points, of }) => points < of).sort((a, b) => a.points / a.of - b.points / b.of)[0]?.group);
   const minutes = $derived(Math.ceil(((record.endedMs ?? record.startedMs) - record.startedMs) / 60_000));
-  /** The test counts questions, and the others count percent. */
+  /** Converts a percentage for display: to a number of questions in the architecture test, and unchanged in the other exams. */
   const shown = (share: number): number => Number((isTest ? (share * record.items.length) / 100 : share).toFixed(1));
   const list = new TaskList(views);
   const inWeakest = $derived(isTest ? [] : list.heads.filter(({ domain }) => domain === weakest));

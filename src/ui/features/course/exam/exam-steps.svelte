@@ -1,4 +1,4 @@
-<!-- Previous and Next. At the last task or question, the way forward is to end the exam. -->
+<!-- The Previous and Next buttons. At the last task or question, Next is replaced by the button that ends the exam. -->
 <script lang="ts">
   import type { ExamRecord } from '#lessons';
   import { getViews } from '../../../state/context.ts';

@@ -1,4 +1,4 @@
-/** The learner's exams as components read them. `course.exam` announces its changes through the course. */
+/** A reactive view of the learner's exams. Changes to `course.exam` are observed through the course's change events. */
 import { PARKED_MAX, type Course, type ExamKind, type ExamRecord } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import { examTexts } from '../../../i18n/en/exam.ts';
@@ -13,7 +13,7 @@ export const TEST_QUESTIONS: readonly (Question & { readonly group: QuizPart })[
   questions.map((question) => ({ ...question, group: part as QuizPart })),
 );
 
-/** Undefined if a later version of the lab has dropped the question. */
+/** Looks up a question by ID. Returns undefined if a later version of the lab has dropped it. */
 export const questionOf = (id: string): Question | undefined => TEST_QUESTIONS.find((question) => question.id === id);
 
 /** The name of a task's domain, or of the part that a question comes from. */
@@ -22,7 +22,7 @@ export function groupName({ kind }: ExamRecord, group: string): string {
   return (kind === 'architecture' ? homeTexts().parts[group as QuizPart]?.title : domains[group]) ?? group;
 }
 
-/** Components that use it are shown only once the course has loaded. */
+/** The exam's state and actions for components. It assumes that the course has loaded. */
 export class ExamView {
   readonly #views: Views;
   isStarting = $state(false);
@@ -36,7 +36,7 @@ export class ExamView {
     return learning.watch(learning.course)!;
   }
 
-  /** It's always the same object, so read its fields here instead of keeping it in a `$derived`. */
+  /** The course's exam. It's always the same object, so a `$derived` holding it wouldn't update. Read its fields through this getter. */
   get exam(): Course['exam'] {
     return this.course.exam;
   }
@@ -78,7 +78,7 @@ export class ExamView {
     if (await mayStop(await this.exam.clusters.busyTasks())) await this.exam.leave();
   }
 
-  /** A task's cluster brings its own view to the front. */
+  /** Goes to the exam screen if no exam task is open. Opening a task switches the view by itself. */
   #showWithoutCluster(): void {
     const { router, learning } = this.#views;
     if (this.exam.isOpen && !learning.task?.isExam) router.go('practice', 'exam');

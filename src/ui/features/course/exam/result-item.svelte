@@ -29,7 +29,7 @@
 
   function load() {
     void activeLanguage();
-    // The course learns of a new language in an effect, which comes after this.
+    // Load a microtask later, because the course gets the new language in an effect that runs after this code.
     return isTest ? undefined : Promise.resolve([id, seed] as const).then((task) => views.learning.course!.practice.task(...task));
   }
   putOnPaper();

@@ -7,7 +7,7 @@ import type { FigureId } from '../../../i18n/handbook-pages.ts';
 
 type Labels = (typeof english)['labels'];
 
-/** A `machine` has its label in a corner, or at the bottom with `host`. */
+/** A box's style. `machine` and `host` are both machines: the first has its label at the top, and the second at the bottom. */
 type BoxKind = 'machine' | 'host' | 'component' | 'focus' | 'leader' | 'pod' | 'outside';
 type Box = readonly [kind: BoxKind, label: string, left: number, right: number, top: number, height: number];
 type Arrow = readonly [x1: number, y1: number, x2: number, y2: number, kind?: 'both' | 'reply' | 'line'];

@@ -14,7 +14,7 @@
   /** The page to come back to when the field is cleared. */
   let beforeSearch = '';
 
-  /** A search is one entry in the browser's history, however many keys it takes. */
+  /** Updates the search. Typing a query adds only one entry to the browser's history. */
   function search(query: string): void {
     const wasSearching = queryOf(router.topic) !== '';
     if (!wasSearching) beforeSearch = router.topic;

@@ -31,7 +31,7 @@
   let article: HTMLElement;
 
   $effect(() => router.nameTopic(query || titles[current]));
-  // The lessons are a large download, and only their titles are needed, so the text doesn't wait for them.
+  // Load the lessons' titles in the background. The lessons are a large download, so the handbook's text doesn't wait for them.
   $effect(() => {
     if (!hasBuiltInContent()) return;
     const language = activeLanguage();
@@ -43,7 +43,7 @@
     const { topic } = router;
     const target = [...article.querySelectorAll<HTMLElement>('[data-topic]')].find(({ dataset }) => dataset.topic === topic);
     article.scrollTop = target && topic.includes('/') ? target.offsetTop - 16 : 0;
-    // Someone who is typing a query or choosing a page keeps the focus.
+    // Don't take the focus from the search field or the page selector.
     if (article.parentElement?.querySelector('input:focus,select:focus')) return;
     (target ?? article.querySelector('h2'))?.focus({ preventScroll: true });
   });

@@ -10,7 +10,7 @@ import type { HandbookBlock, PageTexts } from '../../../i18n/handbook-pages.ts';
 
 export type Pages = Readonly<Record<string, PageTexts>>;
 
-/** In reading order, without the glossary. */
+/** The handbook's pages in reading order, without the glossary. */
 export const activePages = (): Pages => ({
   ...inActiveLanguage<Pages>({ en: englishChapter, de: germanChapter }, 'handbookChapter'),
   ...inActiveLanguage<Pages>({ en: englishReference, de: germanReference }, 'handbookReference'),
@@ -18,7 +18,7 @@ export const activePages = (): Pages => ({
 
 export const handbookTexts = (): typeof english => inActiveLanguage({ en: english, de: german }, 'handbook');
 
-/** Every text of a block, with its marks. */
+/** Returns every text of a block, including its inline markup. */
 export function stringsOf(block: HandbookBlock): readonly string[] {
   if (typeof block === 'string') return [block];
   if ('pairs' in block) return block.pairs.map(([name, says]) => `${name}: ${says}`);

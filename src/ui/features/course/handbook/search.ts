@@ -6,7 +6,7 @@ import { termTopic } from '../../../state/router/topics.ts';
 import type { Searchable } from '#lessons';
 
 const RESULTS_MAX = 20;
-/** A definition answers a question sooner than a lesson does, so this many come first. */
+/** This many handbook results are listed first, because a definition answers a question faster than a lesson does. */
 const HANDBOOK_FIRST = 3;
 const QUERY_LENGTH_MAX = 100;
 
@@ -96,7 +96,7 @@ export async function createSearch(
         fuzzy: (word) => (word.length > 3 ? 0.3 : false),
         filter: (result) => isInHandbook(result) || Object.values(result.match).flat().includes('names'),
       });
-    // No entry has all the words, so any of them will do.
+    // If no entry has all the words, fall back to entries with any of them.
     if (results.length === 0) results = index.search(text, { combineWith: 'OR', prefix: false });
     const sorted = new Set([...results.filter(isInHandbook).slice(0, HANDBOOK_FIRST), ...results]);
     return [...sorted].slice(0, RESULTS_MAX).map(({ id, terms }) => {

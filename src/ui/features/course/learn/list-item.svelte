@@ -1,4 +1,4 @@
-<!-- A lesson or a task in a list: its mark, its title, and its length or the learner's result. -->
+<!-- A lesson or a task in a list: its number or status icon, its title, and its length or the learner's result. -->
 <script lang="ts">
   import Icon from '../../../components/icon.svelte';
 

@@ -1,4 +1,6 @@
-<!-- Offers the progress of the site's other folders to a lab that has none, as after the site has moved it. -->
+<!--
+  If this lab has no progress, offers to import progress stored under another path of the same site, as is needed after the lab has moved.
+-->
 <script lang="ts">
   import { ProgressStore } from '#lessons';
   import Button from '../../../components/button.svelte';

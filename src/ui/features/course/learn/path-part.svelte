@@ -15,7 +15,7 @@
   const isLinked = router.topic.endsWith('/advanced');
   let isOpen = $state(isLinked);
 
-  /** A link to the advanced lessons scrolls to those of the first part. */
+  /** Scrolls to the advanced lessons if the URL links to them. Only the first part does this. */
   function scrollHere(row: HTMLElement): void {
     if (isLinked && part === path.parts[0]) row.scrollIntoView({ block: 'center' });
   }

@@ -15,7 +15,7 @@
   const next = $derived(path.nextIn(track));
   const progress = $derived(next && path.progressOf(next.id));
   const seed = $derived(progress?.seed);
-  // The steps' titles are only in the whole lesson.
+  // Load the whole lesson, because its metadata doesn't include the step titles.
   const lesson = $derived(next && seed !== undefined ? views.learning.course?.lesson(next.id, seed) : undefined);
 </script>
 

@@ -1,11 +1,11 @@
-<!-- Warns a learner with results that the browser may delete them. -->
+<!-- Warns a learner who has saved results that the browser may delete them. -->
 <script lang="ts">
   import { savingTexts } from '../../../i18n/en/saving.ts';
   import { getViews } from '../../../state/context.ts';
   import { platformProgress } from '../../../state/device/platform-progress.ts';
 
   const { storage } = getViews();
-  /** A frame can't reach its element in a page of another origin. */
+  /** Whether the lab is in a cross-origin frame, which is the case if it has a parent but `frameElement` is null. */
   const where = parent !== window && !frameElement ? 'frame' : 'page';
 </script>
 

@@ -1,4 +1,4 @@
-/** Keeps the page and the engine in line with the step on screen: its scene, its replay, the coach and "Your turn". */
+/** Keeps the page and the lesson engine in sync with the step on screen: its scene, its replay, the coach and "Your turn". */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import type { Views } from '../../../state/context.ts';
@@ -7,7 +7,10 @@ import { isOwnLesson } from '#lessons';
 import { isView } from '../../../state/named-panels.ts';
 import { stepScene } from './step-scene.ts';
 
-/** A wait with a condition usually ends long before its limit. */
+/**
+ * A step gets the time bar if it has a wait with a condition and a longer limit than this, or a plain wait of half as long. A condition
+ * usually ends a wait long before its limit.
+ */
 const LONG_WAIT_MS = 60_000;
 
 /** Shows the step's scene. Returns false if one of its values isn't known yet. */
@@ -20,7 +23,8 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
   );
   untrack(() => {
-    // The names in a restored URL are those of the previous cluster, so the step's own scene is shown again.
+    // If the URL was restored with the step's own scene, still apply the step's object names, because the URL's names belong to the
+    // previous cluster.
     if (keepsView && router.scene.show !== show) return;
     if (show !== 'dashboard' && show !== 'etcd')
       router.adjust({ scene: { show, ...Object.fromEntries(named.filter(([, value]) => value)) } });
@@ -55,7 +59,7 @@ function followReplay({ router, layout }: Views, view: LessonView): void {
       // The replay must not take the place of the step's result, or of output that the learner is about to read.
       if (!isLearnerHere || !router.reaches('map') || layout.isCompact || layout.isReadingStep) return;
       untrack(() => router.openReplay({ of }));
-      // The learner didn't ask for it, so it gets no entry in the history.
+      // Don't add a browser history entry, because the learner didn't ask for this replay.
       router.takeNavigation();
     }
   });
@@ -72,7 +76,7 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     [...(view.step?.solutions[0] ?? []), ...(view.step?.act?.plays ?? [])].some(
       (play) => play.do === 'fault' || (play.do === 'wait' && (play.until ? play.ms > LONG_WAIT_MS : play.ms >= LONG_WAIT_MS / 2)),
     );
-  // A teacher's text may ask the learner to pause or undo.
+  // Always show the time bar in a teacher's own lesson, whose text may ask the learner to pause or undo.
   const isTeachers = isOwnLesson(view.lesson.id);
   return () =>
     isTeachers ||
@@ -83,7 +87,7 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     (parameters.embed ? parameters.panels.includes('timeline') : !layout.isShort && takesTime());
 }
 
-/** Shares the height between the scene and the terminal when a step starts. A view that the learner has opened stays large. */
+/** Divides the height between the scene and the terminal when a step starts. A view that the learner has opened stays large. */
 function followHeights({ router, layout, terminals }: Views, view: LessonView): void {
   const large = $derived(view.hasTerminal ? stepScene(view.lesson, view.at).large : 'scene');
   if (view.hasTerminal) terminals.resetHeight();
@@ -100,7 +104,7 @@ function followHeights({ router, layout, terminals }: Views, view: LessonView): 
   });
 }
 
-/** Its effects last as long as the component that calls it. */
+/** Sets up the effects that follow the step on screen. They last as long as the calling component. */
 export function followStep(views: Views, view: LessonView): void {
   const { router, layout, learning, parameters } = views;
   const isPrepared = $derived(view.isPrepared);

@@ -1,4 +1,6 @@
-<!-- Announces what has just passed, wherever the learner is. Above a compact page's other tabs, it shows how the step is going. -->
+<!--
+  Announces passed checks and steps, whichever view is open. On a compact page, it also shows the step's progress above the other tabs.
+-->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';

@@ -39,7 +39,7 @@
 
   const point = ({ target }: Event): void => void (view.pointed = mapTargetAt(target));
 
-  /** A step takes the focus from the lesson's own buttons, but not from the terminal or from a page that embeds the lab. */
+  /** Focuses a new step's heading, unless the focus is outside the lesson, such as in the terminal or in a page that embeds the lab. */
   function focusHeading(heading: HTMLElement): void {
     const { activeElement } = document;
     const isFree = activeElement === document.body || heading.closest('.lesson-column')?.contains(activeElement);
@@ -53,7 +53,7 @@
     body?.querySelector<HTMLElement>('[data-menu] button')?.focus({ preventScroll: true });
   }
 
-  /** The second half of a double click on Continue must not skip the task. */
+  /** Skips "Your turn". It ignores the second click of a double click, which was aimed at Continue. */
   function skip({ detail }: MouseEvent): void {
     if (detail > 1) return;
     body?.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });

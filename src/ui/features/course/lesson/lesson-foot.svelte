@@ -13,7 +13,7 @@
   const view = getLesson();
   const { at, now, step, tasksLeft } = $derived(view);
   const texts = $derived(learnTexts().foot);
-  /** A step without checks ends when the learner says so. */
+  /** Whether the step has no checks, so that it ends when the learner clicks Continue. */
   const isManual = $derived(!view.isPassed && step?.checks.length === 0);
   const reveals = $derived((view.isPassed && !view.hasResult) || (isManual && (step?.guess !== undefined || step?.why.length !== 0)));
   const isReady = $derived(view.isOpen && !parameters.readonly && !view.needsGuess && !now.isActing && (!step?.act || now.hasActed));
@@ -26,7 +26,7 @@
     return commands > 0 ? texts.commandsLeft(commands) : checks > 0 ? texts.checksLeft(checks) : '';
   });
 
-  /** The second half of a double click would land on the next step's button. */
+  /** Handles Continue. It ignores the second click of a double click, which would land on the next step's button. */
   async function proceed({ detail }: MouseEvent): Promise<void> {
     const [from, stays] = [at, reveals];
     if (!isUnlocked || detail > 1) return;

@@ -53,7 +53,7 @@
     margin-bottom: var(--s0h);
     white-space: nowrap;
   }
-  /* The lesson's place wraps out of sight when the title needs the room. */
+  /* If the title needs the room, the lesson's position in its track wraps to a hidden second line. */
   .title {
     flex: 1;
     justify-content: space-between;

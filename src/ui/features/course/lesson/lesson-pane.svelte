@@ -1,4 +1,4 @@
-<!-- The open lesson: its column and its announcements. Each session has a new one. -->
+<!-- The open lesson: its column and its announcements. It's recreated for each session. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import LessonAnnouncements from './lesson-announcements.svelte';

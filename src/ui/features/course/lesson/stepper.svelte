@@ -12,7 +12,7 @@
   const reached = $derived(view.isPrepared ? now.step : view.at);
   const endName = $derived(lesson.yourTurn ? texts.yourTurn.title : texts.end.summary);
   const isEndPassed = $derived(lesson.yourTurn ? now.yourTurn === 'passed' : now.phase === 'finished');
-  /** A learner who has passed the guided steps before, such as before a reload, doesn't have to repeat them. */
+  /** Whether the learner may jump straight to "Your turn", having passed all guided steps before, such as before a reload. */
   const mayJump = $derived(
     now.step === 0 &&
       !!lesson.yourTurn &&
@@ -21,9 +21,9 @@
   );
   const go = (at: number): unknown => (at > reached ? view.attempt(() => learning.course?.yourTurn()) : view.show(at));
 
-  /** On a phone, the row can be wider than the screen. */
+  /** Scrolls the row to the current step. On a phone, it can be wider than the screen. */
   function revealCurrent(row: HTMLElement): void {
-    // The check mark widens the last button.
+    // Run again when the last step passes, because its check mark widens the last button.
     void isEndPassed;
     row.scrollLeft = ((row.scrollWidth - row.clientWidth) * view.at) / lesson.steps.length;
   }

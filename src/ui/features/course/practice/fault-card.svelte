@@ -9,7 +9,7 @@
   import Button from '../../../components/button.svelte';
   import { mayReplace } from '../../../state/course/leave-task.ts';
 
-  /** A check of the lesson's last step. */
+  /** The ID of the check in the lesson's last step that shows that the fault was repaired. */
   const REPAIRED = 'serves';
 
   const { path }: { path: PathView } = $props();
@@ -19,7 +19,7 @@
   const progress = $derived(path.progressOf(FIND_THE_FAULT));
   const isUnderWay = $derived(progress !== undefined && !latestOf(progress).passed.some(({ checks }) => checks.includes(REPAIRED)));
 
-  /** Starting at step 1 draws the next fault. */
+  /** Starts a new attempt with another fault, by opening the lesson at step 1. */
   async function drawFault(): Promise<void> {
     if (!isUnderWay || (await mayReplace(views, 'lesson', FIND_THE_FAULT))) await openLesson(views, FIND_THE_FAULT, 1);
   }

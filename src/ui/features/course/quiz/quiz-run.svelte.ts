@@ -1,4 +1,4 @@
-/** One sitting of a quiz: the open question, the answers so far, and what is saved of them. */
+/** One run through a quiz: the current question, the answers so far, and saving them. */
 import { timeAfter, type Course, type QuizSitting } from '#lessons';
 import { german } from '../../../i18n/de/quiz-questions.ts';
 import { english } from '../../../i18n/en/quiz-questions.ts';
@@ -11,10 +11,10 @@ interface QuestionTexts {
   readonly why: string;
 }
 
-/** In the page's language. */
+/** Returns a question's texts in the page's language. */
 export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage({ en: english, de: german }, 'quizQuestions')[id];
 
-/** A question's choices, moved forward by some places. */
+/** Returns a question's choices, rotated by `places` positions. */
 export function rotated(question: Question, places: number): readonly (readonly [id: string, text: string])[] {
   const choices = Object.entries(textsOf(question).choices);
   const shift = places % choices.length;
@@ -23,7 +23,7 @@ export function rotated(question: Question, places: number): readonly (readonly 
 
 const NEW_SITTING: QuizSitting = { answers: {}, at: 0, retries: 0, atMs: 0 };
 
-/** The sitting itself is part of the progress, so it continues after a reload and in another tab. */
+/** A run through a quiz. Its state is stored with the learner's progress, so it continues after a reload and in another tab. */
 export class QuizRun {
   readonly #part: QuizPart;
   readonly #course: () => Pick<Course, 'progress' | 'review'>;
@@ -44,7 +44,7 @@ export class QuizRun {
     return this.#sitting.at;
   }
 
-  /** Returns the choice that was checked. */
+  /** Returns the choice that the learner submitted for a question. */
   answerTo({ id }: Question): string | undefined {
     return this.#sitting.answers[id];
   }
@@ -53,7 +53,7 @@ export class QuizRun {
     return this.questions.filter((question) => this.answerTo(question) !== question.answer);
   }
 
-  /** The choices move with each retry, so that remembering a position doesn't help. */
+  /** Returns the choices in an order that changes with each retry, so that remembering a position doesn't help. */
   choicesOf(question: Question): readonly (readonly [id: string, text: string])[] {
     const { length } = Object.keys(textsOf(question).choices);
     return rotated(question, this.#sitting.retries * (1 + (this.at % (length - 1))));

@@ -20,7 +20,7 @@
 
   const { review, item, isLast, onNext, onFailure }: Props = $props();
   const texts = $derived(homeTexts().quiz);
-  /** The right answer's place follows from the due time, so it changes with every review. */
+  /** The choices. The right answer's position is derived from the due time, so it changes with every review. */
   const choices = $derived.by(() => {
     const wrong = item.wrong.map((text, at) => [`wrong-${at}`, text] as const);
     const place = [...`${item.key}${item.dueMs}`].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % (wrong.length + 1);

@@ -26,7 +26,7 @@ async function predictionQuestion(course: Course, id: string, step: number): Pro
   return review && questionTexts(review, title);
 }
 
-/** Returns at most `limit` questions, the longest overdue first. A card whose question this version doesn't have is passed over. */
+/** Returns at most `limit` questions, the longest overdue first. It skips cards whose question isn't in this version of the lab. */
 export async function reviewItems(course: Course, limit: number): Promise<ReviewItem[]> {
   const items: ReviewItem[] = [];
   for (const [key, { dueMs, question: own }] of [...course.review.cards].sort(([, one], [, other]) => one.dueMs - other.dueMs)) {

@@ -1,4 +1,4 @@
-<!-- One sitting of Review: the questions that are due, or the next few if none is. -->
+<!-- A review session: the questions that are due, or the next few if none is. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Course } from '#lessons';

@@ -22,14 +22,14 @@
   const standings = $derived(
     view.isOpen ? view.now.checks.map(({ passed, isSpoiled }) => (passed ? 'passed' : isSpoiled ? 'spoiled' : 'open')) : [],
   );
-  /** A check that failed because of a wrong answer needs only another answer. */
+  /** Whether every failed check failed because of a wrong answer, so that the learner only needs to answer again. */
   const isByAnswer = $derived(step.checks.every(({ never }, index) => standings[index] !== 'spoiled' || readsGuess(never)));
-  /** The coach's card explains this check. */
+  /** The ID of the check that the coach's card explains, if any. */
   const coached = $derived(view.now.advice?.kind === 'mismatch' && view.now.advice.check);
   const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
   const again = (): Promise<void> => view.attempt(() => view.session.again());
   const diagnoses = followDiagnoses(getViews());
-  /** Only the first open check gets a cause. If it has found a wrong field, Found and Expected already name that. */
+  /** The first check that hasn't passed. Only it gets a diagnosis, unless its Found and Expected values already name the wrong field. */
   const firstOpen = $derived(step.checks[standings.indexOf('open')]);
   const why = $derived.by(() => {
     const check = firstOpen;
@@ -42,7 +42,10 @@
       : isEffect && diagnoses.from((facts) => diagnoseCheck(check, facts));
     return diagnosis ? { diagnosis, replacesFound: stuck !== undefined } : undefined;
   });
-  /** The object that the learner has changed may have the cause. A change to a node shows in the pods that wait for one. */
+  /**
+   * The diagnosis of the object that the learner last changed. If that is a Node, it's the latest pod problem, because a change to a node
+   * shows in its pods.
+   */
   const whyChanged = $derived.by(() => {
     const changed = view.now.phase !== 'preparing' && !coached ? view.session.coach.changed : undefined;
     const diagnosis = changed && (changed.kind === 'Node' ? diagnoses.latest(['Pod']) : diagnoses.of(changed)[0]);

@@ -16,7 +16,7 @@
   import FoundExpected from './found-expected.svelte';
   import WhyLine from '../../cluster/why/why-line.svelte';
 
-  /** How often the coach wakes while the cluster reports nothing. */
+  /** How often to wake the coach, so that it also runs while the cluster reports no changes. */
   const LOOK_MS = 2_000;
 
   const { lab, parameters, terminals } = getViews();
@@ -84,7 +84,7 @@
       {#if budget?.subject.kind === 'PodDisruptionBudget'}<WhyLine diagnosis={budget} />{/if}
       {#if 'error' in advice && advice.error}<pre class="soft">{advice.error}</pre>{/if}
       {#if advice.fix.do !== 'nothing' && (advice.fix.do !== 'paste' || view.hasTerminal)}
-        <!-- A running program would take a pasted line as its input. -->
+        <!-- Disable a paste while a program is running, because the program would read the line as its input. -->
         {@const isBlocked = isBusy || (advice.fix.do === 'paste' && tracker?.status === 'running')}
         <div class="fixes flex-wrap">
           <Button variant="primary" disabled={isBlocked} onclick={() => choose(advice.fix)}

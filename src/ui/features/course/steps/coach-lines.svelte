@@ -7,7 +7,7 @@
   const texts = $derived(coachTexts().slip);
 </script>
 
-<!-- A line wraps at spaces, and not after the hyphens of a flag. -->
+<!-- Renders text that wraps only at spaces, and not after the hyphens of a flag. -->
 {#snippet words(text: string)}
   {#each text.split(/(\s+)/) as word, at (at)}{#if word.trim()}<span class="word">{word}</span>{:else}{word}{/if}{/each}
 {/snippet}

@@ -6,14 +6,14 @@ import type { Catalogue } from '../../../i18n/catalogue.ts';
 type Texts = Catalogue['coach'];
 
 export interface CoachMessage {
-  /** The title and the sentences may have `code` and **bold** marks. */
+  /** The message's title. It and the sentences may contain `code` and **bold** markup. */
   readonly title: string;
   readonly sentences: readonly string[];
   /** The ID of a check whose text follows the sentences. */
   readonly check?: string;
 }
 
-/** A learner's text must not end the `code` mark around it. */
+/** Makes a learner's text safe to put in backticks: removes its own backticks, and truncates it. */
 const plain = (name: string): string => name.replaceAll('`', '').replace(/^(.{60}).{2,}/s, '$1…');
 
 function machineSentences({ wanted, etcd }: Extract<Advice, { kind: 'machine' }>, { machine }: Texts): string[] {
@@ -123,7 +123,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
     case 'not-restarted':
       return { title: texts.notRestarted.title(plain(advice.machine)), sentences: [texts.notRestarted.text] };
     case 'failed':
-      // The learner may have wanted this result, so the title doesn't call it a failure.
+      // Don't call this a failure in the title, because the learner may have wanted this result.
       if (advice.reason === 'forbidden' || advice.reason === 'unreachable')
         return { title: texts.failed.reasons[advice.reason](), sentences: [] };
       return { title: texts.failed.title, sentences: failureSentences(advice, texts) };
@@ -135,7 +135,7 @@ export function messageOf(advice: Advice, texts: Texts): CoachMessage {
   }
 }
 
-/** The label of the fix's button. `step` is the open one. */
+/** The label of the fix's button. `step` is the index of the current step. */
 export function fixLabel(advice: Advice, step: number, { fixes, reset }: Texts): string {
   const fix: Fix = advice.fix;
   if (fix.do === 'reset') return fix.step === step ? reset : fixes.resetEarlier(fix.step + 1);

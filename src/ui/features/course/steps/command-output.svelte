@@ -9,7 +9,7 @@
   import { reveal } from './step-focus.ts';
   import type { StepMark } from './step-marks.svelte.ts';
 
-  /** It keeps as many lines as a terminal does. */
+  /** The most output lines to keep, which matches the terminal's scrollback. */
   const LINES_MAX = 5_000;
   const MARGIN_PX = 36;
 

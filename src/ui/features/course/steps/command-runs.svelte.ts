@@ -11,7 +11,7 @@ import type { Shell } from '../../../state/terminals/terminals.svelte.ts';
 export interface StepCommand {
   readonly key: string;
   readonly block: Command;
-  /** It's undefined while one of its values is unknown. */
+  /** The command line with its template values filled in. Undefined while one of them is unknown. */
   readonly line: string | undefined;
   /** The earlier part of the step that must be done first, if any. */
   readonly awaits: 'start' | 'guess' | 'button' | undefined;
@@ -21,17 +21,23 @@ export interface StepCommand {
 /** Why a command hasn't started yet. */
 export type Obstacle = 'queued' | 'start' | 'guess' | 'paused' | 'button' | 'ready' | 'shell' | 'busy' | 'editor' | 'login' | 'typed';
 
-/** The engine leaves a step when it passes, and then a `ready` condition about its history or its beginning may never be true. */
+/**
+ * How long a command waits for its `ready` condition once its step has passed. The engine has moved on by then, so the condition may never
+ * become true.
+ */
 const READY_AFTER_PASS_MS = 5_000;
 
 interface Run {
   readonly command: ShellCommand;
   readonly shell: Shell | undefined;
-  /** The lab's time when it began. */
+  /** The lab time at which the run began. */
   readonly atMs: number;
 }
 
-/** Ctrl+C still copies selected text. Text fields, the editor and the terminal handle it themselves. */
+/**
+ * Whether a key event is a Ctrl+C that should interrupt a command. It isn't if text is selected, or in a text field, the editor or the
+ * terminal.
+ */
 function isInterruptKey(event: KeyboardEvent): boolean {
   const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
   const [target] = event.composedPath();
@@ -52,7 +58,7 @@ export class CommandRuns {
   /** The key of the command that began last. */
   latest = $state<string>();
 
-  /** `commands` returns those of the step on screen. It lives as long as the component that creates it. */
+  /** Create it during component initialization. `commands` returns the commands of the step on screen. */
   constructor(views: Views, session: LessonSession, commands: () => readonly StepCommand[], showOutput: () => void) {
     this.#showOutput = showOutput;
     this.#views = views;
@@ -76,13 +82,16 @@ export class CommandRuns {
     return this.#runs.get(key)?.shell;
   }
 
-  /** Whether it's waiting or running. A login counts as finished once its prompt is there. */
+  /** Whether a command is queued or running. A login, such as ssh, counts as finished once its prompt appears. */
   isBusy(key: string): boolean {
     const run = this.runOf(key);
     return this.#queue.includes(key) || (run !== undefined && run.isRunning && !run.hasLoggedIn);
   }
 
-  /** Finds a line among the step's commands. A step may give the same one twice, such as before and after its button. */
+  /**
+   * Returns the key of the step's command that matches a typed line. If the step has the same command twice, it prefers one that hasn't run
+   * yet.
+   */
   keyOf(typed: string, login?: string): string | undefined {
     const same = this.#commands().filter(({ line }) => line !== undefined && isSameCommand(typed, line, login));
     return (same.find(({ key }) => !this.#runs.has(key)) ?? same.at(-1))?.key;
@@ -99,7 +108,7 @@ export class CommandRuns {
     else if (this.isBusy(key)) this.#runs.get(key)?.shell?.interrupt();
   }
 
-  /** A click on Run leaves the focus outside the terminal, so Ctrl+C has to work from there too. */
+  /** Interrupts the running command on Ctrl+C from outside the terminal, where a click on Run leaves the focus. */
   #interrupt(): void {
     const { front } = this.#views.terminals;
     if (this.latest !== undefined && this.isBusy(this.latest)) this.stop(this.latest);
@@ -107,14 +116,14 @@ export class CommandRuns {
     else this.#queue = [];
   }
 
-  /** The learner is leaving the step. Its watches would keep the shell from running the next step's commands. */
+  /** Clears the queue and stops the step's endless commands, such as watches, which would block the next step's commands. */
   leaveStep(): void {
     this.#queue = [];
     this.latest = undefined;
     for (const { key, block } of this.#commands()) if (block.output?.runsUntilStopped) this.stop(key);
   }
 
-  /** It's undefined for a command that isn't waiting, or can start now. */
+  /** Returns why a queued command can't start yet. Undefined if it isn't queued or can start now. */
   obstacleOf(key: string): Obstacle | undefined {
     const { lab, learning, terminals } = this.#views;
     const place = this.#queue.indexOf(key);
@@ -173,7 +182,7 @@ export class CommandRuns {
     if (exitCode !== undefined) this.#session.noteCommand({ line, login, exitCode: passesOnExitCode ? 0 : exitCode, output });
   }
 
-  /** The cluster has gone back to a snapshot, so later outputs are no longer true. */
+  /** Forgets the runs since `wallMs`, after the cluster has been restored to a snapshot from that time. */
   #forgetSince(wallMs: number): void {
     this.#queue = [];
     for (const [key, { atMs }] of this.#runs) if (atMs >= wallMs) this.#runs.delete(key);

@@ -1,4 +1,4 @@
-<!-- One command with its Run button, and below it the sentences of its marks or the reason why it waits. -->
+<!-- One command with its Run button. Below it are the explanations of its marked output, or the reason why it's waiting. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Command } from '#lessons';
@@ -14,7 +14,7 @@
   import MarkNotes from './mark-notes.svelte';
   import MarkSentences from './mark-sentences.svelte';
 
-  /** Until then a second click doesn't stop the command, because it's probably half of a double click. */
+  /** For this long after Run, a second click doesn't stop the command, because it's probably half of a double click. */
   const STOPPABLE_AFTER_MS = 800;
   const INTERRUPTED = 130;
 

@@ -1,4 +1,4 @@
-/** Opens what a lesson's text offers: another page, a file of the course, or a manifest. */
+/** Opens the targets of a lesson's links: another page, a file of the course, or a manifest. */
 import type { Views } from '../../../state/context.ts';
 import { learnTexts } from '../../../i18n/en/learn.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
@@ -6,7 +6,7 @@ import { openLesson } from '../../../state/course/open-lesson.ts';
 import { openTask } from '../../../state/course/open-task.ts';
 import { pageCourse } from '../../../state/page-course.ts';
 
-/** These addresses mean the lab's workstation, and not the learner's own computer. */
+/** Whether a URL points to localhost, which in a lesson means the lab's workstation and not the learner's own computer. */
 export const isLocalUrl = (url: string): boolean =>
   /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(?:[:/?#]|$)/i.test(url);
 
@@ -27,7 +27,7 @@ async function follow(views: Views, written: string): Promise<void> {
   await views.lab.lab?.ready;
   const entry = await views.lab.lab?.files.stat(`./${path}`);
   if (entry?.type === 'file') return showFile(views, `~/${path}`);
-  // Site generators link to a page by its folder, or without its extension.
+  // Also try the Markdown sources, because site generators link to a page by its folder or without its extension.
   const stem = path.replace(/\/$|\.html$/, '');
   const files = (await course?.read('files')) ?? {};
   const page = ['.md', '/README.md', '/index.md', '/_index.md']

@@ -1,4 +1,7 @@
-<!-- While the terminal has taken the lesson's place, this shows a mark's sentence above it, and leads to the next mark. -->
+<!--
+  On a compact page that shows the terminal instead of the lesson, this explains the current mark above the terminal, with a button to the
+  next one.
+-->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';

@@ -5,13 +5,13 @@
 
   const { found, expected, where, isInterim }: Explanation = $props();
   const texts = $derived(learnTexts().step.checks);
-  /** This many characters are equal at the start and at the end. */
+  /** The lengths of the common prefix and suffix of the two values. */
   const same = $derived.by(() => {
     const shorter = Math.min(found.length, expected.length);
     let [start, end] = [0, 0];
     while (start < shorter && found[start] === expected[start]) start++;
     while (start + end < shorter && found.at(-1 - end) === expected.at(-1 - end)) end++;
-    // A number is marked as a whole.
+    // Don't split a number: highlight all its digits as different.
     while (start > 0 && /\d/.test(found[start - 1]!)) start--;
     while (end > 0 && /\d/.test(found.at(-end)!)) end--;
     return start + end > Math.max(found.length, expected.length) / 2 ? { start, end } : undefined;

@@ -7,7 +7,7 @@
   const { command }: { command: string } = $props();
   const view = getLesson();
   const label = $derived(`${learnTexts().command.run}: ${command}`);
-  // A double click runs it once.
+  // Ignore the second click of a double click.
   const onclick = ({ detail }: MouseEvent): unknown => detail > 1 || view.runInline(command);
 </script>
 

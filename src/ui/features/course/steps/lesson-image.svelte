@@ -5,7 +5,10 @@
 
   const { address, alt }: { address: string; alt: string } = $props();
 
-  /** Browsers detect every format but SVG. Unlike a blob, a `data:` SVG that is opened in a tab can't script the lab's origin. */
+  /**
+   * Returns a `data:` URL for a course's image. Unlike a blob URL, it can't script the lab's origin if an SVG is opened in a tab. Any
+   * format but SVG is labeled PNG, and browsers detect the real one.
+   */
   async function sourceOf(path: string): Promise<string> {
     const bytes = await courseFile(path);
     return bytes ? `data:image/${/\.svg($|[?#])/i.test(path) ? 'svg+xml' : 'png'};base64,${encodeBase64(bytes)}` : path;

@@ -1,4 +1,4 @@
-<!-- A lesson's introduction and objectives, above its first step and on paper. -->
+<!-- A lesson's introduction and objectives, above its first step and in print. -->
 <script lang="ts">
   import type { Lesson } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';

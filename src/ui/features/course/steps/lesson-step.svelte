@@ -15,7 +15,7 @@
   import StepResult from './step-result.svelte';
   import YourTurn from './your-turn.svelte';
 
-  /** An output in the text stops growing at about this many lines, and scrolls. */
+  /** Command output that is shown inside the text grows to about this many lines, and then scrolls. */
   const GROWING_LINES = 17;
 
   /** `scene` is the button that opens the scene's file. It comes before the first command or the step's button. */
@@ -29,11 +29,11 @@
     const first = Math.min(before.act, ...text.flatMap(({ kind }, index) => (kind === 'commands' ? index : [])));
     const lead = text[first - 1];
     const last = lead?.kind === 'paragraph' ? lead.parts.at(-1) : undefined;
-    // A sentence that ends in a colon stays with the command that it introduces.
+    // If the preceding sentence ends in a colon, put the button before it, so that it stays with the command that it introduces.
     return first > 1 && last?.kind === 'text' && String(last.text.at(-1)).endsWith(':') ? first - 1 : first;
   });
   const isJudged = $derived(step.checks.some(({ when, never }, index) => [when, never].some(readsGuess) && !now.checks[index]?.passed));
-  /** The checks could give away the answer to the prediction. */
+  /** Whether to show the checks. They're hidden until the prediction is made, because they could give away its answer. */
   const showsChecks = $derived(
     !view.needsGuess || isJudged || parameters.readonly || now.checks.some(({ passed, isSpoiled }) => passed || isSpoiled),
   );
@@ -50,7 +50,8 @@
       view.tasksLeft.length === 0 || (step.guess && view.hasResult) ? find(view.isAtEnd ? '[data-your-turn]' : '[data-result]') : undefined;
     if (revealsAdvice) reveal(find('[data-coach]'));
     else if (warning) reveal(find('[data-checks] li:has([data-explanation]:not(.interim))') ?? find('[data-checks]'));
-    // The next command may be far away, and scrolling to it would hide the output.
+    // On a long page or in a disclosure, stay at the latest command. The next one may be far away, and scrolling to it would hide the
+    // output.
     else if (view.lesson.isPage || latest?.closest('[data-disclosure]')) reveal(find('[data-state=waiting]') ?? latest, latest);
     else
       reveal(

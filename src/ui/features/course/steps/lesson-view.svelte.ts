@@ -44,9 +44,9 @@ export class LessonView {
   readonly now: SessionState;
   /** The step on screen, from 0. "Your turn" and the summary come after the last one. */
   readonly at: number;
-  /** It's undefined at the end of a lesson that has no "Your turn". */
+  /** The step on screen. Undefined at the end of a lesson that has no "Your turn". */
   readonly step: Step | undefined;
-  /** The commands of the step on screen, including those in its hints and its Why. */
+  /** The commands of the step on screen, including those in its hints and its "Why" section. */
   readonly commands: readonly StepCommand[];
   /** The step's remaining actions, in order. */
   readonly tasksLeft: readonly Task[];
@@ -55,11 +55,11 @@ export class LessonView {
   #chosen = $state(0);
   hasSkippedYourTurn = $state(false);
   isTimeBarWanted = $state(false);
-  /** The learner has seen this step's result, or has asked for it. */
+  /** The index of the step whose result the learner has seen or asked for, or -1. */
   #revealedAt = $state(-1);
   /** How many steps had passed when this view opened. */
   #passedEarlier = $state(Infinity);
-  /** The thing on the map that has the pointer or the focus. */
+  /** The map item under the pointer or with the focus. */
   pointed = $state.raw<MapTarget>();
   #failure = $state.raw<{ readonly at: number; readonly restores: number; readonly error: unknown }>();
 
@@ -95,7 +95,10 @@ export class LessonView {
     });
   }
 
-  /** Undoing a step in which nothing has happened would change nothing, so its snapshot is pending at first. */
+  /**
+   * Adds the session's new snapshots to the undo history. A snapshot from the start of a step is added as pending, because there's nothing
+   * to undo yet.
+   */
   #addUndoSteps(): void {
     for (const { info, step, before } of this.session.collectSnapshots())
       this.#views.lab.undo.add(info, () => learnTexts().undo[before](step + 1), before === 'step');
@@ -131,7 +134,10 @@ export class LessonView {
     return fillPlaceholders(text, new SvelteMap(values.map(([name, value]) => [name, value.trim()])));
   }
 
-  /** Returns the keys of the commands among these blocks of the step on screen. Folded ones are optional, so they don't count. */
+  /**
+   * Returns the keys of the commands in these blocks of the step on screen. Commands in collapsed sections are optional, so they're left
+   * out.
+   */
   keysIn(blocks: readonly Block[]): string[] {
     const among = commandsIn(blocks, false);
     return this.mayRun ? this.commands.filter(({ block }) => among.includes(block)).map(({ key }) => key) : [];
@@ -148,9 +154,9 @@ export class LessonView {
       ...(step.act && !isPassed ? ['act'] : []),
       ...this.keysIn(text.slice(before.act)),
     ];
-    // A learner who has passed the step with other commands doesn't need these.
+    // Nothing is left to do if the learner has passed the step without any of its commands.
     if (isPassed && !tasks.some((key) => this.runs.runOf(key))) return [];
-    // A watch that comes right before the step's button keeps running while the learner presses it.
+    // Whether a command is a watch right before the step's button. It keeps running while the learner presses that button.
     const staysOpen = (key: string): boolean =>
       this.commands.some(({ key: each, block }) => each === key && block.output?.runsUntilStopped) &&
       this.keysIn(text.slice(0, before.act)).at(-1) === key &&
@@ -181,7 +187,10 @@ export class LessonView {
     return this.isPrepared && (this.isAtEnd ? this.now.yourTurn === 'passed' : this.at < this.now.step);
   }
 
-  /** A step may pass before the command that shows the evidence has run. The prediction's verdict waits for it, but not for a watch. */
+  /**
+   * Whether to show the step's result. A step can pass before the command that shows the evidence has run, so a prediction's result waits
+   * for that command, though not for a watch to end.
+   */
   get hasResult(): boolean {
     const isAwaited = ({ key, block }: StepCommand): boolean =>
       this.tasksLeft.includes(key) && !(block.output?.runsUntilStopped && this.runs.runOf(key));
@@ -192,7 +201,10 @@ export class LessonView {
     this.#revealedAt = this.at;
   }
 
-  /** A question that no experiment follows asks about what the learner has already seen. */
+  /**
+   * Whether the step's question is a prediction, meaning that an experiment follows it. Otherwise it asks about what the learner has
+   * already seen.
+   */
   get isPrediction(): boolean {
     const { step } = this;
     return !!step && (step.checks.length > 0 || !!step.act || commandsIn(step.text.slice(step.before.guess)).length > 0);
@@ -229,7 +241,7 @@ export class LessonView {
     return this.isOpen && (this.now.isDisturbed || this.now.advice?.kind === 'slip');
   }
 
-  /** A frame whose terminal is missing or closed shows each output below its command. */
+  /** Whether each command's output is shown below it in the lesson. That's the case in an embed whose terminal is missing or closed. */
   get isOutputInText(): boolean {
     const { embed, readonly, panels } = this.#views.parameters;
     return embed && !readonly && (!panels.includes('terminal') || this.#views.terminals.isHidden);
@@ -262,22 +274,28 @@ export class LessonView {
     return this.#failure?.at === this.at && this.#failure.restores === this.now.restores ? this.#failure : undefined;
   }
 
-  /** Returns undefined while one of its values is unknown. Values follow the clock. */
+  /**
+   * Fills in a template, or returns undefined while one of its values is unknown. It reads the clock, so that callers update as lab time
+   * passes.
+   */
   wholeText(template: Template, step: number): string | undefined {
     if (template.every((part) => typeof part === 'string')) return template.join('');
     void this.#views.lab.nowMs;
     return this.isPrepared ? this.session.textOf(template, step) : undefined;
   }
 
-  /** Says why a check is open. A learner who follows the text hasn't made an attempt until they have done all that it says. */
+  /**
+   * Explains why a check hasn't passed. While the learner is following the text, it returns nothing until they've done everything that the
+   * step says.
+   */
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
     const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
-    // The coach's comparison already names the cause.
+    // After a `slip`, a slightly wrong command, the coach already shows the cause.
     return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
 
-  /** Shows an ellipsis for a value that isn't known yet. */
+  /** Fills in a template, with an ellipsis for each value that isn't known yet. */
   text(template: Template, step: number): string {
     return template.map((part) => this.wholeText([part], step) ?? '…').join('');
   }
@@ -301,7 +319,7 @@ export class LessonView {
     }
   }
 
-  /** Goes back to the first step. That can usually be undone too. */
+  /** Restarts the lesson at its first step. The restart itself can usually be undone. */
   async restart(): Promise<void> {
     const isComplete = this.hasSummary && (!this.step || this.isPassed);
     if (!isComplete && !(await (this.lesson.variant ? mayDiscard(this.#views) : this.#mayGoBackTo(0)))) return;
@@ -331,11 +349,14 @@ export class LessonView {
     if (layout.isCompact && this.failure) router.showTab('lesson');
   }
 
-  /** Resolves to false if the learner's edits couldn't be saved. */
+  /**
+   * Returns to the lesson's cluster and saves the editor's files before a command runs. Resolves to false if the learner's edits couldn't
+   * be saved.
+   */
   async #prepareRun(): Promise<boolean> {
     await this.#uncover();
     await this.#saveFile();
-    // An author's text may have opened any file, by a link or as a manifest.
+    // In an author's own lesson, save every open file, because its links and manifests can open any file.
     if (isOwnLesson(this.lesson.id) && this.#views.workbench.hasTabs) {
       await this.attempt(async () => (await import('../../workbench/workspace/host-files.ts')).saveEdits(this.#views));
       if (this.failure) return false;
@@ -343,7 +364,10 @@ export class LessonView {
     return true;
   }
 
-  /** Runs a command that is part of a sentence. It may be meant for a container's shell, and its output is in the terminal. */
+  /**
+   * Runs a command that is part of a sentence. It goes to a remote shell if one is open, such as a container's, and its output appears in
+   * the terminal.
+   */
   async runInline(line: string): Promise<void> {
     if (!(await this.#prepareRun())) return;
     const { terminals, router } = this.#views;
@@ -380,7 +404,7 @@ export class LessonView {
     return (await import('../../workbench/workspace/open-files.svelte.ts')).openFilesOf(this.#views);
   }
 
-  /** The step's commands and its button should use the text that the learner sees. */
+  /** Saves the step's file, so that the step's commands and its button use the text that the learner sees. */
   async #saveFile(): Promise<void> {
     const { file } = this;
     if (file && this.#views.workbench.hasTabs) await (await this.#editor()).saveIfDirty(file);
@@ -400,7 +424,7 @@ export class LessonView {
     });
   }
 
-  /** Brings the terminal into view for reading, so a phone's keyboard stays closed. */
+  /** Brings the terminal into view without focusing it, so that a phone's keyboard stays closed. */
   showOutput(): void {
     const { layout, router, terminals } = this.#views;
     if (this.isOutputInText) return;
@@ -415,7 +439,7 @@ export class LessonView {
     this.#views.terminals.focus();
   }
 
-  /** A replay and a comparison both pause the lesson's cluster. */
+  /** Closes an open replay or comparison, because both pause the lesson's cluster. */
   async #uncover(): Promise<void> {
     const { router } = this.#views;
     if (router.stage !== 'compare' && !router.replay) return;

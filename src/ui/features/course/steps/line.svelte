@@ -65,7 +65,7 @@
   code {
     font: max(var(--text-small), 0.87em) var(--mono);
   }
-  /* A flag doesn't break after its dashes. */
+  /* Keep a flag from wrapping after its dashes. */
   .flag {
     display: inline-block;
   }

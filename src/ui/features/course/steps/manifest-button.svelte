@@ -1,4 +1,4 @@
-<!-- Opens a manifest of the text in the editor. -->
+<!-- Opens a manifest from the lesson's text in the editor. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import Button from '../../../components/button.svelte';

@@ -16,7 +16,7 @@ export function mapTargetAt(element: EventTarget | null): MapTarget | undefined 
   return data && { isMachine: data.thing === 'machine', machine: data.machine ?? '', components: data.component?.split(' ') ?? [] };
 }
 
-/** `worker` names every worker. */
+/** Whether a link's name matches a machine. A name without a number, such as `worker`, matches all of them. */
 const namesMachine = (name: string, machine: string): boolean => name === machine || name === machine.replace(/-\d+$/, '');
 
 /** Whether a link's target matches a map item. */

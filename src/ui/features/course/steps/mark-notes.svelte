@@ -1,10 +1,13 @@
-<!-- A command's marks without its output: in an answer key, in a read-only lesson, or after a reload. Each quotes its words if it can. -->
+<!--
+  Explains a command's marks when there's no output to show: in an answer key, in a read-only lesson, or after a reload. Each quotes the
+  marked text if it can.
+-->
 <script lang="ts">
   import { marksOf, type Command } from '#lessons';
   import Line from './line.svelte';
 
   const { block, at }: { block: Command; at: number } = $props();
-  // The short form's label isn't a sentence, so it needs its words.
+  // Skip a mark that is given as a pattern. Its label isn't a full sentence, and makes no sense without the matched output.
   const marks = $derived(block.output?.mark?.by === 'pattern' ? [] : marksOf(block.output));
 </script>
 

@@ -3,13 +3,13 @@ import { findMark, type Mark, type Template } from '#lessons';
 import { clearsScreen, plainLines, type ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';
 
-/** A mark on every line of a watch keeps this many of the newest. */
+/** The most matches to keep. A mark that matches every line of a watch keeps only the newest. */
 const FOUND_MAX = 500;
 
 export class MarkSearch {
   readonly #mark: Mark;
   #values: string | undefined;
-  /** How many characters had been written at the last search, and up to the end of the last finished line. */
+  /** `#seen` is the output's length at the last search, and `#read` its length up to the end of the last complete line. */
   #seen = 0;
   #read = 0;
   #lines = 0;
@@ -20,7 +20,7 @@ export class MarkSearch {
     this.#mark = mark;
   }
 
-  /** It starts over when one of the mark's values has changed. */
+  /** Searches the new output and returns all matches so far. It starts over if one of the mark's template values has changed. */
   update(
     { written, writtenLength }: Pick<ShellCommand, 'written' | 'writtenLength'>,
     fill: (template: Template) => string | undefined,

@@ -1,4 +1,4 @@
-<!-- The sentences of the marks that a command has printed. Each number scrolls to its words. -->
+<!-- Explains the marks, the numbered highlights in a command's output. Clicking a number scrolls to the highlighted text. -->
 <script lang="ts">
   import MarkNumber from '../../../components/mark-number.svelte';
   import { learnTexts } from '../../../i18n/en/learn.ts';

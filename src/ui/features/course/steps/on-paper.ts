@@ -3,9 +3,9 @@ import { getContext, setContext } from 'svelte';
 import type { Template } from '#lessons';
 
 interface Paper {
-  /** A task's text is beside its cluster, so its links and manifests can open. */
+  /** Whether a cluster is running beside the text, as for a task, so that its links and manifests can be opened. */
   readonly hasCluster: boolean;
-  /** The sentences of marks may state answers, so only an answer key has them. */
+  /** Whether this is an answer key. Only an answer key prints the marks' explanations, because they may give away answers. */
   isKey(): boolean;
   text(template: Template, step: number): string;
 }
@@ -22,5 +22,5 @@ export function putOnPaper(fill?: (template: Template) => string | undefined, is
   });
 }
 
-/** Returns undefined inside an open lesson. */
+/** Returns the context that `putOnPaper` set, or undefined inside an open lesson. */
 export const getPaper = (): Paper | undefined => getContext(KEY);

@@ -6,7 +6,7 @@
   import Line from './line.svelte';
   import Icon from '../../../components/icon.svelte';
 
-  /** `repeatsAnswer` is for a place where the learner's own answer isn't shown above. */
+  /** Set `repeatsAnswer` to show the learner's answer too, if it isn't already shown above. */
   const { guess, at, repeatsAnswer = false }: { guess: Guess; at: number; repeatsAnswer?: boolean } = $props();
   const view = getLesson();
   const texts = $derived(learnTexts().guess);

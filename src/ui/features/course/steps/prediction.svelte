@@ -29,7 +29,7 @@
   const choice = $derived(guess.kind === 'one' ? guess.choices.find(({ id }) => id === answer) : undefined);
   let fieldset = $state<HTMLElement>();
 
-  // The choices are about to disappear, and the focus would go with them.
+  // When the choices are about to disappear, move the focus to the next thing to do, so that it isn't lost.
   $effect.pre(() => {
     const step = isFixed && fieldset?.contains(document.activeElement) ? fieldset.parentElement : undefined;
     if (step) void tick().then(() => focusNext(step));
@@ -40,7 +40,7 @@
     else
       void view.attempt(async () => {
         await session.guess(given);
-        // A typed answer has its own Submit button, so it needs no second click.
+        // Go on to the next step right away, because a typed answer has already been confirmed with its Submit button.
         if (!view.isPrediction && !('choices' in guess)) await session.next();
       });
   }

@@ -37,7 +37,7 @@
   >{:else}{@render children()}{/if}
 
 <style>
-  /* A real button would let a line break between the words and their punctuation. */
+  /* The link is a span, because a real button would allow a line break between it and the punctuation that follows. */
   span {
     border-radius: 3px;
     color: inherit;

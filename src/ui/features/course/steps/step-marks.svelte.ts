@@ -1,4 +1,4 @@
-/** Numbers the marks of the step on screen, finds them in its commands' output, and hands them to the terminals. */
+/** Numbers the current step's marks (highlights in command output), finds them in the output, and passes them to the terminals. */
 import { tick, untrack } from 'svelte';
 import { commandsIn, lineText, marksOf, type Inline, type Lesson, type Mark, type Step, type Template } from '#lessons';
 import { learnTexts } from '../../../i18n/en/learn.ts';
@@ -13,7 +13,7 @@ import { MarkSearch } from './mark-search.ts';
 const CONTEXT_MAX = 200;
 
 export interface StepMark extends TerminalMark {
-  /** The key of its command. */
+  /** The key of the command whose output is marked. */
   readonly key: string;
   readonly sentence: readonly Inline[];
 }
@@ -40,13 +40,13 @@ export class StepMarks {
   readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
   /** The step's state when each run began. */
   readonly #starts = new WeakMap<ShellCommand, { readonly wasTooEarly: boolean; readonly wasOffPath: boolean }>();
-  /** The marks whose words have been printed. */
+  /** The marks whose text has appeared in the output. */
   readonly found: readonly StepMark[];
   /** The mark that was scrolled to last. `isGone` means that the terminal no longer has its line. */
   selection = $state.raw<{ readonly mark: StepMark; readonly isChosen: boolean; readonly isGone: boolean }>();
   announcement = $state('');
 
-  /** It lives as long as the component that creates it. */
+  /** Create it during component initialization. Its effects end with the component. */
   constructor({ terminals }: Views, view: ShownStep) {
     this.#view = view;
     const all = $derived(this.#list());
@@ -78,8 +78,8 @@ export class StepMarks {
   }
 
   /**
-   * Whether to hide a command's marks because it ran too early or off the step's path, so their text may be false. A running watch can
-   * catch up.
+   * Whether to hide a command's marks because their explanations may be false: it ran too early, or after the learner had left the step's
+   * instructions. A watch that is still running can catch up.
    */
   isWithheld(key: string): boolean {
     const view = this.#view;
@@ -136,7 +136,7 @@ export class StepMarks {
     this.#announce(isThere ? mark.description : `${mark.description} ${learnTexts().marks.gone}`);
   }
 
-  /** A live region repeats a text only if it was empty in between. */
+  /** Announces a text to screen readers. It clears the live region first, because the same text wouldn't be announced again otherwise. */
   #announce(text: string): void {
     this.announcement = '';
     void tick().then(() => (this.announcement = text));

@@ -1,4 +1,7 @@
-/** Returns the language of a lesson's or task's text, for its `lang` attribute. An author's file that names none is in the course's. */
+/**
+ * Returns the language of a lesson's or task's text, for its `lang` attribute. It falls back to the course's language if an author's file
+ * names none.
+ */
 import { isOwnLesson, type LessonHead } from '#lessons';
 import { builtInLanguage } from '../../../i18n/languages.ts';
 import { pageCourse } from '../../../state/page-course.ts';

@@ -17,9 +17,12 @@
   fillTaskValues(() => task);
   const { lab, learning } = getViews();
   const diagnoses = followDiagnoses({ lab, learning });
-  /** The clusters of a finished exam are gone, so only the open task has a diagnosis. */
+  /** The cause of the first failed check. Only the open task has one, because a finished exam's clusters are gone. */
   const diagnosis = $derived(learning.task?.grade === grade ? diagnoses.from((facts) => diagnoseGrade(task, grade, facts)) : undefined);
-  /** The author's text must not take the place of a cause that the learner has just repaired. */
+  /**
+   * The grade that has had a diagnosis. If the learner repairs the cause and the diagnosis disappears, the author's `missed` text stays
+   * hidden.
+   */
   let diagnosed = $state.raw<Grade>();
   $effect.pre(() => {
     if (diagnosis) diagnosed = grade;

@@ -15,6 +15,6 @@ export function diagnoseGrade(task: Task, grade: Grade, facts: Facts): Diagnosis
   return diagnoseCheck(check, facts);
 }
 
-/** A check that only sees an effect may have failed because of an earlier one, and then its `missed` text would mislead. */
+/** Whether to show the author's `missed` text for a failed check. It would mislead if the check failed only because an earlier one did. */
 export const showsMissed = (check: Check, task: Task, grade: Grade, isDiagnosed: boolean): boolean =>
   check.penalty > 0 || grade.details?.[check.id]?.isWrongSetting === true || (check === firstFailure(task, grade) && !isDiagnosed);

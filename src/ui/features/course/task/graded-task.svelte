@@ -18,7 +18,7 @@
   interface Props {
     task: Task;
     grade: Grade;
-    /** Takes the model solution's place while that is held back. */
+    /** Shown instead of the model solution while that is hidden. */
     instead?: Snippet | undefined;
     /** Goes beside the lesson to revisit, such as a button to retry the task. */
     children?: Snippet;
@@ -28,7 +28,7 @@
   const views = getViews();
   const path = new PathView(views);
   const own = new AssignmentView(views, entriesOf());
-  // The lesson's title would give an incident's cause away.
+  // The lesson to revisit. For an incident it's hidden along with the solution, because its title would give away the cause.
   const lesson = $derived(task.incident && instead ? undefined : [...own.items, ...path.heads].find(({ id }) => id === task.lesson));
 </script>
 
@@ -42,7 +42,7 @@
       {#if lesson}
         <p class="soft">
           {practiceTexts().grade.revisit}
-          <!-- A frame has no way back from a lesson to its task. -->
+          <!-- In an embed, open the lesson in a new tab, because the frame has no way back to the task. -->
           {#if views.parameters.embed}<a
               class="link"
               href="?lesson={encodeURIComponent(lesson.id)}&lang={activeLanguage()}"

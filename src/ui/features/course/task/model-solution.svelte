@@ -46,7 +46,7 @@
   pre > :global(*) {
     display: block;
     margin-inline: -10px;
-    /* A line that wraps continues further in, so that it doesn't look like the next command. */
+    /* A hanging indent, so that a wrapped line doesn't look like the next command. */
     padding-inline: calc(var(--s2h) + 3ch) var(--s2h);
     text-indent: -3ch;
   }

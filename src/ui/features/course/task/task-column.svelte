@@ -1,4 +1,4 @@
-<!-- The open task: its goal, hints and grade, between a fixed header and footer. Each attempt has a new one. -->
+<!-- The open task: its goal, hints and grade, between a fixed header and footer. It's recreated for each attempt. -->
 <script lang="ts">
   import { isOwnLesson, type OpenTask } from '#lessons';
   import { getViews } from '../../../state/context.ts';
@@ -21,7 +21,7 @@
   const texts = $derived(practiceTexts().task);
   const grade = $derived(open.grade);
 
-  /** The title takes the focus from the button that opened the task, but not from a page that embeds the lab. */
+  /** Focuses the title once the button that opened the task is gone. It never takes the focus from a page that embeds the lab. */
   function focusTitle(column: HTMLElement): void {
     if (document.hasFocus() && document.activeElement === document.body)
       column.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });
@@ -68,7 +68,7 @@
   .rule {
     margin-top: var(--s3);
   }
-  /* The text needs the room, and the menu of views also leads to Practice. */
+  /* On a short page, hide the header to make room for the text. The views menu also leads back to Practice. */
   @container page (max-height: 479.98px) {
     .head {
       display: none;

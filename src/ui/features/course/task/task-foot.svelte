@@ -29,7 +29,10 @@
     if (phase === 'working') void grading.run(async () => void (await views.lab.lab?.practice.grade()));
   }
 
-  /** The second half of a double click on Grade could land on the button that takes its place. */
+  /**
+   * Returns a click handler that opens a task. It ignores the second click of a double click, which was aimed at the Grade button that was
+   * here before.
+   */
   const opening = (id: string, withSeed?: number) => (event: MouseEvent) => event.detail <= 1 && openTask(views, id, withSeed);
 </script>
 

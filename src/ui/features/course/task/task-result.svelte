@@ -1,4 +1,7 @@
-<!-- The grade of the open task. Short of full points, the model solution waits for a click, so that the learner can keep working. -->
+<!--
+  The grade of the open task. Without full points, the model solution stays hidden until the learner asks for it, so that they can keep
+  working.
+-->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Grade, OpenTask } from '#lessons';
@@ -16,7 +19,7 @@
   const isFull = $derived(grade.points === grade.of);
   let element: HTMLElement;
 
-  /** `scrollIntoView` would also move a page that embeds the lab. */
+  /** Scrolls the column to a heading. `scrollIntoView` would also scroll a page that embeds the lab. */
   const scrollTo = (heading: HTMLElement | null): void => heading?.closest('.lesson-body')?.scrollTo({ top: heading.offsetTop - 12 });
 
   async function reveal(): Promise<void> {
@@ -32,7 +35,7 @@
     void grade;
     const body = heading.closest<HTMLElement>('.lesson-body')!;
     scrollTo(heading);
-    // With full points, the Grade button has gone, and the focus with it.
+    // The focus is on the body if the Grade button has just been removed, which happens with full points.
     const isFree = document.activeElement === document.body || body.parentElement!.contains(document.activeElement);
     if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
   }

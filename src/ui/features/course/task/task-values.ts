@@ -1,4 +1,4 @@
-/** A task's text has nothing to run, and its `{{ }}` values are those from the start of the attempt. */
+/** Renders a task's text without Run buttons, and with the `{{ }}` values from the start of the attempt. */
 import type { Task, Template } from '#lessons';
 import { getViews } from '../../../state/context.ts';
 import { putOnPaper } from '../steps/on-paper.ts';

@@ -25,13 +25,16 @@
   const texts = $derived(teachTexts().assign);
   const groups = $derived({ ...homeTexts().tracks, ...homeTexts().parts });
   let loading = $state.raw(load());
-  /** Only the site has a manifest. The single file and a package don't have the files to make another. */
+  /**
+   * Whether this is the hosted site, the only build with a manifest. The single-file build and a SCORM package lack the files to make a
+   * package.
+   */
   const isSite = document.querySelector('link[rel=manifest]') !== null;
   const packing = new Task();
   let lessons = $state.raw<readonly string[]>([]);
   let tasks = $state.raw<readonly string[]>([]);
 
-  /** The form starts with the URL's assignment, without unknown IDs. An own file stays even if it can't be read now. */
+  /** Loads the form with the URL's assignment, minus unknown IDs. A teacher's own file stays listed even if it can't be read now. */
   async function load() {
     const entries = ownEntries(parameters.assignment);
     const [{ items }, builtInLessons, builtInTasks] = await Promise.all([

@@ -1,4 +1,7 @@
-<!-- The lessons and tasks of the URL's assignment or of the author's course, with the student's progress. It leads the Learn home. -->
+<!--
+  The lessons and tasks of the URL's assignment or of the author's course, with the student's progress. It's the first card on the Learn
+  home.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { latestOf } from '#lessons';
@@ -26,7 +29,7 @@
   const texts = $derived(teachTexts().assignment);
   const { items } = $derived(view);
   const left = $derived(items.filter((item) => !view.isDone(item)));
-  /** Where each run of items with the same part begins. */
+  /** The indexes at which a new part of the course begins. */
   const starts = $derived([...items.keys()].filter((at) => at === 0 || items[at]!.ownPart !== items[at - 1]!.ownPart));
 
   function statusOf(item: AssignedItem): string {

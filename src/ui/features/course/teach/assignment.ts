@@ -1,7 +1,7 @@
 /** An assignment is a set of lessons and tasks that a teacher chose. It exists only in the URL, as `lessons=` and `tasks=`. Pure. */
 import type { Assignment } from '../../../state/parameters.ts';
 
-/** The link has nothing else of the teacher's own URL, except for a language that it names. */
+/** Returns the link to an assignment. Of the teacher's own URL parameters, it keeps only `lang`. */
 export function assignmentLink(page: string, assignment: Assignment): string {
   const url = new URL(page);
   const language = url.searchParams.get('lang');

@@ -47,5 +47,5 @@
   <Button type="submit">{texts.save}</Button>
 </form>
 <TaskOutcome {task} />
-<!-- A sandboxed frame may block the download, and the page can't tell. -->
+<!-- In a frame, also offer the text for copying. A sandbox may block the download, and the page can't detect that. -->
 {#if saved && parent !== window}<CopyField label={texts.noDownload} text={JSON.stringify(JSON.parse(saved))} />{/if}

@@ -1,4 +1,6 @@
-<!-- Opens a lesson or task from this device. With `id`, it reads that file again, without the chooser where the browser allows that. -->
+<!--
+  Opens a lesson or task file from this device. With `id`, it rereads that file, without showing the file picker if the browser allows that.
+-->
 <script lang="ts" module>
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- nothing on screen depends on it
   const handles = new Map<string, FileSystemFileHandle>();
@@ -21,7 +23,7 @@
 
   const { kind, label, id = '', task, onRead }: Props = $props();
   const { showOpenFilePicker } = window as { showOpenFilePicker?: (options: object) => Promise<FileSystemFileHandle[]> };
-  /** A frame may not open this picker, and browser automation can only fill an input. */
+  /** Whether to use `showOpenFilePicker`. A frame may not open it, and browser automation can only fill a file input. */
   const hasPicker = showOpenFilePicker !== undefined && parent === window && !navigator.webdriver;
 
   const keep = (file: File): Promise<string> => keepFile(file, kind === 'task' ? readTask : readLesson);
@@ -35,7 +37,7 @@
       await onRead(kept);
     } catch (error) {
       if (!(error instanceof DOMException)) throw error;
-      // If the file has moved, the next click asks for it.
+      // Forget the handle, so that the next click opens the picker. The file may have moved.
       handles.delete(id);
       if (error.name !== 'AbortError') throw error;
     }

@@ -35,7 +35,7 @@ export async function fetchFromSite(address: string, ending?: RegExp): Promise<B
 export async function ownText(id: string): Promise<string> {
   if (!id.startsWith(FROM_FILE)) {
     const bytes = await courseFile(id);
-    // Site generators turn .md files into pages, but copy .txt files.
+    // Accept .txt too, because site generators turn .md files into pages but copy .txt files unchanged.
     return textOf(bytes ? new Blob([bytes]) : await fetchFromSite(id, /\.(md|markdown|txt)$/i), id);
   }
   const text = keptInTab(keyOf(id));
@@ -43,7 +43,7 @@ export async function ownText(id: string): Promise<string> {
   return text;
 }
 
-/** Resolves to what a still picture shows of a teacher's own lesson or task. */
+/** Reads the title and cluster spec of a teacher's own lesson or task, for an embed's placeholder. */
 export async function readOwnHead(id: string): Promise<Pick<Lesson, 'title' | 'cluster'>> {
   const text = await ownText(id);
   return (isTaskFile(text, id) ? readTask : readLesson)(text, id);

@@ -6,7 +6,7 @@ import type { ScormPackage } from '../../../state/course/scorm-package.ts';
 import type { Assignment } from '../../../state/parameters.ts';
 import { fetchFromSite, FROM_FILE, ownText } from './own-lessons.ts';
 
-/** Files keep their paths on the site below this folder, so that relative links between them still work. */
+/** The package's folder for a teacher's files. They keep their site paths below it, so that relative links between them still work. */
 const FOLDER = 'site/';
 
 const packagedPath = (address: string): string =>

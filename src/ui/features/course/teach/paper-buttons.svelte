@@ -9,7 +9,10 @@
   const { id, seed }: { id: string; seed: number } = $props();
   const course = getViews().learning.course!;
 
-  /** Mounts outside the page, which is one screen high and would clip everything after the first printed sheet. */
+  /**
+   * Opens the printable lesson. It's mounted outside the page, which is one screen high and would clip everything after the first printed
+   * sheet.
+   */
   function show(isKey: boolean): void {
     const onclose = (): void => void unmount(paper);
     const paper = mount(Paper, { target: document.body, props: { course, id, seed, isKey, onclose } });

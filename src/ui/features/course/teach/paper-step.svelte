@@ -19,7 +19,7 @@
 <Blocks blocks={step.text.slice(step.before.guess, step.before.act)} {at} />
 {#if step.act}<p>{texts.press} <b><Line parts={step.act.says} {at} /></b></p>{/if}
 <Blocks blocks={step.text.slice(step.before.act)} {at} />
-<!-- A check's text may give the answer away. -->
+<!-- Leave the checks off a worksheet if the step has a prediction, because they may give away the answer. -->
 {#each isKey || !step.guess ? step.checks : [] as check (check.id)}
   <p class="choice">
     <span class="box round"></span><span

@@ -45,7 +45,7 @@
       <LessonIntro {lesson} />
       {#each lesson.steps as step, at (at)}<PaperStep {step} {at} {isKey} />{/each}
       {#if lesson.yourTurn}<PaperStep step={lesson.yourTurn} at={lesson.steps.length} {isKey} isYourTurn />{/if}
-      <!-- The things to remember would answer the worksheet's questions. -->
+      <!-- A worksheet omits the recap's key points and terms, because they would answer its questions. -->
       <div class="recap"><LessonRecap lesson={isKey ? lesson : { ...lesson, remember: [], terms: [] }} /></div>
       <p class="foot fine-print">{texts.blanks} {isOwnLesson(id) ? '' : homeTexts().path.made}</p>
     </ErrorBoundary>

@@ -1,4 +1,6 @@
-<!-- Check boxes for lessons or tasks, in groups. Picked IDs keep their order, and a new one goes where the list has it. -->
+<!--
+  Checkboxes for lessons or tasks, in groups. Picked IDs keep their order, and a newly picked one is inserted at its position in the list.
+-->
 <script lang="ts" generics="Head extends { readonly id: string; readonly title: string; readonly minutes: number }">
   import { homeTexts } from '../../../i18n/en/home.ts';
 

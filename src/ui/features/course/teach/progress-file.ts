@@ -15,7 +15,7 @@ import { isAmount, isFlag, isText, listOf, objectWith, recordOf, type Shape } fr
 /** The parts of a course that hold progress. */
 export type Learner = Pick<Course, 'progress' | 'present' | 'close'>;
 
-/** Unlike `optional`, this refuses null, which the lab's own types don't have. */
+/** Like `optional`, but rejects null, which the lab's own types never contain. */
 const absentOr =
   (shape: Shape<unknown>): Shape<unknown> =>
   (value): value is unknown =>
@@ -66,7 +66,10 @@ export function exportProgress({ progress }: Learner): string {
   return `${JSON.stringify({ kind: PROGRESS_KIND, format: 1, ...Object.fromEntries(records), exams: [...exams.values()] })}\n`;
 }
 
-/** Resolves to whether anything was new. The whole file is checked first, so a rejection means that nothing has changed. */
+/**
+ * Merges a progress file, and resolves to whether anything was new. The whole file is validated first, so a rejection means that nothing
+ * has changed.
+ */
 export async function importProgress(learner: Learner, bytes: Uint8Array): Promise<boolean> {
   const { progress } = learner;
   const file = readSavedFile(bytes, 'progress');
@@ -79,7 +82,7 @@ export async function importProgress(learner: Learner, bytes: Uint8Array): Promi
   if (lessons.some((entry) => entry[0] === learner.present?.lesson.id && isFurther(entry))) await learner.close();
   const before = exportProgress(learner);
   progress.merge({
-    // The learner continues the attempt with the later time, which has to be the one that got further.
+    // The attempt with the later timestamp wins the merge, so give the imported one a later time only if it got further.
     lessons: lessons.map(([id, imported]) => {
       const here = progress.all.lessons.get(id);
       return [id, { ...imported, atMs: isFurther([id, imported]) ? timeAfter(here, imported.atMs) : 0 }];

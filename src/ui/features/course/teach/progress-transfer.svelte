@@ -41,9 +41,9 @@
 <p class="soft">{texts.lead}</p>
 <div class="controls">
   <Button onclick={() => task.run(save)}>{texts.export}</Button>
-  <!-- In a learning platform, someone else's file would earn points. -->
+  <!-- No import on a learning platform, where someone else's file would earn points. -->
   {#if !platformProgress()}<FilePicker label={texts.import} accept=".json,.txt" onChosen={([file]) => task.run(() => load(file))} />{/if}
-  <!-- An embedded lab may have storage of its own, and has no Learn view. -->
+  <!-- An embed gets the erase button here, because it may have its own storage but has no Learn view. -->
   {#if parameters.embed}<EraseButton />{/if}
   <TaskOutcome {task} />
 </div>

@@ -54,7 +54,7 @@ export interface Owner {
   readonly object: Workload;
   /** Set for a kind that no built-in controller manages. Its spec and status may hold anything, so `object` has only its metadata. */
   readonly custom?: CustomObject;
-  /** The oldest comes first. */
+  /** The workloads that this one owns, oldest first. */
   readonly children: Owner[];
   readonly pods: PodObject[];
 }
@@ -75,7 +75,7 @@ export const podsOf = ({ pods, children }: Owner): PodObject[] => [...pods, ...c
 
 export const descendantsOf = (owner: Owner): Owner[] => [owner, ...owner.children.flatMap(descendantsOf)];
 
-/** Returns an object's references to owners that aren't built-in workloads. A Node owns the mirrors of its static pods. */
+/** Returns an object's references to custom owners: those that aren't a built-in workload or a Node, which owns mirror pods. */
 const customReferences = ({ metadata }: KubeObject): NonNullable<KubeObject['metadata']['ownerReferences']> =>
   (metadata.ownerReferences ?? []).filter(
     ({ apiVersion, kind }) => apiVersion?.includes('.') || !(kind in WORKLOAD_PATHS || kind === 'Node'),
@@ -119,7 +119,10 @@ export function rootsOf(lists: Lists<Workload>, pods: readonly PodObject[], cust
   return roots.reverse().sort((a, b) => Number(a.kind === 'Pod') - Number(b.kind === 'Pod') || editedMs(b) - editedMs(a));
 }
 
-/** `current`, `active` and `ready` count the pods themselves, because a status is only as fresh as its controller. */
+/**
+ * Returns an owner's replica counts. `current`, `active` and `ready` count the pods themselves, because the owner's status is stale if its
+ * controller is down.
+ */
 export function countsOf(owner: Owner): Counts {
   if (owner.custom) return {};
   const { spec = {}, status = {} } = owner.object;
@@ -143,7 +146,7 @@ export function hasGap(owner: Owner): boolean {
   return status?.observedGeneration !== metadata.generation || [current, updated, ready].some((count) => count !== desired);
 }
 
-/** Beyond a few pods, healthy ones share a box, and so do many with the same trouble. */
+/** Groups pods into boxes. Beyond `PODS_MAX` pods, those with the same status share a box, but one or two failing pods keep their own. */
 export function podGroups(pods: readonly PodObject[]): PodObject[][] {
   if (pods.length <= PODS_MAX) return pods.map((pod) => [pod]);
   const groups: Record<string, PodObject[]> = {};

@@ -41,7 +41,7 @@ export function failingProbeOf(pod: PodObject, probeEvents: readonly EventObject
     .findLast(({ involvedObject, lastTimestamp = '', message = '' }) =>
       unready.some(({ name, started, state, lastState }) => {
         const startedAt = (state?.running ?? state?.terminated ?? lastState?.terminated)?.startedAt ?? '';
-        // For a started container, only readiness failures count. Otherwise, a startup or liveness failure is the cause.
+        // If the container has started, look for a readiness probe failure. If it hasn't, look for a startup or liveness failure.
         return (
           involvedObject?.fieldPath?.endsWith(`{${name}}`) &&
           lastTimestamp >= startedAt &&

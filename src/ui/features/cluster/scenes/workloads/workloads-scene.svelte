@@ -39,7 +39,7 @@
         )
       : [],
   );
-  /** A kind stays once it has appeared, so that an owner remains in view after its last workload is deleted. */
+  /** The kinds of custom owners seen so far. A kind is never removed, so that an owner stays in view after its last workload is deleted. */
   let customKinds = $state.raw<readonly string[]>([]);
   $effect(() => {
     const named = router.scene.workload?.split('/').at(-2) ?? 'Pod';

@@ -18,7 +18,7 @@
   const texts = $derived(teachTexts().class);
   const finding = $derived(missedQuestions(students, { lesson, quiz: inActiveLanguage({ en: english, de: german }, 'quizQuestions') }));
 
-  /** An ID comes from a student's file, so it's never fetched as a URL. */
+  /** Loads a lesson only if the ID is a known one. IDs come from students' files, so they must never be fetched as URLs. */
   async function lesson(id: string, seed: number) {
     if (!isInCourse(id, 'lesson') && !(await course.heads()).some((head) => head.id === id)) return undefined;
     // eslint-disable-next-line no-restricted-globals -- the page gets a turn between two lessons

@@ -1,4 +1,4 @@
-<!-- Students by lesson or task. A large class is shown a page at a time. -->
+<!-- A table with a row for each student and a column for each lesson or task. A large class is split into pages. -->
 <script lang="ts">
   import { teachTexts } from '../../../../i18n/en/teach.ts';
   import type { Column } from './columns.ts';

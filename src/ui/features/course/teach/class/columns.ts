@@ -14,14 +14,17 @@ interface Cell {
 export interface Column {
   readonly title: string;
   readonly units: readonly string[];
-  /** Undefined if the student hasn't started it. */
+  /** Returns a student's result, or undefined if the student hasn't started this item. */
   cellOf(student: Student): Cell | undefined;
 }
 
 /** The lab's own lessons or tasks, in their order. */
 type Heads = readonly { readonly id: string; readonly title: string }[];
 
-/** The lab's own come first, in its language. Any other has the title from a file, or else its ID. */
+/**
+ * Lists the lessons or tasks that students have started. Built-in ones come first, with translated titles. Others use the title from a
+ * result file, or else their ID.
+ */
 function started(heads: Heads, entries: readonly { readonly id: string; readonly title: string | null | undefined }[]): Heads {
   const others = new Map(entries.map(({ id, title }) => [id, title ?? id]));
   const known = heads.filter(({ id }) => others.delete(id));
@@ -82,7 +85,7 @@ function testColumns(students: readonly Student[]): Column[] {
   return [...quizColumns, ...examColumns];
 }
 
-/** By the tab that shows them. */
+/** Returns the columns of each tab of the class view. */
 export function columnsOf(students: readonly Student[], lessons: Heads, tasks: Heads): Record<'overview' | 'lessons' | 'tasks', Column[]> {
   const { units, steps } = teachTexts().class;
   const lessonEntries = students.flatMap((student) => [...student.lessons.values()]);

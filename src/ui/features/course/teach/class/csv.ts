@@ -5,7 +5,10 @@ import type { Student } from './students.ts';
 
 /** A spreadsheet runs text that starts with one of these signs as a formula, even in quotes. The last four are their full-width forms. */
 const FORMULA = /^[\s\p{C}]*[=+\-@\uff1d\uff0b\uff0d\uff20]/u;
-/** A spreadsheet that expects the other separator starts a new cell after each of these, and may then ignore the quotes. */
+/**
+ * Matches the position after a comma or semicolon. A spreadsheet that expects the other separator starts a new cell there, and may ignore
+ * the quotes.
+ */
 const CELL_START = /(?<=[,;])/;
 
 function fieldOf(value: string | number | undefined): string {
@@ -15,7 +18,10 @@ function fieldOf(value: string | number | undefined): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** Excel needs the byte order mark to read UTF-8, and expects semicolons in a `locale` that writes decimals with a comma. */
+/**
+ * Builds the CSV text. Excel needs the byte order mark to read UTF-8, and expects semicolons in a `locale` that writes decimals with a
+ * comma.
+ */
 export function csvOf(students: readonly Student[], columns: readonly Column[], locale: string): string {
   const texts = teachTexts().class;
   // eslint-disable-next-line no-restricted-syntax -- the file is for the reader's own spreadsheet

@@ -34,7 +34,7 @@ export interface MissedQuestion extends Omit<Answer, 'isRight'> {
   readonly wrong: number;
 }
 
-/** There's no cluster here, so a value from one is shown as an ellipsis. */
+/** Converts lesson text to plain text. Values that would come from a cluster are shown as an ellipsis. */
 const plain = (parts: readonly Inline[]): string =>
   lineText(parts, (template) => template.map((piece) => (typeof piece === 'string' ? piece : '…')).join(''));
 

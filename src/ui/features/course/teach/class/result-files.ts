@@ -6,9 +6,9 @@ import { isAmount, isFlag, isText, listOf, objectWith, optional, type Shaped } f
 
 const ARCHIVE_BYTES_MAX = 200_000_000;
 const ARCHIVE_ENTRIES_MAX = 20_000;
-/** A student's zip is inside the platform's, which a teacher may have zipped again. */
+/** How deep archives may be nested. A student's zip is inside the platform's, which a teacher may have zipped again. */
 const ARCHIVE_DEPTH_MAX = 3;
-/** Folders, hidden files and what macOS adds aren't anybody's submission. */
+/** Matches archive entries that aren't submissions: folders, hidden files and macOS metadata. */
 const IGNORED = /\/$|(^|\/)(\.(?!\.?\/)|__MACOSX\/)/;
 
 const isPoints = objectWith({ points: isAmount, of: isAmount });
@@ -38,7 +38,7 @@ const isQuiz = objectWith({
 const isResults = objectWith({
   name: isText,
   lessons: listOf(isLesson),
-  // The first version of the lab wrote none of these.
+  // These fields are optional, because the first version of the lab didn't write them.
   quizzes: optional(listOf(isQuiz)),
   tasks: optional(listOf(objectWith({ id: isText, title: optional(isText), attempts: isAmount, best: isPoints }))),
   faultsSolved: optional(isAmount),
@@ -73,7 +73,7 @@ function refused(file: string, error: unknown): RefusedFile {
   return { file, problem: reasonOf(error instanceof ZipError ? refusal(error.code === 'ZIP_DAMAGED' ? 'damaged' : 'notUnpacked') : error) };
 }
 
-/** Throws if the file as a whole can't be read. */
+/** Reads a result file, or an archive of them. Throws if the file as a whole can't be read. */
 function readFile(file: string, bytes: Uint8Array, room: Room, depth: number): (ResultFile | RefusedFile)[] {
   if (isArchive(file)) return readArchive(file, bytes, room, depth + 1);
   const results = readSavedFile(bytes, 'results');

@@ -5,7 +5,7 @@ type Entry<List extends Exclude<keyof Results, 'name' | 'faultsSolved'>> = NonNu
 
 /** A student's best result in each lesson, task, quiz and kind of exam. */
 export interface Student {
-  /** The file's name stands in if the student gave none, which the first version of the lab allowed. */
+  /** The student's name, or the file's name if they gave none, which the first version of the lab allowed. */
   readonly name: string;
   readonly files: readonly string[];
   readonly lessons: ReadonlyMap<string, Entry<'lessons'>>;
@@ -53,12 +53,15 @@ function studentOf(files: readonly ResultFile[]): Student {
   };
 }
 
-/** Sorted by name. Copies of a file always count once. With `combinesNames`, so do different files that have the same name in them. */
+/**
+ * Groups result files into students, sorted by name. Copies of a file always count once. With `combinesNames`, files with the same student
+ * name are merged too.
+ */
 export function studentsOf(files: readonly ResultFile[], combinesNames: boolean): Student[] {
   const groups = new Map<string, ResultFile[]>();
   for (const each of files) {
     const name = nameOf(each).toLowerCase();
-    // Two students who gave no name and did nothing have equal files.
+    // Don't treat identical files as copies if they have no name and no lessons. Two different students can produce those.
     const mayBeCopy = name !== '' || each.results.lessons.length > 0;
     const key = combinesNames && name !== '' ? name : JSON.stringify([each.results, mayBeCopy || each.file]);
     const group = groups.get(key) ?? [];
