@@ -58,7 +58,7 @@ function wordOf(text: string): Word {
   return word?.type === 'Word' ? word : { type: 'Word', text, value: text, pos: 0, end: text.length };
 }
 
-/** Expands a text as a here-document is expanded. `changeLiteral` gets the text between the expansions. */
+/** Expands text with the rules for a here-document. `changeLiteral` transforms the literal text between the expansions. */
 export async function expandAsHereDocument(source: string, expander: Expander, changeLiteral = (text: string) => text): Promise<string> {
   const command = /[$`]/.test(source) ? parse(`<<@\n${source}`).commands[0]?.command : undefined;
   const document = command?.type === 'Command' ? command.redirects[0] : undefined;
@@ -82,7 +82,7 @@ export async function expandReference(word: string, expander: Expander): Promise
 
 async function expandDoubleQuoted(parts: readonly DoubleQuotedChild[], expander: Expander): Promise<Piece[]> {
   const pieces = await expandParts(parts, expander, true);
-  // An empty "" is still a field; only "$@" without parameters vanishes.
+  // Keep an empty `""` as a field. Only `"$@"` and its array forms expand to no field at all.
   if (pieces.length === 0 && !parts.some((part) => /^\$(@|\{@|\{!?\w+\[@|\{!\w+@\})/.test(part.text))) return [piece('', true)];
   return pieces;
 }
@@ -99,18 +99,18 @@ function withoutFinalNewlines(text: string): string {
   return text.slice(0, end);
 }
 
-/** How the words inside of ${…} are expanded. */
+/** The callbacks that parameter.ts uses to expand the words inside `${…}`. */
 const words: WordExpansion = {
   parts: (parts, expander, quoted) => expandParts(parts, expander, quoted),
   text: (word, expander) => expandToText(word, expander),
   pattern: expandToPattern,
 };
 
-/** Quotes and expansions also work between the brackets of a pattern, as in `[$(date)]`. */
+/** Expands the inside of a bracket expression or an extended glob, which can contain quotes and expansions, as in `[$(date)]`. */
 async function expandGlob(glob: GlobPart | ExtendedGlobPart, expander: Expander, quoted: boolean): Promise<Piece[]> {
   if (!glob.parts) return quoted ? [piece(glob.text, true)] : literalPieces(glob.text);
   const [open, close] = glob.type === 'Glob' ? ['[', ']'] : [`${glob.operator}(`, ')'];
-  // With the opening bracket as the first part, a tilde after it stays as it is.
+  // Put the opening bracket first, so that a `~` after it isn't treated as the start of a word and expanded.
   const start: WordPart = { type: 'Literal', text: open, value: open, pos: glob.pos, end: glob.pos + open.length };
   return [...(await expandParts([start, ...glob.parts], expander, quoted)), piece(close, quoted)];
 }
@@ -212,7 +212,7 @@ interface Field {
 function splitFields(pieces: readonly Piece[], ifs: string): Field[] {
   const fields: Field[] = [];
   let field: Field | undefined;
-  // Blanks around another separator belong to it.
+  // Tracks IFS whitespace, because whitespace next to a non-blank separator is part of the same separator.
   let isAfterBlank = false;
   const current = (): Field => (field ??= { text: '', pattern: '', kept: false });
   const finish = (): void => {

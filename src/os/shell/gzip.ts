@@ -5,7 +5,7 @@ import { concatBytes } from '#stdlib';
 import { GzipError, isGzip } from './gzip-format.ts';
 import { INPUT_MAX_BYTES } from './input.ts';
 
-/** One byte can unpack to about a thousand, so the size limit is checked after each small slice. */
+/** How much input is decompressed between checks of the size limit. It's small because one byte can unpack to about a thousand. */
 const SLICE_BYTES = 4_096;
 const EMPTY_FILE_BYTES = 20;
 
@@ -33,7 +33,8 @@ export function gunzip(bytes: Uint8Array): Uint8Array {
     if (code === FlateErrorCode.UnexpectedEOF) throw new GzipError('unexpected end of file');
     if (!isTrailingData) throw new GzipError('invalid compressed data--format violated', { cause: error });
   }
-  // fflate takes a file that ends inside its header for an empty one. A real empty file ends with its size, which is zero.
+  // Detect a file that is truncated inside its header, which fflate treats as empty. A real empty gzip file ends with its size, which is
+  // zero.
   if (length === 0 && (bytes.length < EMPTY_FILE_BYTES || bytes.subarray(-4).some((byte) => byte !== 0)))
     throw new GzipError('unexpected end of file');
   return concatBytes(chunks);

@@ -35,7 +35,10 @@ function modify(text: string, modifier: string): string {
   return text[command === ':gs' ? 'replaceAll' : 'replace'](old, () => replacement.replaceAll('&', () => old));
 }
 
-/** `before` holds the command's earlier lines. After `:p`, the text is only printed. Throws HistoryError. */
+/**
+ * Expands the history references in a typed line. `before` holds the command's earlier lines. `isOnlyPrinted` is set by the `:p` modifier.
+ * Throws HistoryError.
+ */
 export function expandHistory(typed: string, before: string, history: readonly string[]): { text: string; isOnlyPrinted: boolean } {
   const token = new RegExp(String.raw`\\.|['"]|(?<!\S)#|(?<![$[]|\$\{)!(${EVENT})(${WORDS})?((?:${MODIFIER})*)`, 'g');
   let isOnlyPrinted = false;

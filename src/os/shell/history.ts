@@ -8,7 +8,7 @@ const MAX_HISTORY_LINES = 1_000;
 
 const fileOf = (process: Process): string => joinPath(process.env.HOME ?? '/root', '.bash_history');
 
-/** Lines of earlier sessions. */
+/** Loads the commands of earlier sessions from the history file. */
 export function loadHistory(process: Process): string[] {
   const path = fileOf(process);
   if (process.files.stat(path)?.kind !== 'file') return [];

@@ -23,7 +23,9 @@ export async function readBytes(given: ByteReader, bytesMax: number = INPUT_MAX_
   return concatBytes(chunks);
 }
 
-/** The input of a program that keeps all its lines. It throws MemoryExhausted when they are too many or too long. */
+/**
+ * Wraps the input of a program that holds all lines in memory, such as sort. It throws MemoryExhausted when they are too many or too long.
+ */
 export function heldInput(given: ByteReader): ByteReader {
   const reader = unpaced(given);
   let lines = 0;

@@ -26,13 +26,13 @@ export interface InteractiveOptions {
   readonly marks?: CommandMarks | undefined;
   /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
   readonly stdout?: ByteWriter | undefined;
-  /** The caller has already called `keepShell`. */
+  /** The result of `keepShell`, which restores the shell after a resume, if the caller has already called it. */
   readonly kept?: KeptShell;
   readonly isLogin?: boolean;
   readonly skipsStartFile?: boolean;
 }
 
-/** A program keeps its command line under this name in the checkpoint if its shell should run it again after a resume. */
+/** The checkpoint name under which a program saves its command line, if its shell should run it again after a resume. */
 export const RESUME_COMMAND = 'resume-command';
 
 const INTERRUPTED_EXIT_CODE = 130;
@@ -58,7 +58,7 @@ class InteractiveShell {
     });
   }
 
-  /** The shell doesn't wait for the screen, because a key typed meanwhile would reach neither the next prompt nor the next job. */
+  /** Prints without waiting for the screen. A key typed during such a wait would reach neither the next prompt nor the next job. */
   #print(text: string | undefined): void {
     if (text) this.terminal.print(text);
   }
@@ -66,7 +66,7 @@ class InteractiveShell {
   async runJob(text: string, work?: Work): Promise<number> {
     const { state } = this.session;
     const terminal = terminalForJob(this.terminal, () => job);
-    // A hook, such as PROMPT_COMMAND, may have been set by any earlier command.
+    // Don't count a hook such as PROMPT_COMMAND as typed by the learner, because any earlier command may have set it.
     if (work) terminal.isTyped = false;
     const io = new Map(standardDescriptors(terminal.input, keptOpen(this.options.stdout ?? terminal.output), terminal.output));
     // Descriptors opened with `exec 3>file` stay open. Those that read the terminal switch to this job's terminal handle.
@@ -78,7 +78,7 @@ class InteractiveShell {
     return (state.status = await waitInForeground(job, state.jobs, this.terminal));
   }
 
-  /** Runs something that wasn't typed, and keeps `$?` and `$_`. It's a job, so that Ctrl+C can end it. */
+  /** Runs a hook such as PROMPT_COMMAND, and preserves `$?` and `$_`. It runs as a job, so that Ctrl+C can end it. */
   async #runHook(text: string, work: Work = (shell) => shell.runText(text, { kind: 'trap', name: 'trap' })): Promise<void> {
     const { state } = this.session;
     const { status, lastArgument } = state;
@@ -100,7 +100,8 @@ class InteractiveShell {
   }
 
   async #runCommand(text: string, run = (): Promise<number> => this.runJob(text)): Promise<void> {
-    // A container's terminal asks for no marks, but a host page needs its command's exit code.
+    // If the embedding page sent the command, emit the end mark even in a container's terminal, which has no marks otherwise. The page
+    // reads the exit code from it.
     const marks = this.options.marks ?? (this.#editor.isHostCommand ? { ...LOGIN_MARKS, start: () => '' } : undefined);
     const { hostname, pid, clock } = this.session.process;
     this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
@@ -117,7 +118,7 @@ class InteractiveShell {
    */
   async resume(): Promise<void> {
     const { state, process } = this.session;
-    // The login stays in the checkpoint while ssh is connecting, in case of another resume.
+    // Keep the ssh command in the checkpoint while it reconnects, in case the lab is saved and resumed again.
     let login: readonly string[] | undefined = process.checkpoint.keep(RESUME_COMMAND, () => login);
     const job = this.keptJobs.foreground;
     this.keptJobs.attach(this.terminal, login !== undefined);
@@ -179,7 +180,7 @@ class InteractiveShell {
       if (result.kind !== 'line') return result.kind === 'end' ? undefined : '';
       const typed = result.text.replace(/\n$/, '');
       const before = open ? `${text}\n` : '';
-      // A host page's command runs verbatim. It gets no history expansion, and is never joined with other lines.
+      // Run a command from the embedding page verbatim: it gets no history expansion, and is never joined with other lines.
       if (this.#editor.isHostCommand) {
         this.#editor.keepDraft(before, hasHostText || !wasTyped);
         [text, entry, isOnlyPrinted, hasHostText] = [typed, typed, false, true];

@@ -37,7 +37,10 @@ import { runInSubshell } from './subshell.ts';
 import { substituteCommand, substituteProcess } from './substitution.ts';
 import { betweenCommands, checkExitStatus, runEventTrap } from './traps.ts';
 
-/** Groups, loops, `if` and `case` only pass on the status of a command inside them, which `set -e` has already seen. */
+/**
+ * Whether a command has an exit status of its own. Groups, loops, `if` and `case` only pass on an inner command's status, which `set -e`
+ * has already checked.
+ */
 const hasOwnStatus = (node: CommandNode): boolean =>
   node.type === 'Redirected' ? hasOwnStatus(node.command) : ['Command', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
 
@@ -227,7 +230,7 @@ export class Interpreter implements RunningShell {
     this.job.adopt(child);
     const exit = await child.exit;
     if (exit.signal === 'INT' && this.job.signal === 'INT') throw new JobSignalled('INT');
-    // As in bash, the line continues if its program has dealt with Ctrl+C, as ping does. A loop always ends.
+    // As in bash, continue with the rest of the line if the program handled Ctrl+C itself, as ping does. Ctrl+C always ends a loop.
     const isHandled = this.job.signal === 'INT' && exit.code < 128 && this.state.loops === 0 && !this.state.isSubshell;
     if (isHandled && this.job.terminal) this.job.signal = undefined;
     const notice = exit.signal && exit.signal !== 'INT' && !this.job.signal && SIGNAL_TEXTS[exit.signal];

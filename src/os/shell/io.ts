@@ -10,7 +10,7 @@ export interface SharedReader extends ByteReader {
 export function shareReader(reader: ByteReader | SharedReader): SharedReader {
   if ('unread' in reader) return reader;
   const returned: Uint8Array[] = [];
-  // A read that timed out leaves its bytes to the next one.
+  // A pending read whose caller timed out. The next read takes it over, so no bytes are lost.
   let abandoned: ReturnType<ByteReader['read']> | undefined;
   return {
     terminal: reader.terminal,

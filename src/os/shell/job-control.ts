@@ -43,7 +43,7 @@ export async function waitInForeground(job: Job, jobs: Job[], shellTerminal: Ter
   const stopped = new Promise<undefined>((resolve) => job.onStop(() => resolve(undefined)));
   terminal.toForeground();
   const exitCode = await Promise.race([job.done, stopped]);
-  // A change by stty outlasts its job.
+  // Copy the terminal mode of a job that exited normally, so that changes by stty persist.
   if (exitCode !== undefined && !job.signal) shellTerminal.setMode(terminal.mode);
   shellTerminal.toForeground();
   if (jobs.includes(job)) jobs.splice(jobs.indexOf(job), 1);

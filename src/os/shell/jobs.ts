@@ -3,7 +3,7 @@
  */
 import { isCapable, SIGNAL_NUMBERS as KERNEL_SIGNALS, type Child, type Process, type Signal, type Terminal } from '#host';
 
-/** Numbers of the signals a shell can send, as `kill -l` lists them. */
+/** The numbers of the signals that the shell can send. */
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { ...KERNEL_SIGNALS, TSTP: 20 };
 
 /** A signal, or 0, which only checks that a process exists. */
@@ -35,7 +35,7 @@ export interface Job {
   done: Promise<number>;
   /** Settles when its first process has started or it has ended. */
   readonly started: Promise<void>;
-  /** Settles `started` for a job that keeps running without a process. */
+  /** Resolves `started` for a job that runs without a process of its own. */
   markStarted(): void;
   /** The interpreter calls this for each process that it starts for the job. */
   adopt(child: Child): void;
@@ -97,7 +97,7 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
         if (job.state === 'stopped') job.state = 'running';
       } else if (signal !== 'USR1' && signal !== 'USR2') {
         job.abort(signal);
-        // A stopped process has to run to handle the signal.
+        // Continue a stopped job, so that it can handle the signal.
         if (job.state === 'stopped') job.send('CONT');
       }
     },
@@ -123,11 +123,11 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
     notifyStarted();
     return code;
   });
-  // Callers that await `done` still see the rejection. A background job has already printed its error.
+  // Avoid an unhandled rejection. Callers that await `done` still see the error, and a background job has already printed it.
   job.done.catch(() => notifyStarted());
   return job;
 }
 
-/** In a container, signaling another user's process takes the KILL capability. */
+/** Whether a process may signal `pid`. In a container, signaling another user's process requires the KILL capability. */
 export const maySignal = ({ credentials, peers }: Process, pid: number): boolean =>
   isCapable(credentials, 'KILL') || !peers?.processes().some((info) => info.pid === pid && info.uid !== credentials.uid);

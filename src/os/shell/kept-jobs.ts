@@ -12,7 +12,10 @@ import { endingOnBrokenPipe } from './program.ts';
 import { RESTARTABLE, RESUMED_BY_INIT, type Restartable } from './restartable.ts';
 import type { ShellSession } from './session.ts';
 
-/** The shell's process ID follows this prefix, so that a nested shell doesn't hide its parent's jobs. */
+/**
+ * The prefix of the checkpoint name for a shell's jobs. The shell's PID follows it, so that a nested shell doesn't overwrite its parent's
+ * jobs.
+ */
 const JOBS = 'jobs/';
 const NOTE_LENGTH_MAX = 200;
 const ENDED_NOTE = '\x1b[90mEnded when the cluster resumed: ';
@@ -32,7 +35,7 @@ function runsOnly(text: string, { argv }: Restartable): boolean {
   return command?.type === 'Command' && command.args.some((arg) => arg.type === 'Word' && arg.value === argv[0]);
 }
 
-/** Lets a job control a process that is running already, or that has ended since the resume. */
+/** Returns a `Child` handle for a process that this shell didn't spawn. The process may have ended since the resume. */
 function childWithId(kernel: Kernel, { pid, name }: Restartable): Child {
   const kill: Child['kill'] = (signal) => void kernel.signal(pid, signal);
   return {
@@ -93,7 +96,8 @@ export class KeptJobs {
   #save(): SavedJob[] {
     const isForeground = (job: Job): boolean => job.terminal?.isForeground ?? job === this.foreground;
     const jobs = new Set(this.session.state.jobs);
-    // `fg` and a nested shell have passed the terminal on, and aren't worth a note.
+    // Save the foreground job only if it still has the terminal. `fg` and a nested shell have passed it on, so they needn't be reported
+    // after a resume.
     if (this.foreground && isForeground(this.foreground)) jobs.add(this.foreground);
     const saved = [...jobs].map((job): SavedJob => {
       const { id, pid, text, state, children } = job;
@@ -120,7 +124,8 @@ export class KeptJobs {
     }
     for (const command of commands.filter((each) => !jobOf(each))) {
       const job = this.#restart(nextJobId(jobs), lineOf(command), [command]);
-      // In an interactive shell, a process without a job was disowned. Otherwise its caller is gone, so list it for `kill %1`.
+      // Add the process to the job list, so that `kill %1` can reach it now that its caller is gone. In an interactive shell it was
+      // disowned, so it stays unlisted.
       if (!isInteractive) jobs.push(job);
     }
   }
@@ -131,7 +136,10 @@ export class KeptJobs {
     return job;
   }
 
-  /** The process gets no controlling terminal, so it never counts as typed. */
+  /**
+   * Restarts a saved command, or adopts it if init already has. It gets no controlling terminal, so it never counts as typed by the
+   * learner.
+   */
   async #run(command: Restartable, job: Job): Promise<number> {
     const { program, executable, pid, name, argv, env, cwd, credentials, stdoutPath, stderrPath, state } = command;
     const { process, programs } = this.session;
@@ -152,12 +160,15 @@ export class KeptJobs {
         });
     job.adopt(child);
     const { code } = await child.exit;
-    // The process may have exited before it claimed its checkpoint entry.
+    // Clear the process's checkpoint entry, in case it exited before claiming it.
     process.checkpoint.keep(RESTARTABLE + pid, () => undefined);
     return code;
   }
 
-  /** A file is opened only to write to it, because opening it would count as the user's change. */
+  /**
+   * Returns a writer for a file or the terminal. The file is opened only on a write, because opening it would count as a change by the
+   * user.
+   */
   #writerTo(path: string | undefined): ByteWriter {
     const open = (): ByteWriter | undefined => (path ? openForWriting(this.session.process.files, path, true) : this.#terminal?.output);
     return { path, write: async (chunk) => open()?.write(chunk), close: () => undefined };

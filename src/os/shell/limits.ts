@@ -4,7 +4,7 @@ import { ShellError } from './control-flow.ts';
 import { fileErrorText } from './messages.ts';
 import type { RunningShell } from './running-shell.ts';
 
-/** The most background jobs that run at once. Subshells may be a few more, so that `kill $(jobs -p)` still works. */
+/** The most background jobs that run at once. The subshell limit is slightly higher, so that `kill $(jobs -p)` still works. */
 export const BACKGROUND_JOBS_MAX = 1_000;
 const SUBSHELLS_MAX = 1_100;
 /** How deep functions, `eval` and `source` may each call themselves. */
@@ -17,7 +17,10 @@ const forkFailure = (): ShellError =>
     { status: 254, ends: 'input' },
   );
 
-/** After a refusal no subshell may fork for this long. All branches of a fork bomb fail together, and none takes over the freed room. */
+/**
+ * After a fork is refused, no subshell may fork for this long. That makes all branches of a fork bomb fail together, instead of refilling
+ * the freed slots.
+ */
 const REFUSAL_MS = 1_000;
 
 /** Throws unless there is room for another subshell, or for another background job with its subshell. */
@@ -42,7 +45,7 @@ export function asShellError(error: unknown): unknown {
   return text === undefined ? error : new ShellError(text, { status: 2, ends: 'input' });
 }
 
-/** Waits for an error message to be written. If standard error can't be written, the exit status is all that can report it. */
+/** Waits for an error message to be written, and ignores a failure to write it. The exit status still reports the original error. */
 export async function unlessUnwritable(writing: Promise<void>): Promise<void> {
   try {
     await writing;

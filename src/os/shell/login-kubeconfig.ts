@@ -7,7 +7,10 @@ import type { Files } from '#host';
 const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 const ROOT_KUBECONFIG = '/root/.kube/config';
 
-/** This environment variable names another one that still has the login's default. It's dropped once that variable is assigned. */
+/**
+ * The environment variable that names the variable (KUBECONFIG) whose value is still the login's default. It's removed once that variable
+ * is assigned.
+ */
 export const LOGIN_DEFAULT = 'LAB_LOGIN_DEFAULT';
 
 /** Matches any admin.conf as kubeadm writes it, with its white space collapsed. */
@@ -21,7 +24,9 @@ interface Caller {
 
 const textAt = (files: Files, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
 
-/** The lab's own copy is unedited, and never newer than admin.conf. Any other file is the learner's. */
+/**
+ * Whether the learner has created or edited ~/.kube/config. The copy that the lab puts there is unedited and never newer than admin.conf.
+ */
 function hasOwnKubeconfig(files: Files): boolean {
   const [own, admin] = [files.stat(ROOT_KUBECONFIG), files.stat(ADMIN_KUBECONFIG)];
   if (own?.kind !== 'file') return false;
@@ -42,7 +47,7 @@ const hasLoginDefault = ({ env }: Caller): boolean =>
 export const kubeconfigVariable = (caller: Caller): string =>
   hasLoginDefault(caller) && hasOwnKubeconfig(caller.files) ? '' : (caller.env['KUBECONFIG'] ?? '');
 
-/** Returns a line if the client has its credentials only because of the login's default. */
+/** Returns a reminder to copy admin.conf, if a client has credentials only because the login set KUBECONFIG by default. */
 export function missingCopyNote(caller: Caller): string | undefined {
   if (!hasLoginDefault(caller) || hasOwnKubeconfig(caller.files)) return undefined;
   const authority = /certificate-authority-data: \S+/.exec(textAt(caller.files, ADMIN_KUBECONFIG))?.[0];

@@ -1,4 +1,7 @@
-/** Reads and prints numbers as C's printf does. Floating-point numbers are exact fractions here, because bash's are wider than JavaScript's. */
+/**
+ * Parses and formats numbers as C's printf does. It computes with exact fractions, because bash uses long doubles, which are more precise
+ * than JavaScript's numbers.
+ */
 
 /** The parts of a conversion such as `%-8.2f`, without its width. */
 export interface NumberFormat {
@@ -11,7 +14,7 @@ type Fraction = readonly [numerator: bigint, denominator: bigint];
 
 export const INTEGER_PREFIX = /^\s*([-+]?)(0x[\da-f]+|0[0-7]*|\d+)/i;
 export const FLOAT_PREFIX = /^\s*([-+]?)(0x[\da-f]+|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|inf(?:inity)?|nan)/i;
-/** Further digits are printed as zeros. */
+/** The most digits that are computed exactly. Any further ones are printed as zeros. */
 const DIGITS_MAX = 1_100;
 
 const signOf = (isNegative: boolean, flags: string): string =>
@@ -30,13 +33,13 @@ export function formatInteger(value: bigint, { flags, precision, letter }: Numbe
 const scale = ([top, bottom]: Fraction, base: bigint, exponent: number): Fraction =>
   exponent < 0 ? [top, bottom * base ** BigInt(-exponent)] : [top * base ** BigInt(exponent), bottom];
 
-/** A tie goes to the even neighbor. */
+/** Rounds a fraction to the nearest integer, and a tie to the even one. */
 function round([top, bottom]: Fraction): bigint {
   const whole = top / bottom;
   return 2n * (top % bottom) + (whole % 2n) > bottom ? whole + 1n : whole;
 }
 
-/** Returns the place of the first digit: 0 for the ones, 1 for the tens. */
+/** Returns the exponent of the leading digit: 0 for the ones, 1 for the tens, and so on. */
 function magnitudeOf(value: Fraction, base: number): number {
   if (value[0] === 0n) return 0;
   const guess = value[0].toString(base).length - value[1].toString(base).length;

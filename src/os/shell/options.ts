@@ -2,7 +2,7 @@
 
 /** Ends a program with `name: message` on stderr and an exit code. */
 export class UsageError extends Error {
-  /** BusyBox refuses a command line that GNU's program accepts, and has done nothing yet. `applet` may then run it again as GNU's. */
+  /** Whether only BusyBox rejects this command line, before doing anything. `applet` may then run it again as GNU's program. */
   isGnuOnly = false;
 
   constructor(
@@ -16,7 +16,7 @@ export class UsageError extends Error {
 /** Invalid options or operands. The program prints the message, if there is one, and a usage hint. */
 export class MisuseError extends UsageError {}
 
-/** The command line has `--help`, and the program has no help of its own. */
+/** Thrown for `--help` if the program has no help of its own. */
 export class HelpRequest extends MisuseError {}
 
 /** Options a program takes: letters without a value, letters with one, and the long names of both. */
@@ -37,9 +37,9 @@ export interface OptionSpec {
   readonly abbreviations?: boolean;
   /** Unknown options are read as long options with an optional value. Only for programs that change nothing. */
   readonly allowUnknown?: boolean;
-  /** GNU's program prints this after a mistake, in place of `Try 'NAME --help' …`. */
+  /** The hint that GNU's program prints after a usage error, instead of `Try 'NAME --help' …`. */
   readonly usageHint?: string;
-  /** BusyBox's applet exits with this after a mistake, in place of 1. */
+  /** The exit code of BusyBox's applet after a usage error. The default is 1. */
   readonly busyboxExitCode?: number;
   /** Options end at the first operand (env, xargs, watch). */
   readonly stopAtOperand?: boolean;
@@ -47,17 +47,20 @@ export interface OptionSpec {
   readonly isNegativeOperand?: boolean;
   /** `-5` means `-n 5` (head, tail). */
   readonly numberLetter?: string;
-  /** The first word is a bundle of letters though it has no dash, and their values follow it in order (tar). */
+  /** Whether the first word is a group of option letters without a dash, followed by their values, as in `tar cf FILE`. */
   readonly bundle?: boolean;
-  /** This checks each letter as it's read, for a program that reports a bad value before a later unknown option. */
+  /** Validates each option as it's parsed, for a program that reports a bad value before a later unknown option. */
   readonly check?: (option: Argument) => void;
-  /** `--name` is read as letters too, the first of which is a dash. */
+  /** Whether the program has no long options, so that `--name` is parsed as the letters `-`, `n`, `a` and so on. */
   readonly hasOnlyLetters?: boolean;
   /** Letters of the real program that the lab refuses, because the result would be wrong without them. */
   readonly unsupported?: string;
   /** Declared letters, or a list of long names, that have no effect in the lab. `applet` warns about them. */
   readonly ignored?: string | readonly string[];
-  /** Letters of other systems' programs. They work, with a warning, only where the cluster tolerates mistakes. */
+  /**
+   * Option letters that only other systems' versions of the program have. They're accepted, with a warning, only if the cluster tolerates
+   * mistakes.
+   */
   readonly foreignFlags?: string;
   /** The options of BusyBox's applet, where they differ. */
   readonly busybox?: OptionSpec;

@@ -12,7 +12,7 @@ export const nothingOutside: Outside = () => Promise.resolve(undefined);
 
 export const NO_INTERNET = 'the lab has no way to the Internet';
 
-/** The top-level domains that examples use; a name with another ending may well be one of the cluster's. */
+/** Matches names under common public top-level domains. A name with any other ending may belong to the cluster. */
 const PUBLIC_NAME = /\.(?:[a-z]{2}|com|org|net|edu|gov|dev|app|cloud|info)\.?$/i;
 const PRIVATE_IPV4 = /^(?:0|10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 

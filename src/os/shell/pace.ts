@@ -11,7 +11,7 @@ export interface Pace {
 
 /** The units of work that a program can do before it yields. */
 const UNITS_PER_TURN = 256;
-/** Turns in a row, without anything to wait for, after which a program counts as busy. */
+/** A program counts as busy after it has yielded this many times in a row without waiting for anything else. */
 const BUSY_AFTER_TURNS = 64;
 /** The longest that a busy program sleeps between turns. */
 const WAIT_MAX_MS = 20;
@@ -28,14 +28,14 @@ export function createPace(process: Process): Pace {
     if (++turns < BUSY_AFTER_TURNS) await process.yield();
     else {
       const turnMs = Math.min(WAIT_MAX_MS, Math.ceil((turns - BUSY_AFTER_TURNS) / BUSY_AFTER_TURNS) || 1);
-      // A turn keeps one CPU busy, so it takes longer under a limit or on a full machine.
+      // Charge the time to the CPU too, so that the program slows down under a CPU limit or on a busy machine.
       const work = process.spendCpu(turnMs);
       await process.clock.sleep(turnMs);
       if (work) await work;
     }
     lastMs = process.clock.monotonicMs();
   };
-  /** Everything in the process waits for the same turn, so that many subshells are no faster than one. */
+  /** The pending yield. All work in the process awaits the same one, so that many subshells are no faster than one. */
   let turn: Promise<void> | undefined;
   return {
     spend(more = 1) {
@@ -60,7 +60,7 @@ export const pacedReader = (reader: ByteReader, pace: Pace): ByteReader & { read
   terminal: reader.terminal,
   fileBytes: reader.fileBytes,
   async read() {
-    // A terminal delivers a paste one line at a time.
+    // Charge less for a terminal read, because a terminal delivers even a large paste one line at a time.
     await pace.spend(reader.terminal ? 1 : UNITS_PER_CHUNK);
     return reader.read();
   },

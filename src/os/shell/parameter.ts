@@ -34,7 +34,7 @@ export function checkSubstitution(part: ParameterExpansionPart, word: readonly W
   const dialect = state.isLenient ? 'bash' : state.dialect;
   const isForeign = (needsBash && dialect !== 'bash') || (dialect === 'dash' && (type === 'Slice' || type === 'Replace'));
   if (!isForeign && type !== 'Unknown' && part.index?.text !== '' && PARAMETER.test(part.parameter)) return;
-  // ash names the line that it would read next.
+  // Move the position to the next line, because that's the line number in ash's error message.
   if (state.dialect === 'ash') state.position = state.script.text.indexOf('\n', state.outerPosition) + 1 || state.outerPosition;
   throw badSubstitution(word.map(({ text }) => text).join(''));
 }
@@ -110,7 +110,7 @@ async function replaceIn(
   const replacement = (start: number, end?: number): string =>
     hasMatch ? template.replace(/\\([\\&])|&/g, (_, char?: string) => char ?? text.slice(start, end)) : template;
   const fold = (source: string): string => (state.shopt.has('nocasematch') ? source.toLowerCase() : source);
-  // ash has no anchors.
+  // ash doesn't support the anchors in `${x/#a/b}` and `${x/%a/b}`, and treats them as part of the pattern.
   const anchor = operation.operator.replaceAll('/', '');
   const isLiteral = state.dialect === 'ash' && anchor !== '' && !(await expander.tolerate(`the anchor in \${name/${anchor}old/new}`));
   return withPattern(fold((isLiteral ? anchor : '') + pattern), (glob) => {
@@ -172,13 +172,13 @@ async function slice(
   const length = operation.length && (await valueOf(operation.length));
   const { state } = expander;
   if (!held.list && held.text === undefined) return held;
-  // $0 is the first of the positional parameters.
+  // Slices of `$@` and `$*` count from `$0`, so put the script's name first.
   const items = held.list ? (name === '@' || name === '*' ? [state.scriptName, ...held.items] : held.items) : [...held.text!];
   const array = held.list && variableOf(state, name)?.value;
   const size = (array instanceof Map && nextIndexOf(array)) || items.length;
   if (offset < 0) offset += size;
   if (offset < 0 || offset > size - Number(array instanceof Map)) return held.list ? { ...held, items: [] } : { list: false, text: '' };
-  // The offset is an index, and an array may have holes.
+  // Convert the array index to a position among the existing elements, because an array may have gaps.
   if (array instanceof Map && size > items.length) offset = [...array.keys()].filter((key) => Number(key) < offset).length;
   if (length !== undefined && length < 0 && (held.list || size + length < offset) && state.dialect === 'bash')
     throw new ShellError(`${operation.length!.text}: substring expression < 0`);

@@ -34,7 +34,7 @@ export function isPattern(pattern: string): boolean {
   return /[*?[]|[?*+@!]\(/.test(pattern.replace(/\\[^]/g, ''));
 }
 
-/** As in glob(3), a directory that cannot be read has no match. */
+/** Lists a directory for pathname expansion. As in glob(3), an unreadable one counts as empty. */
 function namesIn(files: Files, directory: string): string[] {
   try {
     return files.list(directory);

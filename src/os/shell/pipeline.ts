@@ -32,7 +32,8 @@ async function runStages(shell: RunningShell, node: Pipeline): Promise<number> {
         return await shell.with({ io }).runCommand(command);
       return await shell.subshell((stage) => stage.runCommand(command), { io });
     } finally {
-      // The stage before this one gets a broken pipe. The first stage reads the shell's own input, which stays open.
+      // Close this stage's input, so that the previous stage gets a broken pipe. The first stage reads the shell's own input, which stays
+      // open.
       if (at > 0) input.cancel();
       pipe?.writer.close();
     }

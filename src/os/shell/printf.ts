@@ -32,7 +32,7 @@ const ESCAPES: Readonly<Record<Dialect, { format: RegExp; argument: RegExp; echo
 
 interface Unescaped {
   readonly text: string;
-  /** A `\c` has ended the output. */
+  /** Whether a `\c` has ended the output. */
   readonly stop: boolean;
 }
 
@@ -46,7 +46,7 @@ function replaceEscapes(source: string, escapes: RegExp): Unescaped {
     hasBytes = true;
     return textOf(Uint8Array.of(code));
   });
-  // Neighboring bytes may form a character.
+  // Decode again, because adjacent byte escapes such as `\xc3\xa4` may form one UTF-8 character.
   return { text: hasBytes ? textOf(bytesOf(text)) : text, stop };
 }
 
@@ -82,7 +82,7 @@ export interface PrintfResult {
 
 interface PrintfOptions {
   readonly dialect?: Dialect;
-  /** awk has already read the escapes, passes fractions to `%d`, and counts characters instead of bytes. */
+  /** Formats as awk does: escapes have already been processed, `%d` accepts fractions, and widths count characters instead of bytes. */
   readonly isAwk?: boolean;
   /** Implements `%(FORMAT)T`. */
   readonly formatTime?: ((seconds: number, format: string) => string) | undefined;
@@ -204,7 +204,7 @@ class Formatter implements PrintfResult {
   }
 }
 
-/** Returns what `printf format args…` prints. The format repeats while arguments are left. `quote` serves `%q`. */
+/** Returns what `printf format args…` prints. The format repeats while arguments are left. `quote` implements `%q`. */
 export function formatPrintf(
   format: string,
   args: readonly string[],

@@ -58,7 +58,10 @@ export const executableText = (key: string): string => `${EXECUTABLE_HEAD}${key}
 export const executableKey = (text: string): string | undefined =>
   text.startsWith(EXECUTABLE_HEAD) ? text.slice(EXECUTABLE_HEAD.length).trimEnd() : undefined;
 
-/** Reads an executable that belongs to machines and not to an image. */
+/**
+ * Returns the program name and version in one of a machine's own executable files. Returns undefined for any other file, such as an image's
+ * executable.
+ */
 export function machineExecutable(text: string): { name: string; version: string | undefined } | undefined {
   const [, name, version] = /^machine\/(\S+)(?: (\S+))?$/.exec(executableKey(text) ?? '') ?? [];
   return name === undefined ? undefined : { name, version };
@@ -101,7 +104,7 @@ export function findExecutable(word: string, programs: Programs, place: Place): 
     const absolute = resolvePath(place.cwd, path);
     const stat = word === '' ? undefined : tryStat(place.files, absolute);
     if (stat?.kind !== 'file' || (stat.mode & 0o111) === 0) continue;
-    // A machine's /usr/sbin is a link to /usr/bin, where people expect to find its programs.
+    // Report the path as /usr/bin, where people expect it, if /usr/sbin is only a link to that directory.
     const isLinked = directory === '/usr/sbin' && place.files.stat(directory, { follow: false })?.kind === 'symlink';
     return ofFile(isLinked && directories.includes('/usr/bin') ? `/usr/bin/${word}` : path, absolute, programs, place);
   }

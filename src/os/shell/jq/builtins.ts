@@ -11,7 +11,7 @@ import { selected, SELECTION_FUNCTIONS } from './selection.ts';
 /** How deep recurse, repeat, while and until may go. */
 const RECURSION_MAX = 100_000;
 
-/** A function of its input alone. */
+/** Defines a builtin that depends only on its input value. */
 const plain =
   (compute: (value: unknown) => unknown): Builtin =>
   ({ value }) => [{ value: compute(value) }];
@@ -113,7 +113,7 @@ function groups(value: unknown, filter: Filter, scope: Scope): unknown[][] {
   return all.map(({ items }) => items);
 }
 
-/** Finds an array's least or greatest element. Of equal ones, the first is the least and the last is the greatest. */
+/** Finds an array's least or greatest element. On a tie, `least` returns the first one and `greatest` the last. */
 const extreme =
   (end: 'least' | 'greatest'): Builtin =>
   ({ value }, [filter], scope) => {

@@ -10,7 +10,7 @@ export function keysOf(value: unknown): unknown[] {
   throw new JqError(`${shown(value)} has no keys`);
 }
 
-/** Returns what `.[]` gives, without paths. */
+/** Yields an item's elements or values, like `.[]`, but without their paths. */
 export const membersOf = (item: Item, { model }: Scope): Iterable<Item> => model.iterate(item.path ? { value: item.value } : item);
 
 /** Yields every output of a filter for each of the items. */
@@ -47,7 +47,7 @@ function entriesOf(collection: unknown, scope: Scope): Fields[] {
   return valuesOf(collection, scope).map((value, at) => ({ key: keys[at], value }));
 }
 
-/** Reads an entry, whose two fields can have several names. */
+/** Reads the key and value of an entry for `from_entries`, which accepts several field names for each. */
 function pairOf(entry: unknown): [string, unknown] {
   const field = (name: string): unknown => valueAt(entry, name);
   const key = field('key') ?? ['name', 'k', 'K', 'Name'].map(field).find(isTrue) ?? field('Key');
@@ -57,7 +57,7 @@ function pairOf(entry: unknown): [string, unknown] {
 
 const objectOf = (entries: readonly unknown[]): Item => ({ value: Object.fromEntries(entries.map(pairOf)) });
 
-/** Counts through the choices like an odometer. */
+/** Implements `combinations`: every way to pick one element from each array. */
 const combinations: Builtin = function* ({ value }, _, scope) {
   if (isFields(value) && keysOf(value).length > 0) throw new JqError('Cannot index object with number');
   const choices: unknown[][] = [];

@@ -12,7 +12,7 @@ export interface Item {
   readonly path?: Path | undefined;
 }
 
-/** A function in scope: a closure over the scope it was defined (or, for an argument, given) in. */
+/** A user-defined function or a filter argument, with the scope that it was written in. */
 interface Closure {
   readonly parameters: readonly string[];
   readonly body: Filter;
@@ -44,11 +44,11 @@ export interface Scope {
   readonly inputs: { next(): unknown; readonly isEmpty: boolean };
   /** The remaining step budget for the next result. Filters run synchronously, so an endless one would block the machine. */
   readonly meter: { left: number; limit?: number };
-  /** Loaded only for a filter that names a function with regular expressions. */
+  /** The regular expression engine. It's loaded only if the filter mentions a function that needs it. */
   readonly regexps?: Regexps | undefined;
 }
 
-/** The most steps between two results: less than a second. */
+/** The most evaluation steps allowed between two results. They take less than a second. */
 export const STEPS_MAX = 1_000_000;
 
 /** Counts a step. Throws JqError when there are too many. */
@@ -233,7 +233,7 @@ function* call(name: string, args: readonly Filter[], item: Item, scope: Scope):
   yield* bind(0, known.scope);
 }
 
-/** The scope with a definition in it; the function can call itself. */
+/** Returns the scope extended with a function definition, which may call itself. */
 function withFunction(scope: Scope, { name, parameters, body }: Filter & { type: 'define' }): Scope {
   const closure: Closure = { parameters, body, scope };
   closure.scope = withClosure(scope, `${name}/${parameters.length}`, closure);

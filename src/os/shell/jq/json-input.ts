@@ -12,7 +12,7 @@ function tooDeep(text: string, at: number): JqError {
 
 const isBlank = (char: string): boolean => char === ' ' || char === '\n' || char === '\t' || char === '\r';
 
-/** Where the value that starts at `from` ends. It only matches brackets and quotes; JSON.parse judges the rest. */
+/** Returns the end of the JSON value that starts at `from`. It only matches brackets and quotes, and leaves validation to JSON.parse. */
 function endOfValue(text: string, from: number): number {
   let depth = 0;
   for (let at = from; at < text.length; at++) {

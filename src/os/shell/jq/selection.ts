@@ -14,13 +14,16 @@ const only =
   (item) =>
     test(item.value) ? [item] : [];
 
-/** Stops at the first item that passes, so the items can be endless. */
+/** Like `Array.some`, for an iterable. It stops at the first match, so the iterable can be endless. */
 function some(items: Iterable<Item>, test: (item: Item) => boolean): boolean {
   for (const item of items) if (test(item)) return true;
   return false;
 }
 
-/** `any` searches for a true value, and `all` for a false one. The last argument is the condition, and one before it replaces `.[]`. */
+/**
+ * Implements `any` (`sought` is true) and `all` (false). The last argument is the condition, and an optional first one generates the values
+ * instead of `.[]`.
+ */
 const quantifier =
   (sought: boolean): Builtin =>
   (item, args, scope) => {

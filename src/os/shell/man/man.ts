@@ -59,7 +59,7 @@ async function show(process: Process, programs: Programs, operands: readonly str
 
 export function manWith(registry: Programs): Program {
   const man: Program = applet(SPEC, (process, options) => {
-    // The registry holds only man's loader, which declares no options.
+    // Put the loaded program in the registry, so that `man man` lists its options. The registry's entry is only a lazy loader.
     const programs = new Map(registry).set('man', man);
     if (options.has('h')) return show(process, programs, ['man'], false);
     const mode = options.last('k', 'f');

@@ -1,6 +1,6 @@
 /**
- * Builds manual pages from what the commands already know: their `--help`, or else their usage line and the options that they declare.
- * Only the programs in HAS_HELP ever run. They come from the registry and not from PATH, and get only subcommands that their help lists.
+ * Builds a manual page from a command's `--help`, or else from its usage line and declared options. Only the programs in HAS_HELP are ever
+ * run for this. They come from the registry and not from PATH, and get only subcommands that their help lists.
  */
 import { createPipe, readAll, TAB_COLUMNS, type Process } from '#host';
 import { optionSpecOf } from '../applet.ts';
@@ -55,7 +55,7 @@ function wrapped(line: string, columns: number): string {
 }
 
 async function usageParts(process: Process, name: string, summary: Summary, programs: Programs): Promise<Page['parts']> {
-  // A loader or a node's wrapper hides the options of a generic program.
+  // Load the underlying program to get its options, because the registry may hold only a lazy loader or a node's wrapper.
   const group = PROGRAM_GROUPS.find(({ names }) => names.split(/\s+/).includes(name));
   const generic = group ? new Map((await process.load(group.load))(programs)) : genericPrograms();
   const [spec = {}] = [programs, generic].flatMap((each) => (each.has(name) && optionSpecOf(each.get(name)!)) || []);
@@ -111,7 +111,7 @@ export async function findPage(process: Process, programs: Programs, name: strin
   return descend([], summary.about);
 }
 
-/** Without `columns`, the lines stay whole, so that grep finds a phrase. */
+/** Formats a manual page. Without `columns`, lines aren't wrapped, so that grep can find a phrase. */
 export function pageText({ name, section, about, parts }: Page, columns?: number): string {
   const width = columns ?? WIDTH;
   const title = `${name.toUpperCase()}(${section})`;

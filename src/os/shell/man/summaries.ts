@@ -1,4 +1,7 @@
-/** The NAME and SYNOPSIS of each manual page. A line has names, a summary, and the arguments unless BusyBox's usage or `--help` has them. */
+/**
+ * The NAME and SYNOPSIS sections of each manual page. Each line has the command names, a summary and the arguments. The arguments are
+ * omitted if BusyBox's usage or `--help` provides them.
+ */
 
 export interface Summary {
   readonly section: string;

@@ -56,7 +56,10 @@ export class Document extends Buffer {
     else this.cut(other, here);
   }
 
-  /** Lines that are cut or copied one after another are pasted together. */
+  /**
+   * Cuts the current line, or copies it if `removes` is false. With `appends`, it's added to the lines cut before, so that they're pasted
+   * together.
+   */
   takeLine(removes: boolean, appends: boolean): void {
     if (this.row === this.lineCount) return;
     this.#cutLines = [...(appends ? this.#cutLines : []), this.line];

@@ -99,7 +99,8 @@ class Nano {
   async run(): Promise<number> {
     for (let pressed; (pressed = await this.#window.key()) !== undefined;) {
       const key = ALIASES[pressed] ?? pressed;
-      // Tutorials say to confirm the file's name with Enter, which must not add a line.
+      // Ignore an Enter right after a save that skipped the file name prompt. Tutorials say to confirm the name with Enter, which would
+      // otherwise add a line.
       const isConfirmation = key === 'enter' && this.#skippedPrompt && this.#lastKey !== 'ctrl-s';
       this.#skippedPrompt = false;
       if (isConfirmation) continue;
@@ -168,7 +169,10 @@ class Nano {
     return answer === 'n' || (answer === 'y' && (await this.#writeOut()));
   }
 
-  /** It asks for a name only if the file has none or can't be written, because scripts for the lab's nano send no Enter. */
+  /**
+   * Saves the file. Unlike real nano, it asks for a name only if the file has none or the last write failed, because scripts written for
+   * the lab send no Enter.
+   */
   async #writeOut(): Promise<boolean> {
     const { files, cwd } = this.process;
     this.#skippedPrompt = this.name !== '' && !this.#hasFailed;

@@ -8,7 +8,7 @@ const SHORTCUTS: readonly Shortcut[] = [
   ['^G', 'Help'],
   ['^X', 'Exit'],
   ['^O', 'Write Out'],
-  // Browsers close the tab on nano's other key for this, Ctrl+W.
+  // Show Ctrl+F for searching, because nano's other key for it, Ctrl+W, closes the browser tab.
   ['^F', 'Where Is'],
   ['^K', 'Cut'],
   ['^U', 'Paste'],
@@ -35,7 +35,7 @@ export class Window {
     private readonly document: Document,
     private readonly title: () => string,
     private readonly settings: Settings,
-    /** The help screen has no file name. */
+    /** Returns the file's name. It's undefined for the help screen. */
     private readonly fileName?: () => string,
   ) {}
 

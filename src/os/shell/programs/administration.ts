@@ -1,4 +1,4 @@
-/** The programs for the network, processes, users and packages load together. */
+/** The programs for the network, processes, users and packages, which are loaded as one group. */
 import type { ProgramList, Programs } from '../program.ts';
 import { netPrograms } from './net/index.ts';
 import { systemPrograms } from './system/index.ts';

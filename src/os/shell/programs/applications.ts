@@ -1,4 +1,4 @@
-/** The large programs, which have a language or a screen of their own, load together. */
+/** The large programs that have a language or a full-screen interface of their own, which are loaded as one group. */
 import { nano } from '../nano/nano.ts';
 import type { ProgramList, Programs } from '../program.ts';
 import { withStdinFile } from '../stdin-file.ts';

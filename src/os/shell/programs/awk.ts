@@ -60,6 +60,6 @@ async function run(process: Tool, options: GivenOptions, programs: Programs): Pr
   }
 }
 
-/** `programs` has the shell that runs the commands of pipes and of `system`. */
+/** The awk program. `programs` provides the shell that runs its pipes and `system` calls. */
 export const awk = (programs: Programs): Program =>
   applet({ values: 'Fvf', stopAtOperand: true }, (process, options) => run(process, options, programs), 2);

@@ -1,4 +1,4 @@
-/** Nearly every script and container command needs the shell and these programs, so they load together. */
+/** The shell and the programs that nearly every script or container command needs, which are loaded as one group. */
 import type { ProgramList, Programs } from '../program.ts';
 import { date } from './date.ts';
 import { egrep, grep } from './grep.ts';

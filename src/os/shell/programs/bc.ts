@@ -7,10 +7,10 @@ import { createPace } from '../pace.ts';
 
 const MATH_LIBRARY_SCALE = 20;
 
-/** A long number continues on the next line after a backslash. */
+/** Wraps a long number as bc does, with a backslash at the end of each line. */
 const wrapped = (text: string): string => text.replace(/.{68}(?=.)/g, '$&\\\n');
 
-/** An error skips the rest of its line. Returns false after `quit`. */
+/** Runs the statements on one line. An error skips the rest of the line. Returns false after `quit`. */
 async function runLine(process: Tool, line: string, location: string, variables: Map<string, Decimal>): Promise<boolean> {
   const statements = line.split('#')[0]!.split(';');
   try {
@@ -27,7 +27,7 @@ async function runLine(process: Tool, line: string, location: string, variables:
   return true;
 }
 
-/** It reads the files and then standard input. There is never a banner, as with `-q`. */
+/** bc runs the given files and then standard input. It never prints a banner, as if `-q` were given. */
 export const bc = applet({ flags: 'lq', long: { mathlib: 'l', quiet: 'q' } }, (process, options) => {
   const variables = new Map([['scale', wholeDecimal(options.has('l') ? MATH_LIBRARY_SCALE : 0)]]);
   const pace = createPace(process);

@@ -21,8 +21,8 @@ function comparable(text: string, options: GivenOptions): string {
 }
 
 /**
- * Among repeated lines, a run of added or removed lines can stand in several places. GNU diff shows it next to the change above if it can
- * reach that, and otherwise as low as possible, but at most `context` lines into the end that both files share.
+ * Moves each run of added or removed lines to where GNU diff would show it, since repeated lines allow several positions. That's next to
+ * the previous change if possible. Otherwise it's as far down as possible, but at most `context` lines into the files' common ending.
  */
 function slideChanges(given: readonly Edit[], context: number): Edit[] {
   const edits = [...given];
@@ -41,7 +41,7 @@ function slideChanges(given: readonly Edit[], context: number): Edit[] {
       edits[at] = { line: edits[at]!.line, kind: at >= start + shift && at < end + shift ? kind : 'same' };
     end += Math.max(0, shift);
   }
-  // Where runs have joined, the removed lines come first.
+  // Sort removed lines before added ones within each block of changes, because moving may have merged blocks.
   let run = 0;
   const ranked = edits.map((edit) => ({ edit, rank: edit.kind === 'same' ? (run += 2) : run + Number(edit.kind === 'added') }));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ edit }) => edit);
@@ -64,7 +64,7 @@ function marksOf(edits: readonly Edit[], format: Style['format']): string {
     : marks;
 }
 
-/** Prints the lines as the two texts have them, and not as they were compared. */
+/** Formats the hunks with the files' original lines, not the normalized ones that were compared. */
 export function formatHunks(
   hunks: readonly Hunk[],
   sides: readonly { text: string; label: string }[],

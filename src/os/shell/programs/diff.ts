@@ -22,7 +22,7 @@ function styleOf(process: Tool, options: GivenOptions): Style {
   return { format, context, hasColors: wantsColors(process, options) };
 }
 
-/** Each comparison returns an exit code. */
+/** One run of diff. Its comparison methods return an exit code. */
 class Comparison {
   private readonly style: Style;
 

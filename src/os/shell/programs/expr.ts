@@ -71,7 +71,10 @@ const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', 
 
 function evaluate(words: readonly string[], match: Matcher, isBusybox: boolean): Value {
   let at = 0;
-  /** GNU expr reads the second operand of `|` and `&` without computing it if the first one decides. */
+  /**
+   * Above 0 while parsing an operand without evaluating it. GNU expr skips the right side of `|` and `&` if the left side decides the
+   * result.
+   */
   let skipping = 0;
   const next = (): string => {
     const word = words[at++];

@@ -7,7 +7,7 @@ import { readBytes } from '../../input.ts';
 import { openForReading } from '../../io.ts';
 import { resolvePath } from '../../paths.ts';
 
-/** fflate builds its tables when it is imported. Every machine with a shell would pay for that, so it loads on first use. */
+/** Loads the gzip code on first use. fflate builds its tables on import, which would otherwise slow down every machine that has a shell. */
 export const loadGzip = (): Promise<typeof import('../../gzip.ts')> => import('../../gzip.ts');
 
 async function convert(process: Tool, bytes: Uint8Array, name: string, isUnpacking: boolean, options: GivenOptions): Promise<Uint8Array> {

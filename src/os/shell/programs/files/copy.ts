@@ -35,7 +35,7 @@ interface Copying {
 interface Pair {
   readonly source: string;
   readonly shown: string;
-  /** The destination of the operand that this pair lies below. It isn't copied into itself. */
+  /** During a recursive copy, the top-level destination directory. It's skipped, so that it isn't copied into itself. */
   readonly top?: string;
 }
 
@@ -102,7 +102,7 @@ async function copyDirectory(copying: Copying, { source, shown, top }: Pair, sta
   const { process } = copying;
   const { files, cwd } = process;
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
-  // The names are listed before anything is copied, so a copy that lands below isn't copied again.
+  // List the names before copying anything, so that a copy made inside the source isn't copied again.
   const names = top !== undefined && copying.mountPoints.has(from) ? [] : files.list(from);
   if (!files.stat(to)) {
     files.makeDirectory(to, { mode: stat.mode });
@@ -136,7 +136,7 @@ async function copy(copying: Copying, pair: Pair): Promise<void> {
       problem = await (stat.kind === 'directory' ? copyDirectory : copyFile)(copying, pair, stat);
     }
   } catch (error) {
-    // A loop of links would be met again at every level on the way back up.
+    // Pass a symbolic link loop up to the top level, or it would be reported again at every level of the recursion.
     if (top !== undefined && error instanceof FileError && error.code === 'ELOOP') throw error;
     const kind = stat?.kind === 'directory' ? 'directory' : 'regular file';
     problem = `${process.isBusybox ? `can't create '${shown}'` : `cannot create ${kind} '${shown}'`}: ${failureText(error)}`;

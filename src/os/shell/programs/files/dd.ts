@@ -27,7 +27,9 @@ const ENDLESS_INPUTS = ['/dev/zero', '/dev/full', '/dev/urandom', '/dev/random']
 
 /** A healthy disk takes this long for each synced write. */
 const SYNC_MS = 1;
-/** From this size on, a file isn't stored again if its content stays the same, so that a loop of synced copies costs little real work. */
+/**
+ * A file of at least this size isn't written again if its content stays the same, so that a loop of synced copies costs little real time.
+ */
 const LARGE_FILE_BYTES = 1024 ** 2;
 
 class DdError extends Error {}
@@ -117,7 +119,7 @@ interface Copied {
 async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, take: (block: Uint8Array) => Promise<void>): Promise<Copied> {
   const size = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const count = given.has('count') ? numberOf(given.get('count'), 0) : Infinity;
-  // An endless device fills the whole buffer, which counts against a container's memory limit.
+  // Count the block size against the container's memory limit, because reading an endless device fills the whole buffer.
   if (count > 0 && /^\/dev\/(zero|u?random)$/.test(given.get('if') ?? ''))
     process.declareUsage({ cpuMillis: 0, memoryBytes: 0, minimumMemoryBytes: size });
   if (size > INPUT_MAX_BYTES && count > 0)
@@ -197,7 +199,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
   const blockBytes = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const knownBytes = ENDLESS_INPUTS.includes(given.get('if') ?? '') ? numberOf(given.get('count'), 0) * blockBytes : 0;
-  // A node's administrator may fill its disk on purpose.
+  // For a node's administrator, fill the disk before failing, because that may be the intention. Other users fail without writing anything.
   const demand = process.kernel && !process.peers && seek === 0 ? demandOrFillSpace : demandSpace;
   demand(files, process.fileSpace(), path, seek + knownBytes);
   if (!stat) files.write(path, '');
@@ -230,7 +232,10 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
 
 type BlockWait = (bytes: number) => Promise<void> | undefined;
 
-/** If the copy would replace zeros with the same zeros, this takes its time without moving any data. Otherwise it returns undefined. */
+/**
+ * A shortcut for overwriting a file of zeros with as many zeros: it takes the simulated time but moves no data. Returns undefined if it
+ * doesn't apply.
+ */
 async function rewriteZeros(process: Tool, given: ReadonlyMap<string, string>, path: string, wait: BlockWait): Promise<Copied | undefined> {
   const [size, count] = [numberOf(given.get('bs'), 0), numberOf(given.get('count'), 0)];
   const isPlain = given.has('of') && !given.has('seek') && !hasKeyword(given, 'oflag', 'append') && !hasKeyword(given, 'conv', 'excl');
@@ -285,7 +290,7 @@ export const dd: Program = async (process: Tool) => {
     await process.stderr.write(`${records} in\n${records} out\n${given.get('status') === 'noxfer' ? '' : `${summary}\n`}`);
     return 0;
   } catch (error) {
-    // The path as it was typed.
+    // Name the file in the error message as the user typed it.
     const named = (path: string): string =>
       process.argv.find((word) => /^[io]f=/.test(word) && resolvePath(process.cwd, word.slice(3)) === path)?.slice(3) ?? path;
     if (error instanceof DdError) await process.stderr.write(`dd: ${error.message}\n`);

@@ -5,7 +5,7 @@ import { createConfirm } from '../../confirm.ts';
 import { readKeyword } from '../../options.ts';
 import { baseName, canonicalPath, directoryName, joinPath, resolvePath } from '../../paths.ts';
 
-/** The long options of all three programs. Each also lists `backup` among its optional values. */
+/** The long options that cp, mv and ln share. Each program also declares `--backup`, which has an optional value. */
 export const DESTINATION_OPTIONS = {
   force: 'f',
   interactive: 'i',
@@ -45,14 +45,14 @@ export function readDestination(process: Tool, options: GivenOptions, follow = t
   return { sources: operands.slice(0, -1), target, isDirectory };
 }
 
-/** The name that a source gets, as messages show it: `d/a` for `a` into `d`. */
+/** Returns a source's destination path as messages show it. Copying `a` into the directory `d` gives `d/a`. */
 export function destinationName({ target, isDirectory }: Destination, source: string): string {
   if (!isDirectory) return target;
-  // The content of `..` goes into the target, not into its parent.
+  // Treat a source named `..` like `.`, so that its contents go into the target and not into the target's parent.
   return joinPath(target, baseName(source) === '..' ? '.' : baseName(source));
 }
 
-/** The directory entry that a path names: links among its directories are followed, its last name isn't. */
+/** Resolves the symbolic links in a path's directories, but not in its last component. */
 export const entryPath = (files: Files, path: string): string =>
   resolvePath(canonicalPath(files, directoryName(path)) ?? directoryName(path), baseName(path));
 

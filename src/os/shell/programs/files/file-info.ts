@@ -156,11 +156,11 @@ interface Walk {
   readonly pace: Pace;
   /** The mount points that `-x` doesn't enter. */
   readonly skipped: readonly string[];
-  /** The real paths that `-L` has counted. Links may lead to one twice, or in a circle. */
+  /** The real paths that were already counted with `-L`. Links can lead to the same path twice, or form a cycle. */
   readonly counted: Set<string>;
 }
 
-/** Sizes of everything below a path, the deepest first. Files take whole blocks, small directories one. */
+/** Returns the disk usage of everything below a path, deepest first. A file takes whole blocks, and a small directory takes one. */
 async function usagesOf(walk: Walk, path: string, name: string, depth: number): Promise<{ bytes: number; all: Usage[] }> {
   const { files, options, pace, skipped, counted } = walk;
   await pace.spend();

@@ -1,4 +1,4 @@
-/** The tests of find that look at a file's attributes. The lab's files have one time, which serves -atime and -ctime too. */
+/** The tests of find that look at a file's attributes. The lab's files have only a modification time, which -atime and -ctime use too. */
 import { UsageError, type Tool } from '../../applet.ts';
 import { DAY_MS } from '../../date/format.ts';
 import { readDate } from '../../date/parse.ts';
@@ -44,7 +44,7 @@ function sizeTest(process: Tool, text: string): Test {
 function ageTest(process: Tool, name: string, text: string): Test {
   const fits = comparison(process, text, name);
   const isMinutes = name.endsWith('min');
-  // To GNU find, a file of 90 seconds is more than one minute old, but one of 36 hours isn't more than one day old.
+  // Round ages as GNU find does: minutes up and days down. So 90 seconds is "more than 1 minute", but 36 hours isn't "more than 1 day".
   const round = isMinutes && !process.isBusybox && !text.startsWith('-') ? Math.ceil : Math.floor;
   return ({ stat }) => fits(round((process.clock.wallMs() - stat.modifiedMs) / (isMinutes ? MINUTE_MS : DAY_MS)));
 }
@@ -74,7 +74,10 @@ function ownerTest(process: Tool, kind: 'user' | 'group', name: string): Test {
   };
 }
 
-/** Returns undefined if `name` is no such test. `value` takes the test's argument. Throws UsageError. */
+/**
+ * Builds the test for an option such as `-type`, or returns undefined if `name` isn't one. `value` consumes the test's argument. Throws
+ * UsageError.
+ */
 export function attributeTest(process: Tool, name: string, value: () => string): Test | undefined {
   const { files, cwd, clock } = process;
   switch (name) {

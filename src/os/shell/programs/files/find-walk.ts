@@ -11,7 +11,7 @@ import type { Programs } from '../../program.ts';
 
 export interface Found {
   readonly path: string;
-  /** The starting point that led to it. */
+  /** The starting point from the command line under which this file was found. */
   readonly start: string;
   readonly absolute: string;
   readonly stat: FileStat;
@@ -54,7 +54,7 @@ export async function report(search: Search, text: string): Promise<void> {
 export const inspect = ({ files }: Tool, path: string, follow: boolean): FileStat | undefined =>
   (follow && canonicalPath(files, path) !== undefined ? files.stat(path) : undefined) ?? files.stat(path, { follow: false });
 
-/** The search continues past a directory that it may not read, or that an action has removed. */
+/** Lists a directory. If it's unreadable or an action has removed it, this reports the error and the search continues. */
 async function entriesOf({ path, absolute }: Found, search: Search): Promise<readonly string[]> {
   const names = tryFile(() => search.process.files.list(absolute));
   if (!(names instanceof FileError)) return names;
@@ -62,7 +62,9 @@ async function entriesOf({ path, absolute }: Found, search: Search): Promise<rea
   return [];
 }
 
-/** Runs the test for a file and for all below it. `ancestors` are the real paths of the directories above, kept under -L. */
+/**
+ * Runs the test for a file and everything below it. With -L, `ancestors` holds the real paths of the parent directories, to detect loops.
+ */
 export async function walk(found: Found, test: Test, search: Search, ancestors: readonly string[] = []): Promise<void> {
   const { process } = search;
   await search.pace.spend();

@@ -13,7 +13,7 @@ import {
   type Overwriting,
 } from './destination.ts';
 
-/** Both arguments must be absolute. */
+/** Returns `path` relative to `directory`. Both must be absolute. */
 function relativePath(directory: string, path: string): string {
   const [from, to] = [directory.split('/').filter(Boolean), path.split('/').filter(Boolean)];
   let shared = 0;

@@ -79,7 +79,7 @@ function sorted(entries: readonly Entry[], options: GivenOptions): Entry[] {
   const extension = ({ name }: Entry): string => /(?<=.)\.[^.]*$/.exec(name)?.[0] ?? '';
   const order = (a: Entry, b: Entry): number => {
     if (options.has('v')) return compareRanks(versionRank(a.name), versionRank(b.name)) || byName(a, b);
-    // Files have only one time here, which -c and -u sort by too.
+    // The lab's files have only a modification time, so -c and -u sort by that too.
     if (options.has('t') || (options.last('c', 'u') && !options.has('l'))) return b.stat.modifiedMs - a.stat.modifiedMs || byName(a, b);
     if (options.has('S')) return b.stat.sizeBytes - a.stat.sizeBytes || byName(a, b);
     if (options.has('X')) return extension(a) < extension(b) ? -1 : extension(a) > extension(b) ? 1 : byName(a, b);

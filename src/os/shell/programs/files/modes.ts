@@ -65,7 +65,7 @@ export const chmod = applet(
   { flags: 'Rvcf', optionalValues: 'rwx', longValues: ['reference'], long: { recursive: 'R', verbose: 'v' } },
   async (process, options) => {
     const { files } = process;
-    // `-x`, `-w` and `-r` start modes, not options.
+    // Treat `-x`, `-w` and `-r` as modes, as in `chmod -x FILE`, although they were parsed as options.
     const taken = options.sequence.flatMap(({ name, value }) => (name?.length === 1 && 'rwx'.includes(name) ? [`-${name}${value}`] : []));
     const reference = readReference(process, options);
     const given = reference ? (reference.mode & 0o7777).toString(8) : taken.join(',');
@@ -83,7 +83,7 @@ export const chmod = applet(
       files.changeMode(path, changedMode(stat.mode, mode!, stat.kind === 'directory'));
       if (options.last('v', 'c')) await process.stdout.write(describeChange(process, name, stat, files.stat(path)!, options.has('v')));
       if (!options.has('R') || stat.kind !== 'directory') return;
-      // A link below the operand may lead out of the tree, so it isn't followed.
+      // Skip symbolic links during recursion, because they may lead out of the tree.
       for (const child of files.list(path))
         if (files.stat(joinPath(path, child), { follow: false })?.kind !== 'symlink')
           await change(joinPath(path, child), joinPath(name, child));

@@ -29,7 +29,7 @@ export const mv = applet(
     const overwriting = readOverwriting(process, options, ['f', 'i', 'n']);
     const destination = readDestination(process, options);
     const moved = new Set<string>();
-    /** Returns the problem, if there is one. Throws FileError. */
+    /** Moves one file. Returns an error message if it can't. Throws FileError. */
     const move = async (source: string, shown: string): Promise<string | undefined> => {
       const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
       const existing = files.stat(to, { follow: false });

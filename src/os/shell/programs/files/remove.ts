@@ -104,7 +104,7 @@ async function removeTree(removal: Removal, path: string, shown: string): Promis
   return true;
 }
 
-/** Why rm doesn't even try to remove an operand. */
+/** Returns an error message if rm refuses to even try to remove an operand. */
 function findRefusal({ process, options, isRecursive }: Removal, operand: string): string | undefined {
   const path = resolvePath(process.cwd, operand);
   if (isDotName(operand) && (isRecursive || options.has('d')))
