@@ -40,7 +40,7 @@
     else
       void view.attempt(async () => {
         await session.guess(given);
-        // Go on to the next step right away, because a typed answer has already been confirmed with its Submit button.
+        // If no experiment follows, continue right away. A typed answer has already been confirmed with its Submit button.
         if (!view.isPrediction && !('choices' in guess)) await session.next();
       });
   }

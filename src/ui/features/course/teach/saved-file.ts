@@ -1,9 +1,12 @@
-/** Reads a results file or a progress file as people save it: in UTF-8 or UTF-16, with or without a byte order mark, or cut short. */
+/**
+ * Reads a results file or a progress file in whatever form people saved it: UTF-8 or UTF-16, with or without a byte order mark, or
+ * truncated.
+ */
 import { teachTexts } from '../../../i18n/en/teach.ts';
 import { decodeFile } from '../../workbench/workspace/text-file.ts';
 import { isObject } from './shapes.ts';
 
-/** A learner who has done everything has a file of about 300 KB. */
+/** The size limit for these files. A learner who has done everything has a file of about 300 KB. */
 export const SAVED_BYTES_MAX = 5_000_000;
 /** The `kind` of a progress file. A results file has none. */
 export const PROGRESS_KIND = 'tabernetes-progress';
@@ -15,10 +18,10 @@ type Kind = 'results' | 'progress';
 export const refusal = (why: keyof ReturnType<typeof teachTexts>['refused']): Error => new Error(teachTexts().refused[why]);
 
 function textOf(bytes: Uint8Array): string {
-  // JSON starts with an ASCII character, so a zero beside it means UTF-16 without a byte order mark.
+  // JSON starts with an ASCII character, so if one of the first two bytes is zero, the file is UTF-16 without a byte order mark.
   if ((bytes[0] === 0) !== (bytes[1] === 0)) return new TextDecoder(bytes[0] === 0 ? 'utf-16be' : 'utf-16le').decode(bytes);
   const { kind, text, hasByteOrderMark } = decodeFile(bytes);
-  // That is what Notepad's "ANSI" means in Western Europe and the Americas.
+  // Fall back to Windows-1252, which Notepad calls "ANSI" in Western Europe and the Americas.
   return kind === 'unknown-encoding' && !hasByteOrderMark ? new TextDecoder('windows-1252').decode(bytes) : text;
 }
 

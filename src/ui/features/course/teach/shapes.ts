@@ -1,8 +1,8 @@
-/** Checks that data from a file has the expected shape. Fields that a shape doesn't name are allowed, because later versions add some. */
+/** Type guards for data that was read from a file. They allow unknown fields, because later versions add some. */
 
-/** A test that also gives the value its type. */
+/** A type guard. */
 export type Shape<T> = (value: unknown) => value is T;
-/** The type that a shape checks for. */
+/** The type that a type guard checks for. */
 export type Shaped<S> = S extends Shape<infer T> ? T : never;
 
 export const isText = (value: unknown): value is string => typeof value === 'string';

@@ -19,7 +19,7 @@
   let expression = $state('');
   let tried = $state('');
 
-  /** A task doesn't watch its cluster, so each try reads it. */
+  /** Evaluates the author's expression. It reads the cluster each time, because a task doesn't watch it. */
   function evaluate(event: SubmitEvent): void {
     event.preventDefault();
     void work.run(async () => void (tried = tryExpression(expression, await session.valuesFor(expression))));

@@ -1,4 +1,4 @@
-<!-- An address to type, or to choose from the cluster's Ingresses, HTTPRoutes and Services. -->
+<!-- The browser panel's address bar. The user types an address, or picks one from the cluster's Ingresses, HTTPRoutes and Services. -->
 <script lang="ts">
   import { browserTexts } from '../../../i18n/en/browser.ts';
   import { ingressAddresses, routeAddresses, serviceAddresses, type Known } from '../../../model/browsable-addresses.ts';

@@ -27,7 +27,8 @@
   const services = watched('/api/v1/services');
   const ingresses = watched('/apis/networking.k8s.io/v1/ingresses');
   const nodes = watched('/api/v1/nodes');
-  // Without its CRD, a list would fail and be retried for as long as the panel is open.
+  // Watch the HTTPRoute CRD, and list routes only if it exists. Otherwise the list would fail and be retried for as long as the panel is
+  // open.
   const routeCrd = watched(
     '/apis/apiextensions.k8s.io/v1/customresourcedefinitions?fieldSelector=metadata.name%3Dhttproutes.gateway.networking.k8s.io',
   );
@@ -41,7 +42,7 @@
     httpRoutes: hasRoutes ? httpRoutes.all : [],
     nodes: nodes.all,
   });
-  /** A failed list counts as loaded, because applications respond even while the API server is down. */
+  /** Whether every list has loaded or failed. A failure counts, because applications respond even while the API server is down. */
   const areListsSettled = $derived(
     [services, ingresses, nodes, routeCrd, ...(hasRoutes ? [gateways, httpRoutes] : [])].every(
       (list) => list.state === 'watching' || (lab.phase === 'ready' && list.problem !== ''),
@@ -77,7 +78,7 @@
 
   function followLink(to: string, body?: string): void {
     const url = linkOf(visited!, to);
-    // The focused frame is about to be removed.
+    // Move the focus to the status line, because the focused frame is about to be removed.
     status?.focus({ preventScroll: true });
     if (url && body === undefined) open(url.href);
     else load(url, body);

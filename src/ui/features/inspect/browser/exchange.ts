@@ -8,7 +8,7 @@ const TIMEOUT_SECONDS = 20;
 /** Responses are truncated after this many characters. */
 const ANSWER_MAX = 200_000;
 
-/** A request with a body is a form POST. */
+/** A request of the simulated browser. With a `body`, it's a form POST. */
 export interface BrowserRequest {
   readonly url: URL;
   readonly body?: string | undefined;
@@ -63,7 +63,7 @@ async function byProxy(lab: Lab, { url, body }: BrowserRequest, { at }: Way, sig
   return { status: `${response.status}`, headers: [...response.headers], text: text.slice(0, ANSWER_MAX), isCut: text.length > ANSWER_MAX };
 }
 
-/** Rejects if the workstation or the API server is unreachable. */
+/** Sends a request and returns its response. Rejects if the workstation or the API server is unreachable. */
 export async function exchange(lab: Lab, request: BrowserRequest, way: Way, signal: AbortSignal): Promise<Answer> {
   if (way.by === 'proxy') return byProxy(lab, request, way, signal);
   const enough = new AbortController();

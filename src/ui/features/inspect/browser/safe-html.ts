@@ -11,7 +11,7 @@ const ATTRIBUTES =
   /^(id|class|style|title|lang|for|name|value|type|placeholder|checked|selected|disabled|readonly|hidden|multiple|open|rows|cols|(col|row)span|align|bgcolor|method|aria-label)$/;
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
-/** Avoids Content Security Policy errors in the console. */
+/** Disables `url()` and `@import` in CSS, which would only cause Content Security Policy errors in the console. */
 const withoutFetches = (css: string): string => css.replace(/url\(/gi, 'none(').replace(/@import/gi, '@none');
 
 function sanitize(node: Node): string {

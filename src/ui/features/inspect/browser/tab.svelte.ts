@@ -7,7 +7,7 @@ import { urlOf, wayTo, type Known, type Way } from '../../../model/browsable-add
 const REDIRECTS_MAX = 10;
 const COOKIES_MAX = 50;
 
-/** The last request of a visit, and the redirects that led to it. */
+/** The final request of a page load with its response, and the redirects that led to it. */
 export interface Visited {
   readonly request: BrowserRequest;
   readonly way: Way;
@@ -33,7 +33,7 @@ export class Tab {
     this.isLoading = false;
   }
 
-  /** Never rejects. A failure is shown in place of the response. */
+  /** Loads a page, following redirects. It never rejects: a failure is shown in place of the response. */
   async visit(lab: Lab, known: Known, first: BrowserRequest): Promise<void> {
     this.stop();
     const { signal } = (this.#running = new AbortController());

@@ -23,7 +23,10 @@ function variableText({ name, value = '', valueFrom = {} }: NonNullable<Containe
   return source ? `${name} ← ${source[0]} (${pairs(source[1])})` : `${name}=${value}`;
 }
 
-/** Variables with `valueFrom`, such as those from a Secret, show their source instead of their value. */
+/**
+ * Returns a container's settings as names and values. A variable with `valueFrom`, such as one from a Secret, shows its source instead of
+ * its value.
+ */
 export function containerFacts({ command, args, ports, resources, env, volumeMounts }: Container): readonly [string, string | undefined][] {
   return [
     ['command', command?.join(' ')],

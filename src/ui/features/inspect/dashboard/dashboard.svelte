@@ -34,7 +34,7 @@
   const podsPath = $derived(
     route.namespace === '' || route.plural === OVERVIEW ? '/api/v1/pods' : `/api/v1/namespaces/${route.namespace}/pods`,
   );
-  /** The page already watches all pods as the administrator. Other users need their own watch. */
+  /** A separate pod watch while impersonating. As the administrator, the dashboard reuses the page's own watch. */
   const ownPods = $derived(api.user === '' ? undefined : new WatchedList<PodObject>(podsPath, lab));
   const place = $derived(JSON.stringify([api.user, route.plural, route.namespace, route.name]));
 

@@ -5,7 +5,10 @@ import type { KubeObject } from '../../../model/objects.ts';
 import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
 import { getDashboard } from './context.ts';
 
-/** Follows the current list as the user of `api`. The first request reads `api.user`, so the list starts over for another user. */
+/**
+ * Watches the current list as the user of `api`. Its first request reads `api.user` reactively, so the watch restarts when the user
+ * changes.
+ */
 export function follow(list: () => WatchedList<KubeObject> | undefined, api = getDashboard().api): void {
   followList(getViews().lab, list, api.fetch);
 }

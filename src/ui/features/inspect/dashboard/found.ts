@@ -10,7 +10,7 @@ export interface Found {
   readonly go: () => void;
 }
 
-/** Kinds lead to their lists, machines to the map. */
+/** Returns a search result for each kind, which opens its list, and for each machine, which opens it on the map. */
 export function placesOf(router: Router, resources: readonly Resource[], machines: readonly string[]): readonly Found[] {
   const openMachine = (machine: string): void => {
     router.go('map');

@@ -10,7 +10,7 @@
 
   const { lab } = getViews();
   const { api } = getDashboard();
-  /** In a cluster built by hand, the learner has chosen the administrator's name. */
+  /** The label for the administrator. In a cluster built by hand, the learner chose that user's name, so the label names the kubeconfig. */
   const administrator = $derived(lab.spec?.controlPlanes === 0 ? '~/.kube/config' : 'kubernetes-admin');
   const accounts = new WatchedList<KubeObject>('/api/v1/serviceaccounts', lab);
   const users = $derived(
@@ -31,7 +31,7 @@
   <select class="control" aria-label={dashboardTexts().nav.askAs} bind:value={api.user}>
     <option value="">{administrator}</option>
     {#each users as { name, user } (user)}<option value={user}>{name}</option>{/each}
-    <!-- The selected account stays in use even after it's deleted. -->
+    <!-- Keep an option for the selected account even after it's deleted, because it's still being impersonated. -->
     {#if api.user !== '' && !users.some(({ user }) => user === api.user)}<option value={api.user}>{api.user}</option>{/if}
   </select></label
 >

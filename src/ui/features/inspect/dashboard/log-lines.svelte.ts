@@ -40,7 +40,7 @@ export function sourceOf({ metadata, spec, status }: PodObject, wanted: string):
 const LINES_MAX = 1_000;
 const TAIL = 200;
 
-/** Call `close` to end the streams. */
+/** The merged lines of several log streams. Call `close` to end the streams. */
 export class LogLines {
   lines = $state.raw<readonly LogLine[]>([]);
   problem = $state('');

@@ -8,7 +8,7 @@
   const { router } = getViews();
   const { api } = getDashboard();
   const namespaces = followPath(() => '/api/v1/namespaces');
-  /** Include the ServiceAccount's own namespace, in case it isn't allowed to list namespaces. */
+  /** The namespaces to offer. They include the ServiceAccount's own, in case it isn't allowed to list namespaces. */
   const names = $derived(
     [...new Set([...namespaces().items.keys(), router.dashboard.namespace, api.user.split(':')[2]])].filter(Boolean).sort(),
   );

@@ -4,7 +4,7 @@ import { getDashboard, type ShownObject } from './context.ts';
 import { objectPath } from './resources.ts';
 import { withoutManagedFields } from './yaml-text.ts';
 
-/** Call it while a component starts. It reads nothing while `shown` returns undefined, and keeps the last text. */
+/** Follows an object's YAML. While `shown` returns undefined, it keeps the last text. Call it during component initialization. */
 export function followYaml(shown: () => ShownObject | undefined): { readonly text: string; readonly problem: string } {
   const { api } = getDashboard();
   const yaml = $state({ text: '', problem: '' });

@@ -17,7 +17,7 @@ export function accessTo({ resource, namespace, name }: { resource: Resource; na
  */
 export function refusalsOf(accesses: () => readonly Access[]): () => readonly (string | undefined)[] {
   const { api } = getDashboard();
-  /** Serialized so that changes to the object don't repeat the checks. */
+  /** The checks as JSON, so that they aren't repeated whenever the object changes. */
   const asked = $derived(JSON.stringify(accesses()));
   let refusals = $state.raw<readonly (string | undefined)[]>([]);
 

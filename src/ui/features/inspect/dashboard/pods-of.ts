@@ -19,7 +19,7 @@ export function podsOf({ resource, namespace, name, object }: ShownObject, pods:
   if (resource.kind === 'Namespace') return all.filter(({ metadata }) => name === '' || metadata.namespace === name);
   if (resource.kind === 'Node') return all.filter(({ spec }) => spec.nodeName === name);
   const selector = object.spec?.selector as LabelSelector | Readonly<Record<string, string>> | undefined;
-  // A claim's selector matches volumes, and a custom resource's could mean anything.
+  // Ignore selectors that don't select pods: a claim's matches volumes, and a custom resource's could mean anything.
   if (!selector || resource.kind === 'PersistentVolumeClaim' || resource.plural.includes('.')) return [];
   const isPlain = resource.kind === 'Service' || resource.kind === 'ReplicationController';
   const chosen = isPlain ? selectorFromMap(selector as Record<string, string>) : selectorFromLabelSelector(selector as LabelSelector);

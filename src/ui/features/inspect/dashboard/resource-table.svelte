@@ -24,7 +24,7 @@
   const { parameters } = getViews();
   const { filter } = getDashboard();
   let chosen = $state.raw<Order>();
-  /** Events are sorted by their first column, Last Seen. */
+  /** The sort order. By default, Events are sorted by their first column, Last Seen, and other kinds by namespace. */
   const order = $derived(chosen ?? { column: resource.kind === 'Event' ? (columns[0]?.name ?? '') : 'Namespace', isDown: false });
   const sorting = $derived({ order, keys: new WeakMap<TableRow, string>() });
   const matching = $derived(arranged(rows, columns, filter.query, sorting.order, sorting.keys));

@@ -141,7 +141,7 @@ export function listPath(resource: Resource, namespace: string): string {
 }
 
 export function objectPath(resource: Resource, namespace: string, name: string): string {
-  // Without its name, an object's path is that of the collection, and a DELETE would take every object in it.
+  // Reject an empty name. The path would be the collection's, and a DELETE would remove every object in it.
   if (name === '') throw new Error('resource name may not be empty');
   return `${listPath(resource, namespace)}/${encodeURIComponent(name)}`;
 }

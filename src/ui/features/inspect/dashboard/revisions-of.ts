@@ -1,4 +1,4 @@
-/** The revisions of a Deployment: its ReplicaSets, each with the template that it can go back to. */
+/** A Deployment's revisions: its ReplicaSets, each with the pod template that a rollback would restore. */
 import type { AnyObject, ShownObject } from './context.ts';
 import type { Send } from './api.svelte.ts';
 import { objectPath } from './resources.ts';
@@ -16,7 +16,7 @@ export interface Revision {
 
 const REVISION = 'deployment.kubernetes.io/revision';
 
-/** The newest first. */
+/** Returns a Deployment's revisions, newest first. */
 export function revisionsOf(name: string, sets: Iterable<AnyObject>): readonly Revision[] {
   return [...sets]
     .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.kind === 'Deployment' && owner.name === name))

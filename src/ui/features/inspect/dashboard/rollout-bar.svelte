@@ -1,9 +1,9 @@
-<!-- A rollout's progress bar: new pods that are ready, starting or not yet created. The adjacent text covers screen readers. -->
+<!-- A rollout's progress bar: new pods that are ready, starting or not yet created. Screen readers use the text beside it instead. -->
 <script lang="ts">
   import type { Rollout } from './state-sentence.ts';
 
   const { rollout }: { rollout: Rollout } = $props();
-  /** More segments would be too thin to see. */
+  /** The most segments in the bar. More would be too thin to see. */
   const PARTS_MAX = 12;
   const parts = $derived(Math.min(rollout.wanted, PARTS_MAX));
   const partOf = (count: number): number => Math.floor((count / Math.max(1, rollout.wanted)) * parts);

@@ -1,4 +1,4 @@
-<!-- Marks a pod in a table if one of its containers runs a stand-in. -->
+<!-- Marks a pod in a table if one of its containers runs a simulated image, because the lab doesn't implement the real one. -->
 <script lang="ts">
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { podSimulation, type PodObject } from '../../../model/objects.ts';

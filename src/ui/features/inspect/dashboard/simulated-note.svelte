@@ -1,4 +1,4 @@
-<!-- Says which of a pod's containers run a stand-in, and what the lab didn't check. -->
+<!-- Says which of a pod's containers run a simulated image, and what the lab didn't check. -->
 <script lang="ts">
   import { simulatedContainers } from '#apimachinery';
   import { panelTexts } from '../../../i18n/en/panel.ts';

@@ -22,7 +22,7 @@ export interface Rollout {
 }
 
 export interface StateSentence {
-  /** Asterisks mark emphasis. */
+  /** The summary. Asterisks mark emphasis. */
   readonly text: string;
   readonly tone: 'plain' | 'waiting' | 'bad';
   /** Set during a rollout. */

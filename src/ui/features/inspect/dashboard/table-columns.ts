@@ -17,9 +17,12 @@ interface ColumnOptions {
 }
 
 const [LETTER_PX, PADDING_PX, LETTERS_MAX] = [7.3, 20, 48];
-/** These columns are hidden last. The first column is never hidden. */
+/** When space runs out, these columns are hidden last. The first column is never hidden. */
 const NEEDED = ['Status', 'Message', 'Object', 'Reason', 'Type', 'Ready', 'Namespace', 'Age'];
-/** A list would be misleading without these columns. To fit them, the name column shrinks, and then the table scrolls. */
+/**
+ * Columns that are never hidden, because a list would be misleading without them. To fit them, the name column shrinks, and then the table
+ * scrolls.
+ */
 const ALWAYS = ['Status', 'Ready', 'Namespace'];
 const NAME_MIN_PX = 110;
 /** The maximum fraction of the table's width for these columns, which leaves room for an Event's message. */
@@ -42,7 +45,7 @@ export function placed(columns: readonly Column[], rows: readonly TableRow[], op
       (most, { cells, metadata }) => Math.max(most, String(index < 0 ? metadata.namespace : cells[index]).length),
       0,
     );
-    // A heading needs room for its arrow, and a status for its two marks.
+    // Add room for the heading's sort arrow, and for the two icons of a Status cell.
     const letters = Math.min(LETTERS_MAX, Math.max(name.length + 2, longest + (name === 'Status' ? 4 : 0)));
     const mostPx = isWide ? Infinity : availablePx * (index === 0 ? 0.6 : (SHARES[name] ?? 0.4));
     column.widthPx = Math.floor(Math.min(letters * LETTER_PX + PADDING_PX, mostPx));

@@ -55,11 +55,13 @@ export function cellText(column: Column, index: number, { cells, metadata, recei
   return text.replace(AGE, (age) => ageText(ageMs(age) + Math.max(0, nowMs - receivedMs)));
 }
 
-/** Shows a deleted pod as Terminating. Just before it disappears, kubectl often shows `Error`, although nothing has failed. */
+/**
+ * Shows a pod that is being deleted as Terminating. Just before it disappears, kubectl often shows `Error`, although nothing has failed.
+ */
 export const withDeletion = (status: string, { metadata }: TableRow): string =>
   metadata.deletionTimestamp && status !== 'Unknown' ? 'Terminating' : status;
 
-/** A running pod that isn't ready gets no traffic, so its status says both. */
+/** Appends "not ready" to the status of a running pod that isn't ready, because such a pod gets no traffic. */
 export const withReadiness = (status: string, pod: PodObject | undefined): string =>
   status === 'Running' && pod && podTone(pod) === 'waiting' ? `${status}, ${stateTexts().words.unready}` : status;
 

@@ -1,4 +1,7 @@
-<!-- Opens the scene that shows a diagnosis, or else its object in the dashboard. It's left out where that is already on screen. -->
+<!--
+  A link to the scene that shows a diagnosis, or else to its object in the dashboard. It's hidden if that scene or object is already on
+  screen.
+-->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';

@@ -52,7 +52,7 @@
     const answer = await draft.save();
     if (answer === undefined) return;
     close(answer);
-    // Going to a new object's page clears the page's task.
+    // Wait a tick before showing the result, because navigating to the new object's page clears the page's task.
     await tick();
     pageTask.reset(draft.task.command, draft.task.requests);
     pageTask.message = () => dashboardTexts().yaml.stored;

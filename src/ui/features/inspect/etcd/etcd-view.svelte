@@ -25,7 +25,7 @@
   const insides = new MemberInsides();
   const best = $derived(bestFirst(insides.members)[0]);
   const second = $derived(Math.floor(lab.nowMs / 1_000));
-  /** With only one member there are no logs to compare, so the keys come first. */
+  /** Whether to show the keys first. With only one member, there are no Raft logs to compare. */
   const areKeysFirst = $derived(memberMachines(lab.machines).length === 1);
   const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
 

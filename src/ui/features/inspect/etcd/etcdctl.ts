@@ -5,7 +5,7 @@ import { memberMachines, reachOf } from '../../../model/etcd-reach.ts';
 import { linkBetween } from '../../../model/fault-groups.ts';
 import { quoted } from '../../../model/shell-quote.ts';
 
-/** A key as of a revision. Its value is text: the API server of the lab stores JSON. */
+/** A key at one revision. Its value is text, because the lab's API server stores JSON. */
 export interface StoredKey {
   readonly key: string;
   readonly createRevision: number;
@@ -41,7 +41,7 @@ export interface Source {
   readonly lab: Lab;
   /** One member's endpoint. Defaults to the endpoints configured on the workstation. */
   readonly url?: string | undefined;
-  /** The member answers from its own copy, without asking for a quorum. */
+  /** Whether to do a serializable read, which the member answers from its own copy without a quorum. */
   readonly isSerializable?: boolean;
 }
 
@@ -53,7 +53,7 @@ export function bestEndpoint(
   const reach = ({ name }: MachineInfo): number => (linkBetween(faults, 'workstation', name)?.down ? 0 : reachOf(name, machines, faults));
   const [best] = memberMachines(machines).sort((a, b) => reach(b) - reach(a));
   if (!best || reach(best) === 0) return undefined;
-  // A member that the learner has set up may listen anywhere, so etcdctl.env decides.
+  // For a member that the learner has set up, use the endpoints in etcdctl.env, because it may listen on any address.
   return { machine: best.name, url: best.roles.includes('host') ? undefined : `https://${best.address}:2379` };
 }
 

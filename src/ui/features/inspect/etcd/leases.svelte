@@ -1,4 +1,4 @@
-<!-- etcd's leases: how long each has left, and the keys that go with it. -->
+<!-- etcd's leases, with each one's remaining time and attached keys. -->
 <script lang="ts">
   import type { etcdInside } from '#lab';
   import { etcdTexts } from '../../../i18n/en/etcd.ts';

@@ -19,7 +19,7 @@ export class MemberInsides {
   #begun = 0;
   #shown = 0;
 
-  /** Refreshes may overlap, because a machine that loses power may never respond. Outdated results are dropped. */
+  /** Reads the members' state. Calls may overlap, because a machine that loses power may never respond. Outdated results are dropped. */
   async refresh(lab: Lab, machines: readonly string[]): Promise<void> {
     const refresh = ++this.#begun;
     try {

@@ -14,7 +14,7 @@ export function indexesToShow(insides: Insides): number[] {
   const members = [...insides.values()];
   const newest = Math.max(0, ...members.map(({ lastIndex }) => lastIndex));
   const edges = new Set(members.flatMap(({ commit, lastIndex }) => [commit, Math.min(commit + 1, lastIndex), lastIndex]));
-  // Only pad up to a fixed row count, so that the table's height rarely changes.
+  // Fill up to a fixed number of rows with the newest entries, so that the table's height rarely changes.
   for (let index = newest; index > 0 && edges.size < NEWEST_ROWS; index--) edges.add(index);
   return [...edges].filter((index) => index > 0).sort((a, b) => b - a);
 }
@@ -37,7 +37,7 @@ export function asOneMoment(first: Insides, second: Insides): Insides {
   );
 }
 
-/** Returns undefined if the member didn't report an entry at that index. */
+/** Returns a member's log entry at `index`, or undefined if it didn't report one. */
 export const entryAt = (member: etcdInside.Member, index: number): etcdInside.Entry | undefined =>
   member.entries.find((entry) => entry.index === index);
 

@@ -27,7 +27,10 @@ function termOf(phrase: string, forms: ReadonlyMap<string, TermId>): TermId | un
   return stems.map((stem) => forms.get(stem)).find(Boolean);
 }
 
-/** Splits a text at the terms that `accepts` takes. The longest phrase wins, and a hyphenated name or a path counts as one word. */
+/**
+ * Splits a text at the glossary terms for which `accepts` is true. The longest phrase wins, and a hyphenated name or a path counts as one
+ * word.
+ */
 function split(text: string, forms: ReadonlyMap<string, TermId>, accepts: (term: TermId) => boolean): Piece[] {
   const words = [...text.matchAll(/[\p{L}\p{N}]+(?:[-/._][\p{L}\p{N}]+)*/gu)];
   const pieces: Piece[] = [];
@@ -61,7 +64,7 @@ function textsOf(parts: readonly Inline[], isBold = false): { readonly part: Inl
   });
 }
 
-/** The pieces of each text that has a term to underline. `passages` are in reading order. */
+/** Maps each text that has a term to underline to its pieces. `passages` must be in reading order. */
 export function markTerms(passages: readonly (readonly Block[])[], glossary: Glossary): ReadonlyMap<Inline, readonly Piece[]> {
   const forms = formsOf(glossary);
   const seen = new Set<TermId>();

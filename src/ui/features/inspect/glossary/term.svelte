@@ -3,7 +3,7 @@
   import TermCard from './term-card.svelte';
   import type { TermId } from './terms.ts';
 
-  /** A pointer that only passes over a term opens nothing, and one that crosses the gap to the card doesn't close it. */
+  /** The delay before a card opens or closes on hover. It lets the pointer pass over a term, or cross the gap to the card. */
   const HOVER_DELAY_MS = 250;
 
   const { id, text, isBrief }: { id: TermId; text: string; isBrief: boolean } = $props();
@@ -77,7 +77,7 @@
     position: relative;
     white-space: nowrap;
   }
-  /* A real button would let a line break between the term and its punctuation. */
+  /* This isn't a real button, which would allow a line break between the term and the punctuation that follows. */
   [role='button'] {
     border-radius: 3px;
     text-decoration: underline dotted var(--accent) 1.5px;

@@ -1,4 +1,4 @@
-<!-- Lists the allowed repositories and the kept files in Settings, where the learner can revoke and remove them. -->
+<!-- Lists the allowed repositories and the saved downloads in Settings, where the learner can revoke and remove them. -->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
   import TaskOutcome from '../../../components/task-outcome.svelte';
@@ -35,7 +35,7 @@
   <li class="flex-row"><span>{name}</span> <Button aria-label="{action}: {name}" onclick={() => change(work)}>{action}</Button></li>
 {/snippet}
 
-<!-- Another tab may have changed the lists. -->
+<!-- Reload the lists on focus, because another tab may have changed them. -->
 <svelte:window onfocus={list} />
 
 <div class="flex-column compact-text breakable" tabindex="-1" bind:this={section}>

@@ -6,7 +6,10 @@ import { fileNameOf, RAW_HOST, repositoryOf } from '../../../model/download-urls
 import type { Downloads } from '../../../state/downloads/downloads.svelte.ts';
 import { fetchFromHost, fetchFromSite, foreseeFailure, type DownloadFailure } from '../../../state/downloads/fetch-file.ts';
 
-/** The Content Security Policy is the feature's only switch. The single-file build and `--no-remote-downloads` leave the host out of it. */
+/**
+ * Whether remote downloads are enabled, which only the Content Security Policy decides. The single-file build and `--no-remote-downloads`
+ * leave the host out of it.
+ */
 const isRemoteEnabled = (): boolean => document.querySelector(`meta[http-equiv=Content-Security-Policy][content*="${RAW_HOST}"]`) !== null;
 
 function withdrawOffer(downloads: Downloads, url: string): void {
@@ -23,8 +26,10 @@ export async function findFile(downloads: Downloads, url: string): Promise<Uint8
 }
 
 /**
- * Returns undefined if the download may start. Only a command line that contains the URL can store or use a lasting permission, because a
- * link or lesson may have planted an alias or script. In an iframe, which the embedding page can disguise, every file needs its own prompt.
+ * Asks for permission if needed, and returns undefined if the download may start.
+ *
+ * A lasting permission applies only if the URL is on the command line itself, because a link or lesson may have planted an alias or script.
+ * In an iframe, which the embedding page can disguise, every file needs its own prompt.
  */
 async function seekPermission(
   downloads: Downloads,
@@ -37,7 +42,8 @@ async function seekPermission(
   if (scope === 'repository' && (await kept.repositories()).includes(repository)) return undefined;
   const lineKey = `${repository} ${file.lineId}`;
   if (scope === 'line' && downloads.allowedLine === lineKey) return undefined;
-  // Don't prompt if the saved copy will do. The exception is a named URL in an iframe, where a prompt is the only way to refresh a file.
+  // Don't prompt if the saved copy is good enough. The exception is a URL on the command line in an iframe, where a prompt is the only way
+  // to refresh a file.
   if (file.savedCopy === 'acceptable' && !(scope === 'file' && file.isNamed)) return file.isNamed ? 'notAllowed' : 'notNamed';
   const failure = await foreseeFailure(file.url);
   if (failure || signal.aborted) return failure ?? 'refused';

@@ -1,4 +1,4 @@
-<!-- Takes the file for a URL by upload, drop or paste, and keeps it as if it had been downloaded. -->
+<!-- Lets the user supply a URL's file by upload, drop or paste, and saves it as if it had been downloaded. -->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
   import CopyField from '../../../components/copy-field.svelte';

@@ -11,7 +11,7 @@
 
   const { downloads, terminals } = getViews();
   const texts = $derived(downloadTexts());
-  /** The dialog keeps its URL if another command fails meanwhile. */
+  /** The URL that the open dialog is for. It doesn't change if another command fails meanwhile. */
   let dialogUrl = $state('');
 
   function onClose(answer: string): void {

@@ -12,7 +12,7 @@ const SLICE_MS = 12;
 const REFRESH_MS = 10_000;
 /** A missing schema is requested again after each of these pauses, and then only when the editor is used. */
 const RETRIES_MS = [2000, 3000, 5000, 10_000, 10_000, 30_000, 60_000] as const;
-/** A line that holds only a word is a field name that is still being typed. */
+/** Matches a line with only one word, which is taken to be a field name that is still being typed. */
 const HALF_TYPED = /^( *(?:- +)*)[\w./-]+ *$/;
 
 export interface CheckSettings {
@@ -51,7 +51,7 @@ export class Checking {
       this.#typedLine = transactions.some((each) => each.isUserEvent('input') || each.isUserEvent('delete')) ? line : undefined;
     if (line !== this.#typedLine || !view.hasFocus) this.#typedLine = undefined;
     if (docChanged || (wasTyping && this.#typedLine === undefined)) this.#schedule(TYPING_PAUSE_MS);
-    // A user who returns from the terminal may just have installed a CRD.
+    // Also refresh the schemas on focus, because the user may just have installed a CRD in the terminal.
     if ((focusChanged && view.hasFocus) || (docChanged && performance.now() - this.#refreshedMs > REFRESH_MS)) {
       this.#retries = 0;
       this.#refresh();
@@ -83,7 +83,7 @@ export class Checking {
     this.#timer = setTimeout(() => this.#run(this.#checker?.check(this.#textToCheck()) ?? [].values(), []), delayMs);
   }
 
-  /** The text without the half-typed word, at the same offsets. */
+  /** Returns the text with the half-typed word blanked out, so that all offsets stay the same. */
   #textToCheck(): string {
     const { doc } = this.#view!.state;
     const text = doc.toString();

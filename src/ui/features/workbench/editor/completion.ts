@@ -7,7 +7,7 @@ import type { SchemaCatalog } from './schema/catalog.ts';
 import { positionOf, splitLine } from './schema/position.ts';
 import { suggestionsAt, type Suggestion } from './schema/suggestions.ts';
 
-/** The list of kinds has to arrive before the schema can be requested. */
+/** How many rounds of requests to wait for. The list of kinds has to arrive before a schema can be requested. */
 const REQUEST_ROUNDS = 2;
 const LINE_MAX = 1000;
 
@@ -54,7 +54,7 @@ async function complete(
     found = suggestionsAt(state.doc, pos, catalog);
   }
   const word = state.sliceDoc(found.from, pos);
-  // Enter has to start a new line when nothing is typed yet, and after a complete value.
+  // Don't open the list if nothing is typed yet or the value is complete, so that Enter starts a new line.
   if (!explicit && (word === '' || found.suggestions.some(({ insert }) => insert === word))) return null;
   const matching = found.suggestions.filter(({ label }) => explicit || label.toLowerCase().includes(word.toLowerCase()));
   const starting = matching.filter(({ label }) => label.toLowerCase().startsWith(word.toLowerCase()));

@@ -23,7 +23,7 @@ export interface EditorSettings extends CheckSettings {
   readonly texts: EditorTexts;
 }
 
-/** How an editor reaches the page around it. */
+/** The callbacks through which an editor talks to the page around it. */
 export interface EditorHost {
   readonly fetch: Lab['fetch'];
   onChange(text: string): void;
@@ -69,7 +69,8 @@ export class Editor {
     ];
     this.#view = new EditorView({ doc: text, root, parent: root, extensions });
     root.append(this.#keysHint);
-    // F6 focuses the host. A tabindex would take its shadow tree out of the tab order.
+    // F6 calls `focus` on the host element, so forward that to the editor. Giving the host a tabindex would take its shadow tree out of the
+    // tab order.
     element.focus = () => this.focus();
     this.#checking.configure(this.#view, settings);
     this.#report();

@@ -20,7 +20,7 @@ class MessageWidget extends WidgetType {
     return other.message === this.message;
   }
 
-  /** A screen reader would read the message as part of the file, so it gets an announcement instead. */
+  /** The message is hidden from screen readers, which would read it as part of the file. They get an announcement instead. */
   toDOM(): HTMLElement {
     const element = Object.assign(document.createElement('span'), { className: 'cm-problemMessage', textContent: `✕ ${this.message}` });
     element.setAttribute('aria-hidden', 'true');

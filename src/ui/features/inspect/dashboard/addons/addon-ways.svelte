@@ -13,7 +13,7 @@
 
 {#if !parameters.readonly && addon.phase !== 'unknown'}
   <div class="flex-wrap">
-    <!-- Not `disabled`, which would take the keyboard's focus away. -->
+    <!-- Use `aria-disabled` and not `disabled`, so that the button keeps the keyboard focus. -->
     <Button variant={verb === 'apply' && 'primary'} aria-disabled={addon.task.isBusy} onclick={() => addon.task.isBusy || addon.run(verb)}
       >{addonTexts()[verb](addon.name)}</Button
     >

@@ -10,7 +10,7 @@ import { follow } from '../follow.svelte.ts';
 import { resourceOf, watchPath } from '../resources.ts';
 import { ADDONS, phaseOf, type AddonName, type AddonPhase } from './addons.ts';
 
-/** Create it during component initialization. Its watch ends with the component. */
+/** One add-on's status and actions. Create it during component initialization, because its watch ends with the component. */
 export class Addon {
   readonly #lab = getViews().lab;
   readonly #api = getDashboard().api;
@@ -36,7 +36,8 @@ export class Addon {
 
   /** Runs kubectl as the dashboard's user. It runs on the workstation, so the learner's edits to the manifest apply. */
   run(verb: 'apply' | 'delete'): Promise<void> {
-    // Stop impersonating this account, which would delete its own permissions partway through.
+    // Stop impersonating the dashboard add-on's own account before removing that add-on. It would delete its own permissions partway
+    // through.
     if (verb === 'delete' && this.name === 'dashboard' && this.#api.user === 'system:serviceaccount:dashboard:admin') this.#api.user = '';
     return runApiTask(this.task, this.#api, this.line(verb), async () => {
       const { lab } = this.#lab;

@@ -14,13 +14,13 @@ export const ADDONS = {
   storage: { plural: 'deployments', namespace: 'storage', name: 'file-server' },
 } as const;
 
-/** As in ~/addons/NAME.yaml. */
+/** An add-on's name, as in ~/addons/NAME.yaml. */
 export type AddonName = keyof typeof ADDONS;
 
-/** `unknown` until the API server has answered. */
+/** An add-on's status. It's `unknown` until the API server has responded. */
 export type AddonPhase = 'unknown' | 'absent' | 'unready' | 'ready';
 
-/** An object without a status, such as a ServiceAccount, is ready as soon as it exists. */
+/** Derives an add-on's status from its main object. One without a status, such as a ServiceAccount, is ready as soon as it exists. */
 export function phaseOf(object: AnyObject | undefined): AddonPhase {
   if (!object) return 'absent';
   return !object.status || object.status.readyReplicas || object.status.numberReady ? 'ready' : 'unready';

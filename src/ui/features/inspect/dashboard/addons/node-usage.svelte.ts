@@ -11,7 +11,7 @@ interface NodeMetrics {
   readonly usage: { readonly cpu: string; readonly memory: string };
 }
 
-/** Create it during component initialization. */
+/** The nodes' latest metrics. Create it during component initialization. */
 export class NodeUsage {
   readonly addon = new Addon('metrics-server');
   items = $state.raw<readonly NodeMetrics[]>([]);

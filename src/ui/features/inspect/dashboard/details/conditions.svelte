@@ -16,7 +16,7 @@
     <b>{type}</b>
     {status}{reason ? `: ${reason}` : ''}
     {#if lastTransitionTime}· {objectTexts().ago(ageText(lab.nowMs - Date.parse(lastTransitionTime)))}{/if}
-    <!-- The Events section already shows the scheduler's message. -->
+    <!-- Omit the message for Unschedulable, because the Events section already shows it. -->
     {#if message && reason !== 'Unschedulable'}<span class="soft">{message}</span>{/if}
   </p>
 {:else}

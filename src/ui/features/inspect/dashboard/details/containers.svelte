@@ -27,7 +27,7 @@
     if (state?.running) return texts.running;
     const ended = state?.terminated;
     if (ended) return texts.ended(ended.reason, ended.exitCode);
-    // The Events section already shows the kubelet's message.
+    // Show only the reason, because the Events section already shows the kubelet's message.
     return state?.waiting?.reason ?? texts.waiting;
   }
 </script>

@@ -22,7 +22,7 @@
   $effect(() => {
     if (lines.length > 0 && isFollowing && box) box.scrollTop = box.scrollHeight;
   });
-  /** The suffix is enough to distinguish pods with the same owner. */
+  /** Shortens a pod's name to its suffix, which is enough to tell apart pods with the same owner. */
   const short = (pod: string): string => (pod.startsWith(`${name}-`) ? pod.slice(pod.lastIndexOf('-') + 1) : pod);
   const headOf = ({ time, pod }: LogLine): string => `${hasTimes ? `${time.slice(11, 19)}  ` : ''}${hasPods ? `${short(pod)}  ` : ''}`;
 

@@ -35,7 +35,7 @@
   let query = $state('');
   let isFollowing = $state(true);
   let log = $state.raw<LogLines>();
-  /** Serialized so that the streams restart only when a container appears, disappears or changes state. */
+  /** The log sources as JSON, so that the streams restart only when a container appears, disappears or changes state. */
   const sources = $derived(
     JSON.stringify(
       pods

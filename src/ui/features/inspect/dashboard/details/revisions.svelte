@@ -1,4 +1,4 @@
-<!-- The revisions that a Deployment can go back to, each with its image. -->
+<!-- The revisions that a Deployment can be rolled back to, each with its image. -->
 <script lang="ts">
   import { runApiTask } from '../api-task.ts';
   import { getViews } from '../../../../state/context.ts';

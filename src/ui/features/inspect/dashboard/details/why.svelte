@@ -26,7 +26,7 @@
     const resource = owner && resourceOf(pluralOf(owner.kind));
     return resource && watchPath(resource, shown.namespace, owner.name);
   });
-  /** A custom resource may have the same kind as a built-in one. */
+  /** The kind to diagnose. A custom resource uses `plural.group`, because its kind may be the same as a built-in one. */
   const kind = $derived(shown.resource.plural.includes('.') ? shown.resource.plural : shown.resource.kind);
   const problems = $derived(diagnoses.from((facts) => diagnose({ ...shown.object, kind }, facts)) ?? []);
 </script>

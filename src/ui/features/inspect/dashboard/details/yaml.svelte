@@ -10,7 +10,7 @@
 
   const { shown }: { shown: ShownObject } = $props();
   let isAsked = $state(false);
-  /** A Secret is read only on request. */
+  /** A Secret's YAML isn't fetched until the user asks for it. */
   const isHidden = $derived(shown.resource.kind === 'Secret' && !isAsked);
   let hasStatus = $state(false);
   const yaml = followYaml(() => (isHidden ? undefined : shown));

@@ -16,7 +16,8 @@
     const isVisible = api.user === '' || ['', namespace].includes(router.dashboard.namespace);
     if (!isVisible || pods().state === 'waiting') return false;
     const metadata = pods().items.get(`${namespace}/${pod}`)?.metadata;
-    // A static pod's UID on its node differs from its mirror pod's.
+    // For a static pod, compare the UID in the mirror annotation. The log has the pod's UID on the node, which differs from the mirror
+    // pod's.
     return (metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid) !== uid;
   }
 </script>

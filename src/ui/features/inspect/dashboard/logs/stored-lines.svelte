@@ -11,7 +11,7 @@
   import { searchPath, StoredSearch } from './stored-search.svelte.ts';
 
   const RETRY_MS = 3_000;
-  /** A longer list of gaps starts collapsed. */
+  /** A list with more gaps than this starts collapsed. */
   const GAPS_OPEN = 3;
 
   /** Passing `namespace` ('' for all) hides the namespace filter. */

@@ -26,7 +26,7 @@ export interface Found {
     readonly source: Source;
   }[];
   readonly matched: number;
-  /** `toMs` is null for an ongoing gap. */
+  /** Periods in which a node's logs may be incomplete. `toMs` is null for an ongoing gap. */
   readonly gaps: readonly { readonly node: string; readonly fromMs: number; readonly toMs: number | null; readonly text: string }[];
   readonly store: Readonly<Record<'lines' | 'bytes' | 'maxBytes' | 'dropped', number>>;
   readonly sources: readonly Source[];
@@ -41,7 +41,7 @@ export function searchPath(parameters: Readonly<Record<string, string>>): string
   return `/api/v1/namespaces/logging/services/log-store/proxy/search${query && `?${query}`}`;
 }
 
-/** Keeps the previous results until the next search responds. */
+/** A log search's filters and results. The previous results stay until the next search responds. */
 export class StoredSearch {
   filters = $state<Filters>({ namespace: '', pod: '', container: '', node: '', text: '', level: '', since: '' });
   isFollowing = $state(true);

@@ -27,7 +27,7 @@
   const { reading, failure, chosenMs } = $derived(monitor);
   const own = $derived(router.dashboard.name);
   const result = $derived(reading?.results.get(own));
-  /** Zero while the terminal covers the board on a narrow page. */
+  /** The board's width. It's zero while the terminal covers the board on a narrow page. */
   let widthPx = $state(0);
   let draft = $state.raw<{ query: string }>();
   const scrape = $derived(Math.floor(lab.nowMs / SCRAPE_MS));

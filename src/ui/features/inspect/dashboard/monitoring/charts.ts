@@ -12,7 +12,7 @@ export interface Chart {
   readonly job?: string;
 }
 
-/** Ordered from etcd outward to the pods. */
+/** The charts, ordered from etcd outward to the pods. */
 export const CHARTS: readonly Chart[] = [
   { name: 'leader', query: 'etcd_server_is_leader', unit: 'leads', topMin: 1, job: 'etcd' },
   {
@@ -25,7 +25,7 @@ export const CHARTS: readonly Chart[] = [
   { name: 'requests', query: 'sum(rate(apiserver_request_total[1m])) by (instance)', unit: 'plain', topMin: 5, job: 'apiserver' },
   {
     name: 'cpu',
-    // Using one minus the idle rate would show a false peak wherever a series begins or ends.
+    // Sum the non-idle modes. One minus the idle rate would show a false peak wherever a series begins or ends.
     query: 'sum(rate(node_cpu_seconds_total{mode!="idle"}[1m])) by (instance) / sum(rate(node_cpu_seconds_total[1m])) by (instance)',
     unit: 'share',
     topMin: 1,

@@ -23,7 +23,7 @@ export interface Scale {
   readonly top: number;
 }
 
-/** `leads` is 1 for the etcd leader, and 0 otherwise. */
+/** A chart's unit. `leads` is 1 for the etcd leader, and 0 otherwise. */
 export type Unit = 'leads' | 'seconds' | 'share' | 'plain';
 
 /** Returns the time axis for the last `minutes`. It's aligned to the step size, so that a curve keeps its shape as it moves. */
@@ -56,7 +56,7 @@ export function scaleOf(curves: readonly Curve[], topMin: number): Scale {
   return { bottom, top: roundUp(Math.max(topMin, ...all)) || (bottom === 0 ? 1 : 0) };
 }
 
-/** An SVG path in a box of 100 by 100. No line crosses a gap; a sample alone is a dot. */
+/** Returns an SVG path in a 100 by 100 box. The line breaks at each gap, and an isolated sample becomes a dot. */
 export function pathOf(values: Curve['values'], { bottom, top }: Scale): string {
   const percent = (share: number): number => Math.round(share * 1_000) / 10;
   return values

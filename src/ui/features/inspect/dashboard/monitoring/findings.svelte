@@ -7,7 +7,7 @@
 
   const { monitor, reading, marks }: { monitor: Monitor; reading: Reading; marks: readonly Mark[] } = $props();
   const texts = $derived(monitoringTexts());
-  /** One dead machine takes down many targets and fires many alerts, so they're grouped. */
+  /** Groups items by key, because one dead machine takes down many targets and fires many alerts. */
   function grouped<T>(items: readonly T[], keyOf: (item: T) => string): (readonly [string, T[]])[] {
     return [...new Set(items.map(keyOf))].sort().map((key) => [key, items.filter((item) => keyOf(item) === key)]);
   }

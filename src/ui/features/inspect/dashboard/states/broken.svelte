@@ -14,7 +14,7 @@
 
   const { list }: { list: WatchedList<KubeObject> } = $props();
   const { lab, router, parameters } = getViews();
-  /** This component is mounted when the watch fails, so the data is from this time. */
+  /** The lab time at which the list was last current. This component is mounted when the watch fails. */
   const seenMs = untrack(() => lab.nowMs);
   const isRefused = $derived(list.problemCode === 401 || list.problemCode === 403);
   const cause = $derived.by(() => {

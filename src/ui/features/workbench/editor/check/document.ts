@@ -16,7 +16,7 @@ export interface DocumentResult {
 
 export interface CheckOptions {
   readonly isJson: boolean;
-  /** A patch holds only the fields that it changes. */
+  /** Whether the document is a patch, which holds only the fields that it changes. */
   readonly isPatch: boolean;
   readonly schemas?: Schemas;
 }
@@ -28,7 +28,7 @@ const textOf = (field?: YamlField): string => (field?.value.type === 'scalar' ? 
 const groupOf = (apiVersion: string): string => apiVersion.split('/')[0]!;
 
 /**
- * A kind that the cluster doesn't serve is an error only if it looks like a mistake. It may also be a configuration file, a kustomization,
+ * Reports a kind that the cluster doesn't serve, but only if it looks like a mistake. It may also be a configuration file, a kustomization,
  * or a custom resource whose CRD isn't installed yet.
  */
 function kindProblems(object: MapNode, { apiVersion, kind }: KindName, kinds: readonly KindName[]): Problem[] {
@@ -49,7 +49,7 @@ function kindProblems(object: MapNode, { apiVersion, kind }: KindName, kinds: re
   return kinds.some((served) => served.apiVersion === apiVersion) ? [problemAt(kindNode, 'unknownKind', kind, apiVersion)] : [];
 }
 
-/** Values files can have a `kind` or an `apiVersion` too, so only a map with `metadata` counts as an incomplete object. */
+/** Reports a missing `apiVersion` or `kind`, but only in a map with `metadata`, because a Helm values file can have one of them too. */
 function incompleteObject(object: MapNode): Problem[] {
   const missing = ['apiVersion', 'kind'].filter((key) => !fieldOf(object, key));
   if (missing.length !== 1 || !fieldOf(object, 'metadata')) return [];

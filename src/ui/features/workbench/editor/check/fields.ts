@@ -11,13 +11,13 @@ type ScalarNode = Extract<YamlNode, { type: 'scalar' }>;
 const BASE64 = /^[A-Za-z\d+/]*={0,2}$/;
 const ENUM_VALUES_SHOWN = 12;
 
-/** Where a node is. `label` is the key or the list item that gets the mark when the node as a whole is wrong. */
+/** A YAML node's path and schema. `label` is the key or list item to underline if the node as a whole is wrong. */
 interface Place {
   readonly path: string;
   readonly label: YamlRange;
   readonly schema: Schema;
   readonly parent?: Place;
-  /** A patch and a status don't need their required fields. */
+  /** Whether required fields may be missing, as in a patch or a status. */
   readonly isPartial: boolean;
 }
 
@@ -41,7 +41,7 @@ function typeProblem(node: YamlNode, { path, label, schema: { types } }: Place):
 
 function scalarProblems(node: ScalarNode, { path, schema }: Place): Problem[] {
   const { value, source } = node;
-  // An empty string selects the default.
+  // Accept an empty string, which selects the default.
   if (value === '') return [];
   if (schema.raw.enum && !schema.raw.enum.includes(value)) {
     const allowed = schema.raw.enum.map(String).filter(Boolean);
@@ -71,7 +71,7 @@ function mapProblems(map: MapNode, place: Place): Problem[] {
   const problems = map.fields.flatMap((field): Problem[] => {
     const fieldPath = joinPath(path, field.key);
     const fieldSchema = schema.field(field.key);
-    // `<<` merges another map, and `$patch` and its relatives direct a strategic merge patch.
+    // Skip `<<`, which merges another map, and the directives of a strategic merge patch, such as `$patch`.
     if (field.key === '<<' || (place.isPartial && field.key.startsWith('$'))) return [];
     const isPartial = place.isPartial || fieldPath === 'status';
     if (fieldSchema) return nodeProblems(field.value, { path: fieldPath, label: field, schema: fieldSchema, parent: place, isPartial });

@@ -1,7 +1,7 @@
 /** Checks a file document by document. It remembers each result, so typing in one document doesn't parse the others again. */
 import { checkDocument, type CheckOptions, type DocumentResult } from './document.ts';
 
-/** Parsing a document can't be interrupted, so these limits keep it short. Comments are cheap, so their lines don't count. */
+/** Size limits for checking, because parsing a document can't be interrupted. Comment lines are cheap, so they don't count. */
 const DOCUMENT_MAX = 150_000;
 const DOCUMENT_LINES_MAX = 4000;
 const FILE_MAX = 5_000_000;
@@ -14,7 +14,10 @@ export interface CheckedDocument extends DocumentResult {
 /** Kubernetes splits a file at these lines before it parses anything. */
 const DOCUMENT_SEPARATOR = /^---(?:[ \t].*|\r)?$/gm;
 
-/** Template actions inside a block scalar or quotes may be plain data, such as a Prometheus rule, unless a manifest uses Helm's objects. */
+/**
+ * Whether the text is a Go template rather than YAML. `{{ }}` in a block scalar or in quotes may be plain data, such as a Prometheus rule,
+ * so it counts only if it uses Helm's objects, such as `.Values`.
+ */
 function isTemplate(text: string): boolean {
   if (!text.includes('{{')) return false;
   const isManifest = /^kind:/m.test(text);

@@ -15,7 +15,7 @@ function lineAround(text: string, offset: number): YamlRange & { readonly conten
 
 const offsetOfLine = (text: string, line: number): number => text.split('\n', line - 1).reduce((sum, each) => sum + each.length + 1, 0);
 
-/** The parser notices a missing quote or bracket where the value ends, so look for the value in the tree. */
+/** Finds the value whose closing quote or bracket is missing. The parser reports the error only where that value ends. */
 function unclosedNode(node: YamlNode | undefined, text: string, opening: string, before: number): YamlNode | undefined {
   if (!node || node.from > before) return undefined;
   const children = node.type === 'map' ? node.fields.map(({ value }) => value) : node.type === 'list' ? node.items : [];
@@ -24,7 +24,7 @@ function unclosedNode(node: YamlNode | undefined, text: string, opening: string,
   return children.map((child) => unclosedNode(child, text, opening, before)).find(Boolean) ?? (isUnclosed ? node : undefined);
 }
 
-/** A key that spans lines means that its first line lacks a colon, or that the next one is indented too far. */
+/** Explains the parser's error about a key that spans lines: either its first line lacks a colon, or the next one is indented too far. */
 function keyProblem(text: string, error: ParserError, errors: readonly ParserError[]): Problem {
   const line = lineAround(text, error.from);
   const content = line.content.replace(/^(?:- +)+/, '');
@@ -64,7 +64,10 @@ export function syntaxProblem(text: string, outline: YamlOutline): Problem | und
   return problemAt(lineAround(text, culprit >= 0 ? culprit : Math.max(refusedAt, text.search(/\S/))), 'syntax', refusal);
 }
 
-/** JSON is stricter than YAML. Only some browsers say where the error is, so the YAML parser's position is the fallback. */
+/**
+ * Checks JSON syntax, which is stricter than YAML. Only some browsers say where the error is, so the YAML parser's position is the
+ * fallback.
+ */
 export function jsonProblem(text: string, outline: YamlOutline): Problem | undefined {
   try {
     if (text.trim() !== '') JSON.parse(text);

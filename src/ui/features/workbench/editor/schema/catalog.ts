@@ -1,5 +1,5 @@
 /**
- * The cluster's kinds and their OpenAPI v3 schemas, as far as one editor has asked for them. Lookups never wait: they start the request
+ * Fetches and caches the cluster's kinds and their OpenAPI v3 schemas for one editor, on demand. Lookups never wait: they start the request
  * and return what is known, so a slow or stopped API server doesn't delay the syntax check.
  */
 import type { Lab } from '#lab';
@@ -32,7 +32,7 @@ export type SchemaLookup =
 
 /** The cluster's kinds and schemas, for validation and completion. */
 export interface Schemas {
-  /** A kind's preferred version comes first. */
+  /** The kinds that the cluster serves. A kind's preferred version comes first. */
   readonly kinds: readonly KindName[];
   find(name: KindName): SchemaLookup;
 }

@@ -17,7 +17,7 @@ export interface LineParts {
 
 /** One map on the way from the top of the document to a line. */
 interface Level {
-  /** The fields that it has on other lines, with their values. */
+  /** The map's fields on other lines, with their values. */
   readonly fields: Map<string, string>;
   /** The field that leads down to the line. */
   readonly key?: string;
@@ -52,7 +52,7 @@ const plainValue = (rest: string): string => /^["']?([^\s"'#]*)/.exec(rest)![1]!
 function levelsAround(doc: Text, lineNumber: number, own: LineParts): Level[] | undefined {
   const levels: Level[] = [{ fields: new Map(), isListItem: own.column > own.indent }];
   const columns = [own.column];
-  /** Once the map's first line is found, this is the column of its dash. A list may be as far left as the key that holds it. */
+  /** The column of the list dash, once the first line of a list item has been found. The dash may be as far left as the list's own key. */
   let dash = own.column > own.indent ? own.indent : undefined;
   for (const line of linesFrom(doc, lineNumber, -1)) {
     const column = columns.at(-1)!;
