@@ -9,7 +9,7 @@ import { readNamedFile } from './tls.ts';
 
 type Note = Parameters<Process['telemetry']['log']>;
 
-/** The notes are logged once the flags have said where the log goes. */
+/** The parsed flags, and log messages (`notes`) to write once the flags have configured the log. */
 interface Settings {
   readonly flags: Flags;
   readonly notes: readonly Note[];
@@ -44,7 +44,7 @@ function fromFile(process: Process, release: Release, path: string): Settings {
   return { flags: parseEtcdFlags(argv, release), notes };
 }
 
-/** Throws FlagError for the command line, and other errors for the variables and the file. */
+/** Reads the flags from all sources. Throws FlagError for a bad command line, and other errors for bad variables or a bad file. */
 export function readSettings(process: Process, release: Release): Settings {
   const given = parseEtcdFlags(process.argv, release);
   if (given.on('help') || given.on('version') || given.args.length > 0) return { flags: given, notes: [] };

@@ -1,7 +1,7 @@
 /** etcd's flags and their types, except those of the v2 proxy. */
 import type { FlagNames } from '#stdlib';
 
-/** Every release has these flags. */
+/** The flags that every etcd release has. */
 export const ETCD_FLAGS: FlagNames = Object.freeze({
   bool: `auto-tls client-cert-auth enable-grpc-gateway enable-log-rotation enable-pprof
     experimental-compact-hash-check-enabled experimental-enable-distributed-tracing experimental-enable-lease-checkpoint
@@ -28,10 +28,10 @@ export const ETCD_FLAGS: FlagNames = Object.freeze({
     tls-min-version trusted-ca-file v2-deprecation wal-dir`,
 });
 
-/** These flags serve the v2 API, which etcd 3.6 removed. */
+/** The flags of the v2 API, which etcd 3.6 removed. */
 export const V2_FLAGS: FlagNames = Object.freeze({ bool: 'enable-v2', string: 'experimental-enable-v2v3' });
 
-/** etcd 3.6 added these flags, besides the new names of experimental ones. */
+/** The flags that are new in etcd 3.6, not counting renamed experimental ones. */
 export const ADDED_FLAGS: FlagNames = Object.freeze({
   bool: 'discovery-insecure-skip-tls-verify discovery-insecure-transport',
   int: 'max-learners',

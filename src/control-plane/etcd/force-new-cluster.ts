@@ -10,7 +10,7 @@ import { decodeState } from './state-image.ts';
 import { StateMachine } from './state-machine.ts';
 import { Wal } from './wal.ts';
 
-/** The members at the end of a log. */
+/** Returns the membership after the snapshot and all log entries have been applied. */
 function membersOf({ snapshot, entries }: Bootstrap): StateMachine['membership'] {
   const state = snapshot ? decodeState(snapshot.data) : new StateMachine();
   for (const { kind, data } of entries) if (kind === 'conf') state.applyChange(decodeChange(data));

@@ -9,7 +9,7 @@ export interface InitialMember {
   readonly peerUrls: readonly string[];
 }
 
-/** Uses the first 8 bytes of a digest, but avoids an ID whose Raft ID would be 0. */
+/** Derives an ID from the first 8 bytes of the text's SHA-256, avoiding one whose Raft ID would be 0. */
 function idOf(crypto: Crypto, text: string): string {
   const digest = crypto.sha256(text);
   let id = '';
@@ -18,12 +18,12 @@ function idOf(crypto: Crypto, text: string): string {
   return /^0*$/.test(trimmed.slice(-13)) ? '1' : trimmed;
 }
 
-/** `when` is the time in milliseconds at which a member is added, so that re-adding an address gives a new ID. */
+/** Derives a member's ID. `when` is the time in milliseconds at which the member is added, so that re-adding an address gives a new ID. */
 export function memberIdOf(crypto: Crypto, peerUrls: readonly string[], token: string, when?: number): string {
   return idOf(crypto, [...peerUrls].sort().join('') + token + (when === undefined ? '' : String(Math.floor(when / 1000))));
 }
 
-/** Id of a cluster: from the ids of its first members. */
+/** Derives a cluster's ID from the IDs of its founding members. */
 export function clusterIdOf(crypto: Crypto, memberIds: readonly string[]): string {
   return idOf(crypto, [...memberIds].sort().join(''));
 }
@@ -70,7 +70,7 @@ export function ownPeerUrls(
   return own;
 }
 
-/** Throws the error messages of etcd's types.NewURLs. */
+/** Validates a URL, and throws the error messages of etcd's types.NewURLs. */
 export function checkUrl(url: string): void {
   const match = /^(\w+):\/\/([^/]*)(.*)$/.exec(url);
   if (!match || !['http', 'https'].includes(match[1]!)) throw new Error(`URL scheme must be http, https, unix, or unixs: ${url}`);

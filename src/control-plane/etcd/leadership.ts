@@ -6,7 +6,7 @@ import type { MemberCore } from './member-core.ts';
 import { raftIdOf } from './membership.ts';
 
 export class Leadership {
-  /** Only the leader expires leases. */
+  /** The lease deadlines, which only the leader tracks. */
   readonly expiry = new LeaseExpiry();
   #lastLeader = 0;
   #lastRole: Role = 'follower';
@@ -19,7 +19,7 @@ export class Leadership {
   /** Handles a change of the member's role or of its leader, and returns whether there was one. */
   update(): boolean {
     const { leader } = this.member.raft;
-    // etcd's log calls a learner a follower.
+    // Treat a learner as a follower, as etcd's log does.
     const role = this.member.raft.role === 'learner' ? 'follower' : this.member.raft.role;
     if (leader === this.#lastLeader && role === this.#lastRole) return false;
     const { metrics, telemetry, settings, leaderId } = this.member;
@@ -48,7 +48,7 @@ export class Leadership {
     this.expiry.promote(state.lessor.list(), clock.monotonicMs(), settings.electionMs);
   }
 
-  /** Resolves once the target leads. Rejects with `timeoutLeaderTransfer` after the request timeout. */
+  /** Transfers leadership, and resolves once the target leads. Rejects with `timeoutLeaderTransfer` after the request timeout. */
   async transferTo(targetId: string): Promise<void> {
     const { raft, loop, clock, settings } = this.member;
     const target = raftIdOf(targetId);

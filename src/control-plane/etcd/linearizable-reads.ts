@@ -46,7 +46,7 @@ export class LinearizableReads {
     this.#requestReadIndex = requestReadIndex;
   }
 
-  /** If true, the next reader has to schedule `begin`. */
+  /** Whether no read is waiting or being confirmed. If so, the next reader has to schedule a call to `begin`. */
   get isIdle(): boolean {
     return !this.#round && this.#next.length === 0;
   }
@@ -56,7 +56,7 @@ export class LinearizableReads {
     return new Promise((resolve, reject) => this.#next.push({ resolve, reject }));
   }
 
-  /** Asks for one confirmation for all reads that wait, unless one is under way. */
+  /** Starts a round that asks the leader to confirm all waiting reads at once, unless a round is already in progress. */
   begin(nowMs: number): void {
     if (this.#round || this.#next.length === 0) return;
     const round = {

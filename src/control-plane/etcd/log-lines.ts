@@ -4,7 +4,7 @@ import { absolutePath } from './data-directory.ts';
 
 const LEVELS = { debug: 'debug', info: 'info', warning: 'warn', error: 'error', panic: 'panic', fatal: 'fatal' } as const;
 
-/** For example: `{"level":"info","ts":"2026-01-05T09:00:41.344000Z","msg":"…"}`. */
+/** Formats one log line, such as `{"level":"info","ts":"2026-01-05T09:00:41.344000Z","msg":"…"}`. */
 export function logLine(
   level: keyof typeof LEVELS,
   wallMs: number,
@@ -15,7 +15,7 @@ export function logLine(
   return `${JSON.stringify({ level: LEVELS[level], ts, msg: message, ...fields })}\n`;
 }
 
-/** Returns the same process, which also writes its log lines as `--log-level` and `--log-outputs` say. */
+/** Wraps a process so that its telemetry log is also written as text, according to `--log-level` and `--log-outputs`. */
 export function withLogLines(process: Process, leastLevel = 'info', outputs: readonly string[] = []): Process {
   const { telemetry, clock, files, cwd } = process;
   const levels: readonly string[] = Object.values(LEVELS);

@@ -13,19 +13,21 @@ export interface MemberSettings {
   readonly clusterId: string;
   readonly memberId: string;
   readonly name: string;
-  /** The map shows this, because a member without fsync can lose acknowledged writes. */
+  /** Whether `--unsafe-no-fsync` is set. The cluster map shows it, because such a member can lose acknowledged writes. */
   readonly isFsyncOff: boolean;
   readonly clientUrls: readonly string[];
   readonly heartbeatMs: number;
   readonly electionMs: number;
-  /** A request may take 5 seconds plus two elections (etcd's ReqTimeout). */
+  /** The request timeout: 5 seconds plus two election timeouts (etcd's ReqTimeout). */
   readonly requestTimeoutMs: number;
   readonly maxRequestBytes: number;
   readonly quotaBytes: number;
   readonly isQuotaDefault: boolean;
 }
 
-/** `raft`, `loop` and `transport` exist once the member is attached, so the parts must not read them in their constructors. */
+/**
+ * The member as its parts see it. `raft`, `loop` and `transport` are only set by `attach`, so a part must not read them in its constructor.
+ */
 export interface MemberCore {
   readonly settings: MemberSettings;
   readonly clock: Clock;
@@ -36,7 +38,7 @@ export interface MemberCore {
   readonly loop: Pick<RaftLoop, 'wake' | 'gather' | 'afterTurn'>;
   readonly transport: Transport;
   readonly applier: EntryApplier;
-  /** See election-tracing.ts. */
+  /** Records leader elections as spans. See election-tracing.ts. */
   readonly elections: { received(message: Message): void; responding(id: string, startedMs: number, client: Peer | undefined): void };
   readonly state: StateMachine;
   /** The leader's ID in hexadecimal, or '0' if there is no leader. */

@@ -27,7 +27,7 @@ export async function recoverMember(
     await seedDirectory(process, directory, directory.leftover, { ...start.identity, members, bumpRevision: 0 });
     start = await bootstrap(config, directory, parts);
   }
-  // A resume isn't a new start, and must not remove the members that have been added since.
+  // Skip --force-new-cluster when resuming from a lab snapshot, because it would remove the members that have been added since the start.
   const isForced = config.isForcedNew && !start.isFirst && !reopened;
   function onRunning(member: EtcdMember): void {
     if (!reopened) kept = { name: directory.store.name, isBacked: directory.store.hasFiles() };
@@ -45,7 +45,7 @@ function watchDirectory(process: Process, config: EtcdConfig, { store }: DataDir
   });
   function purge(): void {
     const missing = [database, wal].find((path) => !process.files.stat(parentOf(path)));
-    // A real container's mount follows a directory that is renamed on the host.
+    // Keep running in a container if the data directory was only renamed on the host, because a real mount would follow the rename.
     if (!missing || (process.peers && !process.files.stat(config.dataDir) && store.hasFiles())) return;
     member.fatal(`failed to purge ${missing === wal ? 'wal' : 'snap'} file`, `open ${parentOf(missing)}: no such file or directory`);
   }

@@ -11,7 +11,10 @@ interface MemberFacts extends ComponentFacts {
 
 const END_STATES: readonly string[] = ['removed', 'corrupt', 'stopped'];
 
-/** `lab.machines.lifecycles` names a change of role after the new role, and gives the term in which the member has it. */
+/**
+ * Rewrites a role change for `lab.machines.lifecycles`: the event is named after the new role, such as `LEADER`, with the term in which the
+ * member has that role.
+ */
 function namedAfterRole(transition: management.LifecycleTransition): management.LifecycleTransition {
   const { to, event, detail } = transition;
   const role = to.split('.')[1];
@@ -40,7 +43,7 @@ export class MemberLifecycle implements RoleMachine {
     });
   }
 
-  /** A member that has ended answers no more requests. */
+  /** Whether the member was removed, found corrupt or stopped. It then answers no more requests. */
   get hasEnded(): boolean {
     return END_STATES.includes(this.#actor.state);
   }
@@ -60,7 +63,8 @@ export class MemberLifecycle implements RoleMachine {
   }
 
   decide(type: RoleEvent, term: number): Role | undefined {
-    // A starting member replays its log, which may be newer than its snapshot. It joins in the role that it finds there.
+    // While a starting member replays its log, only note the role that it finds there, which may be newer than the snapshot's. The member
+    // joins in that role later.
     if (this.#actor.state === 'joining' && (type === 'ADDED_AS_LEARNER' || type === 'PROMOTED')) {
       this.#joinsAs = type === 'PROMOTED' ? 'follower' : 'learner';
       return this.#joinsAs;
@@ -71,7 +75,7 @@ export class MemberLifecycle implements RoleMachine {
     return this.role;
   }
 
-  /** This runs on every tick, so it sends an event and publishes facts only when they have changed. */
+  /** Publishes the member's facts and out-of-space state. It runs on every tick, so it only sends what has changed. */
   publish(facts: MemberFacts, isOutOfSpace: boolean): void {
     const { role, term, commit, applied } = facts.raft;
     this.#join(term);
@@ -83,7 +87,7 @@ export class MemberLifecycle implements RoleMachine {
     this.#telemetry.facts(facts);
   }
 
-  /** A member has joined once it ticks or hears from its peers. */
+  /** Moves the member out of the `joining` state. It's called once the member ticks or hears from a peer. */
   #join(term: number): void {
     if (this.#actor.state !== 'joining') return;
     this.#actor.send({ type: this.#joinsAs === 'learner' ? 'ADDED_AS_LEARNER' : 'JOINED', detail: { term } });

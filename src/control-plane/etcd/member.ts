@@ -23,9 +23,12 @@ import { heartbeatWarning } from './slow-work.ts';
 import type { StateMachine } from './state-machine.ts';
 import { versionMonitor } from './version-monitor.ts';
 
-/** A removed member keeps running this long, so that the others learn that its removal is committed. */
+/** How long a removed member keeps running, so that its peers can learn that the removal is committed. */
 const REMOVAL_GRACE_MS = 1_000;
-/** A tick can wait this many periods for a heartbeat. An election timeout has at least five. */
+/**
+ * How many heartbeat intervals a follower's tick may be delayed (see `#tickSlackMs`). That's well below the election timeout, which is at
+ * least five.
+ */
 const FOLLOWER_SLACK_TICKS = 1.5;
 
 type MemberOptions = Pick<MemberCore, 'settings' | 'clock' | 'random' | 'telemetry' | 'metrics'> & {
@@ -59,7 +62,7 @@ export class EtcdMember implements MemberCore {
   readonly #listeners = new Set<MemberListener>();
   readonly #checkVersion: () => void;
   readonly #warnOfHeartbeat: (gapMs: number) => void;
-  /** When the core last ticked, if it has missed ticks since. */
+  /** When Raft last ticked, while a stalled disk is making it miss ticks. Otherwise undefined. */
   #stalledAfterMs: number | undefined;
   #end!: (code: number) => void;
   #onCaughtUp: (() => void) | undefined;
@@ -80,13 +83,13 @@ export class EtcdMember implements MemberCore {
       changeApplied: (change, error) => this.#changeApplied(change, error),
       stateReplaced: () => this.#stateReplaced(),
     });
-    // The member finishes applying its current entries before it stops.
+    // Stop from a timer, so that the member first finishes applying its current entries.
     this.#checkVersion = versionMonitor(this, () => void clock.after(0, () => this.stop(1)));
     this.requests = new PendingRequests(this);
     this.leadership = new Leadership(this, () => this.requests.leaderElected());
   }
 
-  /** These three are created after the member, because they call back into it. */
+  /** Sets the Raft core, its loop and the transport. They're created after the member, because they call back into it. */
   attach(raft: Raft, loop: RaftLoop, transport: Transport): void {
     this.raft = raft;
     this.loop = loop;
@@ -184,8 +187,11 @@ export class EtcdMember implements MemberCore {
   }
 
   /**
-   * A follower that hears its leader ticks when the next heartbeat wakes it. After a missed heartbeat its ticks are exact again, long
-   * before the election timeout. Otherwise one candidate's request would wake the other followers and make them campaign too.
+   * Returns how long the next tick may be delayed. A follower that hears from its leader can defer its tick until the next heartbeat wakes
+   * it.
+   *
+   * After a missed heartbeat, ticks are on time again, long before the election timeout. If they stayed deferred, one candidate's request
+   * would wake the other followers and make them campaign too.
    */
   #tickSlackMs(): number {
     const { role, leader, ticksWaited } = this.raft;
@@ -206,7 +212,7 @@ export class EtcdMember implements MemberCore {
     this.#publishFacts();
   }
 
-  /** Of the ticks that came during a sync of the WAL, only one is left, as with Go's ticker. */
+  /** Called when a WAL sync ends. If ticks were missed while the disk stalled, it delivers just one, as Go's ticker would. */
   synced(): void {
     if (this.#stalledAfterMs === undefined || this.hasEnded) return;
     if (this.isLeader) this.#warnOfHeartbeat(this.clock.monotonicMs() - this.#stalledAfterMs);

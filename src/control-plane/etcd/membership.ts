@@ -12,7 +12,7 @@ export function raftIdOf(memberId: string): RaftId {
   return Number.parseInt(memberId.slice(-13), 16);
 }
 
-/** Learners a cluster may have at once (`--experimental-max-learners`). */
+/** The most learners that a cluster may have at once (`--experimental-max-learners`). */
 const LEARNERS_MAX = 1;
 
 /** The members, and those that were removed and may never come back under their old id. */
@@ -38,7 +38,7 @@ export class Membership {
     return [...this.#removed].sort();
   }
 
-  /** Sorted by ID. */
+  /** Returns the members, sorted by ID. */
   list(): Member[] {
     return [...this.#members.values()].sort((one, other) => (one.id.padStart(16, '0') < other.id.padStart(16, '0') ? -1 : 1));
   }
@@ -82,7 +82,7 @@ export class Membership {
     return this.list().some((member) => member.id !== exceptId && member.peerUrls.some((url) => peerUrls.includes(url)));
   }
 
-  /** Throws `memberNotFound`. */
+  /** Returns a member, or throws `memberNotFound`. */
   checkExists(id: string): Member {
     const member = this.#members.get(id);
     if (!member) throw etcdError('memberNotFound');

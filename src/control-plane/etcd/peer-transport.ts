@@ -11,11 +11,11 @@ import { urlTarget } from './identity.ts';
 
 type PeerEnvelope = raftPeer.PeerEnvelope;
 
-/** After this long, a silent peer counts as inactive and a blocked stream is closed (etcd's ConnReadTimeout). */
+/** The time after which a silent peer counts as inactive, and a blocked stream is closed (etcd's ConnReadTimeout). */
 export const PEER_SILENCE_MS = 5_000;
 /** The keepalive interval for an idle stream. */
 const LINK_HEARTBEAT_MS = PEER_SILENCE_MS / 3;
-/** Envelopes that may wait for one peer. */
+/** The most envelopes (batches of Raft messages) that may be queued for one peer. */
 const QUEUE_ENVELOPES_MAX = 4_096;
 const REDIAL_MS_MIN = 100;
 const REDIAL_MS_MAX = 1_000;
@@ -81,7 +81,7 @@ class Peer {
     );
   }
 
-  /** The peer sends no messages on this stream, so reading only detects why it ended. */
+  /** Reads the stream to detect when and why it ends. The peer sends no messages on it. */
   #watch(stream: RpcStream<unknown, PeerEnvelope>, attempt: number): void {
     stream.receive().then(
       (word) => (word === undefined ? this.#lost(attempt, new Error('EOF')) : this.#watch(stream, attempt)),

@@ -10,7 +10,8 @@ export function receiveFromPeer({ state, settings, transport, raft, loop, electi
   const { membership } = state;
   if (envelope.clusterId !== settings.clusterId || envelope.to !== settings.memberId) throw etcdError('clusterIdMismatch');
   if (membership.isRemoved(envelope.from)) throw etcdError('memberRemoved');
-  // A member that was killed right after it joined has no peers in its log yet, but it must be able to answer the leader.
+  // Learn an unknown peer's address from its message. A member that was killed right after joining has no peers in its log yet, but must be
+  // able to answer the leader.
   if (envelope.peerUrls && !membership.get(envelope.from)) transport.setPeer(envelope.from, raftIdOf(envelope.from), envelope.peerUrls);
   transport.markActive(raftIdOf(envelope.from));
   const messages = envelope.messages as readonly Message[];

@@ -11,7 +11,9 @@ import { Proposals } from './proposals.ts';
 import { encodeChange, encodeRequest, type ChangeContext, type LogRequest, type NewRequest } from './requests.ts';
 import { readIndexWarning } from './slow-work.ts';
 
-/** Requests are refused while more committed entries than this wait to be applied (etcd's maxGapBetweenApplyAndCommitIndex). */
+/**
+ * The most committed entries that may wait to be applied. Beyond that, new requests are refused (etcd's maxGapBetweenApplyAndCommitIndex).
+ */
 const APPLY_GAP_MAX = 5_000;
 
 export class PendingRequests {
@@ -75,7 +77,7 @@ export class PendingRequests {
   async linearize(): Promise<void> {
     const { hasEnded, loop, clock } = this.#member;
     if (hasEnded) throw etcdError('stopped');
-    // Reads that come together, such as those of the health checks, share one round.
+    // Start the round after the current turn, so that simultaneous reads, such as those of the health checks, share it.
     if (this.#reads.isIdle) loop.afterTurn(() => this.#reads.begin(clock.monotonicMs()));
     await this.#reads.wait();
   }

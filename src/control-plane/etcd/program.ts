@@ -52,7 +52,8 @@ function bindAddress({ files, telemetry }: Process, url: string): string {
   const [address, error] = [localAddressOf(files, host), `expected IP in URL for binding (${url})`];
   if (!address) throw new Error(error);
   telemetry.log('warning', 'the lab listens on a host name, but a real etcd refuses to', { error });
-  // Debian gives a machine's own name a loopback address, which no peer could reach.
+  // Listen on all addresses instead of 127.0.1.1, the loopback address that Debian gives a machine's own name. No peer could reach that
+  // one.
   return address === '127.0.1.1' ? '0.0.0.0' : address;
 }
 

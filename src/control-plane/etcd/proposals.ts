@@ -43,7 +43,7 @@ export class Proposals {
     });
   }
 
-  /** A proposal can only be canceled while it's waiting for a leader, not after Raft has accepted it. */
+  /** Cancels a proposal that's still waiting for a leader. Once Raft has accepted a proposal, it can't be canceled. */
   #withdraw(id: string): void {
     if (this.#withoutLeader.has(id)) this.settle(id, undefined, new RpcError('Canceled', 'context canceled'));
   }

@@ -20,11 +20,11 @@ interface RaftLoopParts {
   readonly snapshotCount: number;
   readonly catchUpEntries: number;
   send(messages: readonly Message[]): void;
-  /** Lets the member notice a new role or leader before it acts on it. */
+  /** Updates the member's role and leader from the Raft core, before the loop acts on them. */
   checkLeadership(): void;
-  /** All entries that can be applied now have been. */
+  /** Called once all entries that can be applied now have been. */
   applied(reads: readonly ConfirmedRead[]): void;
-  /** A write begins. The returned function is called once it's durable. */
+  /** Called when a WAL write begins. The returned function is called once the write is durable. */
   writing(entries: readonly Entry[]): () => void;
   snapshotSaved(index: number): void;
   /** Resolves when everything else that is ready to run has had its turn. */
@@ -34,18 +34,20 @@ interface RaftLoopParts {
 
 export class RaftLoop {
   readonly #parts: RaftLoopParts;
-  /** A real member's database already has the entries up to here, so replaying them doesn't load the disk. */
+  /**
+   * The commit index at startup. Replaying entries up to it causes no disk work, because a real member's database would already have them.
+   */
   readonly #commitAtStart: number;
   #isScheduled = false;
   #isStopped = false;
   /** The last index of the write in progress, or 0 between writes. */
   #writingIndex = 0;
-  /** The commit index when messages last left. An entry is applied only once the peers could learn that it's committed. */
+  /** The commit index when messages were last sent. An entry is only applied once the peers could have learned that it's committed. */
   #sentCommit = 0;
   #snapshotIndex: number;
   #savingSnapshot: Promise<void> | undefined;
 
-  /** `snapshotIndex` belongs to the snapshot on disk, and is 0 without one. */
+  /** `snapshotIndex` is the index of the snapshot on disk, or 0 if there is none. */
   constructor(parts: RaftLoopParts, snapshotIndex: number) {
     this.#parts = parts;
     this.#commitAtStart = parts.raft.commit;
@@ -56,15 +58,16 @@ export class RaftLoop {
     return this.#snapshotIndex;
   }
 
-  /** Call this after each input to the core. */
+  /** Schedules a round of the loop. Call it after each input to the Raft core. */
   wake(): void {
     if (!this.#isScheduled) this.#runAfter(Promise.resolve());
   }
 
-  /** Call this instead of `wake` after new entries. They wait for others that arrive with them, and then share a write. */
+  /** Like `wake`, but for new entries: it runs the loop a little later, so that entries that arrive together share one disk write. */
   gather(): void {
     const { role, commit } = this.#parts.raft;
-    // The disks are still busy with the last batch. The end of the write, a reply or the next tick will run the loop.
+    // While the last batch is still being written, let entries accumulate. The end of that write, a reply or the next tick will run the
+    // loop.
     if (role === 'leader' && commit < this.#writingIndex) return;
     if (!this.#isScheduled) this.#runAfter(this.#parts.yield());
   }
@@ -142,7 +145,7 @@ export class RaftLoop {
 
   async #saveReceived(snapshot: Snapshot): Promise<void> {
     const { wal, snapshots } = this.#parts;
-    // An older snapshot of this member's own must neither begin nor finish after this one.
+    // Keep a local snapshot of older state from overwriting the received one: stop a new one from starting, and wait for any in progress.
     this.#snapshotIndex = snapshot.index;
     await this.#savingSnapshot;
     await saveSnapshot(snapshots, snapshot, true, () => this.#parts.yield());

@@ -4,8 +4,9 @@ import type { AuthChange, AuthInfo } from './auth/auth-requests.ts';
 import { raftIdOf } from './membership.ts';
 
 /**
- * The proposing member uses the unique `id` to find the waiting client. `caller` only matters while auth is enabled. `trace` is a
- * traceparent that doesn't affect the state. It's encoded first, so that members can detect it without decoding.
+ * A request as stored in a log entry. The proposing member uses the unique `id` to find the waiting client. `caller` only matters while
+ * auth is enabled. `trace` is a traceparent that doesn't affect the state. It's encoded first, so that members can detect it without
+ * decoding.
  */
 export type LogRequest = { readonly trace?: string | undefined; readonly id: string; readonly caller?: AuthInfo | undefined } & (
   | { readonly put: etcd.PutRequest }
@@ -45,15 +46,17 @@ export const CHANGE_LOGS = Object.freeze({
   update: 'updated peerURLs',
 } as const);
 
-/** Returns a request's put, or the one that its transaction begins with. An API server writes every object that way. */
+/**
+ * Returns the put of a put request, or of a transaction whose first operation is a put. That covers every object write of an API server.
+ */
 function leadingPutOf(request: LogRequest): etcd.PutRequest | undefined {
   const step = 'txn' in request ? request.txn.success?.[0] : request;
   return step && 'put' in step && typeof step.put.value === 'string' ? step.put : undefined;
 }
 
 /**
- * Returns the text of a request for the log: one line of JSON. The value of its leading put follows that line as it is.
- * No member has to unescape or copy it then, and the store shares the text with the log.
+ * Encodes a request for the log as one line of JSON. The value of its leading put (see above) follows that line unescaped, so that no
+ * member has to unescape or copy it, and the store can share the text with the log.
  */
 export function encodeRequest(request: LogRequest): string {
   const put = leadingPutOf(request);

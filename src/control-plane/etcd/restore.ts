@@ -16,13 +16,16 @@ export interface SnapshotStatus {
   readonly hash: number;
   readonly revision: number;
   readonly totalKeys: number;
-  /** Bytes. */
+  /** The snapshot's size in bytes. */
   readonly totalSize: number;
   /** The storage version, which is empty for an etcd 3.5 snapshot. */
   readonly version: string;
 }
 
-/** Reads a snapshot's text, and throws SnapshotCorruptError. etcdutl 3.5 counts every version of a key. */
+/**
+ * Computes the output of `snapshot status`. etcdutl 3.5 counts every version of a key, and later releases only live keys. Throws
+ * SnapshotCorruptError.
+ */
 export function snapshotStatus(text: string, release: Release): SnapshotStatus {
   const { store, clusterVersion } = stateInFile(text);
   let totalKeys = 0;
@@ -39,7 +42,7 @@ export interface RestoreOptions {
   readonly initialCluster: string;
   readonly initialClusterToken: string;
   readonly initialAdvertisePeerUrls: readonly string[];
-  /** Added to the revision. The history is then compacted, which forces watchers to relist. */
+  /** The amount to add to the revision. The history is then compacted, which forces watchers to relist. */
   readonly bumpRevision: number;
 }
 

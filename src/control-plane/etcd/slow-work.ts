@@ -4,7 +4,7 @@ import { formatDuration } from '#stdlib';
 import { RETRY_MS, type ReadTrouble } from './linearizable-reads.ts';
 import type { MemberCore } from './member-core.ts';
 
-/** Each warning is logged at most once per interval, because the log is on the same slow disk. */
+/** The shortest interval between two warnings of the same kind. They're limited because the log is on the same slow disk. */
 const QUIET_MS = 5_000;
 
 /** etcd's --warning-apply-duration. */
@@ -36,7 +36,7 @@ export function slowWorkWarning(logger: Logger, message: string, expectedMs: num
 export const slowApplyWarning = (member: MemberCore): DurationWarning =>
   slowWorkWarning(member, 'apply request took too long', APPLY_EXPECTED_MS, member.metrics.slowApplies);
 
-/** Returns a function that takes the time between two of a leader's heartbeats. They're late from two intervals on. */
+/** Returns a function that takes the time between two of a leader's heartbeats, and warns if that's more than two heartbeat intervals. */
 export function heartbeatWarning(member: MemberCore): (gapMs: number) => void {
   const warn = limitedWarning(
     member,

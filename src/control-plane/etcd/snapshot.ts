@@ -1,6 +1,6 @@
 /**
  * Stores the latest snapshot as chunked records in `member/snap/db`, like etcd's snap package. Chunks are written one at a time so that
- * they don't block the WAL. The description is written last, and commits the snapshot.
+ * they don't block the WAL. A record that describes the snapshot is written last, and makes it the current one.
  */
 import { hashText, type Records } from '#host';
 import type { Configuration, Snapshot } from '#raft';
@@ -35,7 +35,7 @@ export function chunksOf(text: string, size: number = CHUNK_CHARACTERS): string[
 /** Durably replaces the previous snapshot. It awaits `rest` between chunks so that other tasks can run. */
 export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, rest: () => Promise<void>): Promise<void> {
   const { index, term, data } = snapshot;
-  // Earlier releases open the same snapshot, and expect the fields of a joint configuration.
+  // Add the empty fields of a joint configuration, because earlier releases of the lab expect them when they open this snapshot.
   const conf = { ...snapshot.conf, outgoing: [], learnersNext: [], autoLeave: false };
   const chunks = chunksOf(data);
   let hash = hashText('');

@@ -1,6 +1,8 @@
 /**
- * The database file shows the log, but a real one holds only applied entries. Recording each commit would cost a second write, so a
- * member records the exception instead: the index from which its entries have been waiting for a commit.
+ * Records on disk which log entries are stuck waiting for a commit, so that readers of the database file can leave them out.
+ *
+ * The lab's database file has the whole log, whereas a real one has only applied entries. Recording every commit would cost a second write,
+ * so a member only records the first index that has been waiting for a while.
  */
 import type { OpenStore, Process } from '#host';
 import type { Entry } from '#raft';
@@ -9,12 +11,15 @@ import { errorMessage } from '#stdlib';
 const RECORD = 'stalled';
 const STALLED_AFTER_MS = 500;
 
-/** Returns Infinity if no entry is known to be waiting. */
+/** Returns the index of the first entry that is recorded as waiting for a commit, or Infinity if there is none. */
 export const firstStalledIndex = (records: ReadonlyMap<string, string>): number => Number(records.get(RECORD) ?? Infinity);
 
 export class StalledEntries {
   #recorded: number;
-  /** Entries from before a restart may have been acknowledged, so they count only if they were recorded then. */
+  /**
+   * The first entry that may be waiting for a commit. It starts at the recorded index, because any other entry from before a restart may
+   * have been acknowledged.
+   */
   #first: number;
   #last = 0;
   #sinceMs: number | undefined;

@@ -1,4 +1,7 @@
-/** A reason why etcd can't start with its data, as the last line of its log. After a panic it exits with 2, and otherwise with 1. */
+/**
+ * An error that keeps etcd from starting with its data, and becomes the last line of its log. The exit code is 2 for a panic, and otherwise
+ * 1.
+ */
 export class StartError extends Error {
   constructor(
     readonly level: 'fatal' | 'panic',

@@ -124,7 +124,10 @@ function adjustTicks(process: MemberEnvironment, config: EtcdConfig, member: Etc
   });
 }
 
-/** The member that led when the snapshot was taken asks for votes at once. It repeats the pre-vote while its peers are still connecting. */
+/**
+ * Starts an election at once on the member that was the leader when the lab's snapshot was taken. It repeats the pre-vote while its peers
+ * are still connecting.
+ */
 function campaignAgain({ clock }: MemberEnvironment, config: EtcdConfig, member: EtcdMember): void {
   const deadlineMs = clock.monotonicMs() + config.electionMs;
   const attempt = (): void => {
@@ -191,8 +194,8 @@ export interface MemberOrigin {
 }
 
 /**
- * The commit index reaches the disk only with the next entries. Without a quorum, a resumed member would never apply the last ones again,
- * so it keeps that index. It counts only if the entry on the disk is the one that was committed.
+ * Saves the commit index in the lab's checkpoint, and restores it on a resume if the log on disk has the same entry there. The WAL only
+ * stores the commit index with the next entries, so without a quorum a resumed member would never apply its last ones again.
  */
 function withKeptCommit({ checkpoint }: MemberEnvironment, start: Bootstrap, view: () => Raft | undefined): Bootstrap {
   const saved = checkpoint?.keep('commit', (): { index: number; term: number } | undefined => {
@@ -215,7 +218,7 @@ export async function runMember(
   const start = withKeptCommit(process, found, (): Raft | undefined => (isAttached ? raft : undefined));
   const member = createMember(process, config, start, lifecycle);
   const wal = new Wal(directory.log, start.identity, start.base);
-  // Even without entries, the first record says which member this disk belongs to.
+  // Write the first record even if it has no entries, because it identifies the member that this disk belongs to.
   if (start.isFirst) await wal.append(start.firstEntries, start.hardState, 1);
   const transport = makeTransport(member);
   const raft = createRaft(process, config, start, member, lifecycle);

@@ -21,7 +21,7 @@ interface Head {
   readonly removed: readonly string[];
   /** Left out while there are no users and roles. */
   readonly auth?: AuthImage;
-  /** etcd 3.5 doesn't write this. */
+  /** The cluster version, which etcd 3.5 doesn't write. */
   readonly clusterVersion?: ClusterVersionImage | undefined;
 }
 
@@ -33,7 +33,7 @@ export class SnapshotCorruptError extends Error {
   }
 }
 
-/** Encoding a chunk of this size takes about a millisecond. */
+/** The size of a chunk, chosen so that encoding one takes about a millisecond. */
 const PIECE_CHARACTERS = 128 * 1024;
 
 /** Captures the state immediately and encodes it lazily, so later writes don't affect the chunks. */
@@ -88,7 +88,7 @@ function parseLine(line: string): unknown {
   }
 }
 
-/** Throws SnapshotCorruptError. */
+/** Rebuilds the replicated state from a snapshot's text. Throws SnapshotCorruptError. */
 export function decodeState(text: string, checksHash = true): StateMachine {
   const bodyEnd = text.lastIndexOf('\n');
   const body = text.slice(0, Math.max(0, bodyEnd));

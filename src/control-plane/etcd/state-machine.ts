@@ -58,7 +58,7 @@ export class StateMachine {
     else this.#alarms.delete(`${memberId}/${alarm}`);
   }
 
-  /** Applies a request. An error is the request's outcome, the same on every member; it changed nothing. */
+  /** Applies a request. If the result has an error, the request changed nothing, and fails in the same way on every member. */
   apply(request: LogRequest, headerAt: HeaderAt): Applied {
     if (this.hasAlarm('CORRUPT') && !('alarm' in request)) return { error: etcdError('corrupt'), events: NO_EVENTS };
     if (this.hasAlarm('NOSPACE') && requestCost(request) > 0) return { error: etcdError('noSpace'), events: NO_EVENTS };

@@ -1,4 +1,7 @@
-/** The certificates of etcd's client side and peer side. With `--auto-tls`, it signs its own and keeps them in the data directory. */
+/**
+ * Loads the certificates for etcd's client and peer ports. With `--auto-tls`, etcd creates self-signed ones and keeps them in the data
+ * directory.
+ */
 import { FileError, type Certificate, type Identity, type Process } from '#host';
 import { isDottedQuad } from '#stdlib';
 import type { EtcdConfig } from './config.ts';

@@ -37,13 +37,14 @@ export interface WalContent {
   readonly entries: readonly Entry[];
 }
 
-/** A copied log has this many entries in a batch, because each batch costs a transaction. */
+/** The entries per batch when a log is copied. Batches are large because each one costs a storage transaction. */
 const COPIED_ENTRIES = 64;
 
 function encodeEntry(entry: Entry): string {
   const head = `${entry.term}:${entry.kind === 'conf' ? 'c' : 'n'}:`;
   const text = head + entry.data;
-  // The WAL's file keeps this text in memory. The entry gets an equal slice of it, so that the data isn't held twice.
+  // Replace the entry's data with an identical slice of `text`, which the WAL file keeps in memory anyway, so that the data isn't held
+  // twice.
   Reflect.set(entry, 'data', text.slice(head.length));
   return text;
 }
@@ -57,7 +58,7 @@ function decodeEntry(text: string, index: number): Entry {
 
 const checksum = (firstIndex: number, texts: readonly string[]): number => hashTexts(texts, hashText(String(firstIndex)));
 
-/** Throws WalCorruptError with etcd's message. */
+/** Reads a WAL's contents. Throws WalCorruptError with etcd's message. */
 export async function readWal(log: Log): Promise<WalContent> {
   try {
     return walOf(await log.read());
@@ -84,7 +85,7 @@ export function walOf(batches: readonly LogBatch[]): WalContent {
     const base = entries[0]?.index ?? batch.firstIndex;
     if (batch.firstIndex < base) entries = [];
     else entries.length = Math.min(entries.length, batch.firstIndex - base);
-    // A gap follows a received snapshot, which makes the earlier entries obsolete.
+    // A gap in the indexes means that a snapshot from the leader came in between, so drop the entries before it.
     const last = entries.at(-1);
     if (last && last.index + 1 !== batch.firstIndex) entries = [];
     batch.entries.forEach((text, at) => entries.push(decodeEntry(text, batch.firstIndex + at)));
@@ -108,7 +109,7 @@ export class Wal {
     this.#base = base;
   }
 
-  /** A leader's snapshot is durable: what is appended from now on follows it. */
+  /** Notes that a leader's snapshot at `index` is durable, so later appends continue from there. */
   restartAfter(index: number): void {
     this.#base = index;
   }

@@ -4,7 +4,9 @@ import type { Member } from './member.ts';
 import { adoptConfiguration, reportMembership } from './membership.ts';
 import type { Configuration, Entry, RaftId } from './types.ts';
 
-/** How much of its log a leader knows to be on a member's disk. Its own copy counts only once it's written, like any other. */
+/**
+ * Returns the last log index that a leader knows to be on a member's disk. The leader's own entries also count only once they're written.
+ */
 export function matchIndexOf(member: Member, id: RaftId): number {
   if (!member.leadership) return 0;
   return id === member.id ? member.durable.index : (member.leadership.followers.get(id)?.matchIndex ?? 0);
@@ -30,7 +32,7 @@ export function applyCommitted(member: Member, apply: (entry: Entry) => Configur
     member.applied = entry.index;
     if (configuration) {
       adoptConfiguration(member, configuration);
-      // A majority of the new voters may already have more entries.
+      // Recheck the commit index, because a majority of the new voters may already have more entries.
       advanceCommit(member);
     }
   }

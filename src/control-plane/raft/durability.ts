@@ -1,6 +1,7 @@
 /**
- * Keeping the term, the vote and the log on the disk (D3.8). In the paper, a member waits for each write. Here it keeps working, so
- * its memory runs ahead of its disk. A write is the difference between the two, and every promise checks `member.durable` first.
+ * Writes the term, the vote and the log to the disk (dissertation §3.8). In the paper, a member waits for each write. Here it keeps
+ * working, so its memory runs ahead of its disk, and each write stores the difference. Votes and acknowledgments are only sent once
+ * `member.durable` covers them.
  */
 import type { Member } from './member.ts';
 import { adoptConfiguration, reportMembership } from './membership.ts';
@@ -23,13 +24,13 @@ export function startWrite(member: Member): Write | undefined {
   return write;
 }
 
-/** Notes that the log is changing after `index`. What the disk has there, or is about to get, no longer counts. */
+/** Marks the log after `index` as not durable, because it's about to be replaced. That includes entries in the write in progress. */
 export function invalidateDiskAfter({ durable, writing }: Member, index: number): void {
   durable.index = Math.min(durable.index, index);
   if (writing) writing.index = Math.min(writing.index, index);
 }
 
-/** Records what the finished write held. The member may have another term, vote, log or snapshot by now. */
+/** Updates `member.durable` with what the finished write stored. The member may have another term, vote, log or snapshot by now. */
 export function finishWrite(member: Member): void {
   if (!member.writing) throw new Error('No write is in progress.');
   const { state, snapshot } = member.writing.write;

@@ -24,18 +24,18 @@ export function expireTimeout(member: Member): void {
   startCampaign(member, 'ELECTION_TIMEOUT');
 }
 
-/** Only a voter campaigns, and only if it has no reason to think that the list of voters has changed. */
+/** Starts a campaign, unless the member isn't a voter or has a committed membership change still to apply. */
 export function startCampaign(member: Member, event: 'ELECTION_TIMEOUT' | 'TIMEOUT_NOW'): void {
   if (!isVoter(member.configuration, member.id) || hasChangeToApply(member)) return;
   if (reportEvent(member, event)) countVotes(member);
 }
 
-/** Asks the other voters, once per campaign. */
+/** Sends the campaign's vote or pre-vote requests to the other voters, once per campaign. */
 export function sendVoteRequests(member: Member): void {
   const { campaign, log } = member;
   if (!campaign || campaign.hasAsked) return;
-  // A candidate that crashes now may campaign in the same term again, and receive the votes that it's asking for here.
-  // It must then still have the log that earned them.
+  // Don't ask for votes until the log is on disk. After a crash, the candidate may campaign in the same term again and receive these votes,
+  // so it must still have the log that they were granted for.
   if (campaign.type === 'vote' && member.durable.index < log.lastIndex) return;
   campaign.hasAsked = true;
   const request = { type: campaign.type, index: log.lastIndex, logTerm: log.lastTerm, transfer: campaign.isTransfer };
@@ -70,14 +70,14 @@ function isFreeToVote(member: Member, { term, from }: VoteRequest): boolean {
 }
 
 /**
- * A committed entry is on a majority, so every winner needs the vote of a member that has it. That member refuses a log that's
- * behind its own, and so every leader has every committed entry (§5.4.1).
+ * Whether the candidate's log is at least as up to date as this member's. A committed entry is on a majority, so every winner needs a vote
+ * from a member that has it. This check therefore ensures that every leader has every committed entry (§5.4.1).
  */
 function isCandidateUpToDate({ log }: Member, { index, logTerm }: VoteRequest): boolean {
   return logTerm === log.lastTerm ? index >= log.lastIndex : logTerm > log.lastTerm;
 }
 
-/** A vote leaves only when it's on the disk. Otherwise the member could restart, and vote again in the same term. */
+/** Sends a granted vote once it's on the disk. If it were sent earlier, the member could restart and vote again in the same term. */
 export function sendGrantedVote(member: Member): void {
   if (!member.owesVoteReply || !isTermAndVoteDurable(member)) return;
   member.owesVoteReply = false;
@@ -98,7 +98,8 @@ export function countVotes(member: Member): void {
   const { campaign, configuration } = member;
   if (!campaign) return;
   if (hasMajority(configuration, (id) => campaign.answers.get(id) === true)) {
-    // A leader that forgot its term in a crash could win it again, and give different entries the same index and term.
+    // Only become the leader once the term is on disk. Otherwise the member could forget the term in a crash, win it again, and give
+    // different entries the same index and term.
     if (campaign.type === 'preVote' || isTermAndVoteDurable(member)) reportEvent(member, 'MAJORITY_GRANTED');
   } else if (!hasMajority(configuration, (id) => campaign.answers.get(id) !== false)) {
     reportEvent(member, 'MAJORITY_REFUSED');

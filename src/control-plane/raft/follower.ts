@@ -24,19 +24,23 @@ export function followLeader(member: Member, message: MessageOf<'append' | 'hear
 
 function receiveAppend(member: Member, { from, index, logTerm, entries, commit }: MessageOf<'append'>): void {
   const { log } = member;
-  // The leader has every committed entry, so the logs match below the commit index, even where this one is compacted.
+  // Refuse the append if this log lacks the entry before it. Below the commit index that needs no check, even if it's compacted, because
+  // the leader has every committed entry.
   if (index >= member.commit && log.termAt(index) !== logTerm) {
     const hintIndex = log.lastPossibleMatch(index, logTerm);
     return send(member, from, { type: 'appendReply', success: false, index, hintIndex, hintTerm: log.termAt(hintIndex) ?? 0 });
   }
   for (const entry of entries) acceptEntry(member, entry);
-  // Anything after this append may be left over from another leader, so it's neither committed nor acknowledged.
+  // Only commit and acknowledge up to the end of this append, because later entries may be left over from another leader.
   const matchIndex = index + entries.length;
   member.commit = Math.max(member.commit, Math.min(commit, matchIndex));
   oweAcknowledgment(member, Math.max(matchIndex, member.commit));
 }
 
-/** Only a conflict shortens the log. A delayed append mustn't remove the entries that were acknowledged after it. */
+/**
+ * Adds an entry unless the log already has it. Only a conflicting entry truncates the log, so a delayed append can't remove entries that
+ * were acknowledged after it.
+ */
 function acceptEntry(member: Member, entry: Entry): void {
   const { log } = member;
   if (entry.index < log.firstIndex || log.termAt(entry.index) === entry.term) return;
@@ -59,10 +63,11 @@ function receiveSnapshot(member: Member, { snapshot }: MessageOf<'snapshot'>): v
   oweAcknowledgment(member, member.commit);
 }
 
-/** The reply promises nothing about the log, so it doesn't wait for the disk. */
+/** Updates the commit index and replies. The reply says nothing about the log, so it doesn't wait for the disk. */
 function receiveHeartbeat(member: Member, { from, commit, round }: MessageOf<'heartbeat'>): void {
   const { lastIndex } = member.log;
-  // A heartbeat commits only what this member has acknowledged. If that's gone, the disk has lost it. The message is etcd's.
+  // A heartbeat's commit index never exceeds what this member has acknowledged, so a shorter log means that the disk has lost entries. The
+  // error text is etcd's.
   if (commit > lastIndex) {
     throw new Error(`tocommit(${commit}) is out of range [lastIndex(${lastIndex})]. Was the raft log corrupted, truncated, or lost?`);
   }

@@ -18,19 +18,22 @@ export function tickLeader(member: Member, leadership: Leadership): void {
   if (member.settings.checkQuorum && !hasQuorum) reportEvent(member, 'QUORUM_LOST');
 }
 
-/** Sends heartbeats when it's time, or when a read needs a new round. They repeat that round while reads are waiting for it. */
+/**
+ * Sends heartbeats when they're due, or at once if a read is waiting for a new round. While reads wait, each heartbeat repeats the latest
+ * round number.
+ */
 export function sendHeartbeats(member: Member, leadership: Leadership): void {
   const round = leadership.reads.at(-1)?.round ?? 0;
   if (leadership.ticksSinceHeartbeat >= member.settings.heartbeatTicks) leadership.ticksSinceHeartbeat = 0;
   else if (round <= leadership.round) return;
   leadership.round = Math.max(leadership.round, round);
   for (const { id, matchIndex } of leadership.followers.values()) {
-    // Beyond its match index, the follower may have another leader's entries, which it mustn't commit.
+    // Cap the commit index at the follower's match index. Beyond that, it may have another leader's entries, which it mustn't commit.
     send(member, id, { type: 'heartbeat', commit: Math.min(member.commit, matchIndex), round });
   }
 }
 
-/** Notes that a follower is reachable. If it's also behind, a message may have been lost, so replication.ts checks. */
+/** Notes that a follower is reachable. If it's also behind, an append may have been lost, so replication.ts sends an empty one to check. */
 export function receiveHeartbeatReply(member: Member, { from, round }: MessageOf<'heartbeatReply'>): void {
   const follower = member.leadership?.followers.get(from);
   if (!follower) return;

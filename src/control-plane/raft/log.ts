@@ -30,12 +30,18 @@ export class Log {
     return this.#entries[index - this.firstIndex];
   }
 
-  /** The base's term is known too, because an append has to name the entry before its first one. */
+  /**
+   * Returns the term of the entry at `index`. That includes the last compacted entry, because an append has to name the entry before its
+   * first one.
+   */
   termAt(index: number): number | undefined {
     return index === this.#base.index ? this.#base.term : this.entryAt(index)?.term;
   }
 
-  /** Returns the entries from `index` on whose data fits in `maxLength`. The first one always fits, or it could never be sent. */
+  /**
+   * Returns the entries from `index` on whose data fits in `maxLength`. The first is included even if it's too long, or it could never be
+   * sent.
+   */
   entriesFrom(index: number, maxLength = Infinity): Entry[] {
     const entries: Entry[] = [];
     let length = 0;

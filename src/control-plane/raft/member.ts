@@ -8,7 +8,7 @@ import type { Message, MessageBody } from './messages.ts';
 import { NONE } from './types.ts';
 import type { Configuration, ConfirmedRead, RaftId, RaftSettings, Role, Snapshot, StoredState, Write } from './types.ts';
 
-/** The limit for waiting messages and reads. Dropping the excess is safe, because the network could have lost it too. */
+/** The most messages or reads that a queue holds. Dropping the excess is safe, because the network could have lost it too. */
 const MAX_QUEUE_LENGTH = 16_384;
 
 /** The state of one member, which the paper calls a server. */
@@ -27,7 +27,7 @@ export interface Member {
 
   /** The state that would survive a crash. The disk matches the in-memory log up to `index`. */
   durable: { readonly term: number; readonly vote: RaftId; index: number };
-  /** The write in progress, and how far the disk will equal the log after it. */
+  /** The write in progress. Once it finishes, the disk will match the log up to `index`. */
   writing?: { readonly write: Write; index: number } | undefined;
 
   role: Role;
@@ -38,9 +38,12 @@ export interface Member {
   campaign?: Campaign | undefined;
   leadership?: Leadership | undefined;
 
-  /** The candidate in `vote` is waiting to hear that it got the vote. */
+  /** Whether the candidate in `vote` still has to be sent the reply that grants it the vote. */
   owesVoteReply: boolean;
-  /** The log matches this term's leader up to `matchIndex`. The leader is owed a reply when the disk reaches `dueIndex`. */
+  /**
+   * The pending reply to this term's leader, whose log matches this one up to `matchIndex`. It's sent once the disk has the entries up to
+   * `dueIndex`.
+   */
   acknowledgment?: { readonly to: RaftId; matchIndex: number; dueIndex: number } | undefined;
 
   readonly outbox: Message[];
@@ -60,7 +63,7 @@ interface Campaign {
 export interface Leadership {
   /** The index of the empty entry that opened this term. */
   readonly termStartIndex: number;
-  /** No entry after this index is a membership change. */
+  /** The last index that may hold a membership change. No new change is accepted until it has been applied. */
   changeIndex: number;
   /** Every other member, including the learners. */
   followers: Map<RaftId, Follower>;
@@ -77,13 +80,13 @@ export interface Follower {
   readonly id: RaftId;
   /** The next entry to send. It's a guess, which a refusal corrects. */
   nextIndex: number;
-  /** The follower's disk is known to match the leader's log up to here. */
+  /** The last index at which the follower's disk is known to match the leader's log. */
   matchIndex: number;
   /** The unanswered appends, as a map from the index that each starts after to the index that it ends at. */
   readonly outstanding: Map<number, number>;
-  /** The follower has accepted the guess, so an append doesn't have to wait for the one before it. */
+  /** Whether the follower has confirmed `nextIndex`, so that an append doesn't have to wait for the reply to the one before it. */
   canPipeline: boolean;
-  /** The follower should get an append even if no entries can be sent, to show whether it's missing any. */
+  /** Whether to send an append even without entries, to find out whether the follower is missing any. */
   isCheckDue: boolean;
   /** The term of the last entry sent, which the log may have compacted since. */
   sentTerm: number;
@@ -98,7 +101,8 @@ export interface Follower {
 export function createMember(settings: RaftSettings, stored: StoredState): Member {
   const { snapshot } = stored;
   const log = new Log(snapshot, stored.entries);
-  // A snapshot is stored before the rest of its write, so a crash can leave it ahead of the stored term and commit index.
+  // Take the higher term, because a snapshot is stored before the rest of its write. A crash can leave it ahead of the stored term and
+  // commit index.
   const term = Math.max(stored.term, snapshot.term);
   return {
     id: settings.id,
@@ -121,7 +125,7 @@ export function createMember(settings: RaftSettings, stored: StoredState): Membe
   };
 }
 
-/** Election timeouts are random, so that one member usually wins before a second one starts to campaign (§5.2). */
+/** Picks a random election timeout in ticks, so that one member usually wins before a second one starts to campaign (§5.2). */
 export function drawTimeout(settings: RaftSettings): number {
   return settings.electionTicks + Math.floor(settings.random() * settings.electionTicks);
 }
@@ -131,7 +135,7 @@ export function enqueue<Item>(queue: Item[], item: Item): void {
   if (queue.length < MAX_QUEUE_LENGTH) queue.push(item);
 }
 
-/** Leaves a message for the host to take. It must be safe to deliver right away. */
+/** Queues a message for the host to send. The caller must make sure that it doesn't have to wait for a disk write. */
 export function send(member: Member, to: RaftId, body: MessageBody, term = member.term): void {
   enqueue(member.outbox, { from: member.id, to, term, ...body });
 }

@@ -8,7 +8,7 @@ export type MessageBody =
   | { type: 'vote'; index: number; logTerm: number; transfer: boolean }
   | { type: 'preVoteReply'; granted: boolean }
   | { type: 'voteReply'; granted: boolean }
-  // In AppendEntries, they identify the entry before the first one sent.
+  // In AppendEntries, `index` and `logTerm` identify the entry before the first one sent.
   | { type: 'append'; index: number; logTerm: number; commit: number; entries: readonly Entry[] }
   // A success names the last entry acknowledged. A refusal repeats the append's index, and hints where the logs may match.
   | { type: 'appendReply'; success: boolean; index: number; hintIndex?: number; hintTerm?: number }

@@ -12,7 +12,7 @@ export function propose(member: Member, from: RaftId, entries: readonly Proposal
     return 'accepted';
   }
   if (!isVoter(member.configuration, member.id)) return 'removed';
-  // The target of a transfer might never catch up with a growing log.
+  // Refuse proposals during a leadership transfer, because the target might never catch up with a growing log.
   if (leadership.transfer) return 'transferring';
   for (const proposal of entries) appendProposal(member, leadership, proposal);
   return 'accepted';

@@ -1,7 +1,9 @@
 /**
- * The core as its host sees it. Inputs only change the member's state. The host then asks for the results with `applyCommitted`,
- * `takeMessages`, `takeWrite` and `takeReads`. Any order is safe, and this one leaves nothing to do until the next input.
- * A host also takes the messages before it applies, so that a removed member still learns that its removal is committed.
+ * The Raft core's public API, for its host: the program that supplies the clock, disk and network. Inputs only change the member's state.
+ * The host then collects the results with `applyCommitted`, `takeMessages`, `takeWrite` and `takeReads`. Any order is safe, but that order
+ * leaves nothing to do until the next input.
+ *
+ * A host also calls `takeMessages` before it applies entries, so that a removed member still learns that its removal is committed.
  */
 import { advanceCommit, applyCommitted, matchIndexOf } from './commit.ts';
 import { finishWrite, startWrite } from './durability.ts';
@@ -105,12 +107,12 @@ export class Raft {
     return this.#member.log.entryAt(index);
   }
 
-  /** The term is also known for the entry just before `firstIndex`. */
+  /** Returns the term of the entry at `index`. It's also known for the compacted entry just before `firstIndex`. */
   termAt(index: number): number | undefined {
     return this.#member.log.termAt(index);
   }
 
-  /** How much of the log a leader knows to be on a member's disk. In any other role, it's 0. */
+  /** Returns the last log index that this leader knows to be on a member's disk, or 0 if this member isn't the leader. */
   matchIndex(id: RaftId): number {
     return matchIndexOf(this.#member, id);
   }
@@ -131,7 +133,7 @@ export class Raft {
     return this.#member.vote;
   }
 
-  /** NONE if the member knows no leader, or is campaigning. */
+  /** The leader's ID, or NONE if the member knows no leader or is campaigning. */
   get leader(): RaftId {
     return this.#member.leader;
   }
@@ -152,7 +154,7 @@ export class Raft {
     return this.#member.log.lastIndex;
   }
 
-  /** The log in memory equals the disk up to this index. */
+  /** The last index at which the disk matches the log in memory. */
   get durableIndex(): number {
     return this.#member.durable.index;
   }
@@ -161,7 +163,7 @@ export class Raft {
     return this.#member.configuration;
   }
 
-  /** How much of the election timeout has passed, or of a leader's election period. */
+  /** The ticks that have passed of the election timeout or, on a leader, since its last quorum check. */
   get ticksWaited(): number {
     return this.#member.ticksWaited;
   }

@@ -17,7 +17,7 @@ export function requestRead(member: Member, from: RaftId, ctx: string): void {
 /** Answers the reads whose round a majority of the current voters has answered. */
 export function confirmReads(member: Member): void {
   const { leadership, commit: index } = member;
-  // Until it commits an entry of its own term, a leader's commit index may be behind the previous leader's.
+  // Wait until the leader has committed an entry of its own term. Before that, its commit index may be behind the previous leader's.
   if (!leadership || leadership.reads.length === 0 || index < leadership.termStartIndex) return;
   const { reads, followers } = leadership;
   const round = reachedByMajority(member.configuration, (id) => (id === member.id ? Infinity : (followers.get(id)?.answeredRound ?? 0)));

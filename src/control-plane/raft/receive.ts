@@ -16,7 +16,8 @@ export function receive(member: Member, message: Message): void {
   if (message.type === 'propose') return void propose(member, message.from, message.entries);
   if (message.type === 'readIndex') return requestRead(member, message.from, message.ctx);
 
-  // These two are dropped before the terms are compared, so that a removed or isolated member can't depose the leader.
+  // Drop replies from non-members and disruptive vote requests before comparing terms, so that a removed or isolated member can't depose
+  // the leader.
   if (message.type.endsWith('Reply') && !isMember(member.configuration, message.from)) return;
   if ((message.type === 'vote' || message.type === 'preVote') && isDisruptive(member, message)) return;
 
@@ -45,12 +46,18 @@ export function receive(member: Member, message: Message): void {
   }
 }
 
-/** A request for a pre-vote, and a granted one, name the term that the pre-candidate would start (D9.6). */
+/**
+ * Whether a message's term has really started. A pre-vote request and a granted pre-vote only name the term that the pre-candidate would
+ * start (dissertation §9.6).
+ */
 function hasTermBegun(message: Message): boolean {
   return message.type === 'preVoteReply' ? !message.granted : message.type !== 'preVote';
 }
 
-/** Leaders and pre-candidates never raise their own term, so they could stay outdated forever. The refusal carries the newer one. */
+/**
+ * Refuses a message from an older term, so that the sender learns the newer one. Leaders and pre-candidates never raise their own term, and
+ * could otherwise stay outdated forever.
+ */
 function refuseOutdated(member: Member, message: Message): void {
   const { type, from } = message;
   if (type === 'preVote') send(member, from, { type: 'preVoteReply', granted: false });

@@ -24,10 +24,14 @@ export function replicate(member: Member, follower: Follower): void {
   if (follower.isCheckDue || canCommitMore) sendAppend(member, follower, []);
 }
 
-/** While `nextIndex` may be wrong, a second append would only be refused with the first. After that, several may travel (D10.2.2). */
+/**
+ * Whether another append may be sent. Until `nextIndex` is confirmed, only one is in flight, because a second would be refused along with
+ * the first. After that, up to `limit` are (dissertation §10.2.2).
+ */
 function hasRoom({ canPipeline, outstanding, nextIndex }: Follower, limit: number): boolean {
   if (!canPipeline) return outstanding.size === 0;
-  // An empty append takes no room. Only the last one in the map can be empty, because the next one starts at the same index.
+  // An empty append doesn't count toward the limit. Only the last one in the map can be empty, because the next one would start at the same
+  // index and replace it.
   return outstanding.size - (outstanding.has(nextIndex - 1) ? 1 : 0) < limit;
 }
 
@@ -38,7 +42,7 @@ function sendAppend(member: Member, follower: Follower, entries: readonly Entry[
   recordSent(member, follower, index, entries.at(-1) ?? { index, term: logTerm });
 }
 
-/** A snapshot counts as one large append of everything that the follower hasn't acknowledged. */
+/** Sends a snapshot, and tracks it as one large append of everything that the follower hasn't acknowledged. */
 function sendSnapshot(member: Member, follower: Follower): void {
   const snapshot = member.settings.snapshot();
   send(member, follower.id, { type: 'snapshot', snapshot });
@@ -59,13 +63,16 @@ export function receiveAppendReply(member: Member, reply: MessageOf<'appendReply
   const follower = member.leadership?.followers.get(reply.from);
   if (!follower) return;
   follower.hasAnswered = true;
-  // A reply about entries that are already acknowledged was delayed or repeated. One beyond the log isn't about this log.
+  // Ignore a reply about entries that are already acknowledged (it was delayed or repeated), or about an index beyond this leader's log.
   if (reply.index <= follower.matchIndex || reply.index > member.log.lastIndex) return;
   if (reply.success) receiveAcknowledgment(member, follower, reply.index);
   else receiveRefusal(member, follower, reply);
 }
 
-/** An acknowledgment covers all earlier entries too, so it doesn't matter which append it answers. */
+/**
+ * Advances the follower's progress to `index`. An acknowledgment covers all earlier entries too, so it doesn't matter which append it
+ * answers.
+ */
 function receiveAcknowledgment(member: Member, follower: Follower, index: number): void {
   follower.matchIndex = index;
   follower.nextIndex = Math.max(follower.nextIndex, index + 1);
@@ -80,10 +87,10 @@ function receiveAcknowledgment(member: Member, follower: Follower, index: number
 function receiveRefusal(member: Member, follower: Follower, { index, hintIndex, hintTerm }: MessageOf<'appendReply'>): void {
   // A refusal without a hint answers a message from an earlier term, and says nothing about the log.
   if (hintIndex === undefined || hintTerm === undefined) return;
-  // When one append is lost, all those behind it are refused. The first refusal cancels them, so the leader goes back only once.
+  // Only act on the first refusal. When one append is lost, all later ones are refused too, and the leader should go back only once.
   if (!follower.outstanding.has(index)) return;
   follower.outstanding.clear();
   follower.canPipeline = false;
-  // The follower has skipped its entries that can't match, and the leader does the same. Each round trip rules out a whole term.
+  // Go back to the last index at which the logs could match, starting from the follower's hint. Each round trip rules out a whole term.
   follower.nextIndex = Math.max(follower.matchIndex, member.log.lastPossibleMatch(hintIndex, hintTerm)) + 1;
 }

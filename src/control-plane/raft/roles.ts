@@ -22,7 +22,7 @@ function startTerm(member: Member, term: number, vote: RaftId): void {
   member.term = term;
   member.vote = vote;
   forgetLeader(member);
-  // Replies that were waiting for the disk are about the old term. In the new one, they would be false promises.
+  // Drop the replies that were waiting for the disk. They're about the old term, and would be wrong in the new one.
   member.owesVoteReply = false;
   member.acknowledgment = undefined;
 }
@@ -55,7 +55,10 @@ function restartTimeout(member: Member): void {
   member.ticksWaited = 0;
 }
 
-/** A new leader doesn't know which of its entries are committed. Committing an empty entry after them settles that (§8). */
+/**
+ * Sets up the leader's state and appends an empty entry. A new leader doesn't know which of its entries are committed, and committing one
+ * after them settles that (§8).
+ */
 function startLeading(member: Member): void {
   const index = member.log.lastIndex + 1;
   const followers = listFollowers(member);
@@ -71,7 +74,7 @@ export function listFollowers(member: Member): Map<RaftId, Follower> {
   return new Map(others.map((id) => [id, member.leadership?.followers.get(id) ?? createFollower(member, id)]));
 }
 
-/** The leader starts by guessing that the follower has its whole log (§5.3). */
+/** Creates a follower's progress record, with the initial guess that it has the leader's whole log (§5.3). */
 function createFollower(member: Member, id: RaftId): Follower {
   return {
     id,
@@ -82,7 +85,8 @@ function createFollower(member: Member, id: RaftId): Follower {
     isCheckDue: true,
     sentTerm: 0,
     sentCommit: 0,
-    // A member that joins during an election period may have no time to answer in it. That mustn't make the leader step down.
+    // A member that is added during a leader's term counts as having answered, because it may have no time to do so before the next quorum
+    // check.
     hasAnswered: member.leadership !== undefined,
     answeredRound: 0,
   };

@@ -40,7 +40,7 @@ export interface Snapshot {
 
 /** The state that a starting member read from its disk. */
 export interface StoredState extends PersistentState {
-  /** The host has applied it already. Without a snapshot, the index and the term are 0. */
+  /** The snapshot that the log starts after, which the host has already applied. Without one, the index and the term are 0. */
   readonly snapshot: Omit<Snapshot, 'data'>;
   readonly entries: readonly Entry[];
 }
@@ -48,9 +48,9 @@ export interface StoredState extends PersistentState {
 /** Everything that the disk is missing. The host stores the state and the entries as one atomic record. */
 export interface Write {
   readonly state: PersistentState;
-  /** A leader's snapshot is stored first, and replaces the whole log. */
+  /** A snapshot from the leader, if any. It has to be stored first, and replaces the whole log. */
   readonly snapshot: Snapshot | undefined;
-  /** The disk drops its entries from this index on, even if there are no new ones. */
+  /** The index from which the stored entries are replaced. They're dropped even if there are no new ones. */
   readonly firstIndex: number;
   readonly entries: readonly Entry[];
 }
@@ -83,7 +83,7 @@ export interface RaftSettings {
   readonly heartbeatTicks: number;
   /** Whether a leader without a majority steps down, and members with a leader ignore campaigns. */
   readonly checkQuorum: boolean;
-  /** The characters of data in one append. A single entry may exceed it. */
+  /** The most characters of data in one append. A single entry may exceed it. */
   readonly maxAppendLength: number;
   /** How many appends with entries may wait for one follower's acknowledgment. */
   readonly maxAppendsInFlight: number;
@@ -94,7 +94,7 @@ export interface RaftSettings {
   snapshot(): Snapshot;
 }
 
-/** An accepted proposal was appended or forwarded. It can still be lost. */
+/** The result of a proposal. `accepted` means that it was appended or forwarded, but it can still be lost. */
 export type ProposalOutcome = 'accepted' | 'no-leader' | 'removed' | 'transferring';
 
 /** The host may serve the read with the ID `ctx` once it has applied the entry at `index`. */

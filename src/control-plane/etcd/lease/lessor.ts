@@ -6,7 +6,7 @@ import { etcdError } from '../errors.ts';
 import { NO_LEASE } from '../mvcc/version.ts';
 
 export interface Lease {
-  /** Lower-case hexadecimal. */
+  /** The lease's ID in lowercase hexadecimal. */
   readonly id: string;
   /** Granted TTL in seconds. */
   readonly ttlSeconds: number;
@@ -17,7 +17,7 @@ interface MutableLease extends Lease {
   readonly keys: Set<string>;
 }
 
-/** etcd refuses TTLs beyond about 285 years. */
+/** The longest TTL that etcd accepts, about 285 years. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
 
 export class Lessor {
@@ -38,7 +38,7 @@ export class Lessor {
     return this.#leases.size;
   }
 
-  /** Throws `leaseExists`, `leaseTtlTooLarge` or, for no id, `leaseNotFound`. */
+  /** Creates a lease. Throws `leaseExists`, `leaseTtlTooLarge`, or `leaseNotFound` if `id` is NO_LEASE. */
   grant(id: string, ttlSeconds: number): Lease {
     if (id === NO_LEASE) throw etcdError('leaseNotFound');
     if (ttlSeconds > LEASE_TTL_SECONDS_MAX) throw etcdError('leaseTtlTooLarge');

@@ -1,4 +1,4 @@
-/** Put, DeleteRange and Txn carried out on the store, with the leases of the keys they touch. */
+/** Applies Put, DeleteRange and Txn to the store, and updates the leases of the affected keys. */
 import type { etcd } from '#contracts';
 import { etcdError } from '../errors.ts';
 import type { Lessor } from '../lease/lessor.ts';
@@ -37,13 +37,13 @@ function deleteRange({ store, lessor }: KeySpace, request: etcd.DeleteRangeReque
   return { header: headerAt(store.writeRevision), deleted: prevKvs.length, ...(request.prevKv ? { prevKvs } : {}) };
 }
 
-/** Call this between `beginWrite` and `endWrite`. Throws `leaseNotFound` or `keyNotFound`. */
+/** Applies a put. Call it between `beginWrite` and `endWrite`. Throws `leaseNotFound` or `keyNotFound`. */
 export function applyPut(space: KeySpace, request: etcd.PutRequest, headerAt: HeaderAt): etcd.PutResponse {
   checkPut(space, request);
   return put(space, request, headerAt);
 }
 
-/** Call this between `beginWrite` and `endWrite`. */
+/** Applies a deletion. Call it between `beginWrite` and `endWrite`. */
 export const applyDeleteRange = deleteRange;
 
 /** The header of an answer inside a transaction, where etcd fills in the revision only. */
@@ -75,15 +75,15 @@ function prepareTxn(space: KeySpace, { compare, success, failure }: etcd.TxnRequ
 }
 
 /**
- * Runs a transaction inside a write of the store. All of it is prepared before any of it is performed, so nested comparisons
- * see the store as it was, and an invalid operation throws before anything is written.
+ * Applies a transaction. Call it between `beginWrite` and `endWrite`. Every operation is prepared before any is performed, so nested
+ * comparisons see the store as it was, and an invalid operation throws before anything is written.
  */
 export function applyTxn(space: KeySpace, request: etcd.TxnRequest, headerAt: HeaderAt): etcd.TxnResponse {
   const commit = prepareTxn(space, request, headerAt);
   return commit();
 }
 
-/** Ends a lease: deletes its keys, all in the revision of the write it is in. Throws `leaseNotFound`. */
+/** Revokes a lease and deletes its keys, all in one revision. Throws `leaseNotFound`. */
 export function applyLeaseRevoke({ store, lessor }: KeySpace, id: string): void {
   if (!lessor.get(id)) throw etcdError('leaseNotFound');
   for (const key of lessor.revoke(id)) store.deleteRange(keyRange(key, undefined));

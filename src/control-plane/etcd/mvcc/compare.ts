@@ -9,7 +9,7 @@ type KeyValue = etcd.KeyValue;
 
 const ABSENT: KeyValue = Object.freeze({ key: '', value: '', createRevision: 0, modRevision: 0, version: 0, lease: NO_LEASE });
 
-/** Lease IDs are compared numerically. */
+/** Converts a hexadecimal lease ID to a number, because comparisons treat IDs as numbers. */
 const leaseNumber = (id: string): bigint => BigInt(`0x${id === '' ? '0' : id}`);
 
 function sides(compare: Compare, kv: KeyValue): readonly [string | number | bigint, string | number | bigint] {
@@ -41,7 +41,10 @@ function holdsFor(compare: Compare, kv: KeyValue): boolean {
   }
 }
 
-/** Whether a comparison holds for every key it names. A key that is not there compares as zero, except that it has no value to compare. */
+/**
+ * Whether a comparison holds for every key in its range. For a missing key, the revisions, version and lease count as 0, and a comparison
+ * of the value fails.
+ */
 export function compareHolds(store: Store, compare: Compare): boolean {
   const { kvs } = store.range(keyRange(compare.key, compare.rangeEnd));
   if (kvs.length === 0) return compare.target !== 'VALUE' && holdsFor(compare, ABSENT);

@@ -29,11 +29,13 @@ export function utf8Length(text: string): number {
     // A lone surrogate stands for one byte that isn't UTF-8.
     if (unit < 0x80 || (unit >= 0xdc80 && unit <= 0xdcff)) continue;
     bytes += unit < 0x800 ? 1 : 2;
-    // The two halves of a pair are four bytes together.
+    // A surrogate pair takes four bytes in total, so skip its second half.
     if (unit >= 0xd800 && unit < 0xdc00) at++;
   }
   return bytes;
 }
 
-/** Skips counting for short texts, since a UTF-16 code unit takes at most three bytes. */
+/**
+ * Whether a text takes more than `bytes` in UTF-8. It skips counting for short texts, since a UTF-16 code unit takes at most three bytes.
+ */
 export const isLongerThan = (text: string, bytes: number): boolean => text.length * 3 > bytes && utf8Length(text) > bytes;

@@ -5,7 +5,7 @@
 import type { etcd } from '#contracts';
 import type { NewRequest } from '../requests.ts';
 
-/** etcd's kvOverhead and leaseOverhead. */
+/** The bytes that a key costs besides its name and value (etcd's kvOverhead). */
 const KEY_BYTES = 256;
 const LEASE_BYTES = 64;
 

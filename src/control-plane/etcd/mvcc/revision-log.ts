@@ -28,7 +28,10 @@ export class RevisionLog {
     return this.#entries[this.#countBelow(revision)];
   }
 
-  /** Forgets the revisions below `revision`, and the previous values of that one. Returns the keys that all of them changed. */
+  /**
+   * Drops the revisions below `revision`, and the `prevKv` of that revision's own events. Returns the keys that changed in any revision up
+   * to it.
+   */
   compact(revision: number): Set<string> {
     const dropped = this.#entries.splice(0, this.#countBelow(revision));
     const oldest = this.#entries[0];

@@ -1,6 +1,6 @@
 /**
- * A sorted set of keys: a two-level B-tree (blocks of at most 512 keys under one list of blocks), etcd's in-memory tree index.
- * Insertion and removal touch one block; counting a range adds up block lengths. Keys are ordered by UTF-16 code unit.
+ * A sorted set of keys, like etcd's in-memory tree index. It's a two-level B-tree: one list of blocks, each with at most 512 keys.
+ * Insertion and removal touch one block, and counting a range adds up block lengths. Keys are ordered by UTF-16 code unit.
  */
 
 const BLOCK_KEYS_MAX = 512;
@@ -68,7 +68,10 @@ export class SortedKeys {
     return true;
   }
 
-  /** Keys from `from` on, below `end` (undefined: to the last one), in order. The set must not change meanwhile. */
+  /**
+   * Yields the keys from `from` up to but not including `end`, in order. Without `end`, it runs to the last key. Don't change the set while
+   * iterating.
+   */
   *range(from: string, end: string | undefined): Generator<string> {
     if (this.#blocks.length === 0) return;
     let at = this.#blockOf(from);

@@ -1,7 +1,7 @@
 /**
- * The multi-version store: every key with the versions it had, etcd's mvcc package without its bbolt file. Pure and synchronous; the
- * same commands give the same state on every member. A change becomes visible revision by revision; reads may ask for any revision
- * that is not compacted. Range options, transactions and checks of requests are in the files beside it.
+ * The multi-version key-value store, like etcd's mvcc package without its bbolt file. It keeps every version of each key, so a read can ask
+ * for any revision that isn't compacted. It's pure and synchronous, so the same commands give the same state on every member. Range
+ * options, transactions and request validation are in the neighboring files.
  */
 import type { etcd } from '#contracts';
 import { etcdError } from '../errors.ts';
@@ -12,7 +12,7 @@ import { hashOfVersion, makeTombstone, makeVersion, versionAt, type StoreEvent, 
 
 type KeyValue = etcd.KeyValue;
 
-/** `count` covers the whole range, while `kvs` stops at the limit. */
+/** The result of a range read. `count` covers the whole range, while `kvs` stops at the limit. */
 export interface RangeResult {
   readonly kvs: KeyValue[];
   readonly count: number;
@@ -32,7 +32,7 @@ const PAGE_BYTES = 4096;
 export class Store {
   /** The newest revision; 1 before the first change. Grows by one per modifying request. */
   #revision = 1;
-  /** Reads below it are refused; -1 before the first compaction. */
+  /** The revision of the last compaction, or -1 before the first. Reads below it are refused. */
   #compactRevision = -1;
   /** Versions of each key in order; never empty. The last one is the newest. */
   readonly #versions = new Map<string, Version[]>();
@@ -207,7 +207,7 @@ export class Store {
     for (const key of this.#log.compact(revision)) this.#prune(key, revision);
   }
 
-  /** Skips the revisions up to this one, and keeps the history. It must come before the changes of a write. */
+  /** Advances the revision to at least `revision`, without losing any history. Call it before making the changes of a write. */
   skipTo(revision: number): void {
     this.#revision = Math.max(this.#revision, revision);
   }
@@ -237,7 +237,7 @@ export class Store {
     this.#size = Math.max(PAGE_BYTES, Math.ceil(this.#sizeInUse / PAGE_BYTES) * PAGE_BYTES);
   }
 
-  /** Hash over all versions up to `revision` (0: newest); equal on all members that are compacted alike. */
+  /** Hashes all versions up to `revision` (0 means the newest). Members that have compacted to the same revision get the same hash. */
   hashAt(revision = 0): number {
     this.checkRevision(revision);
     const upTo = revision <= 0 ? this.#revision : revision;

@@ -8,14 +8,14 @@ import { NO_LEASE } from './version.ts';
 /** The most comparisons, or operations per branch, in a transaction (`--max-txn-ops`). */
 const TXN_OPS_MAX = 128;
 
-/** Throws `emptyKey`, `valueProvided` or `leaseProvided`. */
+/** Validates a put without reading the store. Throws `emptyKey`, `valueProvided` or `leaseProvided`. */
 export function checkPutRequest(request: etcd.PutRequest): void {
   if (request.key === '') throw etcdError('emptyKey');
   if (request.ignoreValue && request.value !== '') throw etcdError('valueProvided');
   if (request.ignoreLease && (request.lease ?? NO_LEASE) !== NO_LEASE) throw etcdError('leaseProvided');
 }
 
-/** Throws `emptyKey`. */
+/** Validates a deletion without reading the store. Throws `emptyKey`. */
 export function checkDeleteRequest(request: etcd.DeleteRangeRequest): void {
   if (request.key === '') throw etcdError('emptyKey');
 }

@@ -8,7 +8,7 @@ type KeyValue = etcd.KeyValue;
 export const NO_LEASE = '0';
 
 export interface Version {
-  /** A tombstone has only `key` and `modRevision`, like etcd's DELETE events. */
+  /** The key and its value. A tombstone (the record of a deletion) has only `key` and `modRevision`, like etcd's DELETE events. */
   readonly kv: KeyValue;
   /** Position among the changes of its revision, from 0. */
   readonly sub: number;

@@ -7,7 +7,7 @@ import { keyRange, rangeHas, type KeyRange } from './key-range.ts';
 import type { Store } from './store.ts';
 import type { StoreEvent } from './version.ts';
 
-/** A watcher becomes unsynced when this many revisions are queued for it. */
+/** The most revisions that are queued for a watcher. Beyond that, it becomes unsynced and has to catch up from the revision log. */
 export const WATCHER_QUEUE_MAX = 1_024;
 /** The target batch size. A single revision is never split. */
 const WATCH_BATCH_EVENTS = 1_000;
@@ -17,7 +17,7 @@ const SCAN_REVISIONS_MAX = 20_000;
 export interface WatchSpec {
   readonly key: string;
   readonly rangeEnd?: string | undefined;
-  /** 0 starts after the current revision. */
+  /** The first revision to deliver. With 0, the watch starts after the current revision. */
   readonly startRevision: number;
   readonly noPut: boolean;
   readonly noDelete: boolean;
@@ -65,7 +65,7 @@ class HubWatcher implements Watcher {
   }
 }
 
-/** Upper bound of the keys that begin with a prefix ending in '/'. */
+/** Returns the exclusive upper bound of the keys under a prefix that ends in '/'. For example, `/pods/` gives `/pods0`. */
 const slashPrefixEnd = (prefix: string): string => `${prefix.slice(0, -1)}0`;
 
 export class WatchHub {
@@ -213,7 +213,7 @@ export class WatchHub {
   }
 }
 
-/** Takes queued revisions, whole ones, up to the size of a batch. */
+/** Takes whole revisions from the queue until the batch is full. */
 function takeQueued(queue: Notice[]): WatchBatch {
   let count = 0;
   let taken = 0;

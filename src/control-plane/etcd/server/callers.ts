@@ -16,7 +16,7 @@ export class Callers {
   readonly #member: EtcdMember;
   readonly #takesCertificates: boolean;
 
-  /** Certificates only identify users with `--client-cert-auth`, which sets `takesCertificates`. */
+  /** `takesCertificates` is whether a client certificate can identify a user, which requires `--client-cert-auth`. */
   constructor(member: EtcdMember, takesCertificates: boolean) {
     this.#member = member;
     this.#takesCertificates = takesCertificates;
@@ -39,7 +39,7 @@ export class Callers {
     return name === '' ? undefined : { username: name, revision };
   }
 
-  /** Like `now`, but catches up with the leader first if the token is unknown, since it may not be applied here yet. */
+  /** Like `now`, but first catches up with the leader if the token is unknown, because this member may not have applied the login yet. */
   async of(call: RpcCall): Promise<AuthInfo | undefined> {
     const token = call.metadata[TOKEN_METADATA];
     if (token !== undefined && this.#member.tokens.userOf(token) === undefined) await this.#member.linearize();

@@ -2,7 +2,7 @@
 import type { etcdInside } from '#contracts';
 import type { Connection } from '#host';
 
-/** Above this count, the oldest disconnected clients are dropped. */
+/** The most clients to remember. Beyond that, the oldest disconnected ones are dropped. */
 const CLIENTS_KEPT = 32;
 
 export class ClientRegister {

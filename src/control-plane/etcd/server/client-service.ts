@@ -16,7 +16,7 @@ type Unary = RpcService['unary'];
 
 const HEALTH_CHECK = 'grpc.health.v1.Health/Check';
 
-/** Unlike /health, gRPC's health service passes as long as the server responds, even without a quorum. */
+/** gRPC's health service. Unlike /health, it passes as long as the server responds, even without a quorum. */
 const checkHealth = ({ service }: { service?: string }): Promise<{ status: string }> =>
   service ? Promise.reject(new RpcError('NotFound', 'unknown service')) : Promise.resolve({ status: 'SERVING' });
 
@@ -26,7 +26,7 @@ function isServedByLearner(method: string, request: unknown): boolean {
   return method === 'KV/Range' && (request as etcd.RangeRequest).serializable === true;
 }
 
-/** These methods require the root role while auth is enabled. Other methods check their own permissions. */
+/** The methods that require the root role while auth is enabled. Other methods check their own permissions. */
 const ADMIN_METHODS: ReadonlySet<string> = new Set([
   'Cluster/MemberAdd',
   'Cluster/MemberRemove',

@@ -9,7 +9,7 @@ import { raftIdOf } from '../membership.ts';
 import { NONE } from '#raft';
 import type { LeaderClient } from './lease.ts';
 
-/** A learner may be promoted when it holds this share of the leader's log. */
+/** The share of the leader's log that a learner must have before it can be promoted. */
 const LEARNER_READY_SHARE = 0.9;
 
 export interface ClusterSettings {
@@ -34,7 +34,7 @@ function checkPeerUrls(peerUrls: readonly string[]): void {
   }
 }
 
-/** Only the leader knows a learner's progress, so this throws `notLeader` on other members. */
+/** Promotes a learner. Only the leader knows a learner's progress, so other members throw `notLeader`. */
 export async function promoteHere(member: EtcdMember, settings: ClusterSettings, id: string): Promise<readonly etcd.Member[]> {
   const { raft } = member;
   const { membership } = member.state;

@@ -45,7 +45,7 @@ function checksAt(member: EtcdMember, path: string, excluded: readonly string[])
   return found.length > 0 ? found : undefined;
 }
 
-/** The response lists the individual checks if one fails, or with `?verbose`. */
+/** Runs health checks and builds the response, which lists the individual checks if one fails or with `?verbose`. */
 async function runChecks(checks: readonly Check[], isVerbose: boolean): Promise<HttpAnswer> {
   const lines: string[] = [];
   let isHealthy = true;

@@ -13,7 +13,7 @@ import { proposeWithinQuota } from './quota.ts';
 /** The request with its caller, where one is known. */
 const from = <Request extends object>(request: Request, { caller }: GuardedCall): Request => (caller ? { ...request, caller } : request);
 
-/** A transaction that only reads locally needs no confirmation. */
+/** Whether every operation of a transaction is a serializable read, which is served locally without confirming with the leader. */
 const isSerializable = (request: etcd.TxnRequest): boolean =>
   [...request.success, ...request.failure].every(
     (op) => ('range' in op && op.range.serializable === true) || ('txn' in op && isSerializable(op.txn)),

@@ -21,7 +21,7 @@ function newLeaseId(random: Random): string {
   return id.replace(/^0+/, '') || '1';
 }
 
-/** The minimum TTL is 1.5 election timeouts, so that a lease survives a leader change. */
+/** Returns the minimum TTL in seconds: 1.5 election timeouts, so that a lease survives a leader change. */
 function leaseTtlSecondsMin(electionMs: number): number {
   return Math.ceil((1.5 * electionMs) / 1000);
 }
@@ -79,7 +79,7 @@ export async function renewHere(member: EtcdMember, id: string): Promise<number 
   return lease.ttlSeconds;
 }
 
-/** Returns undefined if this member isn't the leader. */
+/** Returns a lease's remaining TTL, or undefined if this member isn't the leader. */
 export function timeToLiveHere(member: EtcdMember, request: etcd.LeaseTimeToLiveRequest): etcd.LeaseTimeToLiveResponse | undefined {
   if (!member.leadership.expiry.isPrimary) return undefined;
   const lease = member.state.lessor.get(request.id);
@@ -154,7 +154,7 @@ export async function revokeExpired(member: EtcdMember, underWay: Set<string>): 
   if (expired.length === 0) return;
   for (const id of expired) underWay.add(id);
   const { term } = member.raft;
-  // If the member was elected again while it waited, every lease has its full TTL again.
+  // Only revoke if the term is unchanged, because a re-election in the meantime has given every lease its full TTL again.
   if ((await isStillLeader(member)) && member.raft.term === term) await Promise.all(expired.map((id) => revoke(member, id)));
   for (const id of expired) underWay.delete(id);
 }

@@ -14,7 +14,7 @@ const SNAPSHOT_CHUNK_CHARACTERS = 32 * 1024;
 
 interface AlarmRequest {
   readonly action: 'GET' | 'ACTIVATE' | 'DEACTIVATE';
-  /** If it's '0' or omitted, the request applies to all members. */
+  /** The member whose alarm is meant. If it's '0' or omitted, the request applies to all members. */
   readonly memberId?: string;
   readonly alarm?: 'NONE' | 'NOSPACE' | 'CORRUPT';
 }
@@ -62,7 +62,7 @@ async function changeAlarm(member: EtcdMember, request: AlarmRequest): Promise<A
       alarms: member.state.alarms().filter(({ alarm }) => (request.alarm ?? 'NONE') === 'NONE' || alarm === request.alarm),
     };
   const named = request.memberId === undefined || request.memberId === '0' ? undefined : request.memberId;
-  // Disarming without naming anything clears every standing alarm.
+  // A DEACTIVATE request that names no member and no alarm type clears every active alarm.
   const standing =
     request.action === 'DEACTIVATE'
       ? member.state

@@ -59,7 +59,7 @@ export function deferred<Value>(): Deferred<Value> {
   };
 }
 
-/** While the member is starting, unary calls fail with Unavailable and streams wait. */
+/** Wraps a peer service that doesn't exist yet. Until it does, unary calls fail with Unavailable and streams wait. */
 export function peerServiceFrom(service: Deferred<RpcService>): RpcService {
   const unary = (name: string): readonly [string, RpcService['unary'][string]] => [
     name,

@@ -12,7 +12,10 @@ import { WatchHub, type WatchBatch, type Watcher } from '../mvcc/watch-hub.ts';
 
 type WatchResponse = etcd.WatchResponse;
 type ServerStream = RpcStream<etcd.WatchRequest, WatchResponse>;
-/** `requireLeader` replaces etcd's gRPC metadata for ending a stream after several elections without a leader. */
+/**
+ * A request to create a watch. With `requireLeader`, the stream ends if the member has no leader for a while. Real etcd takes that option
+ * as gRPC metadata.
+ */
 type CreateRequest = etcd.WatchCreateRequest & { readonly requireLeader?: boolean };
 
 /** Throws where the stream's caller may not read a key or range. */
@@ -20,7 +23,7 @@ export type CheckPermitted = (key: string, rangeEnd: string | undefined) => void
 
 /** The watch ID of responses that apply to the whole stream. */
 const WHOLE_STREAM = -1;
-/** Streams with `requireLeader` end after this many election timeouts without a leader. */
+/** How many election timeouts a member may be without a leader before it ends the streams that have `requireLeader`. */
 const NO_LEADER_ELECTIONS = 3;
 
 interface Watch {
@@ -170,7 +173,7 @@ class WatchStream {
   async #write(): Promise<void> {
     while (!this.#isEnded) {
       for (let answer = this.#answers.shift(); answer; answer = this.#answers.shift()) await this.stream.send(answer);
-      // One batch per watch and turn, so that none starves behind another.
+      // Send one batch per watch in each round, so that a busy watch can't starve the others.
       for (const watch of [...this.#ready]) await this.#sendBatch(watch);
       if (this.#answers.length > 0 || this.#ready.size > 0 || this.#isEnded) continue;
       if (this.#isProgressRequested) {
